@@ -1,1 +1,1 @@
-"""Operations and reactions against a real PostgreSQL."""
+"""Tests of operations and event handlers against a real PostgreSQL."""

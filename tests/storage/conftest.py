@@ -1,6 +1,6 @@
-"""Operations of one service against a migrated PostgreSQL database of their own.
+"""Fixtures that give each service its own migrated PostgreSQL database.
 
-The service follows from the folder: a test in `tests/storage/cases/` asks for `database` and calls
+The folder determines the service: a test in `tests/storage/cases/` requests `database` and calls
 operations with `begin(Actor(...))`. Every test starts with empty tables.
 """
 
@@ -32,7 +32,7 @@ END $$
 
 
 class Databases:
-    """One database per service and test process, made when first asked for."""
+    """One database per service and test process, created on first use."""
 
     def __init__(self, bed: Description, stack: ExitStack) -> None:
         self._bed = bed
@@ -41,7 +41,7 @@ class Databases:
         self._owners: dict[str, Engine] = {}
 
     def url(self, service: str) -> str:
-        """Its address."""
+        """Return the URL of the service's database."""
         if service not in self._made:
             made = fresh_database(
                 self._bed.superuser_url, service, f"storage_{service}", durable=False
@@ -50,7 +50,7 @@ class Databases:
         return self._made[service]
 
     def empty(self, service: str) -> None:
-        """Of every row."""
+        """Delete every row in the service's database."""
         if service not in self._owners:
             self._owners[service] = create_engine(self.url(service), pool_pre_ping=True)
             self._stack.callback(self._owners[service].dispose)
@@ -67,7 +67,7 @@ class Databases:
         return url
 
     def environment(self, service: str) -> dict[str, str]:
-        """What the service's own process is given, less where it runs."""
+        """Return the service's environment, without the variables specific to its process."""
         every = json.loads(Path(self._bed.environment_file).read_text())
         return {k: v for k, v in every[service].items() if k not in _NOT_WHERE_IT_RUNS}
 
@@ -77,9 +77,9 @@ def _engine_url() -> str:
 
 
 def forget_settings(url: str = "") -> None:
-    """The next look reads the environment again.
+    """Clear the cached settings, so that the environment is read again.
 
-    Connections to the database of that `url` stay, with the statements they know.
+    Connections to `url` stay open, with their prepared statements.
     """
     if engine.cache_info().currsize and _engine_url() != url:
         engine().dispose()
@@ -90,7 +90,7 @@ def forget_settings(url: str = "") -> None:
 
 @pytest.fixture(scope="session")
 def databases(database_server: Description) -> Iterator[Databases]:
-    """Dropped when the test process ends."""
+    """The services' databases, which are dropped when the test process ends."""
     with ExitStack() as stack:
         yield Databases(database_server, stack)
 

@@ -1,6 +1,6 @@
-"""An example of every event a service hears, made from the contracts themselves.
+"""A sample of every event that a service consumes, generated from the contracts.
 
-All are about one case, firm, person and utility, so that they get in each other's way.
+All samples concern the same case, firm, person and utility, so that they conflict.
 """
 
 from __future__ import annotations
@@ -32,13 +32,16 @@ SAID: dict[str, Any] = {
     "lat": 60.39,
     "lon": 5.32,
 }
-"""What a field of that name says, where its type alone would make no sense."""
+"""Sample values by field name, for fields whose type alone gives no sensible value."""
 APART: dict[str, dict[str, Any]] = {
     "PersonErased": {"person_id": "another"},
     "PracticeErased": {"utility_id": "ovingsvann-0123456789ab"},
 }
-"""Who is erased is told nothing more, so whether news reached them depends on when it came. Of
-utilities, only a practice is erased."""
+"""Overrides that point erasure events at other ids.
+
+An erased person gets no more notifications, so the result would depend on the order. Only a
+practice tenant can be erased.
+"""
 PLAIN: dict[Any, Any] = {
     int: 1,
     float: 1.0,
@@ -50,20 +53,20 @@ PLAIN: dict[Any, Any] = {
 
 
 def sample(event: type[Event], revision: int) -> Event:
-    """One of that kind; `revision` grows with each of the same thing."""
+    """Build a sample event. `revision` orders the events about the same entity."""
     values = {name: _of(name, field.annotation) for name, field in event.model_fields.items()}
     if "revision" in values:
         values["revision"] = revision
     values |= APART.get(event.__name__, {})
     if "document_id" in values:
-        values["document_id"] = event.__name__.lower()  # no file is both accepted and rejected
+        values["document_id"] = event.__name__.lower()  # no file gets two verdicts
     if "status" in values:
         values["status"] = _first(event.model_fields["status"].annotation, SAID["status"])
     return event.model_validate(values)
 
 
 def envelope(event: Event, number: int) -> Envelope:
-    """The event as it travels."""
+    """Wrap the event in its transport envelope."""
     return Envelope(
         id=f"event-{number}",
         type=event.type_name(),
@@ -105,7 +108,7 @@ def _of(name: str, annotation: Any) -> Any:
 
 
 def _collection(name: str, origin: Any, inner: tuple[Any, ...]) -> Any:
-    """A closed list's first word, texts in every language, and nothing in the rest."""
+    """Return a literal's first value, a text in every language, or an empty collection."""
     if origin is Literal:
         return inner[0]
     if origin is dict:

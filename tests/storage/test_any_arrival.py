@@ -1,8 +1,8 @@
-"""Every registered reaction, each message 1-5 times, in any order.
+"""Every registered event handler, with each message delivered 1-5 times in any order.
 
-The registry is read from the services' tables of contents, so a new reaction is in the next run.
-`ARRIVALS` says how many orders are tried for each service (default 3 in the suite; 60 in
-`make proofs`). Stories with a real case are in each service's own `test_any_order.py`.
+Handlers are read from each `service.py`, so new ones are covered automatically. `ARRIVALS` sets the
+number of orders tried per service: 3 by default, and 60 in `make proofs`. Scenarios with a real
+case are in each service's `test_any_order.py`.
 """
 
 from __future__ import annotations
@@ -37,26 +37,29 @@ NEWS: dict[str, tuple[str, tuple[str, ...]]] = {
     "notify": ("delivery", ("message",)),
     "documents": ("letter_job", ("letter", "revision")),
 }
-"""Where what goes out depends on who was known by then: a language, an address, a zone's contact.
+"""Tables whose rows depend on the language, address or zone contact known at the time.
 
-Of these tables only which news goes out is compared; once to each, as the tables themselves demand.
+Only the notifications sent are compared. The tables' constraints ensure one per recipient.
 """
 UNCOMPARED = frozenset({"told", "document", *(table for table, _ in NEWS.values())})
-"""What documents has of receipts is in the language known by then; how many there are, its journals
-and what it publishes say."""
+"""Tables left out of the comparison.
+
+Receipts use the language known at the time; their number is checked through the journals and the
+published events.
+"""
 KNOWN_FIRST = {"documents": {"utility_configured.v1"}}
-"""Published when a utility is set up, before it has cases: the letterhead receipts wait for."""
+"""Events published at a utility's setup, before any case. Receipts wait for this letterhead."""
 
 
 def registry(service: str) -> list[ListenerSpec]:
-    """What the service's table of contents listens to."""
+    """Return the event handlers that the service declares."""
     module = importlib.import_module(f"services.{service}.service")
     specs = declared(service_class(module), ListenerSpec)
     return sorted(specs, key=lambda spec: spec.event.type_name())
 
 
 def subscriptions(service: str) -> Heard:
-    """An example for each reaction, two of each so that an older and a newer one meet."""
+    """Return two samples per handler, so that an older and a newer revision conflict."""
     specs = [spec for spec in registry(service) for _ in range(2)]
     events = [sample(spec.event, number) for number, spec in enumerate(specs, start=1)]
     return [
@@ -80,14 +83,14 @@ def service(
 
 
 def start_anew(service: str, heard: Heard) -> None:
-    """Nothing is known but what comes before all else."""
+    """Empty the database and deliver only the events in `KNOWN_FIRST`."""
     empty(service)
     first = KNOWN_FIRST.get(service, set())
     handle(service, [each for each in heard if each[2].type in first])
 
 
 def empty(service: str) -> None:
-    """Nothing is known."""
+    """Empty the service's tables."""
     own = metadata_of(service)
     with begin(Actor.system(service)) as work:
         names = [*own.tables, Outbox.__tablename__, EndedSession.__tablename__]
@@ -96,7 +99,7 @@ def empty(service: str) -> None:
 
 
 def handle(service: str, arrivals: Heard) -> None:
-    """Each as it comes; what cannot be handled yet is tried again after the others."""
+    """Handle the events in order, retrying after the others any that cannot be handled yet."""
     waiting = arrivals
     for _ in range(MOST_ROUNDS):
         left = [each for each in waiting if not _handled(service, *each)]
@@ -120,7 +123,7 @@ def _handled(service: str, spec: ListenerSpec, event: Event, told: Envelope) -> 
 
 
 def outcome(service: str) -> dict[str, Any]:
-    """Every row the service keeps, without the instants and random ids of this run."""
+    """Return every row of the service, without timestamps and random ids."""
     own = metadata_of(service)
     with begin(Actor.system(service)) as work:
         kept: dict[str, Any] = {
@@ -146,7 +149,7 @@ def _row(table: Any, row: Any) -> str:
 
 
 @pytest.mark.timeout(60 + 30 * ARRIVALS)
-def test_every_message_any_number_of_times_in_any_order_ends_as_if_once(service: str) -> None:
+def test_duplicated_and_reordered_events_give_the_same_result(service: str) -> None:
     heard = subscriptions(service)
     assert heard, "each service hears some other"
     start_anew(service, heard)
@@ -166,10 +169,10 @@ def test_every_message_any_number_of_times_in_any_order_ends_as_if_once(service:
         )
 
 
-def test_an_effect_that_happens_twice_is_seen(
+def test_comparison_detects_a_duplicated_effect(
     databases: Databases, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The comparison bites: a reaction that adds a row each time differs from once."""
+    """Tests the check itself, with a handler that adds a row on every delivery."""
     settings = {**databases.environment("cases"), "DATABASE_URL": databases.url("cases")}
     for key, value in settings.items():
         monkeypatch.setenv(key, value)

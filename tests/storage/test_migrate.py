@@ -1,4 +1,4 @@
-"""A database that is current is told so without loading what would change it."""
+"""Detecting an up-to-date database without loading the migrations."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.databases import fresh_database
         "DROP TABLE alembic_version",
     ],
 )
-def test_it_is_current_at_the_last_step_of_both_branches_alone(
+def test_database_is_current_only_at_the_head_of_both_branches(
     database_server: Description, change: str
 ) -> None:
     with fresh_database(database_server.superuser_url, "notify", "storage_migrate") as url:

@@ -17,14 +17,14 @@ from tests.storage.conftest import Databases
 from tests.support.databases import metadata_of
 
 pytestmark = pytest.mark.filterwarnings(
-    # alembic leaves an index with an operator class uncompared, and says so.
+    # Alembic warns that it skips indexes with an operator class.
     r"ignore:Expression #\d+ .* in index .* detected to include an operator clause:UserWarning"
 )
 SERVICES = ("identity", "cases", "documents", "notify")
 
 
 def described(service: str) -> MetaData:
-    """What the service's models and the chassis's describe, in one."""
+    """Return the combined metadata of the service's models and the chassis's."""
     both = MetaData()
     for metadata in (Outbox.metadata, metadata_of(service)):
         for table in metadata.sorted_tables:
@@ -39,9 +39,9 @@ def differs(
     found: TypeEngine[Any],
     described: TypeEngine[Any],
 ) -> bool | None:
-    """False for `text` where a model says a string without length: one and the same to PostgreSQL.
+    """Return False for `text` against an unbounded string, which PostgreSQL treats alike.
 
-    None leaves it to alembic.
+    Otherwise return None, which defers to Alembic.
     """
     unbounded = isinstance(described, String) and described.length is None
     return False if unbounded and isinstance(found, Text) else None
@@ -49,7 +49,7 @@ def differs(
 
 @contextmanager
 def migrated(url: str) -> Iterator[MigrationContext]:
-    """A look at what the migrations made."""
+    """Yield a migration context for the migrated database."""
     engine = create_engine(url)
     with engine.connect() as connection:
         yield MigrationContext.configure(connection, opts={"compare_type": differs})

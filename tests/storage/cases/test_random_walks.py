@@ -1,4 +1,4 @@
-"""People do what they like in any order: no case gets stuck, and no guard is passed by."""
+"""Random action sequences: no case gets stuck and no guard is bypassed."""
 
 from __future__ import annotations
 
@@ -180,7 +180,9 @@ LIFECYCLE_OF: dict[str, LifecycleName] = {
 
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("kind", ["RORM", "PASL-FETT", "FORH"])
-def test_the_buttons_tell_the_truth_along_any_way(desk: Desk, kind: str, seed: int) -> None:
+def test_offered_actions_match_allowed_actions_in_any_sequence(
+    desk: Desk, kind: str, seed: int
+) -> None:
     dice = Random(f"{kind}{seed}")
     case = desk.draft(kind)
     for _ in range(STEPS):
@@ -191,8 +193,10 @@ def test_the_buttons_tell_the_truth_along_any_way(desk: Desk, kind: str, seed: i
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_an_appeal_and_the_case_it_is_about_go_any_way_together(desk: Desk, seed: int) -> None:
-    """Somebody works in the one, somebody in the other; what the two say is the same throughout."""
+def test_appeal_case_and_decided_case_stay_consistent_in_any_sequence(
+    desk: Desk, seed: int
+) -> None:
+    """Random actions are applied to both cases, which must agree after every step."""
     dice = Random(f"KLAGE{seed}")
     decided = desk.decided(outcome=dice.choice(["refused", "approved"]))
     appeal = desk.draft("KLAGE", followed_case=decided.number)
@@ -214,7 +218,7 @@ def _time_passes(desk: Desk, dice: Random, often: float = 0.1) -> None:
 
 
 def _anything(desk: Desk, case: CaseView, dice: Random) -> None:
-    """Somebody tries something; it is done when its button is open, and refused when not."""
+    """Try a random action, and assert that it succeeds exactly when it is offered."""
     actor = dice.choice(PEOPLE)
     if actor.audience == "operator" and desk.look(case).submitted_at is None:
         return
@@ -235,7 +239,9 @@ def _anything(desk: Desk, case: CaseView, dice: Random) -> None:
 
 
 def _say_the_same(desk: Desk, appeal: CaseView, decided: CaseView) -> None:
-    """While the appeal is handled the decision waits for it, at the same place, and no longer."""
+    """Assert that the decided case has the appeal's state while the appeal is open, and only
+    then.
+    """
     its, theirs = desk.look(appeal), desk.look(decided)
     if theirs.appeal is None or theirs.appeal.case_id != appeal.case_id:
         return
@@ -249,7 +255,7 @@ def _say_the_same(desk: Desk, appeal: CaseView, decided: CaseView) -> None:
 
 
 def _taken_up_again(desk: Desk, appeal: CaseView) -> bool:
-    """An appeal that was opened again after it was settled is the utility's own matter."""
+    """Return whether the appeal was reopened. A reopened appeal is internal to the utility."""
     return "reopen" in [entry.action for entry in _history(desk, appeal)]
 
 
@@ -258,13 +264,13 @@ def _history(desk: Desk, case: CaseView) -> list[TimelineEntry]:
 
 
 NO_MOVES = ("create", "refer", "issue_letter")
-"""Entries that change nothing of where the case stands."""
+"""History actions that do not change the case's status."""
 
 
 def _agrees(desk: Desk, case: CaseView) -> None:
-    """At its end, and history, events and audit trail tell of the same moves.
+    """Assert that the case has ended and that history, events and audit log agree.
 
-    Of a case sent in other services hear once, when it is received.
+    Other services get one event for a submission, when the case is received.
     """
     lifecycle = LIFECYCLE_OF[case.type]
     ended = desk.look(case)
@@ -274,7 +280,7 @@ def _agrees(desk: Desk, case: CaseView) -> None:
     emits = {move.action: move.emits for move in LIFECYCLES[lifecycle]}
     promised = [emits[entry.action] for entry in entries if entry.action != "submit"]
     told = [event["told"] for event in desk.told() if event["case_id"] == case.case_id]
-    told = [name for name in told if name != "files_removed.v1"]  # goes with a move of a draft
+    told = [name for name in told if name != "files_removed.v1"]  # accompanies a draft action
     assert told[1:] == [f"{snake_case(name)}.v1" for name in promised]
     with begin(SYSTEM) as work:
         assert audit.breaks(work.session, f"case:{case.case_id}") == []
@@ -296,13 +302,13 @@ FORWARD = (
     "prepare_appeal",
     "reject_appeal",
 )
-"""The last for an appeal that came too late and that nobody let in."""
+"""The last action applies to a late appeal that was not admitted."""
 
 
 def _finish(desk: Desk, case: CaseView) -> None:
-    """From wherever it is, those whose turn it is can bring it to an end without side ways.
+    """Bring the case to a terminal status with the ordinary actions of the side it waits for.
 
-    Only a draft that lacks something, as an appeal of what is decided no more, is taken back.
+    Only an incomplete draft is withdrawn, such as an appeal of a decision that no longer exists.
     """
     for _ in range(12):
         for actor in (FIRM, CASEWORKER, APPROVER):

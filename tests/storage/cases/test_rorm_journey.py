@@ -1,4 +1,4 @@
-"""A rørleggermelding from draft to decision, told as its people live it."""
+"""The full workflow of a plumber's notice (rørleggermelding), from draft to decision."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ def test_from_draft_to_decision(desk: Desk) -> None:
     }
 
 
-def test_everything_is_told_and_audited(desk: Desk) -> None:
+def test_every_step_is_published_and_audited(desk: Desk) -> None:
     case = desk.assigned()
     desk.ask(ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit"), CASEWORKER)
     desk.ask(DecideCase(case_id=case.case_id), APPROVER)
@@ -133,7 +133,7 @@ def test_everything_is_told_and_audited(desk: Desk) -> None:
         assert audit.breaks(work.session, f"case:{case.case_id}") == []
 
 
-def test_the_receipt_says_what_was_answered(desk: Desk) -> None:
+def test_receipt_lists_the_answers(desk: Desk) -> None:
     desk.submitted(planned_start="2026-12-01", owner_mobile="99 99 99 99")
     received = desk.told("case_received")[0]
     shown = {label["nb"]: value for label, value in received["summary"]}
@@ -152,7 +152,7 @@ def test_the_receipt_says_what_was_answered(desk: Desk) -> None:
     assert places["Utvendig dimensjon"] not in others, "said alike in each"
 
 
-def test_the_timeline_shows_the_progress_but_not_the_utilitys_own_reasons(desk: Desk) -> None:
+def test_firms_timeline_shows_progress_but_no_internal_reasons(desk: Desk) -> None:
     case = desk.assigned()
     desk.ask(ProposeDecision(case_id=case.case_id, outcome="refused", text="Nei"), CASEWORKER)
     letter = LetterIssued(
@@ -183,7 +183,7 @@ def test_the_timeline_shows_the_progress_but_not_the_utilitys_own_reasons(desk: 
     assert for_staff[5].facts == {"outcome": "refused"}
 
 
-def test_numbers_follow_each_other_per_utility_and_year(desk: Desk) -> None:
+def test_case_numbers_are_sequential_per_utility_and_year(desk: Desk) -> None:
     numbers = [desk.submitted().number for _ in range(3)]
     year = clock.today().year
     assert numbers == [f"VA-{year}-{n:06d}" for n in (1, 2, 3)]

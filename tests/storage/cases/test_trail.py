@@ -1,4 +1,4 @@
-"""The chain of the trail, when one transaction writes several entries or takes some back."""
+"""The audit log's hash chain, with several entries per transaction and with savepoints."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def _partly_undone() -> None:
         _note(work, "kept")
 
 
-def test_entries_of_one_transaction_follow_those_of_the_one_before(desk: Desk) -> None:
+def test_entries_chain_across_transactions(desk: Desk) -> None:
     for _ in range(2):
         with begin(SYSTEM) as work:
             _note(work, "first")
@@ -40,7 +40,7 @@ def test_entries_of_one_transaction_follow_those_of_the_one_before(desk: Desk) -
     assert _length() == 4
 
 
-def test_what_a_savepoint_took_back_is_not_built_on(desk: Desk) -> None:
+def test_entries_rolled_back_to_a_savepoint_are_not_chained(desk: Desk) -> None:
     _partly_undone()
     assert _length() == 1
     _partly_undone()

@@ -1,4 +1,4 @@
-"""The same firms, people and codes at two utilities: what one does is nothing to the other."""
+"""Tenant isolation when two utilities have the same firms, people and codes."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ SLUK = {**WHO, "firm_id": "sluk", "orgnr": ORGNR, "name": "Sluk AS"}
 EVERYWHERE = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
 
 
-def test_a_merger_at_one_gives_away_no_case_or_order_at_the_other(
+def test_merger_at_one_utility_exposes_no_case_or_order_at_the_other(
     desk: Desk, approved: CaseView
 ) -> None:
     know(desk, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
@@ -70,7 +70,7 @@ def test_a_merger_at_one_gives_away_no_case_or_order_at_the_other(
     assert desk.refused(change, PRO).code == "RoleMissing"
 
 
-def test_a_firm_that_is_stopped_or_merged_at_one_takes_part_at_the_other(desk: Desk) -> None:
+def test_firm_suspended_or_merged_at_one_utility_can_take_part_at_the_other(desk: Desk) -> None:
     desk.hear(FirmSuspended(**SLUK, revision=3, reason="Mangler forsikring"), THEIR_SYSTEM)
     case = desk.assigned()
     joined(desk, case)
@@ -82,7 +82,7 @@ def test_a_firm_that_is_stopped_or_merged_at_one_takes_part_at_the_other(desk: D
     assert desk.look(case, PRO).standing == "read"
 
 
-def test_each_writes_in_the_language_the_firm_chose_there(desk: Desk) -> None:
+def test_firms_language_is_per_utility(desk: Desk) -> None:
     def asked_for_another_map() -> str:
         case = desk.submitted()
         desk.rejected(case, case.values["pipe_map"][0])
@@ -117,7 +117,7 @@ def test_an_exemption_at_one_is_not_shown_at_the_other(desk: Desk) -> None:
     assert [each.reason for each in desk.look(case).exemptions] == [FIRM.utility]
 
 
-def test_a_case_at_one_is_neither_counted_nor_warned_of_at_the_other(desk: Desk) -> None:
+def test_statistics_and_duplicate_warnings_are_per_utility(desk: Desk) -> None:
     desk.asked()
     counted = desk.ask(GetDeficiencyStatistics(), THEIR_CASEWORKER)
     assert (counted.cases_received, counted.cases_asked, counted.items) == (0, 0, [])
@@ -125,7 +125,7 @@ def test_a_case_at_one_is_neither_counted_nor_warned_of_at_the_other(desk: Desk)
     assert desk.ask(CheckCase(case_id=same_property.case_id), THEIR_FIRM).duplicates == []
 
 
-def test_a_misspelled_street_is_taken_for_one_of_the_utilitys_own(desk: Desk) -> None:
+def test_spelling_correction_uses_only_the_utilitys_own_streets(desk: Desk) -> None:
     ours = desk.submitted(properties=[{**PROPERTY, "address": "Eksempelveien 14"}])
     desk.submitted(actor=THEIR_FIRM, properties=[{**PROPERTY, "address": "Eksempelvein 14"}])
     desk.swept("learn_place_words")
@@ -144,7 +144,7 @@ def test_each_has_its_own_zone_of_the_same_code(desk: Desk) -> None:
     assert desk.ask(ListZones(), CASEWORKER).items == [ours]
 
 
-def test_a_crew_is_not_busy_with_the_order_of_its_namesake(desk: Desk, approved: CaseView) -> None:
+def test_crews_with_the_same_code_are_booked_independently(desk: Desk, approved: CaseView) -> None:
     desk.ask(SetZone(code="sentrum", name="Sentrum", ranges=EVERYWHERE), THEIR_ADMINISTRATOR)
     crews = SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")])
     for administrator in (ADMINISTRATOR, THEIR_ADMINISTRATOR):
@@ -155,7 +155,7 @@ def test_a_crew_is_not_busy_with_the_order_of_its_namesake(desk: Desk, approved:
     assert desk.ask(ordering(approved), FIRM).crew == "Lag 1"
 
 
-def test_versions_and_drafts_of_a_type_are_counted_for_each(desk: Desk) -> None:
+def test_type_versions_and_drafts_are_counted_per_utility(desk: Desk) -> None:
     ours = desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).source
     theirs = ours.replace("version: 1001", "version: 1005")
     desk.ask(PublishTypeVersion(source=theirs), THEIR_ADMINISTRATOR)
@@ -171,7 +171,7 @@ def _stage_theirs(desk: Desk, line: str) -> None:
     desk.ask(asked, THEIR_ADMINISTRATOR)
 
 
-def test_old_cases_are_read_explained_and_discarded_by_each_for_itself(desk: Desk) -> None:
+def test_legacy_rows_are_staged_mapped_and_discarded_per_utility(desk: Desk) -> None:
     word = ExplainLegacyWord(column="status", written="Ferdigattest", means="closed")
     desk.ask(word, ADMINISTRATOR)
     finished = ENDED.replace("Godkjent", "Ferdigattest")
@@ -184,7 +184,7 @@ def test_old_cases_are_read_explained_and_discarded_by_each_for_itself(desk: Des
     assert desk.ask(GetLegacyImport(), ADMINISTRATOR) == ours
 
 
-def test_an_old_number_is_taken_and_its_firm_known_at_one_utility_alone(desk: Desk) -> None:
+def test_legacy_numbers_and_firms_are_resolved_per_utility(desk: Desk) -> None:
     know(desk, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
     assert brought(desk, ENDED).done == 1
     _stage_theirs(desk, ENDED)
@@ -194,7 +194,7 @@ def test_an_old_number_is_taken_and_its_firm_known_at_one_utility_alone(desk: De
     assert desk.ask(ListCases(), THEIR_FIRM).items == [], "it has not been let in there"
 
 
-def test_two_that_bring_old_cases_over_at_once_get_each_their_own(desk: Desk) -> None:
+def test_concurrent_legacy_imports_stay_separate(desk: Desk) -> None:
     _stage_theirs(desk, ENDED)
     stage(desk, OPEN)
     for administrator in (ADMINISTRATOR, THEIR_ADMINISTRATOR):

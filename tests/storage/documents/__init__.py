@@ -1,1 +1,1 @@
-"""Operations, reactions, sweeps and the inspector of documents against a real database."""
+"""Tests of the documents service and its inspector against a real database."""

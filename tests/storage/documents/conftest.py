@@ -1,4 +1,4 @@
-"""An object store, a staging folder and a virus scanner of the tests' own."""
+"""Fixtures for a private object store, staging folder and virus scanner."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def _forget() -> None:
 
 @pytest.fixture(scope="session")
 def scanner() -> Iterator[VirusScanner]:
-    """Real, and with signatures of our own; whoever stops or teaches it starts it anew."""
+    """A real scanner with test signatures. A test that stops or reconfigures it must restart it."""
     scanner = VirusScanner()
     scanner.start()
     yield scanner
@@ -31,7 +31,7 @@ def scanner() -> Iterator[VirusScanner]:
 def store(
     database: str, scanner: VirusScanner, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[ObjectStore]:
-    """The service's database and its store, both empty."""
+    """An empty database and object store."""
     monkeypatch.setenv("OBJECT_STORE", f"folder:{tmp_path / 'objects'}")
     monkeypatch.setenv("STAGING_DIR", str(tmp_path / "staging"))
     monkeypatch.setenv("VIRUS_SCANNER", scanner.address)

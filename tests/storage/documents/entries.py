@@ -1,4 +1,4 @@
-"""What the utility puts in a journal and shields there, for the stories about it."""
+"""Helpers that add documents to a case's journal and shield them."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.inputs import oversized
 
 BASIS = "PERSONLIGE_FORHOLD"
 SECRET = "kvikksølvfunnet"
-"""A word of titles and file names that no firm may ever read."""
+"""A marker in titles and file names that no firm may see."""
 ARCHIVIST = SIRI.model_copy(update={"user_id": "aud", "roles": frozenset({"archivist"})})
 AUDITOR = SIRI.model_copy(update={"user_id": "rune", "roles": frozenset({"auditor"})})
 
@@ -27,7 +27,7 @@ def entered(
     actor: Actor = SIRI,
     **more: Any,
 ) -> DocumentView:
-    """A document of the utility's on the case, inspected."""
+    """Upload and inspect a document that the utility adds to the case."""
     entry = Entry(journal_type=journal_type, title=title, **more)
     name = f"{SECRET}.pdf"
     document = uploaded(store, oversized(2048), name, actor=actor, entry=entry)
@@ -36,7 +36,7 @@ def entered(
 
 
 def sent(store: ObjectStore, filename: str = f"{SECRET}-plan.pdf", actor: Actor = KARI) -> str:
-    """A file a firm has sent, inspected."""
+    """Upload, inspect and submit a firm's file, and return its id."""
     document = uploaded(store, oversized(2048), filename, actor=actor)
     inspect_next_file()
     send_in(document)
@@ -44,19 +44,19 @@ def sent(store: ObjectStore, filename: str = f"{SECRET}-plan.pdf", actor: Actor 
 
 
 def shield(document_id: str, actor: Actor = SIRI, ends_on: date | None = None) -> DocumentView:
-    """Kept from firms."""
+    """Shield the document from firms."""
     said = {"basis": BASIS, "reason": "Gjelder naboens helse.", "ends_on": ends_on}
     return ask(ShieldDocument(document_id=document_id, sure=True, **said), actor)
 
 
 def lift(document_id: str, actor: Actor = SIRI) -> DocumentView:
-    """Shown again."""
+    """Lift the document's shielding."""
     said = LiftShielding(document_id=document_id, reason="Naboen samtykker.")
     return ask(said, actor)
 
 
 def redacted(store: ObjectStore, document_id: str, title: str = "Plan uten navn") -> str:
-    """An edition for firms, inspected."""
+    """Upload and inspect a redacted edition for firms, and return its id."""
     entry = Entry(journal_type="X", title=title, redacts=document_id)
     edition = uploaded(store, oversized(2048), "sladdet.pdf", actor=SIRI, entry=entry)
     inspect_next_file()
@@ -64,10 +64,10 @@ def redacted(store: ObjectStore, document_id: str, title: str = "Plan uten navn"
 
 
 def at_once() -> Shield:
-    """A shield that holds from the first moment."""
+    """Return a shielding that applies from the upload."""
     return Shield(basis=BASIS, reason="Gjelder naboens helse.")
 
 
 def seen(actor: Actor = KARI) -> list[str]:
-    """Ids of the documents that somebody sees in the journal of the case."""
+    """Return the ids of the documents that `actor` sees in the case's journal."""
     return [document.document_id for document in journal(actor)]

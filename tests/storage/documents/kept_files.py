@@ -1,4 +1,4 @@
-"""Many accepted files at once, for stories about the store: inspecting each would take minutes."""
+"""Bulk creation of accepted files for object store tests. Inspecting each would take minutes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.inputs import oversized
 
 
 def keep(store: ObjectStore, *contents: bytes) -> list[str]:
-    """Documents of a case that was sent in, one for each content; gives the hashes."""
+    """Add one accepted document per content to a submitted case, and return the hashes."""
     hear(created(), submitted())
     first = uploaded(store, oversized(2048))
     inspect_next_file()
@@ -36,5 +36,5 @@ def keep(store: ObjectStore, *contents: bytes) -> list[str]:
 
 
 def path_of(folder: Path, sha256: str) -> Path:
-    """The file that holds the bytes."""
+    """Return the path of the stored object with this hash."""
     return folder / f"{content_key(sha256)}.object"

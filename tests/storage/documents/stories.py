@@ -1,4 +1,4 @@
-"""The people, the case and the files the stories are about, and how they are told."""
+"""Actors, events and upload helpers for the documents tests."""
 
 from __future__ import annotations
 
@@ -75,20 +75,20 @@ REACTIONS = {spec.event: spec.run for spec in declared(DocumentsService, Listene
 
 
 def ask(request: Request[Reply], actor: Actor = KARI) -> Reply:
-    """One call in a transaction of its own."""
+    """Run the operation in its own transaction."""
     with begin(actor) as work:
         return cast(Reply, OPERATIONS[type(request)](request, work))
 
 
 def hear(*events: Event, utility: str = UTILITY) -> None:
-    """Each event handled as from the inbox."""
+    """Deliver each event to its handler, as the inbox does."""
     for event in events:
         with begin(Actor.system("documents", utility)) as work:
             REACTIONS[type(event)](event, work)
 
 
 def about(revision: int, status: str, waiting_on: str = "utility", **more: Any) -> dict[str, Any]:
-    """The fields every event of the case has."""
+    """Return the fields common to all events of the case."""
     return {
         "case_id": CASE,
         "revision": revision,
@@ -112,12 +112,12 @@ def created() -> CaseCreated:
 
 
 def submitted() -> CaseAssigned:
-    """Any event says where its case stands."""
+    """Build an event that marks the case as submitted. Every case event carries the status."""
     return CaseAssigned(**about(2, "submitted"))
 
 
 def received(*documents: DocumentView) -> CaseReceived:
-    """Sent in with these files."""
+    """Build the `CaseReceived` event with these files."""
     zone = {"code": "S", "name": "Sone sør", "email": "sone@vann.example", "phone": "+4755567815"}
     return CaseReceived(
         **about(3, "received"),
@@ -163,7 +163,7 @@ def statement_given() -> StatementGiven:
 
 
 def whole_life() -> list[CaseEvent]:
-    """Every event of a case that ends with a decision, in the order they happened."""
+    """Return every event of a case that ends with a decision, in order."""
     return [
         created(),
         received(),
@@ -189,7 +189,7 @@ def announce(content: bytes, filename: str = "plan.pdf", **more: Any) -> UploadV
 
 
 def send(store: ObjectStore, upload: UploadView, content: bytes, *numbers: int) -> None:
-    """Put the parts where the gateway puts them; all of them when none is named."""
+    """Store the numbered parts as the gateway does, or all parts if no number is given."""
     for number in numbers or range(1, upload.parts + 1):
         start = (number - 1) * upload.part_size
         size = size_of_part(number, upload.size, upload.part_size)
@@ -204,14 +204,14 @@ def complete(upload: UploadView, actor: Actor = KARI, sha256: str | None = None)
 def uploaded(
     store: ObjectStore, content: bytes, filename: str = "plan.pdf", **more: Any
 ) -> DocumentView:
-    """A whole upload, in quarantine."""
+    """Complete an upload and leave the file in quarantine."""
     upload = announce(content, filename, **more)
     send(store, upload, content)
     return complete(upload, more.get("actor", KARI))
 
 
 def send_in(*documents: DocumentView) -> None:
-    """They go with a message to a case that was submitted."""
+    """Attach the documents to a message on the submitted case."""
     by = {"person_id": "kari", "name": "Kari Nordmann"}
     facts = {"message_id": "m", "kind": "notice", "side": "firm", "by": by}
     ids = [document.document_id for document in documents]
@@ -223,13 +223,13 @@ def journal(actor: Actor = KARI) -> list[DocumentView]:
 
 
 def told() -> list[str]:
-    """Types of the events told, in order."""
+    """Return the types of the published events, in order."""
     with begin(SYSTEM) as work:
         return list(work.session.scalars(select(Outbox.type).order_by(Outbox.sequence)))
 
 
 def sent_events(kind: str) -> list[dict[str, Any]]:
-    """What was told with the events of a type, in order."""
+    """Return the payloads of the published events of one type, in order."""
     with begin(SYSTEM) as work:
         found = select(Outbox.data).where(Outbox.type == kind).order_by(Outbox.sequence)
         return list(work.session.scalars(found))

@@ -1,4 +1,4 @@
-"""The canary, what is parked, and a model that agrees with its migration."""
+"""The canary, parked events, and agreement between models and migrations."""
 
 from __future__ import annotations
 
@@ -48,11 +48,11 @@ def park(event_id: str) -> None:
         inbox.note_failure(work.session, event_id, "ValueError", work.now)
 
 
-def test_the_canary_sings(store: ObjectStore) -> None:
+def test_canary_responds(store: ObjectStore) -> None:
     assert ask(Canary(), NOBODY).service == "documents"
 
 
-def test_an_administrator_sees_and_replays_what_is_parked_once(store: ObjectStore) -> None:
+def test_administrator_lists_parked_events_and_replays_one_once(store: ObjectStore) -> None:
     park("e1")
     (parked,) = ask(ListParked(), ADMINISTRATOR).items
     assert (parked.event_id, parked.problem) == ("e1", "ValueError")
@@ -65,7 +65,7 @@ def test_an_administrator_sees_and_replays_what_is_parked_once(store: ObjectStor
         ask(ReplayParked(event_id="e1"), ADMINISTRATOR)
 
 
-def test_others_are_not_shown_what_is_parked(store: ObjectStore) -> None:
+def test_other_roles_cannot_list_parked_events(store: ObjectStore) -> None:
     park("e1")
     with pytest.raises(RoleMissing):
         ask(ListParked(), SIRI)
@@ -74,7 +74,7 @@ def test_others_are_not_shown_what_is_parked(store: ObjectStore) -> None:
 
 
 def _other_type(*compared: Any) -> bool | None:
-    """PostgreSQL's `text` and `varchar` without a length are one type in two names."""
+    """Treat PostgreSQL's `text` and unbounded `varchar` as the same type."""
     in_database, in_model = compared[3], compared[4]
     if isinstance(in_database, TEXT) and isinstance(in_model, String):
         return False

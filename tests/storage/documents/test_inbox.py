@@ -1,4 +1,4 @@
-"""What is done about one received event leaves the others as they are."""
+"""Inbox state changes affect only the intended events."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LATER = NOON + timedelta(seconds=1)
 
 
 def heard(event_id: str, **state: Any) -> None:
-    """An event about Kari that is due at noon, unless the state says otherwise."""
+    """Insert an inbox event about Kari that is due at noon, unless `state` overrides that."""
     event = {"type": "person_changed.v1", "source": "identity", "aggregate": "kari", "sequence": 1}
     times = dict.fromkeys(("received_at", "next_attempt_at"), NOON)
     envelope = {"data": {"name": "Kari Nordmann"}}
@@ -27,7 +27,7 @@ def heard(event_id: str, **state: Any) -> None:
         work.session.add(Inbox(event_id=event_id, envelope=envelope, **(event | times | state)))
 
 
-def test_only_a_due_event_whose_last_attempt_said_nothing_has_crashed() -> None:
+def test_only_a_due_event_with_no_recorded_outcome_counts_as_crashed() -> None:
     heard("new")
     heard("handled", attempts=1, handled_at=NOON)
     heard("parked", attempts=1, parked_at=NOON)
@@ -38,7 +38,7 @@ def test_only_a_due_event_whose_last_attempt_said_nothing_has_crashed() -> None:
         assert [inbox.has_crashed(work.session, at) for at in (NOON, LATER)] == [False, True]
 
 
-def test_only_an_event_whose_last_attempt_is_over_is_parked() -> None:
+def test_event_is_parked_only_after_its_last_attempt_has_ended() -> None:
     heard("new")
     heard("handled", attempts=SPENT, handled_at=NOON)
     heard("under way", attempts=SPENT, next_attempt_at=LATER)
@@ -49,7 +49,7 @@ def test_only_an_event_whose_last_attempt_is_over_is_parked() -> None:
         assert work.session.scalars(parked).all() == ["spent"]
 
 
-def test_what_another_has_handled_is_neither_taken_again_nor_parked() -> None:
+def test_handled_event_is_neither_claimed_again_nor_parked() -> None:
     heard("handled", attempts=SPENT, handled_at=NOON)
     heard("waiting", attempts=SPENT)
     with begin(SYSTEM) as work:
@@ -57,7 +57,7 @@ def test_what_another_has_handled_is_neither_taken_again_nor_parked() -> None:
         assert not inbox.note_failure(work.session, "handled", "ValueError", NOON)
 
 
-def test_of_somebody_erased_only_what_is_handled_is_emptied() -> None:
+def test_erasure_clears_only_the_persons_handled_events() -> None:
     heard("handled", handled_at=NOON)
     heard("waiting")
     heard("another's", handled_at=NOON, aggregate="ola")

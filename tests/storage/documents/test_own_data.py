@@ -1,4 +1,4 @@
-"""What documents keeps of one person, and the trail of files and of who read them."""
+"""A user's export of their personal data, and the audit log of files and reads."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ AUDITOR = SIRI.model_copy(update={"user_id": "rita", "roles": frozenset({"audito
 
 @pytest.fixture
 def document_id(store: ObjectStore) -> str:
-    """A plan Kari sent and read, in a case that was sent in; and an upload that came to nothing."""
+    """A plan that Kari sent and read in a submitted case, plus an abandoned upload."""
     hear(created())
     document = uploaded(store, oversized(2048), "kumkort.pdf")
     inspect_next_file()
@@ -52,7 +52,7 @@ def document_id(store: ObjectStore) -> str:
     return document.document_id
 
 
-def test_a_person_takes_out_what_they_sent_and_read(document_id: str) -> None:
+def test_export_has_the_files_the_user_sent_and_read(document_id: str) -> None:
     entries = ask(ExportMine(), KARI).items
     [file] = [entry for entry in entries if entry.what == "file"]
     assert (file.about, file.details["filename"]) == (NUMBER, "kumkort.pdf")
@@ -68,7 +68,7 @@ def test_a_person_takes_out_what_they_sent_and_read(document_id: str) -> None:
     assert [*paged.items, *after.items] == entries
 
 
-def test_what_is_shielded_is_not_taken_out_by_who_sent_it(document_id: str) -> None:
+def test_export_omits_a_shielded_file_even_for_its_sender(document_id: str) -> None:
     shield(document_id)
     entries = ask(ExportMine(), KARI).items
     assert [entry for entry in entries if entry.what == "file"] == []
@@ -77,7 +77,7 @@ def test_what_is_shielded_is_not_taken_out_by_who_sent_it(document_id: str) -> N
     assert "kumkort.pdf" in str(ask(ExportMine(), KARI).items)
 
 
-def test_one_sees_what_one_did(document_id: str) -> None:
+def test_user_sees_their_own_activity(document_id: str) -> None:
     found = ask(ListActivity(), KARI)
     assert ask(ListDeeds(), KARI) == found
     assert found.items[0].tag == "document_read"
@@ -85,7 +85,7 @@ def test_one_sees_what_one_did(document_id: str) -> None:
     assert ask(ListActivity(), READER).items == []
 
 
-def test_the_trail_of_files_and_reads_is_for_auditor_and_administrator(document_id: str) -> None:
+def test_audit_log_of_files_and_reads_is_for_auditor_and_administrator(document_id: str) -> None:
     for reader in (AUDITOR, ADMINISTRATOR):
         found = ask(ListTrail(limit=100), reader)
         assert {chain.chain for chain in found.chains} == {f"case:{CASE}", f"reads:{CASE}"}
@@ -96,7 +96,7 @@ def test_the_trail_of_files_and_reads_is_for_auditor_and_administrator(document_
         ask(ListTrail(), SIRI)
 
 
-def test_the_files_of_a_draft_are_not_in_the_utilitys_trail(store: ObjectStore) -> None:
+def test_drafts_files_are_not_in_the_utilitys_audit_log(store: ObjectStore) -> None:
     hear(created())
     uploaded(store, b"%PDF-1.7 plan", "hemmelig.pdf")
     assert ask(ListTrail(limit=100), AUDITOR).items == []
@@ -105,7 +105,7 @@ def test_the_files_of_a_draft_are_not_in_the_utilitys_trail(store: ObjectStore) 
     assert [entry.tag for entry in found] == ["document_uploaded.v1"]
 
 
-def test_a_removed_file_and_what_one_did_on_the_other_side_are_not_taken_out(
+def test_export_omits_removed_files_and_activity_in_the_other_portal(
     store: ObjectStore,
 ) -> None:
     hear(created())

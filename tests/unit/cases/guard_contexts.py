@@ -1,4 +1,4 @@
-"""Contexts in which every guard is open, and one change that closes each."""
+"""Guard contexts in which every guard passes, and one change that makes each guard fail."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ ACTORS: dict[By, Actor] = {
 
 
 def open_context(lifecycle: LifecycleName, status: Status, by: By) -> GuardContext:
-    """Nothing stands in the way but the status itself."""
+    """Return a context in which only the status can block an action."""
     return GuardContext(
         actor=ACTORS[by],
         at=NOW,
@@ -51,18 +51,18 @@ def open_context(lifecycle: LifecycleName, status: Status, by: By) -> GuardConte
 
 
 OPENS: dict[str, AppealState] = {"appeal_late": "late", "appeal_sent_on": "sent_on"}
-"""Guards about appeals that want another state than the rest."""
+"""Appeal guards that need a different appeal state from the default."""
 
 
 def open_for(move: Transition, lifecycle: LifecycleName, status: Status) -> GuardContext:
-    """Nothing stands in the way of that move."""
+    """Return a context in which every guard of `move` passes."""
     now = open_context(lifecycle, status, move.by)
     states = [OPENS[guard] for guard in move.guards if guard in OPENS]
     return replace(now, appeal=states[0]) if states else now
 
 
 def closed(guard: str, now: GuardContext) -> GuardContext:
-    """The context with that guard closed and every other as it was."""
+    """Return the context with only `guard` failing."""
     actor = now.actor
     changes: dict[str, GuardContext] = {
         "may_write": replace(now, actor=actor.model_copy(update={"roles": frozenset({"reader"})})),

@@ -1,4 +1,4 @@
-"""Events that were on their way during an upgrade are understood by the release that hears them."""
+"""Events from an earlier release that are in flight during an upgrade can still be parsed."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ EARLIER: dict[str, Any] = {
 
 
 @pytest.mark.parametrize("kind", [DecisionProposed, ProposalDeclined])
-def test_an_earlier_event_keeps_its_facts(kind: type[CaseEvent]) -> None:
+def test_earlier_event_keeps_its_fields(kind: type[CaseEvent]) -> None:
     event = kind.model_validate(EARLIER)
     assert event.previous_firms == ["firm-0"]
     assert kind.model_validate(event.model_dump()) == event

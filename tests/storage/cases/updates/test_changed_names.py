@@ -1,4 +1,4 @@
-"""A new name, a merger or a caseworker's leaving: seen at once, written on the cases by and by."""
+"""Renames, mergers and departing caseworkers: visible at once, applied to cases in batches."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ WHO: dict[str, Any] = {
 
 @pytest.fixture(autouse=True)
 def _two_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A handful of cases is many."""
+    """Use a batch size of two, so that a few cases need several batches."""
     monkeypatch.setattr(updates, "BATCH_SIZE", 2)
 
 
@@ -72,7 +72,7 @@ def person(person_id: str, name: str, revision: int, **facts: Any) -> PersonChan
 
 
 def finish(desk: Desk) -> None:
-    """Rounds until nothing is left, and the last look at what came in late."""
+    """Run batches until none remain, including the final pass for late arrivals."""
     for _ in range(50):
         if not remaining():
             return
@@ -91,13 +91,13 @@ def found(desk: Desk, q: str, actor: Any = FIRM) -> set[str]:
 
 
 def times_renamed(desk: Desk, case: CaseView) -> int:
-    """As its history says."""
+    """Count the `firm_renamed` entries in the case's timeline."""
     timeline = desk.ask(GetTimeline(case_id=case.case_id), FIRM).items
     return [entry.action for entry in timeline].count("firm_renamed")
 
 
-def test_a_new_name_touches_a_few_cases_however_many_show_it(desk: Desk) -> None:
-    """The firm's own calls wait for no more than those."""
+def test_rename_handler_updates_at_most_one_batch_of_cases(desk: Desk) -> None:
+    """The firm's own requests wait for at most that batch."""
     cases = [desk.assigned() for _ in range(6)]
     desk.hear(renamed("Kran Nord AS", 2))
     desk.hear(person("nora", "Nora Ny", 2))
@@ -106,7 +106,7 @@ def test_a_new_name_touches_a_few_cases_however_many_show_it(desk: Desk) -> None
     assert len(touched) == 2
 
 
-def test_a_case_that_is_opened_again_has_the_names_of_today(desk: Desk) -> None:
+def test_reopened_case_gets_the_current_names(desk: Desk) -> None:
     case = desk.decided(outcome="refused")
     desk.hear(person("nora", "Nora Ny", 2))
     desk.hear(person("signe", "Signe Ny", 2))
@@ -121,7 +121,7 @@ def test_a_case_that_is_opened_again_has_the_names_of_today(desk: Desk) -> None:
     assert (told["contact"]["name"], told["caseworker"]["name"]) == ("Nora Ny", "Signe Ny")
 
 
-def test_running_cases_show_new_names_at_once_and_are_found_by_them_later(desk: Desk) -> None:
+def test_open_cases_show_new_names_at_once_and_are_searchable_by_them_later(desk: Desk) -> None:
     running = [desk.assigned() for _ in range(5)]
     desk.hear(renamed("Kran Nord AS", 2))
     desk.hear(person("nora", "Nora Ny", 2))
@@ -138,7 +138,7 @@ def test_running_cases_show_new_names_at_once_and_are_found_by_them_later(desk: 
     assert desk.told("firm_replaced") == [], "others know a firm by its id"
 
 
-def test_a_case_ends_with_the_names_of_its_last_day_and_keeps_them(desk: Desk) -> None:
+def test_ended_case_keeps_the_names_it_had_when_it_ended(desk: Desk) -> None:
     cases = [desk.assigned() for _ in range(4)]
     desk.hear(renamed("Kran Nord AS", 2))
     desk.hear(person("nora", "Nora Ny", 2))
@@ -158,7 +158,7 @@ def test_a_case_ends_with_the_names_of_its_last_day_and_keeps_them(desk: Desk) -
         assert times_renamed(desk, case) == 1
 
 
-def test_a_round_killed_in_the_middle_is_done_again_and_each_case_follows_once(
+def test_interrupted_batch_is_retried_and_updates_each_case_once(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     running = [desk.assigned() for _ in range(7)]
@@ -180,7 +180,7 @@ def test_a_round_killed_in_the_middle_is_done_again_and_each_case_follows_once(
     assert [times_renamed(desk, case) for case in running] == [1] * 7
 
 
-def test_a_case_somebody_works_on_holds_up_no_new_name_and_gets_it_too(desk: Desk) -> None:
+def test_locked_case_does_not_block_a_rename_and_is_updated_later(desk: Desk) -> None:
     busy, other = desk.assigned(), desk.assigned()
     with begin(CASEWORKER) as work:
         LockedCase.load(work, busy.case_id)
@@ -190,8 +190,8 @@ def test_a_case_somebody_works_on_holds_up_no_new_name_and_gets_it_too(desk: Des
     assert found(desk, "Kran Nord") == {busy.case_id, other.case_id}
 
 
-def test_a_merger_is_complete_whatever_is_sent_in_meanwhile(desk: Desk) -> None:
-    """The other firm has every case at once, and every case in its lists in the end."""
+def test_merger_includes_cases_submitted_while_it_runs(desk: Desk) -> None:
+    """The surviving firm can open every case at once; its lists are updated eventually."""
     drafts = [desk.draft() for _ in range(5)]
     ended = [desk.submitted() for _ in range(3)]
     for case in ended:
@@ -216,7 +216,7 @@ def test_a_merger_is_complete_whatever_is_sent_in_meanwhile(desk: Desk) -> None:
     assert {desk.look(case, STRANGER).firm.name for case in ended} == {FIRM.firm_name}
 
 
-def test_mergers_of_a_chain_end_the_same_in_either_order(desk: Desk) -> None:
+def test_chained_mergers_give_the_same_result_in_either_order(desk: Desk) -> None:
     further = FirmMerged(
         **{**WHO, "firm_id": STRANGER.firm_id, "orgnr": "312124718"},
         name="Sluk AS",
@@ -237,7 +237,7 @@ def test_mergers_of_a_chain_end_the_same_in_either_order(desk: Desk) -> None:
     }
 
 
-def test_all_cases_of_a_caseworker_who_left_come_back_to_the_queue(desk: Desk) -> None:
+def test_cases_of_a_caseworker_who_left_return_to_the_queue(desk: Desk) -> None:
     cases = [desk.assigned() for _ in range(5)]
     desk.hear(person("signe", "Signe Saker", 2, active=False))
     finish(desk)
@@ -246,12 +246,12 @@ def test_all_cases_of_a_caseworker_who_left_come_back_to_the_queue(desk: Desk) -
     assert desk.noted(cases[-1], "unassign", CASEWORKER) == [{"caseworker": "Signe Saker"}]
 
 
-def test_the_last_look_comes_after_every_token_has_run_out() -> None:
+def test_final_pass_runs_after_every_token_has_expired() -> None:
 
     assert timedelta(seconds=LIFETIME_SECONDS) < batches.FINAL_PASS_DELAY
 
 
-def test_who_is_no_caseworker_any_more_loses_their_running_cases_and_no_others(desk: Desk) -> None:
+def test_former_caseworker_loses_only_their_own_open_cases(desk: Desk) -> None:
     running, ended, anothers = desk.assigned(), desk.assigned(), desk.submitted()
     desk.ask(WithdrawCase(case_id=ended.case_id), FIRM)
     desk.ask(AssignCase(case_id=anothers.case_id), BOTH)
@@ -261,7 +261,7 @@ def test_who_is_no_caseworker_any_more_loses_their_running_cases_and_no_others(d
     assert [each and each.person_id for each in handled_by] == [None, "signe", "begge"]
 
 
-def test_mergers_of_a_chain_that_are_heard_in_turn_take_no_other_firm_along(desk: Desk) -> None:
+def test_chained_mergers_received_in_order_affect_no_other_firm(desk: Desk) -> None:
     third = STRANGER.model_copy(update={"firm_id": "tredje"})
     fourth = STRANGER.model_copy(update={"firm_id": "fjerde"})
     desk.hear(
@@ -277,7 +277,7 @@ def test_mergers_of_a_chain_that_are_heard_in_turn_take_no_other_firm_along(desk
     assert desk.refused(GetCase(case_id=apart.case_id), third).code == "CaseNotFound"
 
 
-def test_a_merger_brings_along_every_case_the_firm_had_lost(desk: Desk) -> None:
+def test_merger_includes_access_to_cases_transferred_away(desk: Desk) -> None:
     lost = [desk.assigned() for _ in range(3)]
     know(desk, "tredje", "314159209", name="Tredje AS")
     for case in lost:

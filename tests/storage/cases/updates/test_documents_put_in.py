@@ -1,4 +1,4 @@
-"""What the timeline says when the utility puts a document on a case, shields it and lifts that."""
+"""Timeline entries when the utility adds a document, shields it or lifts the shielding."""
 
 from __future__ import annotations
 
@@ -58,13 +58,13 @@ def lifted(case: CaseView, document_id: str, revision: int = 2) -> ShieldingLift
 
 
 def put_in(desk: Desk, case: CaseView, actor: Actor) -> list[str]:
-    """The documents the timeline says were put in the case."""
+    """Return the ids of the documents that the actor's timeline mentions."""
     entries = desk.ask(GetTimeline(case_id=case.case_id), actor).items
     named = [str(entry.facts.get("document_id", "")) for entry in entries]
     return [document_id for document_id in named if document_id]
 
 
-def test_it_stands_on_the_timeline_once_and_is_news_to_the_firm(desk: Desk) -> None:
+def test_added_document_is_on_the_timeline_once_and_unread_for_the_firm(desk: Desk) -> None:
     case = desk.assigned()
     desk.ask(MarkCaseSeen(case_id=case.case_id), FIRM)
     desk.later(minutes=1)
@@ -78,7 +78,7 @@ def test_it_stands_on_the_timeline_once_and_is_news_to_the_firm(desk: Desk) -> N
     assert "filename" not in told
 
 
-def test_what_is_shielded_was_never_put_in_for_firms(desk: Desk) -> None:
+def test_shielded_document_is_absent_from_the_firms_timeline(desk: Desk) -> None:
     case = desk.assigned()
     for event in (published(case), letter(case), shielded(case, "rapport"), shielded(case, "brev")):
         desk.hear(event)
@@ -89,7 +89,7 @@ def test_what_is_shielded_was_never_put_in_for_firms(desk: Desk) -> None:
     assert put_in(desk, case, FIRM) == ["brev"]
 
 
-def test_without_the_rule_the_timeline_gives_the_title_away(
+def test_without_the_filter_the_timeline_would_expose_the_title(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case = desk.assigned()

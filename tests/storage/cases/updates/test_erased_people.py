@@ -1,4 +1,4 @@
-"""A person erased at identity: known no more, while cases keep the name they were written with."""
+"""Erasing a person: their data is removed, but submitted cases keep the recorded name."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM
 
 
-def test_an_erased_caseworker_takes_no_case_and_stays_in_the_old_one(desk: Desk) -> None:
+def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(desk: Desk) -> None:
     case = desk.submitted()
     ivar = PersonChanged(
         person_id="ivar",
@@ -47,8 +47,8 @@ def test_an_erased_caseworker_takes_no_case_and_stays_in_the_old_one(desk: Desk)
     assert kept.name == "Ivar Innlegg"
 
 
-def test_no_trace_of_a_person_stays_where_nothing_was_sent(desk: Desk) -> None:
-    """A marker for a name: gone from drafts, views, read marks and what was heard of them."""
+def test_erased_person_leaves_no_trace_outside_submitted_cases(desk: Desk) -> None:
+    """A marker name must disappear from drafts, saved views, read receipts and received events."""
     marked = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
     draft = desk.draft(actor=marked)
     anothers = desk.draft()
@@ -103,12 +103,13 @@ def test_a_sent_case_keeps_the_name_it_was_sent_under(desk: Desk) -> None:
 
 
 KEEPS_NAMES = {"audit", "outbox", "idempotency", "case_history"}
-"""The trail and a case's history for good, as they were; events on their way and replies for
-repeated keys for 30 and 7 days."""
+"""Tables that retain names: the audit log and case history permanently, the outbox for 30 days, and
+idempotent replies for 7 days.
+"""
 
 
 def places_of(word: str) -> set[str]:
-    """Every table with a row that holds the word."""
+    """Return the tables in which any row contains `word`."""
     with begin(Actor.system("test")) as work:
         tables = work.session.scalars(
             text("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")

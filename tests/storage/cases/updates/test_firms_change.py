@@ -1,4 +1,4 @@
-"""Running cases follow their firm when it merges, is renamed or is stopped."""
+"""Open cases follow their firm when it is merged, renamed or suspended."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ SLUK = STRANGER
 
 @pytest.fixture
 def merged() -> FirmMerged:
-    """Muffe becomes one with Sluk."""
+    """The event that merges Muffe into Sluk."""
     return FirmMerged(
         **WHO, revision=5, into=SLUK.firm_id, into_orgnr="312124718", into_name="Sluk AS"
     )
 
 
-def test_running_cases_are_the_other_firm_s_with_their_history(
+def test_merger_moves_open_cases_and_their_history_to_the_other_firm(
     desk: Desk, merged: FirmMerged
 ) -> None:
     case = desk.assigned()
@@ -64,13 +64,13 @@ def test_running_cases_are_the_other_firm_s_with_their_history(
     assert len(desk.told("firm_replaced")) == 2, "told once"
 
 
-def test_a_late_token_of_the_former_firm_submits_nothing(desk: Desk, merged: FirmMerged) -> None:
+def test_old_token_of_the_merged_firm_cannot_submit(desk: Desk, merged: FirmMerged) -> None:
     desk.hear(merged)
     draft = desk.draft()
     assert desk.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "FirmNotApproved"
 
 
-def test_a_new_name_is_taken_over_by_running_cases(desk: Desk) -> None:
+def test_open_cases_get_the_firms_new_name(desk: Desk) -> None:
     case = desk.submitted()
     renamed = FirmChanged(
         **{**WHO, "name": "Muffe Nord AS"}, revision=4, status="approved", professions=["rorlegger"]
@@ -83,7 +83,7 @@ def test_a_new_name_is_taken_over_by_running_cases(desk: Desk) -> None:
     assert desk.look(case).firm.name == "Muffe Nord AS"
 
 
-def test_a_suspended_firm_answers_nothing_until_it_is_lifted(desk: Desk) -> None:
+def test_suspended_firm_cannot_answer_until_it_is_reinstated(desk: Desk) -> None:
     case = desk.asked()
     desk.hear(FirmSuspended(**WHO, revision=6, reason="Ubetalte gebyr"))
     look = desk.look(case)

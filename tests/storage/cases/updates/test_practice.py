@@ -1,4 +1,4 @@
-"""The cases of a practice are erased with all that happened to them; no others ever are."""
+"""Erasing a practice tenant removes its cases and their history, and no other tenant's."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ OF_A_CASE = ("case_history", "case_message", "submission", "letter_item", "clock
 
 
 def rows(table: str) -> int:
-    """How many it has."""
+    """Count the table's rows."""
     with begin(SYSTEM) as work:
         return int(work.session.execute(text(f"SELECT count(*) FROM {table}")).scalar_one())  # noqa: S608 - a name the test wrote
 
 
-def test_only_what_is_of_a_practice_is_erased(desk: Desk) -> None:
+def test_only_the_practice_tenants_data_is_erased(desk: Desk) -> None:
     real = asked_and_written_to(desk, FIRM)
     kept = {table: rows(table) for table in OF_A_CASE}
     asked_and_written_to(desk, PLAYER)
@@ -44,7 +44,7 @@ def test_only_what_is_of_a_practice_is_erased(desk: Desk) -> None:
 
 
 def asked_and_written_to(desk: Desk, firm: Actor) -> str:
-    """A case with a letter, an answer and a message."""
+    """Create a case with a letter, an answer and a message, and return its id."""
     staff = CASEWORKER.model_copy(update={"utility": firm.utility})
     case = desk.submitted("RORM", firm)
     desk.ask(SendMessage(case_id=case.case_id, text="Når kommer dere?"), firm)

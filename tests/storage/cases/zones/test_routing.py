@@ -1,4 +1,4 @@
-"""Each case reaches the zone that has its place, and somebody by name."""
+"""Routing of cases to a zone by location, and to the zone's default caseworker."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def zone(code: str = "sentrum", *ranges: ZoneRange, **said: Any) -> SetZone:
 
 @pytest.fixture
 def town(desk: Desk) -> Desk:
-    """A zone for the centre, whose caseworker is Signe; and Sara, who handles cases too."""
+    """Set up a central zone with Signe as its default caseworker, and a second caseworker, Sara."""
     desk.hear(person("signe", "Signe Saker", 1), SYSTEM)
     desk.hear(person("sara", "Sara Sak", 1), SYSTEM)
     desk.hear(person("adam", "Adam Admin", 1, staff_roles=["administrator"]), SYSTEM)
@@ -54,7 +54,7 @@ def town(desk: Desk) -> Desk:
     return desk
 
 
-def test_a_case_comes_to_its_zone_with_the_zones_caseworker_named(town: Desk) -> None:
+def test_case_is_routed_to_its_zone_and_default_caseworker(town: Desk) -> None:
     case = town.submitted()
     assert case.zone_contact is not None
     assert (case.zone, case.zone_contact.email) == ("sentrum", "sentrum@vann.example")
@@ -65,12 +65,12 @@ def test_a_case_comes_to_its_zone_with_the_zones_caseworker_named(town: Desk) ->
     assert taken.status == "in_progress"
 
 
-def test_a_caseworker_who_has_left_is_named_on_nothing(town: Desk) -> None:
+def test_caseworker_who_has_left_is_not_assigned(town: Desk) -> None:
     town.hear(person("signe", "Signe Saker", 2, active=False), SYSTEM)
     assert town.submitted().caseworker is None
 
 
-def test_a_point_on_the_map_decides_before_the_number(town: Desk) -> None:
+def test_coordinates_take_precedence_over_the_property_number(town: Desk) -> None:
     east, north = to_utm32(60.39, 5.32)
     square: list[Point] = [
         (east - 50, north - 50),
@@ -85,7 +85,7 @@ def test_a_point_on_the_map_decides_before_the_number(town: Desk) -> None:
     assert town.submitted().values["properties"] == [{**PROPERTY, "fnr": 0, "snr": 0}]
 
 
-def test_a_property_where_no_zone_has_anything_is_asked_about(town: Desk) -> None:
+def test_property_in_a_municipality_without_zones_gives_a_warning(town: Desk) -> None:
     east, north = to_utm32(60.39, 5.32)
     border: list[Point] = [(east - 50, north - 50), (east + 50, north - 50), (east, north + 50)]
     town.ask(zone("grense", polygons=[border]), ADMINISTRATOR)
@@ -96,7 +96,7 @@ def test_a_property_where_no_zone_has_anything_is_asked_about(town: Desk) -> Non
     assert (check.elsewhere, check.complete) == (["0301"], True), "a question, no obstacle"
 
 
-def test_a_corrected_property_takes_the_case_to_its_zone_when_it_is_accepted(town: Desk) -> None:
+def test_corrected_property_reroutes_the_case_when_accepted(town: Desk) -> None:
     town.ask(zone("vest", ZoneRange(kommunenr="4601", gnr_from=35, gnr_to=35)), ADMINISTRATOR)
     right = {"kommunenr": "4601", "gnr": 35, "bnr": 71, "address": "Eksempelveien 1"}
     case = town.assigned()
@@ -112,7 +112,7 @@ def test_a_corrected_property_takes_the_case_to_its_zone_when_it_is_accepted(tow
 
 
 def _corrected(desk: Desk, case: CaseView, field: str, value: Any) -> CaseView:
-    """The case after the firm was asked to put a field right, and did."""
+    """Request a correction of `field`, answer with `value` and return the case."""
     wrong = MissingItem(code="correct_field", text="Rett dette", target=field)
     asked = desk.ask(RequestInformation(case_id=case.case_id, missing=[wrong]), CASEWORKER)
     item = asked.deficiencies[-1].items[0].item_id
@@ -120,7 +120,7 @@ def _corrected(desk: Desk, case: CaseView, field: str, value: Any) -> CaseView:
     return desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
 
 
-def test_what_no_zone_has_is_distributed_by_hand(town: Desk) -> None:
+def test_case_outside_every_zone_is_routed_manually(town: Desk) -> None:
     case = town.submitted(properties=[{**PROPERTY, "gnr": 300}])
     assert (case.zone, case.zone_contact, case.caseworker) == ("fordeling", None, None)
     waiting = town.ask(ListCases(zone="fordeling"), CASEWORKER).items
@@ -137,7 +137,7 @@ def test_what_no_zone_has_is_distributed_by_hand(town: Desk) -> None:
     assert (last.action, last.facts["from"], last.facts["to"]) == ("route", "fordeling", "sentrum")
 
 
-def test_a_case_being_handled_keeps_its_caseworker_in_another_zone(town: Desk) -> None:
+def test_assigned_case_keeps_its_caseworker_when_rerouted(town: Desk) -> None:
     town.ask(zone("vest", default_caseworker="sara"), ADMINISTRATOR)
     case = town.assigned()
     moved = town.ask(RouteCase(case_id=case.case_id, zone="vest"), APPROVER)
@@ -146,7 +146,7 @@ def test_a_case_being_handled_keeps_its_caseworker_in_another_zone(town: Desk) -
     assert len(town.told("case_routed")) == 1, "the same again is no news"
 
 
-def test_to_a_colleague_and_to_nobody(town: Desk) -> None:
+def test_case_can_be_assigned_to_a_colleague_or_unassigned(town: Desk) -> None:
     case = town.assigned()
     names = [each.name for each in town.ask(ListCaseworkers(), CASEWORKER).items]
     assert names == ["Sara Sak", "Signe Saker"]
@@ -169,7 +169,7 @@ def test_to_a_colleague_and_to_nobody(town: Desk) -> None:
     assert town.refused(outsider, CASEWORKER).code == "NoSuchCaseworker"
 
 
-def test_many_cases_change_hands_at_once_and_each_is_told_of_once(town: Desk) -> None:
+def test_bulk_reassignment_publishes_one_event_per_case(town: Desk) -> None:
     ours = [town.assigned() for _ in range(2)]
     hers, gone = town.assigned(), town.assigned()
     town.ask(AssignCase(case_id=hers.case_id, person_id="sara"), CASEWORKER)
@@ -200,7 +200,7 @@ def test_many_cases_change_hands_at_once_and_each_is_told_of_once(town: Desk) ->
     assert town.look(ours[0], CASEWORKER).caseworker is None
 
 
-def test_administrators_set_zones_and_nobody_takes_anothers_range(town: Desk) -> None:
+def test_only_administrators_set_zones_and_ranges_cannot_be_shared(town: Desk) -> None:
     assert town.refused(zone("ny"), CASEWORKER).code == "RoleMissing"
     refusal = town.refused(zone("ny", CENTRE), ADMINISTRATOR)
     assert (refusal.code, refusal.facts["zone"]) == ("ZoneRangeTaken", "sentrum")
@@ -217,7 +217,7 @@ def test_administrators_set_zones_and_nobody_takes_anothers_range(town: Desk) ->
     assert [(each.name, each.ranges) for each in brief] == [("Sone ny", []), ("Sone sentrum", [])]
 
 
-def test_to_a_zone_that_exists_while_the_case_goes_on(town: Desk) -> None:
+def test_routing_needs_an_existing_zone_and_an_open_case(town: Desk) -> None:
     case = town.assigned()
     away = RouteCase(case_id=case.case_id, zone="borte")
     assert town.refused(away, CASEWORKER).code == "NoSuchZone"
@@ -229,7 +229,7 @@ def test_to_a_zone_that_exists_while_the_case_goes_on(town: Desk) -> None:
     assert town.refused(back, CASEWORKER).code == "ActionNotOpen"
 
 
-def test_a_page_from_before_a_colleagues_change_undoes_nothing_of_a_zone(town: Desk) -> None:
+def test_stale_page_cannot_overwrite_a_zone_change(town: Desk) -> None:
     opened = next(each for each in town.ask(ListZones(), EDITOR).items if each.code == "sentrum")
     reached = SetZoneContact(code="sentrum", phone="55 50 00 77", seen=opened.version)
     now = town.ask(reached, EDITOR)
@@ -245,7 +245,7 @@ def test_a_page_from_before_a_colleagues_change_undoes_nothing_of_a_zone(town: D
     assert (chain, by, facts["ranges"]) == ("zone:bergen:sentrum", "adam", [CENTRE.model_dump()])
 
 
-def test_an_editor_says_how_a_zone_is_reached(town: Desk) -> None:
+def test_editor_can_set_a_zones_contact_details(town: Desk) -> None:
     case = town.submitted()
     wanted = SetZoneContact(code="sentrum", phone="55 50 00 77", email="ny@vann.example")
     kept = town.ask(wanted, EDITOR)

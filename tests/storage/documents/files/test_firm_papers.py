@@ -1,4 +1,4 @@
-"""A firm's own papers: the way of all files, into a folder that no case stands behind."""
+"""A firm's own documents use the normal upload pipeline, in a folder without a case."""
 
 from __future__ import annotations
 
@@ -47,14 +47,14 @@ ADMIN = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
 
 
 def proof(store: ObjectStore, filename: str = "adk1.pdf") -> DocumentView:
-    """A certificate in quarantine."""
+    """Upload a certificate and leave it in quarantine."""
     asked = StartFirmUpload(filename=filename, size=len(PAPER))
     upload = ask(asked, ADMIN)
     send(store, upload, PAPER)
     return complete(upload, ADMIN)
 
 
-def test_it_is_inspected_like_any_file_and_gets_no_number(store: ObjectStore) -> None:
+def test_firm_document_is_inspected_and_gets_no_journal_number(store: ObjectStore) -> None:
     document = proof(store)
     assert (document.state, document.journal_number) == ("quarantined", None)
     assert document.case_id == firm_folder("firm-1", UTILITY)
@@ -64,7 +64,7 @@ def test_it_is_inspected_like_any_file_and_gets_no_number(store: ObjectStore) ->
         ask(OpenContent(document_id=document.document_id), REGISTRAR)
 
 
-def test_its_firm_and_the_registrar_see_it_and_nobody_else(store: ObjectStore) -> None:
+def test_only_the_firm_and_the_registrar_can_see_a_firm_document(store: ObjectStore) -> None:
     look = GetDocument(document_id=proof(store).document_id)
     for actor in (ADMIN, REGISTRAR):
         assert ask(look, actor).filename == "adk1.pdf"
@@ -75,16 +75,14 @@ def test_its_firm_and_the_registrar_see_it_and_nobody_else(store: ObjectStore) -
 
 
 @pytest.mark.parametrize("actor", [KARI, REGISTRAR, NOBODY])
-def test_only_the_firm_s_administrator_sends_one(store: ObjectStore, actor: Actor) -> None:
+def test_only_the_firms_administrator_can_upload(store: ObjectStore, actor: Actor) -> None:
     del store
     with pytest.raises(RoleMissing):
         ask(StartFirmUpload(filename="a.pdf", size=1), actor)
 
 
 @pytest.mark.parametrize("actor", [KARI, ADMIN])
-def test_the_way_of_a_case_s_files_does_not_lead_into_the_folder(
-    store: ObjectStore, actor: Actor
-) -> None:
+def test_case_operations_cannot_access_the_firms_folder(store: ObjectStore, actor: Actor) -> None:
     folder = proof(store).case_id
     asked = StartUpload(case_id=folder, filename="a.pdf", size=9, kind="ANNET")
     with pytest.raises(RoleMissing):
@@ -93,7 +91,9 @@ def test_the_way_of_a_case_s_files_does_not_lead_into_the_folder(
         ask(asked, STRANGER)
 
 
-def test_a_stranger_does_not_finish_it_and_a_program_is_no_paper(store: ObjectStore) -> None:
+def test_another_firm_cannot_complete_the_upload_and_executables_are_refused(
+    store: ObjectStore,
+) -> None:
     del store
     upload = ask(StartFirmUpload(filename="a.pdf", size=9), ADMIN)
     with pytest.raises(UploadNotFound):
@@ -102,7 +102,7 @@ def test_a_stranger_does_not_finish_it_and_a_program_is_no_paper(store: ObjectSt
         ask(StartFirmUpload(filename="a.exe", size=9), ADMIN)
 
 
-def test_the_papers_of_a_merged_firm_are_the_other_s(store: ObjectStore) -> None:
+def test_merged_firms_documents_pass_to_the_surviving_firm(store: ObjectStore) -> None:
     look = GetDocument(document_id=proof(store).document_id)
     hear(created())
     third = ADMIN.model_copy(update={"firm_id": "firm-3"})

@@ -1,4 +1,4 @@
-"""Photos of an emergency: from strangers, a few; seen by the duty centre of their utility alone."""
+"""Incident photos: anonymous uploads are limited, and only the utility's duty centre sees them."""
 
 from __future__ import annotations
 
@@ -57,13 +57,13 @@ PHOTO = jpeg_trench_photo()
 
 
 def photo(**more: Any) -> StartPhoto:
-    """As the gateway announces a stranger's."""
+    """Build the gateway's request for an anonymous photo upload."""
     facts = {"filename": "foto.jpg", "size": len(PHOTO), "utility": UTILITY, "source": "home"}
     return StartPhoto(**{"reference": REFERENCE, **facts, **more})
 
 
 def taken(store: ObjectStore, request: StartPhoto, sender: Actor = NOBODY) -> DocumentView:
-    """A whole photo, inspected."""
+    """Upload and inspect a photo."""
     upload = ask(request, sender)
     send(store, upload, PHOTO)
     document = complete(upload, sender)
@@ -72,7 +72,7 @@ def taken(store: ObjectStore, request: StartPhoto, sender: Actor = NOBODY) -> Do
     return document
 
 
-def test_a_strangers_photo_is_inspected_and_told_to_the_duty_centre_which_alone_sees_it(
+def test_anonymous_photo_is_inspected_and_visible_only_to_the_duty_centre(
     store: ObjectStore,
 ) -> None:
     at = Taken(at=NOON, lat=60.39, lon=5.32)
@@ -92,7 +92,7 @@ def test_a_strangers_photo_is_inspected_and_told_to_the_duty_centre_which_alone_
         ask(ListDocuments(case_id=REFERENCE), of_no_firm)
 
 
-def test_a_photo_that_is_none_is_told_of_and_one_nobody_wants_is_erased(store: ObjectStore) -> None:
+def test_invalid_photo_is_reported_and_an_unwanted_one_is_erased(store: ObjectStore) -> None:
     upload = ask(photo(), NOBODY)
     send(store, upload, bytes(len(PHOTO)))
     complete(upload, NOBODY)
@@ -109,7 +109,7 @@ def test_a_photo_that_is_none_is_told_of_and_one_nobody_wants_is_erased(store: O
         assert [each.id for each in documents.lock_removed(work.session, 9)] == [unwanted]
 
 
-def test_a_duty_officer_adds_one_by_name_at_their_own_utility(store: ObjectStore) -> None:
+def test_duty_officers_photo_is_attributed_and_stays_in_their_utility(store: ObjectStore) -> None:
     taken(store, photo(utility="utility-2"), VERA)
     assert [each["by"] for each in sent_events("photo_accepted.v1")] == ["Vera Vakt"]
     with pytest.raises(CaseUnknown):
@@ -119,7 +119,7 @@ def test_a_duty_officer_adds_one_by_name_at_their_own_utility(store: ObjectStore
             ask(photo(), other)
 
 
-def test_nothing_but_pictures_of_some_size_comes_this_way_and_they_come_no_other(
+def test_photo_uploads_are_limited_by_type_size_and_entry_point(
     store: ObjectStore,
 ) -> None:
     with pytest.raises(FileTypeNotAllowed):
@@ -140,7 +140,7 @@ def test_nothing_but_pictures_of_some_size_comes_this_way_and_they_come_no_other
         ("MAX_BYTES", 2 * len(PHOTO), {"source": "another", "reference": "A-222222"}),
     ],
 )
-def test_strangers_fill_neither_an_incident_nor_the_store(
+def test_anonymous_uploads_are_subject_to_quotas(
     store: ObjectStore,
     monkeypatch: pytest.MonkeyPatch,
     limit: str,
@@ -149,7 +149,7 @@ def test_strangers_fill_neither_an_incident_nor_the_store(
 ) -> None:
     del store
     monkeypatch.setattr(anonymous_quota, limit, most)
-    ask(photo(), VERA)  # the duty centre's own do not count
+    ask(photo(), VERA)  # duty officers' photos do not count
     for _ in range(2):
         ask(photo(), NOBODY)
     with pytest.raises(EnoughPhotos):
@@ -161,7 +161,7 @@ def test_strangers_fill_neither_an_incident_nor_the_store(
     ask(photo(**next_one), NOBODY)
 
 
-def test_a_picture_of_a_fault_is_for_administrators_until_the_report_is_forgotten(
+def test_fault_screenshot_is_for_administrators_until_the_report_is_purged(
     store: ObjectStore,
 ) -> None:
     document = taken(store, photo(reference="F-7K3M9Q"))

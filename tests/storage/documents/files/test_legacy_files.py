@@ -1,4 +1,4 @@
-"""Files of an earlier system's cases come in once, past the inspector, and to whom they concern."""
+"""Legacy case files are imported once, inspected, and visible to the right users."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CASE = "gammel"
 
 
 def brought(revision: int = 1, firm_id: str = "firm-1") -> LegacyCasesBrought:
-    """Cases tells of a case of 2019."""
+    """Build the cases service's event for an imported case from 2019."""
     facts = BroughtCase(
         case_id=CASE,
         revision=revision,
@@ -34,7 +34,7 @@ def brought(revision: int = 1, firm_id: str = "firm-1") -> LegacyCasesBrought:
 
 @pytest.fixture
 def folder(tmp_path: Path) -> Path:
-    """As somebody has gathered them."""
+    """A folder of legacy files to import."""
     for name in ("2019-1234/tegning.pdf", "2019-1234/Internt/notat.pdf", "1998-1/kart.pdf"):
         file = tmp_path / "gamle" / name
         file.parent.mkdir(parents=True, exist_ok=True)
@@ -48,7 +48,7 @@ def titles(actor: Actor) -> list[str]:
     return sorted(document.title for document in listed.items)
 
 
-def test_each_file_comes_once_and_internal_ones_stay_internal(
+def test_each_file_is_imported_once_and_internal_ones_stay_internal(
     store: ObjectStore, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     del store
@@ -69,13 +69,13 @@ def test_each_file_comes_once_and_internal_ones_stay_internal(
     assert "0 imported, 2 already imported" in capsys.readouterr().out
 
 
-def test_a_case_follows_its_newest_word(store: ObjectStore) -> None:
+def test_legacy_case_follows_its_newest_revision(store: ObjectStore) -> None:
     del store
     hear(brought(2), brought(1, firm_id="another"))
     assert titles(KARI) == []
 
 
-def test_no_file_is_brought_to_a_firms_papers_or_to_a_case_not_yet_received(
+def test_import_skips_firm_folders_and_cases_not_yet_received(
     store: ObjectStore, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     del store

@@ -1,4 +1,4 @@
-"""A file that came by mail is inspected like any other, and its sender's alone until it is sent."""
+"""Emailed files are inspected like uploads, and are private to the sender until submitted."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def mailed(document_id: str, filename: str, content: bytes, case_id: str = CASE)
     )
 
 
-def test_it_goes_the_way_of_all_files(store: ObjectStore) -> None:
+def test_emailed_file_is_inspected_like_an_upload(store: ObjectStore) -> None:
     del store
     hear(received())
     file, virus = mailed("d1", "fdv.pdf", pdf_fdv_separator()), mailed("d2", "a.exe", b"MZ")

@@ -1,4 +1,4 @@
-"""Files of what a utility publishes: inspected like all, and everybody's while their page is."""
+"""Public files are inspected like other uploads, and are readable while their page is public."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ BYTES: dict[PublicFileKind, tuple[str, bytes]] = {
 
 
 def inspected(store: ObjectStore, kind: PublicFileKind) -> DocumentView:
-    """Uploaded by an editor, and found to be what it says."""
+    """Upload a file as an editor and pass it through inspection."""
     filename, content = BYTES[kind]
     upload = ask(StartPublicFile(kind=kind, filename=filename, size=len(content)), EDITOR)
     send(store, upload, content)
@@ -60,7 +60,7 @@ def inspected(store: ObjectStore, kind: PublicFileKind) -> DocumentView:
 
 
 def on_page(*files: DocumentView, public: bool, removed: tuple[DocumentView, ...] = ()) -> None:
-    """Notify tells which files a post has, and whether anybody may read it."""
+    """Deliver the notify service's event with a news article's files and visibility."""
     hear(
         PublicFilesChanged(
             shown_on="news:fagdag",
@@ -71,7 +71,7 @@ def on_page(*files: DocumentView, public: bool, removed: tuple[DocumentView, ...
     )
 
 
-def test_anybody_reads_a_file_while_its_page_is_public(store: ObjectStore) -> None:
+def test_file_is_public_while_its_page_is_public(store: ObjectStore) -> None:
     picture, attachment = inspected(store, "picture"), inspected(store, "attachment")
     told = {each["document_id"]: each["reason"] for each in sent_events("public_file_inspected.v1")}
     assert told == {picture.document_id: None, attachment.document_id: None}
@@ -89,7 +89,7 @@ def test_anybody_reads_a_file_while_its_page_is_public(store: ObjectStore) -> No
     for reader in (NOBODY, KARI, NEIGHBOUR):
         assert ask(OpenPage(document_id=picture.document_id), reader).key
         assert ask(read, reader).filename == "program.pdf"
-    with pytest.raises(DocumentNotFound):  # it may say where it was taken
+    with pytest.raises(DocumentNotFound):  # the original may hold a location
         ask(OpenContent(document_id=picture.document_id), NOBODY)
     on_page(picture, attachment, public=False)
     with pytest.raises(DocumentNotFound):
@@ -99,7 +99,7 @@ def test_anybody_reads_a_file_while_its_page_is_public(store: ObjectStore) -> No
             public_files.set_public(
                 work.session, UTILITY, [attachment.document_id], since, revision
             )
-    with pytest.raises(DocumentNotFound):  # an older word, heard late
+    with pytest.raises(DocumentNotFound):  # a stale event, delivered late
         ask(read, NOBODY)
 
 
@@ -116,14 +116,14 @@ def test_a_file_of_a_case_never_becomes_public(store: ObjectStore) -> None:
     assert ask(GetDocument(document_id=secret.document_id)).state == "accepted"
 
 
-def test_what_left_its_page_or_never_came_onto_one_is_erased(
+def test_file_removed_from_its_page_or_never_used_is_erased(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hear(utility())
     kept, removed, forgotten = (inspected(store, "attachment") for _ in range(3))
     on_page(kept, removed, public=True)
     on_page(kept, public=True, removed=(removed,))
-    on_page(removed, public=True)  # an older word, heard late
+    on_page(removed, public=True)  # a stale event, delivered late
     for hidden in (removed, forgotten):
         with pytest.raises(DocumentNotFound):
             ask(OpenContent(document_id=hidden.document_id), NOBODY)

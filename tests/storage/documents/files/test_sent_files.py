@@ -1,4 +1,4 @@
-"""A file belongs to its case when it is sent: until then its writer has it, and may remove it."""
+"""A file joins its case when it is sent. Until then its uploader can see and remove it."""
 
 from __future__ import annotations
 
@@ -42,22 +42,20 @@ PHOTO = oversized(2048)
 
 
 def chosen(store: ObjectStore, actor: Actor = KARI) -> str:
-    """A file that passed inspection and that nobody has sent."""
+    """Upload and inspect a file without sending it, and return its id."""
     document_id = uploaded(store, PHOTO, actor=actor).document_id
     inspect_next_file()
     return document_id
 
 
 def answered(*document_ids: str) -> SupplementSent:
-    """An answer with these files."""
+    """Build a `SupplementSent` event with these files."""
     facts = about(8, "supplemented")
     return SupplementSent(**facts, letter=1, complete=True, document_ids=[*document_ids])
 
 
 @pytest.mark.parametrize("actor", [SIRI, COLLEAGUE])
-def test_a_file_that_was_only_chosen_is_seen_by_its_writer_alone(
-    store: ObjectStore, actor: Actor
-) -> None:
+def test_unsent_file_is_visible_only_to_its_uploader(store: ObjectStore, actor: Actor) -> None:
     hear(created(), submitted(), received())
     document_id = chosen(store)
 
@@ -68,14 +66,14 @@ def test_a_file_that_was_only_chosen_is_seen_by_its_writer_alone(
     assert ask(OpenContent(document_id=document_id)).size == 2048
 
 
-def test_the_files_of_a_draft_are_the_firms(store: ObjectStore) -> None:
+def test_drafts_files_are_visible_to_the_whole_firm(store: ObjectStore) -> None:
     hear(created())
     document_id = chosen(store)
     assert [each.document_id for each in journal(COLLEAGUE)] == [document_id]
     assert ask(OpenContent(document_id=document_id), COLLEAGUE).size == 2048
 
 
-def test_what_is_not_in_the_submitted_form_is_no_document_of_the_case(store: ObjectStore) -> None:
+def test_file_not_in_the_submitted_form_is_not_a_case_document(store: ObjectStore) -> None:
     hear(created())
     kept, removed = chosen(store), chosen(store)
     hear(received().model_copy(update={"document_ids": [kept]}))
@@ -85,7 +83,7 @@ def test_what_is_not_in_the_submitted_form_is_no_document_of_the_case(store: Obj
     assert removed not in numbers
 
 
-def test_a_sent_file_gets_its_number_once_and_at_that_moment(store: ObjectStore) -> None:
+def test_file_gets_its_journal_number_once_when_it_is_sent(store: ObjectStore) -> None:
     hear(created(), submitted(), received())
     first, second = chosen(store), chosen(store)
     hear(answered(second), answered(second), answered(second, first))
@@ -97,7 +95,7 @@ def test_a_sent_file_gets_its_number_once_and_at_that_moment(store: ObjectStore)
     assert [each["document_ids"] for each in entered] == [[second], [second, first]]
 
 
-def test_a_corrected_file_leads_to_its_next_version(store: ObjectStore) -> None:
+def test_replaced_file_links_to_its_next_version(store: ObjectStore) -> None:
     hear(created(), submitted(), received())
     first, second = chosen(store), chosen(store)
     hear(answered(first))
@@ -108,25 +106,25 @@ def test_a_corrected_file_leads_to_its_next_version(store: ObjectStore) -> None:
 
 
 def removed(*document_ids: str) -> FilesRemoved:
-    """They were taken out before anybody sent them."""
+    """Build a `FilesRemoved` event for unsent files."""
     return FilesRemoved(**about(0, "submitted"), document_ids=[*document_ids])
 
 
 def erased() -> int:
-    """One round of the sweep."""
+    """Run the erasure task once."""
     with begin(SYSTEM) as work:
         return erase_removed(work)
 
 
 def rows() -> tuple[int, int]:
-    """How many documents and uploads there are."""
+    """Count the documents and the uploads."""
     with begin(SYSTEM) as work:
         counted = [select(func.count()).select_from(table) for table in (Document, Upload)]
         documents, uploads = (work.session.scalars(each).one() for each in counted)
         return documents, uploads
 
 
-def test_a_removed_file_is_gone_at_once_and_its_bytes_with_the_next_sweep(
+def test_removed_file_is_hidden_at_once_and_erased_by_the_next_task_run(
     store: ObjectStore,
 ) -> None:
     hear(created(), submitted(), received())
@@ -142,7 +140,7 @@ def test_a_removed_file_is_gone_at_once_and_its_bytes_with_the_next_sweep(
     assert rows() == (0, 0)
 
 
-def test_bytes_another_document_has_too_stay_until_the_last_goes(store: ObjectStore) -> None:
+def test_shared_content_is_kept_until_its_last_document_is_removed(store: ObjectStore) -> None:
     hear(created())
     first, second = chosen(store), chosen(store)
     uploaded(store, oversized(4096))
@@ -151,13 +149,13 @@ def test_bytes_another_document_has_too_stay_until_the_last_goes(store: ObjectSt
     erased()
     assert ask(OpenContent(document_id=second)).sha256 == sha256(PHOTO)
     assert store.head(content_key(sha256(PHOTO))) is not None
-    uploaded(store, PHOTO, sha256=sha256(PHOTO))  # nobody has seen that it is what it says
+    uploaded(store, PHOTO, sha256=sha256(PHOTO))  # its checksum is not verified yet
     hear(removed(second))
     erased()
     assert store.head(content_key(sha256(PHOTO))) is None
 
 
-def test_what_was_sent_is_not_removed_by_any_event(store: ObjectStore) -> None:
+def test_no_event_removes_a_sent_file(store: ObjectStore) -> None:
     hear(created(), submitted(), received())
     document_id = chosen(store)
     hear(answered(document_id), removed(document_id))
@@ -175,7 +173,7 @@ def test_a_file_removed_during_inspection_leaves_no_bytes(store: ObjectStore) ->
     assert store.head(content_key(sha256(PHOTO))) is None
 
 
-def test_bytes_erased_while_an_equal_file_was_accepted_are_stored_again(
+def test_content_erased_while_an_identical_file_is_accepted_is_stored_again(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hear(created())
@@ -196,7 +194,7 @@ def test_bytes_erased_while_an_equal_file_was_accepted_are_stored_again(
     assert ask(OpenContent(document_id=document_id)).sha256 == sha256(PHOTO)
 
 
-def test_the_upload_of_a_removed_file_is_gone_too(store: ObjectStore) -> None:
+def test_removing_a_file_also_removes_its_upload(store: ObjectStore) -> None:
     hear(created())
     upload = announce(PHOTO)
     send(store, upload, PHOTO)

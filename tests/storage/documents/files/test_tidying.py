@@ -1,4 +1,4 @@
-"""Used keys are kept for a week, and events that are done with for thirty days."""
+"""Retention: seven days for idempotency keys and 30 days for processed events."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from tests.storage.documents.stories import NOON, SYSTEM, created, hear, receive
 
 
 def left_after(days: float) -> list[int]:
-    """How many keys, received events and own events there are when it has been tidied."""
+    """Purge as of `days` from now, and count the remaining keys, inbox rows and outbox rows."""
     with begin(SYSTEM) as work:
         tidy(work.session, NOON + timedelta(days=days))
         tables = (Idempotency, Inbox, Outbox)
         return [len(work.session.scalars(select(table)).all()) for table in tables]
 
 
-def test_each_is_forgotten_when_its_time_is_over(store: ObjectStore) -> None:
+def test_each_table_is_purged_after_its_retention_period(store: ObjectStore) -> None:
     hear(utility(), created(), received())
     event = {"type": "case_created.v1", "source": "cases", "aggregate": "case-1", "sequence": 1}
     times = dict.fromkeys(("received_at", "next_attempt_at", "handled_at"), NOON)

@@ -1,4 +1,4 @@
-"""A file's way from announcement to quarantine."""
+"""Uploads, from the start request to quarantine."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def test_a_file_arrives_in_parts_and_is_put_in_quarantine(store: ObjectStore) ->
     assert told() == ["document_uploaded.v1"]
 
 
-def test_an_interrupted_upload_goes_on_where_it_stopped(store: ObjectStore) -> None:
+def test_interrupted_upload_can_be_resumed(store: ObjectStore) -> None:
     hear(created())
     upload = announce(TWO_AND_A_HALF_PARTS)
     send(store, upload, TWO_AND_A_HALF_PARTS, 1, 3)
@@ -84,7 +84,7 @@ def test_an_interrupted_upload_goes_on_where_it_stopped(store: ObjectStore) -> N
     assert complete(upload).state == "quarantined"
 
 
-def test_a_part_of_another_size_has_not_arrived(store: ObjectStore) -> None:
+def test_part_of_the_wrong_size_counts_as_missing(store: ObjectStore) -> None:
     hear(created())
     upload = announce(PAPER)
     store.put(part_key(upload.upload_id, 1), [PAPER, b"for mye"])
@@ -105,7 +105,7 @@ def test_completing_twice_makes_one_document(store: ObjectStore) -> None:
     assert told() == ["document_uploaded.v1"]
 
 
-def test_two_promises_that_differ_are_refused(store: ObjectStore) -> None:
+def test_conflicting_checksums_are_refused(store: ObjectStore) -> None:
     hear(created())
     upload = announce(PAPER, sha256=sha256(PAPER))
     send(store, upload, PAPER)
@@ -118,7 +118,7 @@ def test_two_promises_that_differ_are_refused(store: ObjectStore) -> None:
     assert complete(again, sha256=sha256(PAPER)).state == "quarantined"
 
 
-def test_a_case_not_heard_of_is_unknown_until_it_is(store: ObjectStore) -> None:
+def test_case_is_unknown_until_its_event_is_received(store: ObjectStore) -> None:
     with pytest.raises(CaseUnknown):
         announce(PAPER)
 
@@ -134,7 +134,7 @@ def test_a_draft_is_unknown_to_all_but_its_firm(store: ObjectStore, actor: Actor
         announce(PAPER, actor=actor)
 
 
-def test_who_only_reads_sends_nothing(store: ObjectStore) -> None:
+def test_reader_cannot_upload(store: ObjectStore) -> None:
     hear(created())
 
     with pytest.raises(RoleMissing):
@@ -142,7 +142,7 @@ def test_who_only_reads_sends_nothing(store: ObjectStore) -> None:
 
 
 @pytest.mark.parametrize("actor", [STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY, NOBODY])
-def test_an_upload_is_its_firms_own(store: ObjectStore, actor: Actor) -> None:
+def test_upload_is_private_to_its_firm(store: ObjectStore, actor: Actor) -> None:
     hear(created(), submitted())
     upload = announce(PAPER)
     send(store, upload, PAPER)
@@ -162,7 +162,7 @@ def test_a_caseworkers_file_goes_out_to_the_firm(store: ObjectStore) -> None:
     assert [d.document_id for d in journal(KARI)] == [document.document_id]
 
 
-def test_a_colleague_may_finish_what_one_began(store: ObjectStore) -> None:
+def test_colleague_can_complete_an_upload(store: ObjectStore) -> None:
     hear(created())
     upload = announce(PAPER)
     send(store, upload, PAPER)
@@ -189,7 +189,7 @@ def test_a_file_over_its_limit_is_refused_before_it_is_sent(store: ObjectStore) 
 
 
 @pytest.mark.parametrize(("filename", "kind"), [("a.exe", "ANNET"), ("a.mp4", "FOTO"), ("a", "X")])
-def test_a_file_not_on_the_list_is_refused(store: ObjectStore, filename: str, kind: str) -> None:
+def test_disallowed_file_type_is_refused(store: ObjectStore, filename: str, kind: str) -> None:
     hear(created())
 
     with pytest.raises(FileTypeNotAllowed) as refused:
@@ -197,7 +197,7 @@ def test_a_file_not_on_the_list_is_refused(store: ObjectStore, filename: str, ki
     assert "pdf" in refused.value.facts["allowed"]
 
 
-def test_a_kind_that_is_no_code_becomes_any(store: ObjectStore) -> None:
+def test_malformed_kind_falls_back_to_annet(store: ObjectStore) -> None:
     hear(created())
 
     assert uploaded(store, PAPER, kind="<b>plan</b>").kind == "ANNET"
@@ -218,7 +218,7 @@ def test_an_upload_expires_after_a_day(store: ObjectStore, monkeypatch: pytest.M
     assert complete(finished).state == "quarantined"
 
 
-def test_the_journal_numbers_what_came_before_and_after_the_receipt(store: ObjectStore) -> None:
+def test_journal_numbers_files_sent_before_and_after_the_receipt(store: ObjectStore) -> None:
     hear(created())
     first, second = uploaded(store, PAPER), uploaded(store, PAPER)
     assert first.journal_number is None
@@ -239,7 +239,7 @@ def test_the_file_of_an_answer_names_its_item(store: ObjectStore) -> None:
     assert told() == ["document_uploaded.v1"]
 
 
-def test_an_empty_file_is_told_to_be_empty(store: ObjectStore) -> None:
+def test_empty_file_is_refused(store: ObjectStore) -> None:
     hear(created())
     with pytest.raises(FileEmpty):
         announce(b"", "bilde.jpg")

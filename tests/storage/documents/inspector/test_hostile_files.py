@@ -1,6 +1,7 @@
-"""Honest files of one firm beside the hostile ones of another, with all the inspector does.
+"""One firm's valid files are inspected promptly alongside another firm's malicious files.
 
-`BESIDE` says how many are hostile (default 100 in the suite; 1,000 in `make proofs`, with bombs).
+`BESIDE` sets the number of malicious files: 100 by default, and 1,000 with decompression bombs in
+`make proofs`.
 """
 
 from __future__ import annotations
@@ -42,15 +43,15 @@ from tests.unit.documents.samples import GOOD
 FILES = int(os.environ.get("BESIDE", "100"))
 SEED = os.environ.get("SEED", "20261124")
 AT_ONCE = 20
-"""Hostile files in one go, and an honest one behind them."""
+"""Malicious files per batch. One valid file follows each batch."""
 BOMB_EVERY = 200
-"""A photo that no reader gets through; each takes a place for all the time a file may have."""
+"""Interval between bombs: photos that occupy an inspector until the timeout."""
 LONGEST_WAIT_SECONDS = 5.0
 
 
 @contextmanager
 def inspecting() -> Iterator[None]:
-    """As many loops as the inspector has."""
+    """Run the configured number of inspector loops."""
     loops = [
         Loop(f"files-{n}", 0.05, inspect_next_file) for n in range(documents_settings().inspectors)
     ]
@@ -66,7 +67,7 @@ def inspecting() -> Iterator[None]:
 
 
 def send_together(store: ObjectStore, files: list[tuple[str, bytes]]) -> None:
-    """What `uploaded` does, with one transaction for all."""
+    """Upload the files like `uploaded`, but in one transaction."""
     with begin(KARI) as work:
         uploads = [
             start_upload(
@@ -82,14 +83,14 @@ def send_together(store: ObjectStore, files: list[tuple[str, bytes]]) -> None:
 
 
 def in_quarantine() -> int:
-    """Files without a verdict."""
+    """Count the files without a verdict."""
     waiting = select(func.count()).where(Document.state == "quarantined")
     with begin(SYSTEM) as work:
         return work.session.scalar(waiting) or 0
 
 
 def documents() -> list[Document]:
-    """All of them."""
+    """Return all document rows."""
     with begin(SYSTEM) as work:
         found = list(work.session.scalars(select(Document)))
         work.session.expunge_all()
@@ -97,7 +98,7 @@ def documents() -> list[Document]:
 
 
 @pytest.mark.timeout(120 + FILES)
-def test_no_honest_file_waits_for_hostile_ones(
+def test_valid_files_are_not_delayed_by_malicious_ones(
     store: ObjectStore, capsys: pytest.CaptureFixture[str]
 ) -> None:
     theirs = {"case_id": "case-2", "firm": {"firm_id": "firm-2", "name": "B", "orgnr": "1"}}

@@ -1,4 +1,4 @@
-"""The inspector takes files out of quarantine, whatever happens to it on the way."""
+"""The inspector gives every quarantined file a verdict, despite crashes and outages."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ SMALL = oversized(2048)
 
 
 class Killed(BaseException):
-    """The process is gone: nothing after this point runs."""
+    """Simulates the process being killed."""
 
 
 @pytest.fixture(autouse=True)
 def draft(store: ObjectStore) -> Iterator[None]:
-    """A case that takes files."""
+    """Create a case that accepts uploads."""
     hear(created())
     yield
     assert not documents_settings().staging_dir.exists() or not any(
@@ -76,7 +76,7 @@ def attempts() -> int:
         return work.session.scalars(select(Document.attempts)).one()
 
 
-def test_a_good_file_is_accepted_and_lies_under_its_hash(store: ObjectStore) -> None:
+def test_valid_file_is_accepted_and_stored_under_its_hash(store: ObjectStore) -> None:
     uploaded(store, PAPER)
 
     assert (inspect_next_file(), inspect_next_file()) == (1, 0)
@@ -88,7 +88,7 @@ def test_a_good_file_is_accepted_and_lies_under_its_hash(store: ObjectStore) -> 
 
 
 @pytest.mark.parametrize("case", list(TYPE_CONFUSION)[:4])
-def test_a_pretender_is_rejected_with_the_reason(store: ObjectStore, case: str) -> None:
+def test_disguised_file_is_rejected_with_the_reason(store: ObjectStore, case: str) -> None:
     filename, content, reason = TYPE_CONFUSION[case]
     uploaded(store, content, filename)
     inspect_next_file()
@@ -99,7 +99,7 @@ def test_a_pretender_is_rejected_with_the_reason(store: ObjectStore, case: str) 
     assert told()[-1] == "document_rejected.v1"
 
 
-def test_another_checksum_than_promised_is_rejected(store: ObjectStore) -> None:
+def test_checksum_mismatch_is_rejected(store: ObjectStore) -> None:
     upload = announce(SMALL)
     send(store, upload, SMALL)
     complete(upload, sha256=sha256(b"noe annet"))
@@ -136,7 +136,7 @@ def test_an_unclaimed_upload_is_cleared_when_it_has_expired(
 
 
 @pytest.mark.parametrize("where", ["inspect", "accept", "put"])
-def test_killed_anywhere_it_is_inspected_again(
+def test_file_is_inspected_again_after_a_crash_at_any_step(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch, where: str
 ) -> None:
     def die(*_: object) -> None:
@@ -161,7 +161,7 @@ def test_killed_anywhere_it_is_inspected_again(
     assert told() == ["document_uploaded.v1", "document_accepted.v1"]
 
 
-def test_a_file_is_one_inspectors_for_65_seconds_and_one_more_for_every_4_megabytes(
+def test_lease_lasts_65_seconds_plus_one_per_4_megabytes(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, PAPER)
@@ -176,7 +176,7 @@ def test_a_file_is_one_inspectors_for_65_seconds_and_one_more_for_every_4_megaby
     assert claims == [True, False, True]
 
 
-def test_a_file_that_ends_every_inspector_is_given_up_after_five(
+def test_file_that_crashes_the_inspector_is_rejected_after_five_attempts(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def die(*_: object) -> None:
@@ -194,7 +194,7 @@ def test_a_file_that_ends_every_inspector_is_given_up_after_five(
     assert (journal()[0].state, journal()[0].reason) == ("rejected", "unreadable")
 
 
-def test_a_step_that_breaks_counts_against_the_file(
+def test_failing_step_counts_as_an_attempt(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, SMALL)
@@ -205,7 +205,7 @@ def test_a_step_that_breaks_counts_against_the_file(
     assert attempts() == 1
 
 
-def test_a_sender_whose_files_take_long_makes_nobody_else_wait(store: ObjectStore) -> None:
+def test_slow_files_of_one_sender_do_not_block_others(store: ObjectStore) -> None:
     theirs = [uploaded(store, SMALL, f"{n}.pdf").document_id for n in range(3)]
     hear(submitted())
     other = uploaded(store, SMALL, "other.pdf", actor=SIRI).document_id
@@ -214,7 +214,7 @@ def test_a_sender_whose_files_take_long_makes_nobody_else_wait(store: ObjectStor
     assert [claim and claim.document_id for claim in claims] == [*theirs[:2], other, None]
 
 
-def test_a_store_that_is_away_does_not_count_against_the_file(
+def test_store_outage_does_not_count_as_an_attempt(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def away(*_: object) -> None:
@@ -277,7 +277,7 @@ def test_a_file_whose_bytes_were_erased_meanwhile_is_inspected_again(store: Obje
     assert b"".join(store.get(content_key(sha256(SMALL)))) == SMALL
 
 
-def test_the_same_file_twice_is_kept_once(store: ObjectStore) -> None:
+def test_identical_files_are_stored_once(store: ObjectStore) -> None:
     uploaded(store, SMALL)
     uploaded(store, SMALL, "kopi.pdf")
     inspect_next_file()
@@ -287,7 +287,7 @@ def test_the_same_file_twice_is_kept_once(store: ObjectStore) -> None:
     assert b"".join(store.get(content_key(sha256(SMALL)))) == SMALL
 
 
-def test_it_is_called_when_a_file_or_a_letter_waits(store: ObjectStore) -> None:
+def test_inspector_is_woken_when_a_file_or_letter_is_queued(store: ObjectStore) -> None:
     calls: Queue[None] = Queue()
     is_over = threading.Event()
 
@@ -298,7 +298,7 @@ def test_it_is_called_when_a_file_or_a_letter_waits(store: ObjectStore) -> None:
 
     with ThreadPoolExecutor(1) as thread:
         listening = thread.submit(listen_for_wakeups, heard)
-        calls.get(timeout=10)  # once it listens
+        calls.get(timeout=10)  # the listener has started
         uploaded(store, SMALL)
         calls.get(timeout=10)
         is_over.set()
@@ -306,7 +306,7 @@ def test_it_is_called_when_a_file_or_a_letter_waits(store: ObjectStore) -> None:
         assert isinstance(listening.exception(timeout=10), Killed)
 
 
-def test_it_tells_how_much_waits(store: ObjectStore) -> None:
+def test_quarantine_size_is_exported_as_a_metric(store: ObjectStore) -> None:
     from prometheus_client import REGISTRY
 
     uploaded(store, SMALL)
@@ -316,7 +316,7 @@ def test_it_tells_how_much_waits(store: ObjectStore) -> None:
     assert REGISTRY.get_sample_value("documents_in_quarantine") == 1
 
 
-def test_an_inspector_that_was_taken_over_neither_holds_the_file_nor_gives_it_back(
+def test_inspector_that_lost_its_lease_cannot_renew_or_release_it(
     store: ObjectStore,
 ) -> None:
     uploaded(store, SMALL)

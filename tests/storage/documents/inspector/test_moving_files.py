@@ -1,4 +1,4 @@
-"""Files are moved from a folder to a real S3 server and back while people use them."""
+"""Moving files between a folder and a real S3 server while they are in use."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ while mover.move_next():
 
 @pytest.fixture
 def use(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> Use:
-    """Give this process and those it starts another OBJECT_STORE."""
+    """Return a function that sets OBJECT_STORE for this process and its children."""
     del store
 
     def change(address: str) -> ObjectStore:
@@ -61,13 +61,13 @@ def use(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> Use:
 
 @pytest.fixture
 def addresses(store: ObjectStore, tmp_path: Path, s3_server: S3Server) -> tuple[str, str]:
-    """The folder that holds everything, and an empty bucket."""
+    """The addresses of the source folder and of an empty bucket."""
     del store
     return f"folder:{tmp_path / 'objects'}", s3_server.bucket(f"moved-{seeded.word(12)}".lower())
 
 
 def kill_after(files: int, seconds: float, moving: subprocess.Popen[bytes]) -> None:
-    """In the middle of the next one."""
+    """Kill the process while it moves the file that follows the first `files`."""
     with moving:
         assert moving.stdout is not None
         for _ in range(files):
@@ -85,7 +85,7 @@ def move_all(store: ObjectStore) -> None:
 
 @contextmanager
 def traffic(hashes: list[str]) -> Iterator[list[str]]:
-    """People open files and send new ones all the time; gives what was not as they had sent it."""
+    """Read and upload files continuously, and yield a list of the mismatches found."""
     wrong: list[str] = []
     is_over = threading.Event()
 
@@ -117,7 +117,7 @@ def traffic(hashes: list[str]) -> Iterator[list[str]]:
             user.join()
 
 
-def test_nothing_is_lost_there_or_back_under_traffic_and_kills(
+def test_moving_both_ways_loses_nothing_under_traffic_and_crashes(
     store: ObjectStore, addresses: tuple[str, str], use: Use
 ) -> None:
     chance = Random(7)
@@ -135,7 +135,7 @@ def test_nothing_is_lost_there_or_back_under_traffic_and_kills(
         assert [sha for sha in hashes if measure(alone.get(content_key(sha))).sha256 != sha] == []
 
 
-def test_an_upload_begun_before_is_finished_after(
+def test_upload_started_before_the_move_can_be_completed_after_it(
     store: ObjectStore, addresses: tuple[str, str], use: Use
 ) -> None:
     folder, bucket = addresses
@@ -153,7 +153,7 @@ def test_an_upload_begun_before_is_finished_after(
     assert [document.state for document in journal()] == ["accepted"]
 
 
-def test_staff_read_how_far_it_is_and_a_damaged_file_stays(
+def test_staff_see_the_progress_and_a_damaged_file_is_not_moved(
     store: ObjectStore,
     addresses: tuple[str, str],
     use: Use,

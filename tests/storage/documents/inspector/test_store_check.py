@@ -1,4 +1,4 @@
-"""Every night the store is compared with the journal, and staff read what was found."""
+"""The nightly integrity check of the object store against the journal, and its report."""
 
 from __future__ import annotations
 
@@ -36,18 +36,20 @@ Night = Callable[[float], StoredFiles]
 
 
 class Killed(BaseException):
-    """The process is gone: nothing after this point runs."""
+    """Simulates the process being killed."""
 
 
 @pytest.fixture
 def folder(store: ObjectStore, tmp_path: Path) -> Path:
-    """Where the store keeps its files."""
+    """The object store's directory."""
     return tmp_path / "objects"
 
 
 @pytest.fixture
 def night(monkeypatch: pytest.MonkeyPatch) -> Night:
-    """So many days from now everything that is due is looked at, a few files at a time."""
+    """Return a function that moves the clock by some days and runs the due checks in small
+    batches.
+    """
     began = clock.now()
     monkeypatch.setattr(check_store, "BATCH_SIZE", 7)
 
@@ -61,12 +63,12 @@ def night(monkeypatch: pytest.MonkeyPatch) -> Night:
 
 
 def grow_old(path: Path) -> None:
-    """As if it had been stored two days ago."""
+    """Set the file's modification time two days back."""
     then = path.stat().st_mtime - timedelta(days=2).total_seconds()
     os.utime(path, (then, then))
 
 
-def test_every_flipped_bit_is_found_within_the_nights_that_read_all(
+def test_every_flipped_bit_is_found_within_one_full_cycle(
     store: ObjectStore, folder: Path, night: Night, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     chance = Random(14)
@@ -85,7 +87,7 @@ def test_every_flipped_bit_is_found_within_the_nights_that_read_all(
     assert len(trail("file_damaged")) == 50
 
 
-def test_a_missing_file_is_told_to_its_utility_until_it_is_back(
+def test_missing_file_is_reported_to_its_utility_until_it_is_restored(
     store: ObjectStore, folder: Path, night: Night
 ) -> None:
     lost, *_ = keep(store, b"plan", b"snitt", b"notat")
@@ -105,7 +107,7 @@ def test_a_missing_file_is_told_to_its_utility_until_it_is_back(
     assert len(trail("file_missing")) == len(trail("file_whole_again")) == 1
 
 
-def test_what_a_firm_has_not_sent_is_counted_and_not_named(
+def test_unsent_files_are_counted_but_not_named(
     store: ObjectStore, folder: Path, night: Night
 ) -> None:
     [lost] = keep(store, b"kladd")
@@ -123,7 +125,7 @@ def test_what_a_firm_has_not_sent_is_counted_and_not_named(
     assert ask(GetStoredFiles(), ADMINISTRATOR).unsent == 0, "nobody misses a rejected file"
 
 
-def test_files_of_no_document_are_told_and_erased_after_a_month(
+def test_orphaned_files_are_reported_and_erased_after_a_month(
     store: ObjectStore, folder: Path, night: Night
 ) -> None:
     claimed, rejected = keep(store, b"plan", b"avvist")
@@ -151,7 +153,7 @@ def test_files_of_no_document_are_told_and_erased_after_a_month(
     assert trail("file_whole_again") == [], "what was claimed again was never broken"
 
 
-def test_a_round_goes_on_where_a_killed_one_was(
+def test_check_resumes_after_a_crash(
     store: ObjectStore, folder: Path, night: Night, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hashes = sorted(keep(store, *(b"%d" % number for number in range(30))))
@@ -190,7 +192,7 @@ def test_a_file_that_the_key_may_not_read_is_not_reported_as_damaged(
     assert trail("file_damaged") == []
 
 
-def test_a_store_that_is_away_has_lost_nothing(
+def test_store_outage_is_not_reported_as_data_loss(
     store: ObjectStore, night: Night, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def away(*_: object) -> None:
@@ -212,7 +214,7 @@ def test_a_store_that_is_away_has_lost_nothing(
     assert trail("file_damaged") == []
 
 
-def test_the_next_round_begins_at_one_in_the_coming_night() -> None:
+def test_next_check_starts_at_one_the_following_night() -> None:
     one = datetime(2023, 3, 14, 0, tzinfo=UTC)
     assert next_night(one - timedelta(hours=12)) == next_night(one - timedelta(minutes=1)) == one
     assert next_night(one) == one + timedelta(days=1)

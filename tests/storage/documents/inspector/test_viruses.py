@@ -1,4 +1,4 @@
-"""No file is served before the virus scanner has found nothing in all of it."""
+"""No file is served until the virus scanner has found all of it clean."""
 
 from __future__ import annotations
 
@@ -52,13 +52,13 @@ LATE = b"harmless today, known tomorrow"
 
 @pytest.fixture(autouse=True)
 def case(store: ObjectStore) -> None:
-    """One that takes files."""
+    """Create a case that accepts uploads."""
     hear(created(), submitted())
 
 
 @pytest.fixture
 def own_scanner(scanner: VirusScanner) -> Iterator[VirusScanner]:
-    """To be stopped and taught; the next test has it as it was."""
+    """A scanner that the test may stop or reconfigure. It is restarted afterwards."""
     yield scanner
     scanner.start()
 
@@ -69,14 +69,14 @@ def due_again() -> None:
 
 
 def inspect_all() -> dict[str, str | None]:
-    """Every file that is due; why each was refused, by its name."""
+    """Inspect all due files, and return the rejection reasons by file name."""
     while inspect_next_file():
         pass
     return {document.filename: document.reason for document in journal()}
 
 
 def served(document_id: str) -> list[Actor]:
-    """Who is given its bytes."""
+    """Return the actors who can download the document."""
     given = []
     for actor in (KARI, READER, SIRI, STRANGER):
         try:
@@ -87,7 +87,7 @@ def served(document_id: str) -> list[Actor]:
     return given
 
 
-def test_a_virus_is_found_wherever_it_hides_and_served_to_nobody(store: ObjectStore) -> None:
+def test_embedded_virus_is_found_and_the_file_is_never_served(store: ObjectStore) -> None:
     files = {f"{name}.pdf": content for name, content in INFECTED.items()}
     sent = [uploaded(store, content, name) for name, content in files.items()]
     send_in(*sent)
@@ -107,9 +107,9 @@ def test_an_edit_locked_pdf_is_accepted_and_still_scanned(
     assert inspect_all() == {"clean.pdf": None, "infected.pdf": "infected"}
 
 
-def test_what_cannot_be_looked_through_is_refused_with_the_reason(store: ObjectStore) -> None:
+def test_unscannable_file_is_rejected_with_the_reason(store: ObjectStore) -> None:
     locked = bytearray(zipped(PAPER))
-    locked[6] |= 1  # the bit that says so
+    locked[6] |= 1  # the ZIP encryption flag
     locked[locked.index(b"PK\x01\x02") + 8] |= 1
     files = {
         "deep.pdf": (nested(PAPER, 20), "nested"),
@@ -123,7 +123,7 @@ def test_what_cannot_be_looked_through_is_refused_with_the_reason(store: ObjectS
     assert inspect_all() == {name: reason for name, (_, reason) in files.items()}
 
 
-def test_a_file_larger_than_the_scanner_takes_is_refused(
+def test_file_over_the_scanners_size_limit_is_rejected(
     store: ObjectStore, own_scanner: VirusScanner
 ) -> None:
     own_scanner.start("StreamMaxLength 1M")
@@ -133,7 +133,7 @@ def test_a_file_larger_than_the_scanner_takes_is_refused(
     assert inspect_all() == {"large.pdf": "too_complex", "small.pdf": None}
 
 
-def test_while_the_scanner_is_away_files_wait_and_letters_do_not(
+def test_scanner_outage_delays_files_but_not_letters(
     store: ObjectStore, own_scanner: VirusScanner
 ) -> None:
     own_scanner.stop()
@@ -152,7 +152,7 @@ def test_while_the_scanner_is_away_files_wait_and_letters_do_not(
     assert {each.state for each in journal()} == {"accepted"}
 
 
-def test_no_file_is_sent_to_what_does_not_say_that_it_is_a_scanner(
+def test_no_file_is_sent_to_a_server_that_does_not_identify_as_a_scanner(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def all_is_well() -> None:
@@ -170,7 +170,7 @@ def test_no_file_is_sent_to_what_does_not_say_that_it_is_a_scanner(
 
 
 @pytest.mark.parametrize("lie", LIARS)
-def test_a_scanner_that_does_not_say_clearly_that_it_is_clean_keeps_it_in_quarantine(
+def test_ambiguous_scanner_reply_keeps_the_file_in_quarantine(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch, lie: str
 ) -> None:
     document = uploaded(store, PAPER)
@@ -189,7 +189,7 @@ def test_a_scanner_that_does_not_say_clearly_that_it_is_clean_keeps_it_in_quaran
         assert (row.attempts, row.leased_until > work.now) == (0, True)
 
 
-def test_no_more_of_a_file_is_sent_when_the_time_is_up(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_streaming_to_the_scanner_stops_at_the_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(virus_scanner, "SCAN_TIMEOUT_SECONDS", -1)
     pieces = iter([b"first", b"second"])
     with pytest.raises(virus_scanner.NoAnswer):
@@ -207,7 +207,7 @@ def test_a_slow_scanner_holds_up_one_file_and_one_inspector(
     def answer(connection: socket.socket) -> None:
         if not meanwhile:
             meanwhile.append({})
-            due_again()  # the lease it began with has ended
+            due_again()  # the initial lease has expired
             threading.Event().wait(0.3)
             while inspect_next_file():
                 pass
@@ -224,7 +224,7 @@ def test_a_slow_scanner_holds_up_one_file_and_one_inspector(
     assert told().count("document_accepted.v1") == 2
 
 
-def test_a_file_that_ends_the_scanner_lets_it_work_longer_and_longer(
+def test_file_that_crashes_the_scanner_is_retried_with_backoff(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, PAPER)
@@ -244,7 +244,7 @@ def test_a_file_that_ends_the_scanner_lets_it_work_longer_and_longer(
     assert pauses == [5, 60, 300, 600]
 
 
-def test_the_same_content_is_looked_at_once(
+def test_identical_content_is_scanned_once(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, PAPER, "a.pdf")
@@ -257,7 +257,7 @@ def test_the_same_content_is_looked_at_once(
     assert inspect_all() == {"a.pdf": None, "b.pdf": "infected", "c.pdf": None, "d.pdf": "infected"}
 
 
-def test_what_new_signatures_find_is_withdrawn_from_every_case(
+def test_file_found_by_new_signatures_is_withdrawn_from_every_case(
     store: ObjectStore, own_scanner: VirusScanner
 ) -> None:
     late, lost = pdf_with(LATE), oversized(4096)
@@ -285,7 +285,7 @@ def test_what_new_signatures_find_is_withdrawn_from_every_case(
     assert "Late.Finding" in found[sent[0].document_id]["finding"]
 
 
-def test_a_false_alarm_is_taken_back_by_better_signatures(
+def test_false_positive_is_reverted_by_newer_signatures(
     store: ObjectStore, own_scanner: VirusScanner
 ) -> None:
     sent = uploaded(store, pdf_with(LATE), "a.pdf")
@@ -304,7 +304,7 @@ def test_a_false_alarm_is_taken_back_by_better_signatures(
     assert told()[-1] == "document_accepted.v1"
 
 
-def test_a_finding_that_was_not_told_is_told_by_the_next_round(store: ObjectStore) -> None:
+def test_unpublished_finding_is_published_by_the_next_run(store: ObjectStore) -> None:
     uploaded(store, PAPER)
     inspect_all()
     with begin(SYSTEM) as work:  # the inspector was killed after the verdict
@@ -314,7 +314,7 @@ def test_a_finding_that_was_not_told_is_told_by_the_next_round(store: ObjectStor
     assert journal()[0].reason == "infected"
 
 
-def test_files_that_wait_for_their_first_look_go_before(
+def test_first_scans_take_priority_over_rescans(
     store: ObjectStore, own_scanner: VirusScanner
 ) -> None:
     uploaded(store, PAPER, "a.pdf")
@@ -327,7 +327,7 @@ def test_files_that_wait_for_their_first_look_go_before(
     assert Rescanner().take_next() == 1
 
 
-def test_what_no_document_has_is_forgotten(
+def test_scan_results_without_a_document_are_purged(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, PAPER, "a.pdf")

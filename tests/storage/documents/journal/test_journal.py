@@ -1,4 +1,4 @@
-"""The journal: what the utility puts in it itself, and what of it firms see."""
+"""The journal: entries that the utility adds, and which of them firms can see."""
 
 from __future__ import annotations
 
@@ -57,16 +57,16 @@ from tests.support.inputs import exe_named_pdf, oversized
 FJORD = FirmRef(firm_id="firm-2", name="Fjord Rør AS", orgnr="312124718")
 FJELL = FirmRef(firm_id="firm-1", name="Fjell Rør AS", orgnr="311153056")
 PER = STRANGER
-"""Of the other firm."""
+"""A user of the other firm."""
 
 
 def opened_case() -> None:
-    """A case in the utility's journal."""
+    """Create a received case, which has a journal."""
     hear(created(), submitted(), received())
 
 
 def of_every_kind(store: ObjectStore) -> None:
-    """The firm's files, the utility's, internal ones; some of each shielded."""
+    """Add incoming, outgoing and internal documents, and shield some of each."""
     opened_case()
     sent(store, "plan.pdf")
     shield(sent(store))
@@ -78,19 +78,19 @@ def of_every_kind(store: ObjectStore) -> None:
 
 
 def on_the_case(right: str) -> None:
-    """The other firm takes part."""
+    """Add the other firm as a party with the given right."""
     facts = about(20, "in_progress", parties={"firm-2": right})
     hear(PartyAnswered(**facts, party=FJORD, role="PRO", accepted=True))
 
 
 def given_to_another() -> None:
-    """The other firm has the case from now on."""
+    """Transfer the case to the other firm."""
     facts = about(20, "in_progress", previous_firms=["firm-1"])
     hear(FirmChangedOnCase(**{**facts, "firm": FJORD}, former=FJELL, reason="Byttet"))
 
 
 def less_internal_and_shielded() -> list[str]:
-    """What the utility's own list says that firms may see."""
+    """Return the ids in the staff's list that are neither internal nor shielded."""
     return [
         document.document_id
         for document in journal(SIRI)
@@ -99,7 +99,7 @@ def less_internal_and_shielded() -> list[str]:
 
 
 @pytest.mark.parametrize("actor", [KARI, READER])
-def test_the_firms_list_is_the_journal_less_internal_and_shielded(
+def test_firms_list_excludes_internal_and_shielded_documents(
     store: ObjectStore, actor: Actor
 ) -> None:
     of_every_kind(store)
@@ -109,28 +109,28 @@ def test_the_firms_list_is_the_journal_less_internal_and_shielded(
     assert SECRET not in json.dumps([document.model_dump(mode="json") for document in seen])
 
 
-def test_whoever_else_has_a_right_on_the_case_sees_no_more(store: ObjectStore) -> None:
+def test_other_parties_see_no_more_than_the_applicant(store: ObjectStore) -> None:
     of_every_kind(store)
     for right in ("read", "contribute"):
         on_the_case(right)
         assert [each.document_id for each in journal(PER)] == less_internal_and_shielded()
 
 
-def test_the_rule_stays_when_the_case_changes_firm(store: ObjectStore) -> None:
+def test_visibility_rule_holds_after_a_transfer(store: ObjectStore) -> None:
     of_every_kind(store)
     given_to_another()
     assert [each.document_id for each in journal(PER)] == less_internal_and_shielded()
     assert [each.title for each in journal(KARI)] == ["plan"], "what it sent, less what is shielded"
 
 
-def test_numbers_are_the_journals_own_and_firms_see_the_gaps(store: ObjectStore) -> None:
+def test_journal_numbers_are_stable_and_firms_see_the_gaps(store: ObjectStore) -> None:
     of_every_kind(store)
     assert [each.journal_number for each in journal(SIRI)] == [1, 2, 3, 4, 5, 6, 7]
     assert [each.journal_number for each in journal(KARI)] == [1, 3]
 
 
 def hidden(store: ObjectStore) -> list[str]:
-    """One of each kind no firm sees."""
+    """Add one document of each kind that is hidden from firms, and return their ids."""
     opened_case()
     return [
         entered(store, "N").document_id,
@@ -141,7 +141,7 @@ def hidden(store: ObjectStore) -> list[str]:
 
 
 def reached_by(actor: Actor, document_id: str) -> list[str]:
-    """Every way the actor gets to a document."""
+    """Return the ways in which `actor` can access the document."""
     ways = [each.document_id for each in journal(actor) if each.document_id == document_id]
     for look in (GetDocument(document_id=document_id), OpenContent(document_id=document_id)):
         try:
@@ -152,7 +152,7 @@ def reached_by(actor: Actor, document_id: str) -> list[str]:
     return ways
 
 
-def test_no_firm_reaches_what_is_hidden_by_any_way(store: ObjectStore) -> None:
+def test_no_operation_exposes_a_hidden_document_to_a_firm(store: ObjectStore) -> None:
     documents = hidden(store)
     on_the_case("contribute")
     for document_id in documents:
@@ -160,7 +160,7 @@ def test_no_firm_reaches_what_is_hidden_by_any_way(store: ObjectStore) -> None:
         assert reached_by(SIRI, document_id) == [document_id, "get_document", "open_content"]
 
 
-def test_without_the_rule_every_way_leads_there(
+def test_without_the_filter_every_operation_would_expose_it(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     documents = hidden(store)
@@ -174,7 +174,7 @@ def test_without_the_rule_every_way_leads_there(
         assert reached_by(KARI, document_id) == [document_id, "get_document", "open_content"]
 
 
-def test_a_document_put_on_the_case_bears_title_date_and_number(store: ObjectStore) -> None:
+def test_added_document_has_title_date_and_number(store: ObjectStore) -> None:
     opened_case()
     written = NOON.date()
     entered(store, "U", "Befaringsrapport", dated_on=written)
@@ -185,7 +185,7 @@ def test_a_document_put_on_the_case_bears_title_date_and_number(store: ObjectSto
     assert document.filename == f"{SECRET}.pdf"
 
 
-def test_what_came_on_paper_is_incoming_and_its_firm_sees_it(store: ObjectStore) -> None:
+def test_paper_document_is_incoming_and_visible_to_its_firm(store: ObjectStore) -> None:
     opened_case()
     entered(store, "I", "Nabovarsel", ARCHIVIST)
     [document] = journal(KARI)
@@ -199,7 +199,7 @@ def test_what_came_on_paper_is_incoming_and_its_firm_sees_it(store: ObjectStore)
     assert "document_published.v1" not in told(), "it is no news from the utility"
 
 
-def test_firms_are_told_once_when_it_has_passed_inspection(store: ObjectStore) -> None:
+def test_document_is_published_once_after_inspection(store: ObjectStore) -> None:
     opened_case()
     entry = Entry(journal_type="U", title="Befaringsrapport")
     uploaded(store, oversized(2048), actor=SIRI, entry=entry)
@@ -210,7 +210,7 @@ def test_firms_are_told_once_when_it_has_passed_inspection(store: ObjectStore) -
     assert told() == ["document_uploaded.v1", "document_accepted.v1", "document_published.v1"]
 
 
-def test_a_file_of_a_message_is_no_news_of_its_own(store: ObjectStore) -> None:
+def test_message_attachment_is_not_published_separately(store: ObjectStore) -> None:
     opened_case()
     uploaded(store, oversized(2048), actor=SIRI)
     inspect_next_file()
@@ -233,7 +233,7 @@ def test_the_utilitys_rejected_file_is_shown_to_no_firm(store: ObjectStore) -> N
 
 
 def outbox() -> str:
-    """All that was told to other services."""
+    """Return all outbox payloads as JSON."""
     with begin(SYSTEM) as work:
         rows = list(work.session.scalars(select(Outbox.data)))
     return json.dumps(rows, ensure_ascii=False)
@@ -242,7 +242,7 @@ def outbox() -> str:
 @pytest.mark.parametrize(
     "more", [{"journal_type": "N"}, {"journal_type": "X"}, {"shield": at_once()}]
 )
-def test_of_what_no_firm_sees_neither_title_nor_name_is_told(
+def test_events_omit_the_title_and_file_name_of_hidden_documents(
     store: ObjectStore, more: dict[str, Any]
 ) -> None:
     opened_case()
@@ -251,7 +251,7 @@ def test_of_what_no_firm_sees_neither_title_nor_name_is_told(
     assert SECRET not in outbox()
 
 
-def test_an_internal_document_waits_until_somebody_followed_it_up(store: ObjectStore) -> None:
+def test_internal_document_stays_pending_until_it_is_followed_up(store: ObjectStore) -> None:
     opened_case()
     document_id = entered(store, "N").document_id
     settle = SettleFollowUp(document_id=document_id)
@@ -266,7 +266,7 @@ def test_an_internal_document_waits_until_somebody_followed_it_up(store: ObjectS
 
 
 @pytest.mark.parametrize("journal_type", ["U", "X"])
-def test_nothing_else_waits_to_be_followed_up(store: ObjectStore, journal_type: Any) -> None:
+def test_other_entry_types_need_no_follow_up(store: ObjectStore, journal_type: Any) -> None:
     opened_case()
     document_id = entered(store, journal_type).document_id
     with pytest.raises(NothingToFollowUp):
@@ -274,7 +274,7 @@ def test_nothing_else_waits_to_be_followed_up(store: ObjectStore, journal_type: 
 
 
 @pytest.mark.parametrize("actor", [KARI, AUDITOR])
-def test_who_does_not_handle_the_case_enters_nothing(store: ObjectStore, actor: Actor) -> None:
+def test_only_case_handlers_can_add_entries(store: ObjectStore, actor: Actor) -> None:
     opened_case()
     entry = Entry(journal_type="X", title="Notat")
     asked = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)

@@ -1,4 +1,4 @@
-"""The journals of all cases, as whoever keeps the archive reads them."""
+"""The archivist's lists of journal entries across all cases."""
 
 from __future__ import annotations
 
@@ -30,7 +30,9 @@ def listed(view: JournalView, **more: object) -> list[str]:
     return [each.document.title for each in page.items]
 
 
-def test_each_list_holds_what_it_says(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_journal_view_lists_the_right_entries(
+    store: ObjectStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
     hear(utility(), created(), submitted(), received())
     soon = entered(store, "U", "Åpnes snart")
     late = entered(store, "U", "Åpnes om lenge")
@@ -75,7 +77,7 @@ def test_pages_follow_each_other_without_gap_or_repetition(store: ObjectStore) -
         ask(ListJournal(cursor="tull"), ARCHIVIST)
 
 
-def test_a_redacted_edition_and_what_has_no_number_are_no_entries(store: ObjectStore) -> None:
+def test_redacted_editions_and_unnumbered_documents_are_not_entries(store: ObjectStore) -> None:
     hear(utility(), created(), submitted())
     plan = sent(store, "plan.pdf")
     assert listed("period") == []

@@ -1,4 +1,4 @@
-"""Who may see a case's documents, and what is noted of it."""
+"""Read access to a case's documents, and its audit logging."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def test_the_firm_and_the_utility_read(store: ObjectStore, actor: Actor) -> None
     assert (opened.media_type, opened.filename) == ("application/pdf", "plan.pdf")
 
 
-def test_all_that_one_may_read_is_opened_at_once(store: ObjectStore) -> None:
+def test_all_readable_files_can_be_opened_in_one_request(store: ObjectStore) -> None:
     hear(created(), submitted())
     first, second = (document_id_of_an_accepted(store) for _ in range(2))
     refused = uploaded(store, exe_named_pdf())
@@ -84,7 +84,7 @@ def test_all_that_one_may_read_is_opened_at_once(store: ObjectStore) -> None:
 
 
 @pytest.mark.parametrize("actor", FOREIGN)
-def test_strangers_are_told_that_there_is_nothing(store: ObjectStore, actor: Actor) -> None:
+def test_outsiders_get_not_found(store: ObjectStore, actor: Actor) -> None:
     hear(created(), submitted())
     document_id = document_id_of_an_accepted(store)
 
@@ -105,7 +105,7 @@ def test_the_utility_does_not_see_a_draft(store: ObjectStore) -> None:
         ask(GetDocument(document_id=document_id), SIRI)
 
 
-def test_without_firm_or_utility_nothing_is_one_s_own() -> None:
+def test_empty_firm_or_utility_id_grants_no_access() -> None:
     """An empty id in a token must not match an empty id in a row."""
     for actor in (
         KARI.model_copy(update={"firm_id": ""}),
@@ -116,7 +116,7 @@ def test_without_firm_or_utility_nothing_is_one_s_own() -> None:
 
 
 @pytest.mark.parametrize("inspected", [False, True])
-def test_what_is_not_accepted_is_not_opened(store: ObjectStore, inspected: bool) -> None:
+def test_unaccepted_document_cannot_be_opened(store: ObjectStore, inspected: bool) -> None:
     hear(created())
     document = uploaded(store, exe_named_pdf())
     if inspected:
@@ -127,7 +127,7 @@ def test_what_is_not_accepted_is_not_opened(store: ObjectStore, inspected: bool)
     assert refused.value.facts == {"state": "rejected" if inspected else "quarantined"}
 
 
-def test_every_read_is_noted_with_who_and_what(store: ObjectStore) -> None:
+def test_every_read_is_audited_with_user_and_document(store: ObjectStore) -> None:
     hear(created(), submitted())
     document_id = document_id_of_an_accepted(store)
     for actor in (KARI, SIRI):
@@ -146,7 +146,7 @@ def test_an_unknown_case_and_document_are_not_found(store: ObjectStore) -> None:
         ask(GetDocument(document_id="none"))
 
 
-def test_somebody_of_the_firm_without_a_role_does_not_see_its_case(store: ObjectStore) -> None:
+def test_firm_member_without_a_role_cannot_see_the_case(store: ObjectStore) -> None:
     hear(created())
     with pytest.raises(CaseUnknown):
         ask(ListDocuments(case_id=CASE), KARI.model_copy(update={"roles": frozenset()}))

@@ -1,4 +1,4 @@
-"""Firms read a redacted edition where a shielded document would stand."""
+"""Firms see a redacted edition in place of a shielded document."""
 
 from __future__ import annotations
 
@@ -25,17 +25,17 @@ from tests.support.inputs import oversized
 
 @pytest.fixture(autouse=True)
 def opened_case(store: ObjectStore) -> None:
-    """A case in the utility's journal."""
+    """Create a received case, which has a journal."""
     hear(created(), submitted(), received())
 
 
 def listed(document_id: str) -> DocumentView:
-    """As staff see it."""
+    """Return the document as staff see it."""
     (found,) = [each for each in journal(SIRI) if each.document_id == document_id]
     return found
 
 
-def test_the_newest_edition_has_the_place_of_the_shielded_document(store: ObjectStore) -> None:
+def test_newest_edition_replaces_the_shielded_document(store: ObjectStore) -> None:
     plan = sent(store)
     shield(plan)
     assert seen() == []
@@ -58,7 +58,7 @@ def test_the_newest_edition_has_the_place_of_the_shielded_document(store: Object
     assert seen() == [plan, later]
 
 
-def test_only_what_is_shielded_has_one_and_staff_alone_put_it_there(store: ObjectStore) -> None:
+def test_only_staff_can_add_an_edition_and_only_to_a_shielded_document(store: ObjectStore) -> None:
     plan, note = sent(store), entered(store, "X").document_id
     with pytest.raises(NotShielded):
         redacted(store, plan)
@@ -84,7 +84,7 @@ def test_only_what_is_shielded_has_one_and_staff_alone_put_it_there(store: Objec
         )
 
 
-def test_an_edition_replaces_the_last_one_of_its_own_document_alone(store: ObjectStore) -> None:
+def test_edition_replaces_only_the_previous_one_of_the_same_document(store: ObjectStore) -> None:
     plan, section = sent(store), sent(store, "snitt.pdf")
     for each in (plan, section):
         shield(each)

@@ -1,4 +1,4 @@
-"""A letter that names a shielded file is kept from firms with it."""
+"""A letter that names a shielded file is shielded with it."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ from tests.support.inputs import oversized
 
 @pytest.fixture
 def file_id(store: ObjectStore) -> str:
-    """A file of the firm's, before the case is received."""
+    """A firm's file, sent before the case is received."""
     hear(created(), submitted())
     return sent(store, "tørr grøft æøå.pdf")
 
 
 def receipt_naming(filename: str) -> str:
-    """The receipt of the case, which lists what was sent in."""
+    """Issue a receipt that lists `filename`, and return its id."""
     label = {"nb": "Vedlegg", "nn": "Vedlegg", "en": "Attachment"}
     hear(utility(), received().model_copy(update={"summary": [(label, f"{filename}, annet.pdf")]}))
     [letter] = [each for each in journal(SIRI) if each.letter == "receipt"]
@@ -43,14 +43,14 @@ def receipt_naming(filename: str) -> str:
 
 
 def receipt_naming_again(filename: str) -> str:
-    """Another letter of the case, that names the file."""
+    """Issue a deficiency letter that names `filename`, and return its id."""
     hear(information_requested(f"Hva viser {filename}?"))
     assert write_next_letter() == 1
     [letter] = [each for each in journal(SIRI) if each.letter == "deficiency"]
     return letter.document_id
 
 
-def test_letters_that_name_the_file_go_and_come_back_with_it(file_id: str) -> None:
+def test_letters_naming_a_file_are_shielded_and_unshielded_with_it(file_id: str) -> None:
     letter_id = receipt_naming("tørr grøft æøå.pdf")
     [named_in] = ask(GetDocument(document_id=file_id), SIRI).named_in
     assert named_in.document_id == letter_id
@@ -62,7 +62,7 @@ def test_letters_that_name_the_file_go_and_come_back_with_it(file_id: str) -> No
     assert seen() == [file_id, letter_id]
 
 
-def test_letters_stay_that_name_another_or_are_to_stay(file_id: str) -> None:
+def test_letters_naming_another_file_or_opted_out_stay_visible(file_id: str) -> None:
     letter_id = receipt_naming("dyp-tørr grøft æøå.pdf")
     shield(file_id)
     assert seen() == [letter_id]
@@ -73,7 +73,7 @@ def test_letters_stay_that_name_another_or_are_to_stay(file_id: str) -> None:
     assert seen() == [letter_id, named]
 
 
-def test_a_neighbours_letter_takes_no_receipt_of_a_file_called_the_same(
+def test_shielding_a_namesake_file_does_not_shield_the_receipt(
     store: ObjectStore, file_id: str
 ) -> None:
     letter_id = receipt_naming("tørr grøft æøå.pdf")
@@ -85,9 +85,7 @@ def test_a_neighbours_letter_takes_no_receipt_of_a_file_called_the_same(
     assert seen() == [file_id, letter_id]
 
 
-def test_a_letter_comes_back_with_the_last_of_the_files_it_names(
-    store: ObjectStore, file_id: str
-) -> None:
+def test_letter_is_unshielded_with_the_last_file_it_names(store: ObjectStore, file_id: str) -> None:
     other = sent(store, "annet.pdf")
     letter_id = receipt_naming("tørr grøft æøå.pdf")
     shield(file_id)
@@ -98,9 +96,7 @@ def test_a_letter_comes_back_with_the_last_of_the_files_it_names(
     assert seen() == [file_id, other, letter_id]
 
 
-def test_files_and_letters_of_another_case_have_no_part_in_it(
-    store: ObjectStore, file_id: str
-) -> None:
+def test_files_and_letters_of_another_case_are_unaffected(store: ObjectStore, file_id: str) -> None:
     name = "tørr grøft æøå.pdf"
     letter_id = receipt_naming(name)
     another = (created(), submitted(), information_requested(f"Hva viser {name}?"))
@@ -113,7 +109,7 @@ def test_files_and_letters_of_another_case_have_no_part_in_it(
     assert [each.document_id for each in named_in] == [letter_id]
 
 
-def test_a_letter_shielded_for_its_own_sake_does_not_come_back_with_a_file(file_id: str) -> None:
+def test_directly_shielded_letter_is_not_unshielded_with_a_file(file_id: str) -> None:
     shield(receipt_naming("tørr grøft æøå.pdf"))
     shield(file_id)
     lift(file_id)

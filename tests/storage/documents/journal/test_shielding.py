@@ -1,4 +1,4 @@
-"""A document is kept from firms on a ground in law, and shown again."""
+"""Shielding a document from firms on a legal basis, and lifting the shielding."""
 
 from __future__ import annotations
 
@@ -69,12 +69,12 @@ from tests.support.inputs import exe_named_pdf, oversized
 
 @pytest.fixture(autouse=True)
 def opened_case(store: ObjectStore) -> None:
-    """A case in the utility's journal."""
+    """Create a received case, which has a journal."""
     hear(created(), submitted(), received())
 
 
 @pytest.mark.parametrize("actor", [SIRI, ARCHIVIST])
-def test_it_is_gone_for_the_firm_and_there_again_when_lifted(
+def test_shielded_document_is_hidden_from_the_firm_until_lifted(
     store: ObjectStore, actor: Actor
 ) -> None:
     own, theirs = sent(store), entered(store, "U").document_id
@@ -89,7 +89,7 @@ def test_it_is_gone_for_the_firm_and_there_again_when_lifted(
     assert [each.shielding for each in journal(SIRI)] == [None, None]
 
 
-def test_staff_read_on_what_ground_by_whom_and_until_when(store: ObjectStore) -> None:
+def test_staff_see_the_legal_basis_author_and_end_date(store: ObjectStore) -> None:
     last = clock.today() + timedelta(days=30)
     document_id = sent(store)
     shield(document_id, ends_on=last)
@@ -101,7 +101,7 @@ def test_staff_read_on_what_ground_by_whom_and_until_when(store: ObjectStore) ->
     assert held.ends_at == end_of_day(last)
 
 
-def test_both_are_in_the_trail_with_who_when_and_why(store: ObjectStore) -> None:
+def test_shielding_and_lifting_are_audited_with_user_time_and_reason(store: ObjectStore) -> None:
     document_id = sent(store)
     shield(document_id)
     lift(document_id, ARCHIVIST)
@@ -115,7 +115,7 @@ def test_both_are_in_the_trail_with_who_when_and_why(store: ObjectStore) -> None
         assert breaks(work.session, f"case:{CASE}") == []
 
 
-def test_the_firms_own_upload_names_it_no_more(store: ObjectStore) -> None:
+def test_firms_upload_does_not_reveal_a_shielded_document(store: ObjectStore) -> None:
     content = oversized(2048)
     upload = announce(content)
     send(store, upload, content)
@@ -131,7 +131,7 @@ def test_the_firms_own_upload_names_it_no_more(store: ObjectStore) -> None:
     assert complete(upload).document_id == document.document_id
 
 
-def test_without_the_rule_the_upload_gives_it_away(
+def test_without_the_filter_the_upload_would_reveal_it(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     content = oversized(2048)
@@ -150,14 +150,14 @@ def test_without_the_rule_the_upload_gives_it_away(
 
 
 def sweep_at(moment: datetime, monkeypatch: pytest.MonkeyPatch) -> int:
-    """One round of the clock at that instant."""
+    """Run the task that lifts expired shieldings at `moment`."""
     with monkeypatch.context() as patched:
         patched.setattr("services.chassis.clock.now", lambda: moment)
         with begin(Actor.system("documents")) as work:
             return journal_sweeps.lift_ended_shieldings(work)
 
 
-def test_the_midnight_after_the_last_day_shows_it_again(
+def test_shielding_ends_at_midnight_after_its_last_day(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     last = clock.today() + timedelta(days=10)
@@ -175,7 +175,7 @@ def test_the_midnight_after_the_last_day_shows_it_again(
     assert sweep_at(midnight + timedelta(days=400), monkeypatch) == 0
 
 
-def test_shielding_anew_changes_ground_and_end_and_keeps_what_was(
+def test_shielding_again_changes_basis_and_end_and_keeps_the_history(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     document_id = sent(store)
@@ -191,7 +191,7 @@ def test_shielding_anew_changes_ground_and_end_and_keeps_what_was(
     assert [entry.facts["basis"] for entry in trail("journal_kept.v1")] == ["SIKRING"]
 
 
-def test_shielded_from_the_start_it_is_news_first_when_it_is_shown(store: ObjectStore) -> None:
+def test_document_shielded_from_the_start_is_published_when_unshielded(store: ObjectStore) -> None:
     document_id = entered(store, "U", shield=at_once()).document_id
     assert seen() == []
     assert "document_published.v1" not in told()
@@ -212,7 +212,7 @@ def test_an_internal_document_stays_internal_when_its_shield_is_lifted(store: Ob
 
 
 @pytest.mark.parametrize("role", ["zone_operator", "auditor", "administrator", "duty_officer"])
-def test_who_has_another_errand_shields_nothing(store: ObjectStore, role: str) -> None:
+def test_other_staff_roles_cannot_shield(store: ObjectStore, role: str) -> None:
     document_id = sent(store)
     actor = SIRI.model_copy(update={"roles": frozenset({role})})
     with pytest.raises(RoleMissing):
@@ -227,7 +227,7 @@ def test_who_has_another_errand_shields_nothing(store: ObjectStore, role: str) -
 
 
 @pytest.mark.parametrize("actor", [KARI, OTHER_UTILITY])
-def test_to_others_there_is_nothing_to_shield(store: ObjectStore, actor: Actor) -> None:
+def test_firms_and_other_utilities_cannot_shield(store: ObjectStore, actor: Actor) -> None:
     document_id = sent(store)
     if actor is OTHER_UTILITY:
         with pytest.raises(DocumentNotFound):
@@ -243,7 +243,7 @@ def test_to_others_there_is_nothing_to_shield(store: ObjectStore, actor: Actor) 
 @pytest.mark.parametrize(
     ("said", "field"), [({"basis": "FORDI"}, "basis"), ({"ends_on": date(2020, 1, 1)}, "ends_on")]
 )
-def test_a_ground_off_the_list_or_a_day_that_has_passed_changes_nothing(
+def test_unknown_basis_or_past_end_date_is_refused(
     store: ObjectStore, said: dict[str, Any], field: str
 ) -> None:
     document_id = sent(store)
@@ -260,7 +260,7 @@ def test_a_ground_off_the_list_or_a_day_that_has_passed_changes_nothing(
 
 
 @pytest.mark.parametrize("inspected", [False, True])
-def test_only_what_has_passed_inspection_is_shielded_and_lifted(
+def test_only_accepted_documents_can_be_shielded_or_unshielded(
     store: ObjectStore, inspected: bool
 ) -> None:
     entry = Entry(journal_type="U", title="Notat", shield=at_once())
@@ -272,7 +272,7 @@ def test_only_what_has_passed_inspection_is_shielded_and_lifted(
             move(document.document_id)
 
 
-def test_what_is_not_shielded_is_not_lifted(store: ObjectStore) -> None:
+def test_lifting_requires_a_shielded_document(store: ObjectStore) -> None:
     document_id = sent(store)
     with pytest.raises(NotShielded):
         lift(document_id)
@@ -280,7 +280,7 @@ def test_what_is_not_shielded_is_not_lifted(store: ObjectStore) -> None:
         ask(LiftShielding(document_id="none", reason="Fordi"))
 
 
-def test_a_firms_own_paper_is_no_documents_of_a_case(store: ObjectStore) -> None:
+def test_firms_own_document_cannot_be_shielded(store: ObjectStore) -> None:
     admin = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
     content = oversized(2048)
     asked = StartFirmUpload(filename="adk1.pdf", size=len(content))
@@ -293,7 +293,7 @@ def test_a_firms_own_paper_is_no_documents_of_a_case(store: ObjectStore) -> None
         shield(document.document_id, both)
 
 
-def test_the_grounds_name_the_law_and_the_restriction_in_three_languages() -> None:
+def test_legal_bases_name_law_and_restriction_in_three_languages() -> None:
     found = ask(ListLegalBases(), SIRI).items
     assert BASIS in [basis.code for basis in found]
     for basis in found:
@@ -302,7 +302,7 @@ def test_the_grounds_name_the_law_and_the_restriction_in_three_languages() -> No
         assert basis.title.keys() == basis.restriction_title.keys() == {"nb", "nn", "en"}
 
 
-def test_what_the_firm_has_had_is_taken_from_it_only_when_that_is_meant(
+def test_shielding_a_document_the_firm_has_had_needs_confirmation(
     store: ObjectStore,
 ) -> None:
     document_id = entered(store, "U").document_id
@@ -316,7 +316,7 @@ def test_what_the_firm_has_had_is_taken_from_it_only_when_that_is_meant(
     ask(slip.model_copy(update={"reason": "Et annet ord"}), SIRI)
 
 
-def test_the_shield_of_a_rejected_file_does_not_run_out(
+def test_shielding_of_a_rejected_file_does_not_expire(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     until_tomorrow = at_once().model_copy(update={"ends_on": clock.today() + timedelta(days=1)})

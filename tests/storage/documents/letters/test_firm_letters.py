@@ -1,4 +1,4 @@
-"""What a registrar decides about a firm is a letter the firm can read."""
+"""A registrar's decision about a firm produces a letter that the firm can read."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ PROFESSIONS = ["rorlegger"]
 
 
 def decided(event: Event, *, audience: str = "operator") -> None:
-    """Identity has told it, with the name of whoever decided."""
+    """Deliver the identity service's decision event, with the registrar's name."""
     told_by = {"audience": audience, "name": "Frida Forvalter"}
     envelope = Envelope(
         id=seeded.identifier(),
@@ -81,11 +81,11 @@ def decided(event: Event, *, audience: str = "operator") -> None:
 
 
 def letters(actor: Actor = KARI, firm_id: str = "") -> list[DocumentView]:
-    """What the actor finds, newest first."""
+    """Return the firm letters visible to `actor`, newest first."""
     return ask(ListFirmLetters(firm_id=firm_id), actor).items
 
 
-def test_the_letter_of_a_decision_is_read_before_it_is_made(store: ObjectStore) -> None:
+def test_decision_letter_can_be_previewed(store: ObjectStore) -> None:
     decided(FirmApproved(**FIRM, professions=PROFESSIONS, revision=2))
     firm = {name: FIRM[name] for name in ("firm_id", "name", "orgnr")}
     asked = PreviewFirmLetter(**firm, decision="suspended", words="Tre grøfter utan melding.")
@@ -109,7 +109,7 @@ def text_of(store: ObjectStore, document: DocumentView, actor: Actor = KARI) -> 
 
 @pytest.fixture(autouse=True)
 def known(store: ObjectStore) -> None:
-    """The utility has told its name."""
+    """Deliver the utility's configuration, which has its name."""
     hear(utility())
 
 
@@ -144,7 +144,7 @@ def test_each_decision_is_a_letter_in_the_firms_language(
     assert told() == ["letter_issued.v1"]
 
 
-def test_the_firm_and_whoever_lets_firms_in_read_them_and_nobody_else(store: ObjectStore) -> None:
+def test_only_the_firm_and_registrars_can_read_the_letters(store: ObjectStore) -> None:
     decided(FirmRejected(**FIRM, revision=3, reason="Nei."))
     decided(FirmApproved(**FIRM, revision=5, professions=PROFESSIONS))
     titles = ["Føretaket er godkjent", "Føretaket er ikkje godkjent"]
@@ -159,13 +159,13 @@ def test_the_firm_and_whoever_lets_firms_in_read_them_and_nobody_else(store: Obj
     assert letters(REGISTRAR) == []
 
 
-def test_a_firm_known_from_before_was_not_decided_about(store: ObjectStore) -> None:
+def test_firm_approved_by_the_system_gets_no_letter(store: ObjectStore) -> None:
     del store
     decided(FirmApproved(**FIRM, revision=1, professions=PROFESSIONS), audience="system")
     assert letters() == []
 
 
-def test_it_stands_in_no_case(store: ObjectStore) -> None:
+def test_firm_letter_is_in_no_case_journal(store: ObjectStore) -> None:
     del store
     hear(created(), submitted())
     decided(FirmSuspended(**FIRM, revision=2, reason="Ubetalte gebyr."))

@@ -1,4 +1,4 @@
-"""Events become letters, once each, however often and in whatever order they come."""
+"""Each event produces one letter, regardless of duplicates and delivery order."""
 
 from __future__ import annotations
 
@@ -91,11 +91,11 @@ def due_again() -> None:
 
 @pytest.fixture(autouse=True)
 def known(store: ObjectStore) -> None:
-    """The utility, and a case that has been sent in."""
+    """Set up the utility and a submitted case."""
     hear(utility(), created(), submitted())
 
 
-def test_the_receipt_stands_in_the_journal(store: ObjectStore) -> None:
+def test_receipt_is_entered_in_the_journal(store: ObjectStore) -> None:
     hear(submitted(), received(uploaded(store, oversized(2048))))
 
     assert write_next_letter() == 0, "it is entered with the event"
@@ -130,7 +130,7 @@ def test_each_event_has_its_letter(
     assert "Eksempelveien 14, gnr. 164 bnr. 123" in text, "an address alone names no property"
 
 
-def test_a_letter_is_read_before_it_is_sent_as_the_firm_will_get_it(store: ObjectStore) -> None:
+def test_letter_preview_matches_what_the_firm_will_get(store: ObjectStore) -> None:
     hear(FirmApproved(**FIRM, revision=9, language="nn"))
     told_before = told()
     event = information_requested("Kvar går leidningen?")
@@ -151,7 +151,7 @@ def test_a_letter_is_read_before_it_is_sent_as_the_firm_will_get_it(store: Objec
         ask(ask_for.model_copy(update={"event": "case_closed.v1"}), SIRI)
 
 
-def test_a_letter_that_grows_goes_out_anew_with_what_is_open(store: ObjectStore) -> None:
+def test_extended_letter_is_reissued_with_its_open_items(store: ObjectStore) -> None:
     first = information_requested("Det første")
     answered = first.items[0].model_copy(update={"state": "answered"})
     joined = first.items[0].model_copy(update={"item_id": "i2", "number": 2, "text": "Det andre"})
@@ -164,7 +164,7 @@ def test_a_letter_that_grows_goes_out_anew_with_what_is_open(store: ObjectStore)
     assert "Det første" not in text_of(store, second.document_id)
 
 
-def test_an_event_heard_again_orders_no_second_letter(store: ObjectStore) -> None:
+def test_duplicate_event_creates_no_second_letter(store: ObjectStore) -> None:
     for _ in range(3):
         hear(received(), decision_recorded())
         while write_next_letter():
@@ -185,7 +185,7 @@ def test_a_letter_waits_for_its_letterhead(store: ObjectStore) -> None:
     assert write_next_letter() == 1
 
 
-def test_killed_between_object_and_row_it_is_written_once(
+def test_crash_between_object_and_row_writes_the_letter_once(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     class Killed(BaseException):
@@ -229,7 +229,7 @@ def test_two_writers_of_one_letter_enter_it_once(
     assert store.head(content_key(journal()[0].sha256)) is not None
 
 
-def test_a_letter_that_cannot_be_written_is_tried_again_and_lets_others_pass(
+def test_failing_letter_is_retried_and_does_not_block_others(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(*_: object) -> None:
@@ -271,7 +271,7 @@ def test_the_letter_is_in_the_firms_language(
     assert journal()[0].filename == filename
 
 
-def test_a_letter_names_the_zone_that_has_the_case_whatever_order_the_news_comes_in(
+def test_letter_names_the_current_zone_in_any_event_order(
     store: ObjectStore,
 ) -> None:
     north = {"code": "N", "name": "Sone nord", "email": "nord@vann.example", "phone": ""}
@@ -285,7 +285,7 @@ def test_a_letter_names_the_zone_that_has_the_case_whatever_order_the_news_comes
     assert "Sone nord" in text_of(store, statement.document_id)
 
 
-def test_an_older_name_of_the_utility_does_not_come_back(store: ObjectStore) -> None:
+def test_stale_event_does_not_restore_an_old_utility_name(store: ObjectStore) -> None:
     for sequence, name in ((8, "Nytt navn"), (7, "Gammelt navn")):
         with begin(SYSTEM) as work:
             work.cause = Envelope(
@@ -307,7 +307,7 @@ def test_an_older_name_of_the_utility_does_not_come_back(store: ObjectStore) -> 
     assert journal(KARI)[0].uploaded_by == "Nytt navn"
 
 
-def test_the_firms_words_stay_out_of_the_order_of_another_case(store: ObjectStore) -> None:
+def test_letter_job_contains_no_text_from_another_letter(store: ObjectStore) -> None:
     hear(received(), information_requested("Bare her"))
     with begin(SYSTEM) as work:
         jobs = work.session.scalars(select(LetterJob).order_by(LetterJob.revision)).all()
@@ -317,7 +317,9 @@ def test_the_firms_words_stay_out_of_the_order_of_another_case(store: ObjectStor
 
 
 def test_files_that_hang_every_reader_delay_no_letter(store: ObjectStore) -> None:
-    """The inspector never reads a stranger's file itself, so it is free to write."""
+    """The inspector never parses an untrusted file in its own process, so it can still write
+    letters.
+    """
     files = documents_settings().inspectors
     hear(created())
     sent = [uploaded(store, oversized(2048)) for _ in range(files - 1)]

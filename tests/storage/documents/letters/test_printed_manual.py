@@ -1,4 +1,4 @@
-"""The manual as one PDF: what stands in it is shown, with its pictures and where it leads."""
+"""The manual as one PDF, with its text, pictures and links."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ TEXT = """Velg **Bestill arbeid** under [Saker](/saker), #panic[nå].
 """
 
 
-def test_it_is_typeset_with_contents_links_and_pictures(store: ObjectStore) -> None:
+def test_manual_is_typeset_with_contents_links_and_pictures(store: ObjectStore) -> None:
     del store
     picture = io.BytesIO()
     Image.new("RGB", (800, 300), "#0b5c80").save(picture, "webp")

@@ -1,4 +1,4 @@
-"""A receipt stands in the journal from the event on; its PDF is made when somebody needs it."""
+"""A receipt is entered in the journal with its event; its PDF is rendered on demand."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ from tests.storage.documents.stories import (
 
 @pytest.fixture(autouse=True)
 def receipt(store: ObjectStore) -> DocumentView:
-    """Nobody has opened it."""
+    """A receipt that has not been opened yet."""
     del store
     hear(utility(), created(), submitted(), received())
     [entered] = journal()
@@ -54,12 +54,12 @@ def opened(document: DocumentView) -> OpenDocument:
 
 
 def forget_pdf() -> None:
-    """As after a process that died before it committed."""
+    """Clear the PDF's hash and size, as after a crash before the commit."""
     with begin(SYSTEM) as work:
         work.session.execute(update(Document).values(sha256=None, size=0))
 
 
-def test_the_first_to_open_it_has_it_made(store: ObjectStore, receipt: DocumentView) -> None:
+def test_pdf_is_rendered_on_first_open(store: ObjectStore, receipt: DocumentView) -> None:
     assert (receipt.state, receipt.size, receipt.sha256) == ("accepted", 0, "")
     content = opened(receipt)
     pdf = b"".join(store.get(content.key))
@@ -70,7 +70,7 @@ def test_the_first_to_open_it_has_it_made(store: ObjectStore, receipt: DocumentV
     assert told() == ["receipt_issued.v1"]
 
 
-def test_no_receipt_names_bytes_that_were_erased_as_they_were_stored(
+def test_receipt_never_refers_to_content_erased_while_being_stored(
     store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with monkeypatch.context() as erasing:
@@ -81,7 +81,7 @@ def test_no_receipt_names_bytes_that_were_erased_as_they_were_stored(
     assert store.head(opened(receipt).key)
 
 
-def test_no_letter_is_entered_whose_bytes_were_erased_as_they_were_stored(
+def test_letter_is_not_entered_if_its_content_was_erased_while_being_stored(
     store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hear(decision_recorded())
@@ -91,14 +91,14 @@ def test_no_letter_is_entered_whose_bytes_were_erased_as_they_were_stored(
     assert (journal(), told()) == ([receipt], ["receipt_issued.v1"])
 
 
-def test_making_it_again_gives_the_same_bytes(receipt: DocumentView) -> None:
+def test_rendering_again_gives_the_same_bytes(receipt: DocumentView) -> None:
     first = opened(receipt)
     forget_pdf()
     assert typeset_next_receipt() == 1
     assert opened(receipt) == first
 
 
-def test_many_who_open_it_at_once_have_it_made_once(
+def test_concurrent_opens_render_the_pdf_once(
     receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     together, made, typeset = threading.Barrier(4), [], issuing.typeset
@@ -118,7 +118,9 @@ def test_many_who_open_it_at_once_have_it_made_once(
     assert contents == [contents[0]] * 4
 
 
-def test_what_it_says_was_fixed_with_the_event(store: ObjectStore, receipt: DocumentView) -> None:
+def test_receipt_content_is_fixed_at_the_time_of_the_event(
+    store: ObjectStore, receipt: DocumentView
+) -> None:
     renamed = utility("Ny kommune").model_copy(update={"short_name": "Ny"})
     hear(renamed, FirmRegistered(**FIRM, municipality="Bergen", language="en", revision=9))
     text = text_of(store, receipt.document_id)
@@ -126,7 +128,7 @@ def test_what_it_says_was_fixed_with_the_event(store: ObjectStore, receipt: Docu
     assert "Kvittering på mottatt sak" in text
 
 
-def test_an_idle_machine_makes_those_nobody_opened(
+def test_unopened_receipts_are_rendered_when_the_machine_is_idle(
     receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "getloadavg", lambda: (99.0, 99.0, 99.0))
@@ -138,7 +140,7 @@ def test_an_idle_machine_makes_those_nobody_opened(
     assert opened(receipt).sha256 == made.sha256
 
 
-def test_it_is_shielded_like_any_other(receipt: DocumentView) -> None:
+def test_receipt_can_be_shielded(receipt: DocumentView) -> None:
     shield(receipt.document_id)
     assert journal(KARI) == []
     with pytest.raises(DocumentNotFound):

@@ -1,4 +1,4 @@
-"""A letter that is written anew takes the first one's place, and what the appeal body gets."""
+"""Reissued letters replace the original; the documents that the appeal body receives."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from tests.storage.documents.stories import (
 
 @pytest.fixture(autouse=True)
 def decided(store: ObjectStore) -> None:
-    """A case with its decision letter."""
+    """Create a case with its decision letter."""
     hear(utility(), created(), submitted(), decision_recorded())
     write_next_letter()
 
@@ -109,7 +109,7 @@ def test_the_appeal_body_gets_its_letter_first_and_nothing_internal(store: Objec
     assert len(ask(OpenCaseFiles(case_id=CASE), SIRI).items) == 6
 
 
-def test_it_replaces_no_other_kind_of_letter_and_none_of_another_case() -> None:
+def test_correction_replaces_no_other_kind_of_letter_or_other_cases_letter() -> None:
     another = (created(), submitted(), decision_recorded())
     hear(*(each.model_copy(update={"case_id": "case-2"}) for each in another))
     hear(information_requested())

@@ -34,7 +34,7 @@ def opened_case(store: ObjectStore) -> None:
 
 
 def pages_of(store: ObjectStore, **options: Any) -> list[str]:
-    """The text of each page of the staff's PDF."""
+    """Return the text of each page of the staff's PDF."""
     file = ask(BindCaseFiles(case_id=CASE, **options), SIRI)
     pages = PdfReader(io.BytesIO(b"".join(store.get(file.key)))).pages
     return [" ".join(page.extract_text().split()) for page in pages]
@@ -53,7 +53,9 @@ def test_the_pdf_marks_the_contents_entry_and_every_page(
     assert "oljeutskiller" in pages[-3]
 
 
-def test_the_pdf_without_them_lists_the_legal_basis_and_no_title(store: ObjectStore) -> None:
+def test_pdf_without_shielded_documents_lists_the_legal_basis_and_no_title(
+    store: ObjectStore,
+) -> None:
     hidden = arrived(store, pdf_fdv_separator(), f"{SECRET}.pdf")
     shield(hidden)
     pages = pages_of(store, without_shielded=True, names={hidden: SECRET})

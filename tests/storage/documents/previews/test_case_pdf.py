@@ -1,4 +1,4 @@
-"""All that somebody may read of a case as one PDF with a list of contents."""
+"""A case's readable documents as one PDF with a table of contents."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def opened_case(store: ObjectStore) -> None:
 
 
 def bound(store: ObjectStore, actor: Actor = KARI) -> tuple[bytes, list[str]]:
-    """The PDF, and the words of each of its pages."""
+    """Return the PDF and the text of each page."""
     names = {each.document_id: each.title.upper() for each in journal(actor)}
     file = ask(BindCaseFiles(case_id=CASE, names=names), actor)
     content = b"".join(store.get(file.key))
@@ -57,7 +57,7 @@ def bound(store: ObjectStore, actor: Actor = KARI) -> tuple[bytes, list[str]]:
 
 
 def heard(content: bytes) -> list[list[str]]:
-    """What a screen reader learns of each page: kinds of elements, and what pictures show."""
+    """Return each page's accessibility tags: element types and alternative texts."""
 
     def said(ask: Callable[..., int], element: object) -> str:
         text = ctypes.create_string_buffer(400)
@@ -80,7 +80,7 @@ def heard(content: bytes) -> list[list[str]]:
     return learnt
 
 
-def test_every_page_follows_a_list_that_says_where(store: ObjectStore) -> None:
+def test_pdf_has_a_table_of_contents_followed_by_every_page(store: ObjectStore) -> None:
     plan, photo, _drawing, _broken = (
         arrived(store, content, name)
         for name, content in {
@@ -114,7 +114,7 @@ def test_every_page_follows_a_list_that_says_where(store: ObjectStore) -> None:
         bound(store, STRANGER)
 
 
-def test_what_does_not_fit_is_said_and_nothing_stays(
+def test_oversized_pdf_is_refused_and_leaves_nothing_stored(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     arrived(store, pdf_fdv_separator())

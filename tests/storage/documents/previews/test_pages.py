@@ -1,4 +1,4 @@
-"""Documents are seen page by page, by exactly those who may read them."""
+"""Page previews, which have the same access rules as their document."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def _case(store: ObjectStore) -> None:
 
 
 def arrived(store: ObjectStore, content: bytes, filename: str = "plan.pdf") -> str:
-    """Inspected and sent."""
+    """Upload, inspect and send a file, and return its id."""
     document = uploaded(store, content, filename)
     inspect_next_file()
     send_in(document)
@@ -80,7 +80,7 @@ def seen(store: ObjectStore, document_id: str, page: int, size: PageSize) -> Ima
     return Image.open(io.BytesIO(b"".join(store.get(opened.key))))
 
 
-def test_a_blank_picture_is_flagged_also_when_an_earlier_release_drew_it(
+def test_blank_picture_is_flagged_even_if_an_earlier_release_rendered_it(
     store: ObjectStore,
 ) -> None:
     document_id = arrived(store, picture("TIFF"), "grått.tif")
@@ -93,7 +93,7 @@ def test_a_blank_picture_is_flagged_also_when_an_earlier_release_drew_it(
     assert not ask(OpenPage(document_id=document_id)).is_new
 
 
-def test_the_first_to_look_has_the_page_drawn(
+def test_page_is_rendered_on_first_view(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     document_id = arrived(store, pdf_fdv_separator())
@@ -101,7 +101,7 @@ def test_the_first_to_look_has_the_page_drawn(
 
     assert seen(store, document_id, 2, "page").size == (1132, 1600)
     assert seen(store, document_id, 2, "large").height == 4800
-    monkeypatch.setattr(page_pictures, "read_isolated", None)  # from here on nothing is drawn
+    monkeypatch.setattr(page_pictures, "read_isolated", None)  # disable rendering
     assert seen(store, document_id, 2, "small").height == 192
     opened = ask(OpenPage(document_id=document_id, page=2))
     assert (opened.pages, opened.width, opened.height, opened.is_new) == (2, 595, 842, False)
@@ -109,7 +109,7 @@ def test_the_first_to_look_has_the_page_drawn(
     assert (beyond.key, beyond.is_new) == ("", False)
 
 
-def test_who_may_not_read_the_file_sees_no_page(store: ObjectStore) -> None:
+def test_pages_require_read_access_to_the_file(store: ObjectStore) -> None:
     document_id = arrived(store, picture("PNG"), "skisse.png")
     look = DrawPage(document_id=document_id, size="small")
     assert ask(look, SIRI).key
@@ -122,13 +122,13 @@ def test_who_may_not_read_the_file_sees_no_page(store: ObjectStore) -> None:
         ask(look, KARI)
 
 
-def test_what_is_not_accepted_has_no_pages(store: ObjectStore) -> None:
+def test_unaccepted_document_has_no_pages(store: ObjectStore) -> None:
     document_id = uploaded(store, picture("PNG"), "skisse.png").document_id
     with pytest.raises(NotAccepted):
         ask(DrawPage(document_id=document_id))
 
 
-def test_reading_a_page_is_noted_and_a_list_is_no_reading(store: ObjectStore) -> None:
+def test_page_views_are_audited_but_thumbnails_are_not(store: ObjectStore) -> None:
     def readers(actor: Actor, size: PageSize) -> list[str]:
         ask(DrawPage(document_id=document_id, size=size), actor)
         return [entry.actor["user_id"] for entry in trail("document_read")]
@@ -139,7 +139,7 @@ def test_reading_a_page_is_noted_and_a_list_is_no_reading(store: ObjectStore) ->
     assert sorted(readers(SIRI, "large")) == ["kari", "siri"]
 
 
-def test_a_page_is_read_as_text_by_who_may_see_it(store: ObjectStore) -> None:
+def test_page_text_is_available_to_users_with_read_access(store: ObjectStore) -> None:
     document_id = arrived(store, pdf_fdv_separator())
     said = DrawPage(document_id=document_id, page=2, size="text")
     words = b"".join(store.get(ask(said).key)).decode()
@@ -153,7 +153,7 @@ def test_a_page_is_read_as_text_by_who_may_see_it(store: ObjectStore) -> None:
 
 
 @pytest.mark.skipif(not as_pdf.can_convert("docx"), reason="LibreOffice is missing")
-def test_an_office_file_is_seen_and_its_bytes_stay_as_they_came(store: ObjectStore) -> None:
+def test_office_file_is_previewed_and_its_content_is_unchanged(store: ObjectStore) -> None:
     document_id = uploaded(store, docx_method(), "metode.docx").document_id
     inspect_next_file()
     page = seen(store, document_id, 1, "page")
@@ -174,7 +174,7 @@ def test_an_office_file_is_seen_and_its_bytes_stay_as_they_came(store: ObjectSto
     assert list(store.walk("pages")) == []
 
 
-def test_without_libreoffice_nothing_is_settled(
+def test_missing_libreoffice_does_not_mark_the_file_as_unrenderable(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(as_pdf, "can_convert", lambda _: False)
@@ -186,7 +186,7 @@ def test_without_libreoffice_nothing_is_settled(
     assert ask(OpenPage(document_id=document_id)).is_new, "it is seen from now on"
 
 
-def test_a_file_that_cannot_be_drawn_is_only_downloaded(store: ObjectStore) -> None:
+def test_unrenderable_file_can_still_be_downloaded(store: ObjectStore) -> None:
     drawing = arrived(store, DWG, "tegning.dwg")
     assert (pages_of(drawing), ask(DrawPage(document_id=drawing)).key) == (0, "")
 
@@ -199,7 +199,7 @@ def test_a_file_that_cannot_be_drawn_is_only_downloaded(store: ObjectStore) -> N
     assert ask(OpenContent(document_id=broken)).size
 
 
-def test_a_page_too_much_for_a_large_picture_is_seen_in_a_smaller(
+def test_page_too_heavy_for_a_large_picture_falls_back_to_a_smaller_one(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     document_id = arrived(store, pdf_fdv_separator())
@@ -210,7 +210,7 @@ def test_a_page_too_much_for_a_large_picture_is_seen_in_a_smaller(
 
 
 @pytest.mark.parametrize("said", [b"", b"{}", b'{"pages":1,"width":1,"height":1,"lengths":[9]}\n'])
-def test_a_reader_that_was_taken_over_shows_nothing(
+def test_malformed_renderer_output_shows_no_page(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch, said: bytes
 ) -> None:
     document_id = arrived(store, pdf_fdv_separator())
@@ -218,7 +218,7 @@ def test_a_reader_that_was_taken_over_shows_nothing(
     assert ask(DrawPage(document_id=document_id)) == OpenedPage(pages=0)
 
 
-def test_a_reader_that_gives_no_answer_settles_nothing(
+def test_renderer_timeout_on_demand_does_not_mark_the_file_as_unrenderable(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def hang(*_: object) -> bytes:
@@ -229,11 +229,11 @@ def test_a_reader_that_gives_no_answer_settles_nothing(
     with pytest.raises(Busy):
         ask(DrawPage(document_id=document_id))
     assert ask(OpenPage(document_id=document_id)).is_new
-    assert draw_next_page() == 1  # nobody waits for it: it would hold up the files behind it
+    assert draw_next_page() == 1  # in the background, retrying would block other files
     assert pages_of(document_id) == 0
 
 
-def test_an_idle_machine_looks_at_new_files(
+def test_new_files_are_rendered_when_the_machine_is_idle(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hear(utility(), received())
@@ -243,23 +243,23 @@ def test_an_idle_machine_looks_at_new_files(
     monkeypatch.setattr(os, "getloadavg", lambda: (0.0, 0.0, 0.0))
     assert draw_pages_when_idle() == 1
     assert (pages_of(older), pages_of(newer)) == (None, 1)
-    assert [draw_pages_when_idle() for _ in range(2)] == [1, 0]  # a receipt few ever open waits
+    assert [draw_pages_when_idle() for _ in range(2)] == [1, 0]  # receipts are not pre-rendered
 
 
-def test_a_receipt_nobody_has_opened_is_made_to_be_seen(store: ObjectStore) -> None:
+def test_unopened_receipt_is_rendered_for_its_preview(store: ObjectStore) -> None:
     hear(utility(), received())
     [receipt] = journal()
     assert seen(store, receipt.document_id, 1, "page").height == 1600
 
 
-def test_an_equal_file_that_comes_later_has_all_its_pages_too(store: ObjectStore) -> None:
+def test_identical_file_uploaded_later_has_all_its_pages(store: ObjectStore) -> None:
     ask(DrawPage(document_id=arrived(store, pdf_fdv_separator())))
     later = arrived(store, pdf_fdv_separator())
     assert ask(OpenPage(document_id=later)).is_new
     assert ask(DrawPage(document_id=later)).pages == pages_of(later) == 2
 
 
-def test_what_is_erased_leaves_no_picture(store: ObjectStore) -> None:
+def test_erasing_a_file_erases_its_page_pictures(store: ObjectStore) -> None:
     chosen = [uploaded(store, pdf_fdv_separator()).document_id for _ in range(2)]
     for _ in chosen:
         inspect_next_file()
@@ -272,7 +272,7 @@ def test_what_is_erased_leaves_no_picture(store: ObjectStore) -> None:
         assert (store.head(key) is not None) == is_left
 
 
-def test_it_looks_at_no_file_in_quarantine_and_at_none_a_month_old(
+def test_background_rendering_skips_quarantined_and_month_old_files(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uploaded(store, picture("PNG"), "skisse.png")

@@ -1,4 +1,4 @@
-"""A survey file is read when it arrives, and what it holds is kept beside it."""
+"""Survey files are parsed on arrival, and the result is stored with the document."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def checked(filename: str, content: bytes, case: SurveyCase | None = None) -> Su
     return ask(CheckSurvey(filename=filename, content=encoded, case=case))
 
 
-def test_what_a_survey_holds_is_kept_with_the_document(store: ObjectStore) -> None:
+def test_survey_contents_are_stored_with_the_document(store: ObjectStore) -> None:
     document = uploaded(store, GOOD["sosi"].encode(), "innmåling.sos")
     assert document.survey is None
     inspect_next_file()
@@ -68,7 +68,7 @@ def test_what_a_survey_holds_is_kept_with_the_document(store: ObjectStore) -> No
 
 
 def test_a_faulty_survey_is_accepted_with_its_faults(store: ObjectStore) -> None:
-    """It is a document of the case all the same; who handles it sees what is wrong."""
+    """The file is still a case document, and the caseworker sees its errors."""
     uploaded(store, sosi(system="99").encode(), "innmåling.sos")
     inspect_next_file()
 
@@ -78,7 +78,7 @@ def test_a_faulty_survey_is_accepted_with_its_faults(store: ObjectStore) -> None
     assert [fault.code for fault in document.survey.faults] == ["system_unknown"]
 
 
-def test_it_is_checked_against_the_case_as_it_was_when_the_file_came(store: ObjectStore) -> None:
+def test_survey_is_checked_against_the_case_as_of_the_upload(store: ObjectStore) -> None:
     case = SurveyCase(type="HOVED", places=[AWAY])
     uploaded(store, kof([]).encode(), "innmåling.kof", survey_case=case)
     inspect_next_file()
@@ -88,7 +88,7 @@ def test_it_is_checked_against_the_case_as_it_was_when_the_file_came(store: Obje
     assert {fault.code for fault in document.survey.faults} == {"far_away", "object_missing"}
 
 
-def test_its_objects_are_shown_on_a_map_to_those_who_read_it(store: ObjectStore) -> None:
+def test_survey_map_is_available_to_the_documents_readers(store: ObjectStore) -> None:
     document_id = uploaded(store, GOOD["kof"].encode(), "innmåling.kof").document_id
     with pytest.raises(NotAccepted):
         ask(GetSurveyMap(document_id=document_id))
@@ -101,7 +101,7 @@ def test_its_objects_are_shown_on_a_map_to_those_who_read_it(store: ObjectStore)
         ask(GetSurveyMap(document_id=document_id), STRANGER)
 
 
-def test_other_files_are_no_surveys(store: ObjectStore) -> None:
+def test_other_files_have_no_survey(store: ObjectStore) -> None:
     document_id = uploaded(store, oversized(2048)).document_id
     inspect_next_file()
 
@@ -110,7 +110,7 @@ def test_other_files_are_no_surveys(store: ObjectStore) -> None:
         ask(GetSurveyMap(document_id=document_id))
 
 
-def test_a_file_is_checked_before_anything_is_sent() -> None:
+def test_survey_can_be_checked_without_uploading_it() -> None:
     assert checked("innmåling.gmi", GOOD["gmi"].encode()).ok
     case = SurveyCase(type="RORM", places=[HERE])
     assert checked("innmåling.gmi", GOOD["gmi"].encode(), case).ok
@@ -120,7 +120,7 @@ def test_a_file_is_checked_before_anything_is_sent() -> None:
     assert journal() == []
 
 
-def test_a_program_named_survey_is_told_to_be_none() -> None:
+def test_executable_named_as_a_survey_is_reported_as_the_wrong_format() -> None:
     (fault,) = checked("innmåling.sos", exe_named_pdf()).faults
     assert fault.code == "wrong_format"
 
@@ -142,7 +142,7 @@ def test_a_transformed_survey_is_on_the_map_where_it_was_measured(store: ObjectS
     assert manhole.geometry.coordinates == pytest.approx([PLACE[1], PLACE[0], 4.0], abs=1e-7)
 
 
-def test_what_is_no_survey_file_is_refused() -> None:
+def test_non_survey_file_is_refused() -> None:
     with pytest.raises(FileTypeNotAllowed) as refused:
         checked("plan.pdf", oversized(2048))
     assert refused.value.facts == {"allowed": ["geojson", "gmi", "kof", "sos", "sosi"]}
@@ -154,7 +154,9 @@ def test_what_is_no_survey_file_is_refused() -> None:
         ask(CheckSurvey(filename="innmåling.sos", content="ø"))
 
 
-def test_one_must_come_back_when_others_take_all_places(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_is_refused_as_retryable_when_all_slots_are_busy(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(concurrency, "MAX_WAIT_SECONDS", 0.05)
     for _ in range(2):
         concurrency.SLOTS.acquire()
@@ -166,7 +168,7 @@ def test_one_must_come_back_when_others_take_all_places(monkeypatch: pytest.Monk
             concurrency.SLOTS.release()
 
 
-def test_a_reader_that_gives_no_answer_refuses_nothing_for_good(
+def test_parser_timeout_is_not_a_permanent_rejection(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     def hang(_: object) -> None:

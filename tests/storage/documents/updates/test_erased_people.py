@@ -1,4 +1,4 @@
-"""A person erased at identity: the journal keeps who sent a document, nothing else does."""
+"""Erasing a person: only the journal retains a document's sender."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.identity.contract.events.privacy import PersonErased
 from tests.storage.documents.stories import KARI, SYSTEM, announce, created, hear, uploaded
 
 
-def test_uploads_that_became_nothing_lose_the_name(store: ObjectStore) -> None:
+def test_abandoned_uploads_lose_the_uploaders_name(store: ObjectStore) -> None:
     hear(created())
     uploaded(store, b"%PDF-1.7 plan")
     announce(b"%PDF-1.7 never sent")

@@ -1,4 +1,4 @@
-"""Any arrival, any number of times, ends as if each event had come once and in order."""
+"""Event handling is idempotent and independent of the order of delivery."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ LIFE = whole_life()
 
 
 def forget_all() -> None:
-    """But for the utility, whose name stands on the receipt."""
+    """Delete all data except the utility, whose name the receipt needs."""
     with begin(SYSTEM) as work:
         for table in Base.metadata.sorted_tables:
             work.session.execute(delete(table))
@@ -104,7 +104,7 @@ def test_any_order_and_repetition_ends_the_same(
         AppealHandled(**about(8, "refused", "nobody"), step="upheld", reason="", body=None),
     ],
 )
-def test_the_rest_of_a_cases_events_are_followed_too(store: ObjectStore, event: CaseEvent) -> None:
+def test_remaining_case_events_update_the_status_too(store: ObjectStore, event: CaseEvent) -> None:
     hear(created(), event, created())
 
     assert (outcome()["status"], outcome()["revision"]) == (event.status, 8)
@@ -129,7 +129,7 @@ def test_an_interim_answer_and_a_closing_are_letters(store: ObjectStore) -> None
     assert outcome()["letters"] == [("interim", 6), ("closing", 8)]
 
 
-def test_the_journal_opens_with_whatever_shows_that_the_case_was_received(
+def test_journal_opens_on_any_event_that_shows_the_case_was_received(
     store: ObjectStore,
 ) -> None:
     hear(created())
@@ -147,7 +147,7 @@ def test_an_ended_session_is_remembered(store: ObjectStore) -> None:
         assert list(work.session.scalars(select(EndedSession.session_id))) == ["s1"]
 
 
-def test_the_firm_that_has_a_case_now_sees_its_journal(store: ObjectStore) -> None:
+def test_cases_current_firm_sees_its_journal(store: ObjectStore) -> None:
     del store
     hear(created())
     before = created().firm

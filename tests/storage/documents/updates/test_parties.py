@@ -43,7 +43,7 @@ from tests.support.inputs import oversized
 FJELL = FirmRef(firm_id="firm-1", name="Fjell Rør AS", orgnr="311153056")
 FJORD = FirmRef(firm_id="firm-2", name="Fjord Rør AS", orgnr="312124718")
 PER = STRANGER
-"""Of the other firm."""
+"""A user of the other firm."""
 EDITOR = SIRI.model_copy(update={"roles": frozenset({"editor"})})
 
 
@@ -74,7 +74,7 @@ def _changed(revision: int) -> FirmChangedOnCase:
     return FirmChangedOnCase(**{**facts, "firm": FJORD}, former=FJELL, reason="Byttet")
 
 
-def test_a_firm_on_the_case_reads_and_one_that_contributes_sends(store: ObjectStore) -> None:
+def test_party_can_read_and_a_contributor_can_upload(store: ObjectStore) -> None:
     hear(created(), submitted())
     first = _sent(store)
     with pytest.raises(CaseUnknown):
@@ -88,7 +88,7 @@ def test_a_firm_on_the_case_reads_and_one_that_contributes_sends(store: ObjectSt
     assert _listed(KARI) == _listed(SIRI) == [first, second]
 
 
-def test_a_firm_that_is_off_the_case_is_a_stranger_at_once(store: ObjectStore) -> None:
+def test_removed_party_loses_access_immediately(store: ObjectStore) -> None:
     hear(created(), submitted(), _answered(20, "contribute"))
     own = _sent(store, PER)
     hear(PartyEnded(**about(21, "in_progress"), party=FJORD, role="PRO"))
@@ -118,7 +118,7 @@ def test_the_former_firm_keeps_what_it_sent_and_sees_nothing_new(store: ObjectSt
         _announce(KARI)
 
 
-def test_the_former_firm_sees_nothing_of_it_while_it_acts_at_another_utility(
+def test_former_firm_has_no_access_while_acting_at_another_utility(
     store: ObjectStore,
 ) -> None:
     hear(created(), submitted())
@@ -131,7 +131,7 @@ def test_the_former_firm_sees_nothing_of_it_while_it_acts_at_another_utility(
         ask(OpenContent(document_id=own), ELSEWHERE)
 
 
-def test_without_the_rule_the_former_firm_reads_the_new_files(
+def test_without_the_filter_the_former_firm_would_read_new_files(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hear(created(), submitted(), _changed(20))
@@ -147,7 +147,7 @@ def test_without_the_rule_the_former_firm_reads_the_new_files(
     assert ask(look, KARI).document_id == new
 
 
-def test_who_sees_no_case_sees_no_document(store: ObjectStore) -> None:
+def test_user_without_case_access_sees_no_documents(store: ObjectStore) -> None:
     hear(created(), submitted())
     _sent(store)
     nobody = KARI.model_copy(update={"roles": frozenset[str]()})

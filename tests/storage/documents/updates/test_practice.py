@@ -1,4 +1,4 @@
-"""The files and letters of a practice are erased with it; no others are."""
+"""Erasing a practice tenant removes its files and letters, and no other tenant's."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ PRACTICE = "ovingsvann-0123456789ab"
 PLAYER = KARI.model_copy(update={"utility": PRACTICE})
 
 
-def test_files_and_letters_go_with_the_practice(store: ObjectStore) -> None:
+def test_files_and_letters_are_erased_with_the_practice_tenant(store: ObjectStore) -> None:
     sender = UtilityConfigured(
         utility_id=PRACTICE,
         name="ØVELSE Øvingsvann",

@@ -1,4 +1,4 @@
-"""One type of value per type of field, read kindly and kept in one form."""
+"""Form answers are parsed leniently and stored in one canonical form per field type."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ PLACE = {"kommunenr": "4601", "gnr": 1, "bnr": 2}
         (FORH, "lowest_drain_level", "-1,5", -1.5),
     ],
 )
-def test_kept_in_one_form(kind: CaseType, field: str, given_value: Any, kept: Any) -> None:
+def test_answer_is_normalised(kind: CaseType, field: str, given_value: Any, kept: Any) -> None:
     assert kind.normalise({field: given_value}) == {field: kept}
 
 
@@ -76,7 +76,9 @@ def test_kept_in_one_form(kind: CaseType, field: str, given_value: Any, kept: An
         ("ukjent", "x", "ukjent", "unknown_field"),
     ],
 )
-def test_refused_by_place_and_code(field: str, value: Any, place: str, code: str) -> None:
+def test_invalid_answer_is_refused_with_field_and_code(
+    field: str, value: Any, place: str, code: str
+) -> None:
     with pytest.raises(InvalidForm) as refusal:
         RORM.normalise({field: value})
     assert [(e.field, e.code) for e in refusal.value.errors] == [(place, code)]
@@ -90,7 +92,7 @@ ANYTHING = st.recursive(
 
 
 @given(name=st.sampled_from(sorted(RORM.fields)), value=ANYTHING)
-def test_anything_is_kept_or_refused_and_what_is_kept_stays(name: str, value: Any) -> None:
+def test_any_value_is_refused_or_normalised_idempotently(name: str, value: Any) -> None:
     try:
         kept = RORM.normalise({name: value})
     except InvalidForm:

@@ -1,4 +1,4 @@
-"""The loader refuses nonsense: each check is seen to bite."""
+"""Every check in the catalogue loader rejects the mistake that it is meant for."""
 
 from __future__ import annotations
 
@@ -193,11 +193,11 @@ SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [
 ]
 
 
-def test_a_sound_type_is_taken() -> None:
+def test_valid_type_is_accepted() -> None:
     assert CaseType(copy.deepcopy(GOOD)).definition.code == "TEST"
 
 
-def test_a_type_may_be_open_for_a_while() -> None:
+def test_type_can_be_open_for_a_limited_period() -> None:
     january = {"opens_at": "2026-01-01T00:00:00Z", "closes_at": "2026-02-01T00:00:00Z"}
     definition = CaseType(copy.deepcopy(GOOD) | january).definition
     days = ((2025, 12, 31), (2026, 1, 1), (2026, 1, 31), (2026, 2, 1))
@@ -206,7 +206,7 @@ def test_a_type_may_be_open_for_a_while() -> None:
 
 
 @pytest.mark.parametrize("when", [{}, {"kind": ["a"]}])
-def test_a_rule_over_a_column_is_sound(when: dict[str, list[str]]) -> None:
+def test_rule_over_a_column_is_valid(when: dict[str, list[str]]) -> None:
     source = copy.deepcopy(GOOD)
     _rule(source, when=when)
     assert CaseType(source).definition.rules
@@ -215,7 +215,7 @@ def test_a_rule_over_a_column_is_sound(when: dict[str, list[str]]) -> None:
 @pytest.mark.parametrize(
     ("code", "place", "spoil"), SPOILT, ids=[f"{code}-{place}" for code, place, _ in SPOILT]
 )
-def test_nonsense_is_refused_by_its_place(
+def test_invalid_definition_is_refused_with_its_location(
     code: FaultCode, place: str, spoil: Callable[[Source], object]
 ) -> None:
     source = copy.deepcopy(GOOD)
@@ -225,7 +225,7 @@ def test_nonsense_is_refused_by_its_place(
     assert (code, place) in {(fault.code, fault.place) for fault in refusal.value.faults}
 
 
-def test_the_fingerprint_follows_the_content_not_the_order_it_is_written_in() -> None:
+def test_fingerprint_depends_on_content_not_key_order() -> None:
     turned = dict(reversed(list(copy.deepcopy(GOOD).items())))
     assert CaseType(copy.deepcopy(GOOD)).fingerprint == CaseType(turned).fingerprint
     assert CaseType({**GOOD, "order": 2}).fingerprint != CaseType(copy.deepcopy(GOOD)).fingerprint
@@ -250,13 +250,13 @@ def test_the_fingerprint_follows_the_content_not_the_order_it_is_written_in() ->
         ("code: X\n\t- y", "not_yaml", 2),
     ],
 )
-def test_a_text_that_makes_no_sense_is_refused_by_its_line(text: str, code: str, line: int) -> None:
+def test_invalid_source_text_is_refused_with_its_line(text: str, code: str, line: int) -> None:
     with pytest.raises(CatalogueInvalid) as refusal:
         read_type(text)
     assert [(fault.code, fault.line) for fault in refusal.value.faults] == [(code, line)]
 
 
-def test_a_fault_in_a_field_says_its_line_also_after_a_block() -> None:
+def test_field_error_has_the_right_line_after_a_block() -> None:
     text = (HERE / "types" / "plug.yaml").read_text(encoding="utf-8")
     line = next(at for at, words in enumerate(text.splitlines(), 1) if "name: stop_fees" in words)
     spoilt = text.replace(
@@ -272,16 +272,16 @@ def test_a_fault_in_a_field_says_its_line_also_after_a_block() -> None:
     )
 
 
-def test_every_file_of_the_catalogue_is_sound() -> None:
+def test_every_catalogue_file_is_valid() -> None:
     for source in read_types():
         for field in CaseType(source).fields.values():
             assert field.type != "attachment" or (field.accept and field.label["nn"])
 
 
-def test_no_block_list_or_number_is_left_over() -> None:
+def test_no_block_list_or_number_is_unused() -> None:
     texts = "".join(file.read_text() for file in HERE.glob("*/*.yaml"))
     listed = [*_keys("choices.yaml"), *_keys("numbers.yaml")]
-    listed.remove("appeal_body")  # each type names one of its bodies, not the list
+    listed.remove("appeal_body")  # types name one body, not the list
     blocks = [file.stem for file in (HERE / "blocks").glob("*.yaml")]
     unused = [name for name in listed if f": {name}" not in texts and f"={name}" not in texts]
     unused = [name for name in unused if f"{{{name}}}" not in texts]
@@ -294,7 +294,7 @@ def _keys(name: str) -> list[str]:
     return [line.partition(":")[0] for line in lines if line[:1].isalpha()]
 
 
-def test_what_is_said_of_one_field_of_a_block_goes_before_what_is_said_of_all() -> None:
+def test_field_override_takes_precedence_over_a_block_override() -> None:
     text = """
 steps:
 - key: work

@@ -1,4 +1,4 @@
-"""What changed between two versions, and which answers of a draft survive it."""
+"""Comparing two versions of a case type, and migrating a draft's answers."""
 
 from __future__ import annotations
 
@@ -79,12 +79,12 @@ def test_a_moved_field_and_no_change_at_all() -> None:
     assert changes(OLD, _changed(lambda s: s.update(version=2))) == []
 
 
-def test_before_and_after_are_told_side_by_side() -> None:
+def test_change_reports_the_old_and_new_values() -> None:
     change = changes(OLD, _changed(lambda s: s.update(deadline={"weeks": 5})))[0]
     assert (change.before, change.after) == ("weeks: 3", "weeks: 5")
 
 
-def test_answers_without_a_place_are_dropped_and_others_kept() -> None:
+def test_answers_that_no_longer_fit_are_dropped_and_others_kept() -> None:
     def change(source: Source) -> None:
         _without(source, "meter_number")
         choices = _field(source, "plug_reason")["choices"]

@@ -14,7 +14,7 @@ ORDER = next(CaseType(source) for source in read_types() if source["code"] == "V
 CORNERS = [{"lat": 60.39, "lon": lon} for lon in (5.32, 5.33, 5.34)]
 
 
-def test_an_area_is_kept_as_it_was_drawn() -> None:
+def test_area_is_stored_as_drawn() -> None:
     typed = [[{"lat": "60.39", "lon": str(corner["lon"])} for corner in CORNERS]]
     assert ORDER.normalise({"map_area": typed}) == {"map_area": [CORNERS]}
     [(field, corners)] = ORDER.drawings({"map_area": [CORNERS]})
@@ -33,7 +33,7 @@ def test_an_area_is_kept_as_it_was_drawn() -> None:
     ],
     ids=("words", "two corners", "turned round", "no number", "too many", "too long"),
 )
-def test_what_is_no_area_has_one_fault_at_its_field(wrong: Any) -> None:
+def test_invalid_area_gives_one_error_on_its_field(wrong: Any) -> None:
     with pytest.raises(InvalidForm) as refused:
         ORDER.normalise({"map_area": wrong})
     assert [(each.field, each.code) for each in refused.value.errors] == [

@@ -1,4 +1,4 @@
-"""Every type of the catalogue: its complete form passes, and what it lacks is named."""
+"""Every case type accepts a complete form and reports missing answers."""
 
 from __future__ import annotations
 
@@ -31,19 +31,19 @@ def _types() -> Any:
     return pytest.mark.parametrize("kind", TYPES.values(), ids=TYPES)
 
 
-def test_the_catalogue_holds_what_is_promised() -> None:
+def test_catalogue_has_the_expected_types() -> None:
     assert set(TYPES) == PROMISED
 
 
 @_types()
-def test_a_complete_form_passes_as_it_is_kept(kind: CaseType) -> None:
+def test_complete_form_is_valid_after_normalisation(kind: CaseType) -> None:
     kept = kind.normalise(complete(kind))
     assert kind.find_problems(kept) == []
     assert kind.visible(kept) == kept, "nothing asked for is hidden"
 
 
 @_types()
-def test_each_required_answer_that_is_lacking_is_named(kind: CaseType) -> None:
+def test_each_missing_required_answer_is_reported(kind: CaseType) -> None:
     whole = complete(kind)
     for name, field in kind.fields.items():
         if name not in whole or not required(field, kind.visible(whole)):
@@ -54,7 +54,7 @@ def test_each_required_answer_that_is_lacking_is_named(kind: CaseType) -> None:
 
 
 @_types()
-def test_each_required_column_that_is_lacking_is_named(kind: CaseType) -> None:
+def test_each_missing_required_column_is_reported(kind: CaseType) -> None:
     for field in kind.fields.values():
         for column in field.columns:
             if not column.required:
@@ -68,7 +68,7 @@ def test_each_required_column_that_is_lacking_is_named(kind: CaseType) -> None:
 
 
 @_types()
-def test_all_words_are_there_in_three_languages(kind: CaseType) -> None:
+def test_all_texts_exist_in_three_languages(kind: CaseType) -> None:
     said = json.dumps(kind.view(clock.now()).model_dump(mode="json"), ensure_ascii=False)
     assert "{" not in "".join(_texts(json.loads(said))), "a number was not put into its text"
     nb, nn = kind.definition.summary["nb"], kind.definition.summary["nn"]
@@ -76,7 +76,7 @@ def test_all_words_are_there_in_three_languages(kind: CaseType) -> None:
 
 
 @_types()
-def test_everybody_is_told_how_long_for_whom_and_where_to_read_more(kind: CaseType) -> None:
+def test_type_shows_processing_time_audience_and_links(kind: CaseType) -> None:
     view = kind.view(clock.now())
     limit = kind.definition.deadline.weeks or kind.definition.deadline.working_days
     assert all(str(limit) in words for words in view.how_long.values())
@@ -88,7 +88,7 @@ def test_everybody_is_told_how_long_for_whom_and_where_to_read_more(kind: CaseTy
 
 
 @_types()
-def test_only_decisions_can_be_appealed_and_then_it_is_said_where(kind: CaseType) -> None:
+def test_only_decisions_can_be_appealed_and_they_name_the_appeal_body(kind: CaseType) -> None:
     definition = kind.definition
     if definition.class_ == "statement":
         assert definition.lifecycle == "statement"
@@ -101,9 +101,7 @@ def test_only_decisions_can_be_appealed_and_then_it_is_said_where(kind: CaseType
 
 @settings(max_examples=300)
 @given(code=st.sampled_from(CODES), choices=st.data())
-def test_whatever_one_chooses_there_is_a_way_to_a_complete_form(
-    code: str, choices: st.DataObject
-) -> None:
+def test_any_choices_can_lead_to_a_complete_form(code: str, choices: st.DataObject) -> None:
     kind = TYPES[code]
 
     def choose(_field: FieldView, options: list[Any]) -> Any:
@@ -118,7 +116,7 @@ def test_whatever_one_chooses_there_is_a_way_to_a_complete_form(
 
 @settings(max_examples=100)
 @given(code=st.sampled_from(CODES), form=st.data())
-def test_anything_is_kept_or_refused_by_name(code: str, form: st.DataObject) -> None:
+def test_any_value_is_accepted_or_refused_by_field_name(code: str, form: st.DataObject) -> None:
     kind = TYPES[code]
     name = form.draw(st.sampled_from(sorted(kind.fields)))
     value = form.draw(
@@ -137,7 +135,7 @@ def test_anything_is_kept_or_refused_by_name(code: str, form: st.DataObject) -> 
 
 
 def _wrong_places(kind: CaseType, values: dict[str, Any]) -> set[str]:
-    """The fields a refusal names; none when the values are kept."""
+    """Return the fields that fail validation, or an empty set."""
     try:
         kind.normalise(values)
     except InvalidForm as refusal:
@@ -146,7 +144,7 @@ def _wrong_places(kind: CaseType, values: dict[str, Any]) -> set[str]:
 
 
 def _texts(node: Any) -> list[str]:
-    """Every text in a language, wherever it stands."""
+    """Return every translated text in the tree."""
     if isinstance(node, list):
         return [text for part in node for text in _texts(part)]
     if not isinstance(node, dict):

@@ -1,4 +1,4 @@
-"""The form finder: by name, by what it was called before, by what it is about, misspelt too."""
+"""Case type search by title, former name and topic, tolerating misspellings."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ OWN = [OldForm(address="BK446", code="MIDL")]
         ("overtakelse", "HOVED"),
     ],
 )
-def test_one_finds_it_by_what_one_remembers(searched: str, first: str) -> None:
+def test_search_ranks_the_expected_type_first(searched: str, first: str) -> None:
     hits = [kind.definition.code for kind in search(TYPES, searched, {"MIDL": ["BK446"]})]
     assert hits[0] == first
 
 
 @pytest.mark.parametrize("searched", ["parkeringstillatelse", "zzz", "vannmåler parkering", "!?"])
-def test_what_nobody_offers_is_not_found(searched: str) -> None:
+def test_unrelated_query_finds_nothing(searched: str) -> None:
     assert search(TYPES, searched, {}) == []
 
 
@@ -57,13 +57,11 @@ def test_what_nobody_offers_is_not_found(searched: str) -> None:
         ("", None),
     ],
 )
-def test_old_addresses_lead_to_the_type_that_took_their_place(
-    address: str, code: str | None
-) -> None:
+def test_old_address_maps_to_the_replacing_type(address: str, code: str | None) -> None:
     assert find_by_old_address(TYPES, address, OWN) == code
 
 
-def test_a_utilitys_own_list_goes_first() -> None:
+def test_utilitys_own_mapping_takes_precedence() -> None:
     own = [OldForm(address="Sanitærmelding", code="SAN")]
     assert find_by_old_address(TYPES, "sanitaermelding", own) == "SAN"
 

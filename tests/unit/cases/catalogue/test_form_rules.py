@@ -1,4 +1,4 @@
-"""Rules across fields: dates in order, sums, at least one; said at the field, in its own words."""
+"""Cross-field rules (date order, sums, at least one), each with its own field and message."""
 
 from __future__ import annotations
 
@@ -66,14 +66,14 @@ def _broken(shown: dict[str, Any], **rule: Any) -> list[str]:
         ),
     ],
 )
-def test_what_holds_and_what_breaks(
+def test_rule_accepts_valid_and_rejects_invalid_answers(
     rule: dict[str, Any], holding: list[dict[str, Any]], breaking: list[dict[str, Any]]
 ) -> None:
     assert [_broken(shown, **rule) for shown in holding] == [[]] * len(holding)
     assert [_broken(shown, **rule) for shown in breaking] == [["b"]] * len(breaking)
 
 
-def test_a_broken_rule_is_said_where_it_can_be_put_right() -> None:
+def test_broken_rule_is_reported_on_the_field_to_correct() -> None:
     kind = TYPES["PLUG"]
     values = {**complete(kind), "planned_start": "2026-12-02", "planned_end": "2026-12-01"}
     problem = kind.find_problems(values)[0]
@@ -81,7 +81,7 @@ def test_a_broken_rule_is_said_where_it_can_be_put_right() -> None:
     assert problem.facts["says"]["nn"].startswith("Arbeidet kan ikkje")
 
 
-def test_a_rule_about_hidden_answers_is_not_asked() -> None:
+def test_rule_about_hidden_answers_is_skipped() -> None:
     kind = TYPES["VMAL"]
     values = {
         **complete(kind),
@@ -104,7 +104,7 @@ def test_too_old_a_certificate_and_too_long_a_connection_are_refused() -> None:
     assert [p.field for p in midl.find_problems(long)] == ["planned_end"]
 
 
-def test_rows_that_do_not_add_up_are_refused_and_empty_rows_are_none() -> None:
+def test_rows_must_add_up_and_empty_rows_are_ignored() -> None:
     kind = TYPES["UTSL"]
     rows = [{"kind": "house", "pe": "5"}, {"pe": None}, {"kind": "leisure", "pe": 2.5}]
     kept = kind.normalise({**complete(kind), "sources": rows, "total_pe": 7.5})

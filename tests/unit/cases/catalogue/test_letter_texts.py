@@ -1,4 +1,4 @@
-"""What the system itself writes in a deficiency letter."""
+"""Automatically generated texts in deficiency letters."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ GENERAL: dict[Language, str] = {
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_reason_has_its_own_words(language: Language) -> None:
+def test_every_rejection_reason_has_its_own_text(language: Language) -> None:
     texts = {replace_document("kart.pdf", r, language) for r in get_args(RejectionReason)}
     assert len(texts) == len(get_args(RejectionReason))
     assert all("kart.pdf" in text and GENERAL[language] not in text for text in texts)
 
 
-def test_a_reason_added_since_is_told_in_general_words_and_names_are_not_templates() -> None:
+def test_unknown_reason_gets_a_generic_text_and_file_names_are_not_templates() -> None:
     text = replace_document("{reason}.pdf", "new_reason", "nb")
     assert text.startswith("Filen «{reason}.pdf» kan ikke brukes. Kontrollen godkjente den ikke.")

@@ -1,8 +1,8 @@
-"""One source, two readers: the JSON Schema an API client has accepts what the server accepts.
+"""The JSON Schema given to API clients accepts the same forms as the server.
 
-Forms are written as the schema wants them: numbers as numbers, no empty answers. The server also
-reads kindly (`"1 234,5"`, spaces around a text) and holds to the rules of `x-rules`, which JSON
-Schema cannot say.
+Forms are generated in the schema's format: numbers as numbers, and no empty answers. The server
+also parses leniently (`"1 234,5"`, surrounding spaces) and enforces `x-rules`, which JSON Schema
+cannot express.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ WRONG: list[Any] = [
 
 
 def server_accepts(kind: CaseType, form: dict[str, Any]) -> bool:
-    """Kept as it is, and complete but for what no schema can say."""
+    """Return whether the form is normalised and complete, ignoring rules that the schema lacks."""
     try:
         kept = kind.normalise(form)
     except InvalidForm:
@@ -50,7 +50,7 @@ def test_both_accept_a_complete_form(code: str) -> None:
 
 @settings(max_examples=300)
 @given(code=st.sampled_from(sorted(TYPES)), data=st.data())
-def test_both_agree_on_whole_and_on_spoilt_forms(code: str, data: st.DataObject) -> None:
+def test_both_agree_on_complete_and_on_corrupted_forms(code: str, data: st.DataObject) -> None:
     kind = TYPES[code]
 
     def choose(_field: FieldView, options: list[Any]) -> Any:
@@ -70,7 +70,7 @@ def test_both_agree_on_whole_and_on_spoilt_forms(code: str, data: st.DataObject)
 
 
 def _kindly_read(kind: CaseType, form: dict[str, Any]) -> bool:
-    """What the server understands although it is not written as the schema wants it."""
+    """Return whether the form has values that only the server's lenient parsing accepts."""
     return any(
         (field.type == "yes_no" and isinstance(value, str))
         or (field.type == "number" and (isinstance(value, str) or value in (2.5, 10**9)))
@@ -96,6 +96,6 @@ def test_a_column_and_a_rule_are_in_the_schema() -> None:
     assert any("anyOf" in rule for rule in SCHEMAS["ETTER"]["allOf"])
 
 
-def test_the_reader_fails_on_a_keyword_it_does_not_know() -> None:
+def test_schema_validator_fails_on_an_unknown_keyword() -> None:
     with pytest.raises(KeyError):
         accepts({"multipleOf": 2}, 4)

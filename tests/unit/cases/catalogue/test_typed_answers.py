@@ -62,7 +62,7 @@ def test_pasted_values_are_accepted(field: str, typed: Any, stored: Any) -> None
 
 
 @pytest.mark.parametrize("typed", ["1.200", "12.500 m2", "1.000", "\u200e100.000 m²"])
-def test_a_point_before_three_digits_is_asked_about(typed: str) -> None:
+def test_point_before_three_digits_is_ambiguous(typed: str) -> None:
     assert codes("sealed_surface", typed) == ["number_ambiguous"]
 
 
@@ -70,7 +70,7 @@ def test_a_point_before_three_digits_is_asked_about(typed: str) -> None:
     ("typed", "stored"),
     [("1.2", 1.2), ("0.125", 0.125), ("1,200", 1.2), ("1.200,5", 1200.5), ("1,200.5", 1200.5)],
 )
-def test_a_number_with_one_reading_is_accepted(typed: str, stored: float) -> None:
+def test_unambiguous_number_is_accepted(typed: str, stored: float) -> None:
     assert SAN.normalise({"sealed_surface": typed}) == {"sealed_surface": stored}
 
 

@@ -1,4 +1,4 @@
-"""Hidden means absent: for the check, for what is sent in, and for what depends on the hidden."""
+"""A hidden answer counts as absent in validation, submission and dependent conditions."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def _missing(**values: Any) -> set[str]:
     return {problem.field for problem in RORM.find_problems(values)}
 
 
-def test_a_choice_shows_and_demands_its_own_fields() -> None:
+def test_choice_shows_and_requires_its_own_fields() -> None:
     assert "tank_emptied" not in _missing(work_kind="repair")
     assert {"tank_emptied", "tank_handling", "photos", "adk1_number"} <= _missing(
         work_kind="septic_tank"
@@ -44,19 +44,19 @@ def test_what_depends_on_a_hidden_answer_is_hidden_too() -> None:
     assert "old_meter_reading" not in _missing(**values)
 
 
-def test_a_step_is_complete_because_it_was_checked() -> None:
+def test_step_is_complete_when_it_has_no_problems() -> None:
     place = [{"kommunenr": "4601", "gnr": 1, "bnr": 1}]
     incomplete = {problem.step for problem in RORM.find_problems({"properties": place})}
     steps = [step.key for step in RORM.definition.steps]
     assert [step for step in steps if step not in incomplete] == ["property"]
 
 
-def test_no_is_an_answer_but_an_empty_list_is_none() -> None:
+def test_no_is_an_answer_but_an_empty_list_is_not() -> None:
     assert "needs_dispensation" not in _missing(needs_dispensation=False)
     assert "pipe_map" in _missing(pipe_map=[])
 
 
-def test_the_json_schema_says_the_same() -> None:
+def test_json_schema_has_the_same_conditions() -> None:
     schema = RORM.view(clock.now()).json_schema
     assert set(schema["properties"]) == set(RORM.fields)
     assert set(schema["required"]) == _missing()
@@ -75,8 +75,8 @@ def test_the_json_schema_says_the_same() -> None:
     ]
 
 
-def test_a_hidden_answer_shows_nothing_by_itself() -> None:
-    """`last` depends on `middle` alone, which `kind` hides: its old answer no longer counts."""
+def test_hidden_answer_does_not_reveal_dependent_fields() -> None:
+    """`last` depends only on `middle`. When `kind` hides `middle`, its old answer is ignored."""
     source = copy.deepcopy(GOOD)
     texts = {"label": TEXT, "help": TEXT}
     source["steps"][0]["fields"] += [

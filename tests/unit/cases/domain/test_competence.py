@@ -1,4 +1,4 @@
-"""What whoever does the work holds: shown on a type's page, and asked for in its form."""
+"""Required worker qualifications: shown on a type's page, and asked for in its form."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ CHOICES = {
     "HOVED": {"stage": "details"},
     "PALEGG": {"order_kind": "leak"},
 }
-"""What makes each type ask, where it depends on an answer."""
+"""The answers that make each type ask for qualifications, where that is conditional."""
 
 
 def _whole(code: str) -> dict[str, object]:
-    """A complete form of work in a trench."""
+    """Return a complete form for work in a trench."""
     wanted = CHOICES.get(code, {})
     return complete(
         TYPES[code],
@@ -38,7 +38,7 @@ def _says(code: str, **answers: object) -> set[tuple[str, str]]:
     return {(problem.field, problem.code) for problem in TYPES[code].find_problems(values)}
 
 
-def test_seven_types_show_it() -> None:
+def test_seven_types_list_qualifications() -> None:
     assert set(SHOWN) == {"SAN", "HOVED", "RORM", "PLUG", "SLAM", "PALEGG", "VMAL"}
     assert {code for code, kind in TYPES.items() if "qualification" in kind.fields} == set(SHOWN)
 
@@ -68,7 +68,7 @@ def test_a_certificate_lasts_six_years_to_the_day_the_work_is_done(code: str) ->
     assert _says(code, adk1_date=later) == {("adk1_date", "rule_order")}
 
 
-def test_an_old_certificate_is_told_of_at_its_own_date_with_how_long_it_lasts() -> None:
+def test_expired_certificate_is_reported_on_its_date_field_with_the_validity() -> None:
     san = TYPES["SAN"]
     (problem,) = san.find_problems({**_whole("SAN"), "adk1_date": "2012-03-01"})
     assert (problem.field, problem.step) == ("adk1_date", san.definition.step_of("adk1_date"))
@@ -76,19 +76,19 @@ def test_an_old_certificate_is_told_of_at_its_own_date_with_how_long_it_lasts() 
     assert problem.step != san.definition.step_of("planned_start")
 
 
-def test_a_certificate_issued_tomorrow_is_no_certificate_yet() -> None:
+def test_certificate_dated_tomorrow_is_refused() -> None:
     tomorrow = clock.today() + timedelta(days=1)
     starts = (tomorrow + timedelta(days=30)).isoformat()
     answers = {"planned_start": starts, "planned_end": starts, "adk1_date": tomorrow.isoformat()}
     assert _says("SAN", **answers) == {("adk1_date", "rule_past")}
 
 
-def test_who_digs_for_a_main_may_be_chosen_after_the_plans_are_approved() -> None:
+def test_contractor_for_a_main_can_be_chosen_after_plan_approval() -> None:
     assert _says("HOVED", responsible_name=None, adk1_number=None, adk1_date=None) == set()
     assert "qualification" not in TYPES["HOVED"].visible({"stage": "frame"})
 
 
-def test_work_indoors_asks_for_no_certificate_of_trenches() -> None:
+def test_indoor_work_needs_no_trench_certificate() -> None:
     indoors = {"work_kind": "water_meter", "meter_work": "move", "old_meter_number": "12"}
     assert "qualification" not in TYPES["RORM"].visible({**_whole("RORM"), **indoors})
     assert not {name for name in TYPES["VMAL"].fields if name.startswith("adk1")}

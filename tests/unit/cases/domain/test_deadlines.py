@@ -1,4 +1,4 @@
-"""How long the utility has: weeks, pauses, resets, holidays, and summer time."""
+"""Processing deadlines: weeks, pauses, resets, holidays and daylight saving time."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def test_weeks_end_with_a_working_day(received: datetime, weeks: int, last: date
     )
 
 
-def test_the_days_of_a_minor_lack_are_deducted() -> None:
+def test_minor_deficiency_pauses_the_deadline() -> None:
     start = _oslo(2026, 3, 2, 10)
     asked, answered = _oslo(2026, 3, 4, 15), _oslo(2026, 3, 9, 8)
     turns = [Turn("utility", start, asked), Turn("firm", asked, answered)]
@@ -67,7 +67,7 @@ def test_the_days_of_a_minor_lack_are_deducted() -> None:
     assert expected_by(turns, TWO_WEEKS) == _midnight_after(date(2026, 3, 23))
 
 
-def test_an_answer_on_the_same_day_costs_nothing() -> None:
+def test_answer_on_the_same_day_does_not_move_the_deadline() -> None:
     start = _oslo(2026, 3, 2, 10)
     asked, answered = _oslo(2026, 3, 4, 9), _oslo(2026, 3, 4, 11)
     turns = [
@@ -78,7 +78,7 @@ def test_an_answer_on_the_same_day_costs_nothing() -> None:
     assert expected_by(turns, TWO_WEEKS) == _midnight_after(date(2026, 3, 16))
 
 
-def test_a_fundamental_lack_starts_the_time_anew() -> None:
+def test_major_deficiency_restarts_the_deadline() -> None:
     start, asked = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15)
     answered, minor, done = _oslo(2026, 4, 8, 8), _oslo(2026, 4, 9, 8), _oslo(2026, 4, 10, 8)
     turns = [
@@ -91,7 +91,7 @@ def test_a_fundamental_lack_starts_the_time_anew() -> None:
     assert expected_by(turns, TWO_WEEKS) == _midnight_after(date(2026, 4, 23))
 
 
-def test_a_case_that_has_ended_is_waited_for_no_more() -> None:
+def test_ended_case_has_no_deadline() -> None:
     assert expected_by([], TWO_WEEKS) is None
     assert expected_by([Turn("utility", _oslo(2026, 3, 2), _oslo(2026, 3, 3))], TWO_WEEKS) is None
 
@@ -101,7 +101,7 @@ def test_a_case_that_has_ended_is_waited_for_no_more() -> None:
     weeks=st.integers(1, 12),
     pause=st.integers(0, 60),
 )
-def test_any_hour_of_any_year(hours: int, weeks: int, pause: int) -> None:
+def test_deadline_is_valid_for_any_hour_of_any_year(hours: int, weeks: int, pause: int) -> None:
     received = datetime(2023, 1, 1, tzinfo=UTC) + timedelta(hours=hours)
     back = received + timedelta(days=pause)
     turns = [
@@ -153,9 +153,7 @@ def test_a_limit_is_in_weeks_or_in_working_days(said: dict[str, int]) -> None:
 
 @pytest.mark.parametrize("rule", [TWO_WEEKS, TEN_WORKING_DAYS])
 @given(hours=st.integers(0, 8 * 365 * 24), days=st.integers(1, 60))
-def test_an_extension_ends_with_the_day_that_was_said(
-    rule: DeadlineRule, hours: int, days: int
-) -> None:
+def test_extension_ends_on_the_stated_day(rule: DeadlineRule, hours: int, days: int) -> None:
     received = datetime(2023, 1, 1, tzinfo=UTC) + timedelta(hours=hours)
     turns = [Turn("utility", received)]
     before = expected_by(turns, rule)
@@ -178,7 +176,7 @@ def test_an_extension_ends_with_the_day_that_was_said(
         assert added_until(turns, rule, [Extension(received, added)], until) is None
 
 
-def test_an_extension_before_a_fundamental_lack_falls_with_it_and_pauses_move_one_after() -> None:
+def test_major_deficiency_voids_an_extension_and_a_pause_shifts_it() -> None:
     start, asked, back = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15), _oslo(2026, 3, 11, 8)
     said = Extension(_oslo(2026, 3, 3, 9), 7)
     for resets, last in ((False, date(2026, 3, 30)), (True, date(2026, 3, 25))):
@@ -190,7 +188,7 @@ def test_an_extension_before_a_fundamental_lack_falls_with_it_and_pauses_move_on
         assert expected_by(turns, TWO_WEEKS, [said]) == _midnight_after(last)
 
 
-def test_another_body_has_the_case_while_it_decides() -> None:
+def test_deadline_is_paused_while_another_body_decides() -> None:
     start, sent, back = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15), _oslo(2026, 3, 11, 8)
     away = [Turn("utility", start, sent), Turn("nobody", sent)]
     assert expected_by(away, TWO_WEEKS) is None
@@ -203,7 +201,7 @@ def test_an_interim_answer_comes_within_a_month() -> None:
     assert interim_due(_oslo(2026, 3, 15, 23, 59)) == _oslo(2026, 4, 15)
 
 
-def test_a_reminder_comes_three_working_days_before_and_a_closing_ten_after_its_notice() -> None:
+def test_reminder_is_three_working_days_before_and_closing_ten_after_notice() -> None:
     assert remind_from(_midnight_after(date(2026, 4, 8))) == _oslo(2026, 3, 31)
     assert closes_after(_oslo(2026, 3, 23, 8)) == _midnight_after(date(2026, 4, 9))
 

@@ -1,4 +1,4 @@
-"""When a duty that follows a permit begins, is due and comes again."""
+"""Permit obligations (duties): start, deadline and recurrence."""
 
 from __future__ import annotations
 
@@ -30,20 +30,20 @@ RETURNED = DutyTerms(code="meter", label=WORDS, help=WORDS, follows="completion"
         (RETURNED, "refused", "closed", False),
     ],
 )
-def test_a_duty_begins_with_what_it_follows_from(
+def test_obligation_begins_with_its_triggering_status(
     terms: DutyTerms, before: Status, after: Status, begun: bool
 ) -> None:
     assert begins(terms, before, after) is begun
 
 
-def test_the_time_counts_from_the_date_of_the_form_unless_that_has_passed() -> None:
+def test_deadline_counts_from_the_forms_date_unless_that_has_passed() -> None:
     approved, ends = date(2027, 1, 4), date(2027, 6, 1)
     assert first_day(RETURNED, approved, None) == date(2027, 1, 18)
     assert first_day(RETURNED, approved, ends) == date(2027, 6, 15)
     assert first_day(RETURNED, approved, date(2026, 12, 1)) == date(2027, 1, 18)
 
 
-def test_a_last_day_on_which_nobody_works_moves_on_and_the_reminder_comes_before_it() -> None:
+def test_deadline_on_a_holiday_moves_forward_and_the_reminder_precedes_it() -> None:
     constitution_day = date(2027, 5, 17)  # a Monday
     assert last_day(due_at(constitution_day)) == date(2027, 5, 18)
     assert local_day(remind_at(REPORT, constitution_day)) == date(2027, 4, 19)

@@ -1,4 +1,4 @@
-"""Freeze windows as intervals; every edge belongs to one side."""
+"""Freeze windows as half-open intervals."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MOMENT = timedelta(microseconds=1)
 
 @dataclass(frozen=True)
 class Planned:
-    """A window as the rules see it."""
+    """A freeze window with the fields that the rules use."""
 
     starts_at: datetime = STARTS
     ends_at: datetime = ENDS
@@ -39,14 +39,14 @@ class Planned:
         (ENDS, "ended"),
     ],
 )
-def test_the_state_follows_from_the_instants(at: datetime, state: FreezeState) -> None:
+def test_state_follows_from_the_timestamps(at: datetime, state: FreezeState) -> None:
     assert state_at(Planned(), at) == state
     assert state_at(replace(Planned(), cancelled_at=at), at) == "cancelled"
     blocked = frozen_until([Planned()], at)
     assert blocked == ({"new_cases": ENDS, "supplements": ENDS} if state == "active" else {})
 
 
-def test_of_overlapping_windows_the_latest_end_is_told() -> None:
+def test_overlapping_windows_report_the_latest_end() -> None:
     longer = replace(Planned(), ends_at=ENDS + timedelta(days=1), blocks=["new_cases"])
     blocked = frozen_until([longer, Planned()], STARTS)
     assert blocked == {"new_cases": longer.ends_at, "supplements": ENDS}
@@ -61,17 +61,17 @@ def test_of_overlapping_windows_the_latest_end_is_told() -> None:
         (date(2023, 3, 13), date(2023, 3, 13)),
     ],
 )
-def test_a_date_with_a_frozen_last_day_moves(last_day: date, moved_to: date) -> None:
+def test_deadline_within_a_freeze_moves(last_day: date, moved_to: date) -> None:
     assert moved_due(end_of_day(last_day), [Planned()]) == end_of_day(moved_to)
 
 
-def test_only_freezes_of_supplements_that_stand_move_dates() -> None:
+def test_only_uncancelled_freezes_of_supplements_move_deadlines() -> None:
     due = end_of_day(date(2023, 3, 1))
     assert moved_due(due, [replace(Planned(), blocks=["new_cases"])]) == due
     assert moved_due(due, [replace(Planned(), cancelled_at=STARTS)]) == due
 
 
-def test_a_date_moved_into_the_next_freeze_moves_on() -> None:
+def test_deadline_moved_into_the_next_freeze_moves_again() -> None:
     following = replace(
         Planned(),
         starts_at=datetime(2023, 3, 15, tzinfo=OSLO),
@@ -81,7 +81,7 @@ def test_a_date_moved_into_the_next_freeze_moves_on() -> None:
     assert moved == end_of_day(date(2023, 3, 23))
 
 
-def test_two_overlap_when_they_stop_the_same_thing_at_the_same_time() -> None:
+def test_freezes_overlap_when_they_block_the_same_thing_at_the_same_time() -> None:
     following = Planned(starts_at=ENDS, ends_at=ENDS + timedelta(days=1))
     assert not overlap(Planned(), following)
     assert not overlap(following, Planned())

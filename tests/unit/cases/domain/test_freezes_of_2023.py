@@ -1,4 +1,4 @@
-"""A freeze from Friday 24 February until Monday 13 March 2023, announced in three news posts."""
+"""A freeze from Friday 24 February until Monday 13 March 2023, announced in three articles."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ WINDOW = replace(Planned(), announced_at=FIRST_POST, blocks=["new_cases", "suppl
         (ENDS, "ended"),
     ],
 )
-def test_every_post_tells_of_the_same_interval(at: datetime, state: FreezeState) -> None:
+def test_state_is_consistent_at_every_announcement(at: datetime, state: FreezeState) -> None:
     assert state_at(WINDOW, at) == state
     assert set(frozen_until([WINDOW], at)) == (set(WINDOW.blocks) if state == "active" else set())
 
@@ -56,7 +56,7 @@ def test_weeks_nine_and_ten_are_frozen_with_the_weekend_before_them() -> None:
     ("starts", "ends", "hours"),
     [(date(2023, 3, 24), date(2023, 3, 27), 71), (date(2023, 10, 27), date(2023, 10, 30), 73)],
 )
-def test_a_weekend_that_loses_or_gains_an_hour(starts: date, ends: date, hours: int) -> None:
+def test_freeze_over_a_daylight_saving_change(starts: date, ends: date, hours: int) -> None:
     """Summer time begins on 26 March and ends on 29 October 2023."""
     opens, closes = (
         datetime(day.year, day.month, day.day, tzinfo=OSLO).astimezone(UTC)
@@ -72,7 +72,7 @@ def test_a_weekend_that_loses_or_gains_an_hour(starts: date, ends: date, hours: 
     assert moved_due(due, [window]) == end_of_day(ends + timedelta(days=3))
 
 
-def test_what_is_urgent_goes_through_everything() -> None:
+def test_urgent_case_bypasses_every_freeze() -> None:
     now = open_context("decision", "draft", "firm")
     until = NOW + timedelta(days=1)
     restrictions = FirmRestrictions(frozen_until={"new_cases": until, "supplements": until})

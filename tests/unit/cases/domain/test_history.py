@@ -1,4 +1,4 @@
-"""What each side reads of a case's moves."""
+"""Visibility of case history entries to each side."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from services.chassis import clock
 PLAN = {"nb": "Situasjonsplan", "nn": "Situasjonsplan", "en": "Site plan"}
 
 
-def test_a_firm_reads_which_part_was_checked_but_not_yet_what_was_found() -> None:
+def test_firm_sees_which_item_was_checked_but_not_yet_the_result() -> None:
     step = CaseHistory(
         at=clock.now(),
         action="check_item",

@@ -1,4 +1,4 @@
-"""A row of an earlier system's file, as spreadsheets and people write it."""
+"""Parsing rows of a legacy export, in the formats that spreadsheets and users produce."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def faults(words: Vocabulary, **said: str) -> dict[str, str]:
     return {problem.column: problem.code for problem in problems}
 
 
-def test_headers_as_other_systems_write_them() -> None:
+def test_legacy_headers_are_mapped_to_columns() -> None:
     written = ["Saksnr.", "SAKSTYPE", "Gårdsnummer", "Orgnr", "Rom", "Utførende"]
     assert columns_of(written) == ["number", "type", "gnr", "orgnr", None, "builder"]
 
@@ -54,7 +54,7 @@ def test_a_row_becomes_a_case(words: Vocabulary) -> None:
     assert case.place.key == "4601-164/123/0/0"
 
 
-def test_what_was_explained_is_known(words: Vocabulary) -> None:
+def test_mapped_values_are_recognised(words: Vocabulary) -> None:
     case = understood(words, type="Sanitærsøknad", status="I bero")
     assert (case.type, case.status) == ("SAN", "in_progress")
 
@@ -94,7 +94,7 @@ def test_a_property_in_one_column_or_in_several(
         ({"builder": "12"}, {"builder": "orgnr_invalid"}),
     ],
 )
-def test_what_keeps_a_row_out(
+def test_invalid_row_is_excluded_with_its_problems(
     words: Vocabulary, said: dict[str, str], found: dict[str, str]
 ) -> None:
     case, _ = read_row("2019/1", {**ROW, **said}, words, today=TODAY, repeated=False)
@@ -108,7 +108,7 @@ def test_a_case_that_has_ended_may_lack_firm_and_property(words: Vocabulary) -> 
     assert faults(words, **said) == {"orgnr": "orgnr_missing", "gnr": "property_missing"}
 
 
-def test_a_status_means_what_it_was_explained_as_and_nothing_else() -> None:
+def test_status_has_only_the_meaning_it_was_mapped_to() -> None:
     explained = {("status", "i bero"): "in_progress", ("status", "arkiv"): "closed"}
     known = vocabulary([], explained, "4601").statuses
     assert (known["i bero"], known["arkiv"]) == ("in_progress", "closed")

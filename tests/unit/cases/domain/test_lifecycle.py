@@ -1,4 +1,4 @@
-"""The lifecycle tables: each edge and each forbidden edge, generated from the tables themselves."""
+"""Every allowed and forbidden transition, generated from the lifecycle tables."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def _id(value: object) -> str:
 
 
 @pytest.mark.parametrize(("name", "source", "move"), EDGES, ids=_id)
-def test_each_edge_is_open_when_its_guards_are(
+def test_each_transition_is_allowed_when_its_guards_pass(
     name: LifecycleName, source: Status, move: Transition
 ) -> None:
     now = open_for(move, name, source)
@@ -50,7 +50,9 @@ def test_each_edge_is_open_when_its_guards_are(
 
 
 @pytest.mark.parametrize(("name", "status"), PLACES)
-def test_each_forbidden_edge_is_closed_to_everybody(name: LifecycleName, status: Status) -> None:
+def test_each_forbidden_transition_is_refused_for_everyone(
+    name: LifecycleName, status: Status
+) -> None:
     rows = {(m.action, m.outcome, m.by) for m in LIFECYCLES[name] if status in m.sources}
     forbidden = 0
     for side, (action, leads) in product(ACTORS, sorted({(a, way) for a, way, _ in MOVES})):
@@ -64,7 +66,7 @@ def test_each_forbidden_edge_is_closed_to_everybody(name: LifecycleName, status:
 
 
 @pytest.mark.parametrize(("name", "source", "move", "guard"), GUARDED, ids=_id)
-def test_each_guard_closes_its_edge_and_the_button_says_why(
+def test_each_guard_blocks_its_transition_and_gives_the_reason(
     name: LifecycleName, source: Status, move: Transition, guard: str
 ) -> None:
     now = closed(guard, open_for(move, name, source))
@@ -78,7 +80,7 @@ def test_each_guard_closes_its_edge_and_the_button_says_why(
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_no_row_is_ambiguous_and_every_word_is_known(name: LifecycleName) -> None:
+def test_no_row_is_ambiguous_and_every_name_is_known(name: LifecycleName) -> None:
     rows = [(m.action, m.outcome, m.by, source) for m in LIFECYCLES[name] for source in m.sources]
     assert len(rows) == len(set(rows))
     for move in LIFECYCLES[name]:
@@ -88,12 +90,12 @@ def test_no_row_is_ambiguous_and_every_word_is_known(name: LifecycleName) -> Non
         }
 
 
-def test_every_guard_guards_something() -> None:
+def test_every_guard_is_used() -> None:
     assert {guard for _, _, _, guard in GUARDED} == set(GUARDS)
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_every_status_is_reached_and_can_end_without_side_ways(name: LifecycleName) -> None:
+def test_every_status_is_reachable_and_can_end_by_ordinary_actions(name: LifecycleName) -> None:
     moves = [m for m in LIFECYCLES[name] if m.target is not None]
     reached: set[Status] = {"draft"}
     while new := {m.target for m in moves if reached & set(m.sources) and m.target} - reached:
@@ -111,7 +113,7 @@ def test_every_status_is_reached_and_can_end_without_side_ways(name: LifecycleNa
     assert ending == lifecycle.statuses(name) - {"withdrawn"}
 
 
-def test_the_ball_is_the_same_in_every_lifecycle_and_nobodys_at_the_end() -> None:
+def test_waiting_on_is_the_same_in_every_lifecycle_and_nobody_at_the_end() -> None:
     balls: dict[Status, set[str]] = {}
     for name in NAMES:
         for status in lifecycle.statuses(name):
@@ -129,7 +131,9 @@ def test_the_ball_is_the_same_in_every_lifecycle_and_nobodys_at_the_end() -> Non
 
 
 @given(name=st.sampled_from(NAMES), dice=st.randoms(use_true_random=False))
-def test_any_walk_keeps_to_the_table_and_is_never_stuck(name: LifecycleName, dice: object) -> None:
+def test_random_walk_follows_the_table_and_never_gets_stuck(
+    name: LifecycleName, dice: object
+) -> None:
     status: Status = "draft"
     for _ in range(60):
         leaving = [m for m in LIFECYCLES[name] if status in m.sources]
@@ -146,19 +150,19 @@ def test_any_walk_keeps_to_the_table_and_is_never_stuck(name: LifecycleName, dic
     assert waited or status in lifecycle.terminal(name), "somebody's turn, or the end"
 
 
-def test_the_first_closed_guard_is_the_one_that_is_told() -> None:
+def test_first_failing_guard_is_reported() -> None:
     now = closed("form_complete", open_context("decision", "draft", "firm"))
     now = replace(closed("firm_approved", now))
     (submit, _withdraw) = lifecycle.available_actions(now)
     assert (submit.name, submit.reason) == ("submit", "firm_not_approved")
 
 
-def test_the_diagrams_are_those_of_the_tables() -> None:
+def test_diagrams_match_the_tables() -> None:
     drawn = Path(services.cases.__file__).parent / "LIFECYCLES.md"
     assert drawn.read_text("utf-8") == document(), "run python -m services.cases.domain.diagram"
 
 
-def test_the_public_is_offered_nothing() -> None:
+def test_anonymous_user_has_no_actions() -> None:
     now = open_context("decision", "draft", "firm")
     nobody = replace(now, actor=now.actor.model_copy(update={"audience": "public"}))
     assert lifecycle.available_actions(nobody) == []

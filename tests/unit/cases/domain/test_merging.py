@@ -1,4 +1,4 @@
-"""What two wrote in one draft: nobody's answer is lost, and nobody is asked without need."""
+"""Three-way merge of draft edits: no answer is lost, and only real conflicts are reported."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ sent = st.dictionaries(st.sampled_from(NAMES), st.none() | st.integers(0, 2), ma
         ({}, {"a": 1, "b": 1}, {"b": 2, "c": 3}, {"a": 1}, ("b",)),
     ],
 )
-def test_each_field_goes_to_whoever_changed_it(
+def test_each_field_takes_the_value_of_the_side_that_changed_it(
     base: dict[str, Any],
     mine: dict[str, Any],
     theirs: dict[str, Any],
@@ -50,7 +50,7 @@ def test_each_field_goes_to_whoever_changed_it(
         (None, ["b", "c"], ["b"], ["b", "c"]),
     ],
 )
-def test_files_two_added_both_stay_and_what_either_removed_is_gone(
+def test_file_lists_merge_additions_and_removals_from_both_sides(
     base: Any, mine: Any, theirs: Any, saved: Any
 ) -> None:
     merged = merge({"photos": base}, {"photos": mine}, {"photos": theirs}, ["photos"])
@@ -58,7 +58,7 @@ def test_files_two_added_both_stay_and_what_either_removed_is_gone(
 
 
 @given(base=forms, mine=sent, theirs=forms)
-def test_what_is_saved_at_once_never_overwrites_what_another_changed(
+def test_automatic_merge_never_overwrites_another_users_change(
     base: dict[str, Any], mine: dict[str, Any], theirs: dict[str, Any]
 ) -> None:
     merged = merge(base, mine, theirs)

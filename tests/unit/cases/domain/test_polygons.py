@@ -1,4 +1,4 @@
-"""Whether a point lies in a polygon, its edges included."""
+"""The point-in-polygon test, including edges."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_inside_outside_and_on_the_edge(ring: list[Point], point: Point, inside:
 
 
 @given(x=st.floats(-20, 20), y=st.floats(-20, 20), turn=st.integers(0, 3))
-def test_a_square_is_what_it_is_wherever_one_begins(x: float, y: float, turn: int) -> None:
+def test_result_does_not_depend_on_the_starting_vertex(x: float, y: float, turn: int) -> None:
     ring = SQUARE[turn:] + SQUARE[:turn]
     assert contains(ring, (x, y)) is (0 <= x <= 10 and 0 <= y <= 10)
 

@@ -1,4 +1,4 @@
-"""Which saves of a draft are one version to choose from."""
+"""Grouping a draft's saves into restorable versions."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
 
 @dataclass(frozen=True)
 class Save:
-    """Who saved when."""
+    """A save's author, time and page."""
 
     by_id: str
     at: datetime
@@ -26,6 +26,8 @@ class Save:
 @pytest.mark.parametrize(
     ("by_id", "minutes", "versions"), [("nora", 9, 1), ("nora", 10, 2), ("odd", 1, 2)]
 )
-def test_a_pause_or_a_colleague_begins_another(by_id: str, minutes: int, versions: int) -> None:
+def test_pause_or_another_author_starts_a_new_version(
+    by_id: str, minutes: int, versions: int
+) -> None:
     saves = [Save("nora", NOON), Save(by_id, NOON + timedelta(minutes=minutes))]
     assert len(group_into_versions(saves)) == versions

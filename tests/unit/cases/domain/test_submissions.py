@@ -1,4 +1,4 @@
-"""What an answer changes in the form, and how two versions differ."""
+"""Applying supplements to a form, and comparing two submissions."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FORM = {"depth": 2, "text": "Rør", "map": ["m1", "m2"], "photos": []}
         ("map", [], {"map": ["m1", "m2"], "photos": []}),
     ],
 )
-def test_a_file_takes_the_place_it_was_asked_for(
+def test_file_goes_to_the_requested_target(
     target: str, files: list[str], expected: dict[str, list[str]]
 ) -> None:
     after = with_files(FORM, target, files, FILES)
@@ -31,7 +31,7 @@ def test_a_file_takes_the_place_it_was_asked_for(
     assert FORM["map"] == ["m1", "m2"], "what was sent in before stays as it was"
 
 
-def test_only_what_differs_is_a_change_in_the_order_of_the_form() -> None:
+def test_changed_fields_are_listed_in_form_order() -> None:
     after = {"depth": 3, "width": 1, "map": ["m9"]}
     assert changed_fields(FORM, after, ["width", "depth", "text", "map"], FILES) == [
         ("width", None, 1),
@@ -41,5 +41,5 @@ def test_only_what_differs_is_a_change_in_the_order_of_the_form() -> None:
     assert changed_fields(FORM, dict(FORM), list(FORM), FILES) == []
 
 
-def test_files_know_their_field_or_stand_beside_the_form() -> None:
+def test_files_map_to_their_field_or_to_none() -> None:
     assert files_of(FORM, ["b1", "m1"], FILES) == {"m1": "map", "m2": "map", "b1": ""}

@@ -1,4 +1,4 @@
-"""How the water stands, by the orders of a case."""
+"""The state of the water supply, derived from a case's orders."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ THURSDAY, FRIDAY = (datetime(2026, 9, day, 8, tzinfo=UTC) for day in (10, 11))
 
 @dataclass(frozen=True)
 class Order:
-    """One that nobody has carried out."""
+    """An order that has not been carried out."""
 
     kind: OrderKind
     status: OrderStatus
@@ -25,14 +25,12 @@ class Order:
 
 
 @pytest.mark.parametrize(("other", "needless"), [("sent", False), ("rejected", True)])
-def test_a_turn_on_is_needed_while_any_shutting_off_stands(
-    other: OrderStatus, needless: bool
-) -> None:
+def test_turn_on_is_needed_while_any_shut_off_is_active(other: OrderStatus, needless: bool) -> None:
     orders = [Order("shut_off", status, THURSDAY) for status in ("cancelled", other)]
     assert Water(orders).leaves_nothing_to_turn_on is needless
 
 
-def test_only_a_shutting_off_with_a_later_time_is_backwards() -> None:
+def test_plan_is_backwards_only_if_the_shut_off_is_later() -> None:
     on = Order("turn_on", "sent", THURSDAY)
     assert Water([on, Order("shut_off", "sent", FRIDAY)]).is_planned_backwards
     assert not Water([on]).is_planned_backwards

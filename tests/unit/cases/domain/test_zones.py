@@ -16,7 +16,7 @@ from services.chassis.norway.utm import to_utm32
 
 @dataclass(frozen=True)
 class Range:
-    """A range of a zone."""
+    """A zone's range of property numbers."""
 
     zone: str
     gnr_from: int
@@ -28,7 +28,7 @@ class Range:
 
 @dataclass(frozen=True)
 class Outline:
-    """A zone on the map."""
+    """A zone's polygon."""
 
     zone: str
     ring: list[Point]
@@ -48,7 +48,9 @@ AREAS = [Range("vest", 1, 300), Range("sentrum", 160, 169), Range("os", 1, 300, 
         ("0301", 165, FALLBACK),
     ],
 )
-def test_by_municipality_and_narrowest_range(kommunenr: str, gnr: int, zone: str) -> None:
+def test_zone_is_chosen_by_municipality_and_narrowest_range(
+    kommunenr: str, gnr: int, zone: str
+) -> None:
     assert zone_of([Property(kommunenr=kommunenr, gnr=gnr, bnr=1)], AREAS) == zone
 
 
@@ -67,7 +69,7 @@ def test_a_part_of_a_gnr_is_narrower_than_the_whole() -> None:
 
 
 def around(lat: float, lon: float, metres: float) -> list[Point]:
-    """A square with the point in its middle."""
+    """Return a square centred on the point."""
     east, north = to_utm32(lat, lon)
     return [
         (east - metres, north - metres),
@@ -77,7 +79,7 @@ def around(lat: float, lon: float, metres: float) -> list[Point]:
     ]
 
 
-def test_where_it_is_on_the_map_counts_more_than_its_number() -> None:
+def test_coordinates_take_precedence_over_the_property_number() -> None:
     lat, lon = 60.39, 5.32
     outlines = [Outline("by", around(lat, lon, 900)), Outline("kvartal", around(lat, lon, 90))]
     here = Property(kommunenr="4601", gnr=165, bnr=1, lat=lat, lon=lon)

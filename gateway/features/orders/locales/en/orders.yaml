@@ -1,53 +1,53 @@
 orders:
   title: Orders
   new: Order work
-  new_lead: Only the utility's people work on the public network. Choose what you need.
+  new_lead: Only the utility's crews can work on the public network. Choose what you need.
   none: No orders.
-  when: When shall we come?
-  when_help: These times are free now. You get a text message when the time is confirmed.
+  when: Choose a time slot
+  when_help: These time slots are available now. You will get an SMS when the time is confirmed.
   order_by: Order by {when}
   taken: taken
-  first_free: first free
+  first_free: first available
   more_days: More days
-  no_days: No free times in the coming weeks. Call the zone.
-  description: What is to be done?
+  no_days: No time slots are available in the coming weeks. Call the zone.
+  description: What needs to be done?
   description_help: For example which valve, manhole or pipe.
-  dimension: Dimension and material
+  dimension: Size and material
   dimension_help: For example 32 mm PE.
-  on_site: Who meets us there?
+  on_site: Who will meet us on site?
   on_site_help: Name and mobile number.
-  plans_changed: Have the plans changed? Send revised plans
-  permit: Is the permit to start building given?
-  fee: Is the connection fee paid?
+  plans_changed: Have the plans changed? Submit revised plans
+  permit: Has the permit to start work been granted?
+  fee: Has the connection fee been paid?
   answer_yes: 'Yes'
   answer_not_needed: Not needed
-  affected: Who loses their water?
-  affected_help: Write addresses, and say if anybody is vulnerable, such as a nursing home or kindergarten.
-  told_by: Who tells them?
+  affected: Who will be without water?
+  affected_help: Enter the addresses, and mention any vulnerable customers, such as a nursing home or nursery.
+  told_by: Who will notify them?
   told_by_firm: The firm
   told_by_utility: The utility
-  plans: Do you build as the approved plan says?
+  plans: Are you building to the approved plan?
   plans_yes: 'Yes'
   plans_no: No, the plan has changed
   urgent: Cannot wait
-  urgent_words: If water is running now, call {phone}. An urgent order goes before everything else, also when intake is closed. Write what is to be done.
+  urgent_words: If water is leaking now, call {phone}. Urgent orders take priority over everything else, even when submissions are closed. Describe what needs to be done.
   urgent_tick: This is an urgent order
-  send: Send the order
+  send: Submit order
   number: Order {number}
   unplanned: Time to be agreed
   crew: Crew
-  change_until: Can be changed by {when}.
-  change_until_passed: It is too late to change the order here. Call the zone if something must change.
-  log: What has happened
-  in_order: In order
-  undo_inspection: Undo the result
+  change_until: Make any changes by {when}.
+  change_until_passed: It is too late to change the order here. Call the zone if you need to make a change.
+  log: History
+  in_order: Passed
+  undo_inspection: Undo result
   reason: Reason
-  reason_told: The firm reads it.
+  reason_told: The firm can see this.
   message: Message to the firm
   day: Day
   from: From
   to: To
-  any_crew: The first that is free
+  any_crew: First available
   week: Week {week}
   before: Previous week
   after: Next week
@@ -58,81 +58,81 @@ orders:
   waiting_none: No orders are waiting.
   week_none: No orders this week.
   water_off: The water is off here
-  water_off_help: Nobody has ordered it on again. Agree on it with the firm.
+  water_off_help: There is no order to turn it back on. Arrange this with the firm.
   reject_anyway: Reject anyway
   no_crew: No crew
-  day_off: Day off
-  free: Free
+  day_off: Non-working day
+  free: Available
   drag: Drag an order to another crew or day, or open it and choose a new time.
   not_moved: The order was not moved. Try again.
   wasted:
     one: One wasted trip
     other: '{count} wasted trips'
-  rules: Rules for orders
-  rules_lead: Deadlines, times and crews. Orders that have a time keep it.
+  rules: Ordering rules
+  rules_lead: Deadlines, time slots and crews. Orders that are already scheduled keep their time.
   rule_offered: Can be ordered
-  rule_days: Working days before
-  rule_cutoff: By the hour
-  rule_change: 'Change and cancellation: working days before'
-  rule_windows: Times
-  rule_windows_help: One a line, for example 08:00-10:00.
+  rule_days: Working days' notice
+  rule_cutoff: Cut-off time
+  rule_change: Working days' notice to change or cancel
+  rule_windows: Time slots
+  rule_windows_help: One per line, for example 08:00-10:00.
   closed: Closed days
-  closed_help: Days besides weekends and holidays when nobody goes out. One date a line, for example 2027-05-14.
+  closed_help: Days when no crews go out, other than weekends and public holidays. One date per line, for example 2027-05-14.
   crews: Crews
-  crews_help: 'One crew a line: zone, code, name. For example: centre, 1, Crew 1. A zone without crews takes all orders and plans by hand.'
+  crews_help: "One crew per line: zone, code, name. For example: centre, 1, Crew 1. A zone without crews accepts all orders and schedules them manually."
   urgent_new: Register urgent work
-  urgent_new_lead: When a firm calls and the work cannot wait. The firm sends in its notice afterwards.
+  urgent_new_lead: Use this when a firm calls and the work cannot wait. The firm submits its notice afterwards.
   urgent_orgnr: Firm
   urgent_which: Which firm?
   urgent_orgnr_help: Name or organisation number. The firm must be approved.
   urgent_place: Where is it?
   urgent_kind: What is needed?
   urgent_any_zone: Not known
-  urgent_send: Register the order
+  urgent_send: Register order
   urgent_anyway: Send a crew anyway
-  urgent_anyway_words: We cannot order in the name of a firm that is not approved. The crew goes out on an incident with what you have written. An approved plumbing firm must send in the notice afterwards. Tell whoever is calling.
+  urgent_anyway_words: We cannot place an order for a firm that is not approved. The crew will be sent to an incident with the details you have entered. An approved plumbing firm must submit the notice afterwards. Explain this to the caller.
   urgent_send_crew: Send a crew without an order
-  not_applied: The firm has not sent in its notice yet
+  not_applied: The firm has not submitted its notice yet
   in_catalogue: The utility does the work on the public network. You order it from the case once it is approved.
   lead:
-    one: Order the working day before, by {at}.
+    one: Order by {at} on the previous working day.
     other: 'Order {count} working days ahead, by {at}.'
-  early: 'The order is for {day} – is it the right one?'
-  turn_on_missing: The water is off, and nobody has ordered it on again.
-  turn_on_call: 'Call {phone} when it is to be on again.'
-  turn_on_too: The water is not turned on by itself.
-  turn_on_order: Order when it is to be turned on again
-  turn_on_when: When is the water to be on again?
+  early: This order is for {day}. Is it the right order?
+  turn_on_missing: The water is off, and there is no order to turn it back on.
+  turn_on_call: Call {phone} when you need the water turned back on.
+  turn_on_too: The water is not turned back on automatically.
+  turn_on_order: Order the water to be turned back on
+  turn_on_when: When should the water be turned back on?
   turn_on_when_help: If you do not know yet, you can order it later from the case.
   turn_on_later: We will order it later
   again: Order again
-  told_wrong_time: Those affected have been told the wrong time. Tell them again.
-  new_time_untold: Those affected have not been told of the new time.
+  told_wrong_time: Those affected were given the wrong time. Notify them again.
+  new_time_untold: Those affected have not been notified of the new time.
   cancel_anyway: Cancel anyway
-  urgent_sent: 'The duty officer has been alerted and will call you. If you hear nothing soon, call {phone}.'
+  urgent_sent: The duty officer has been alerted and will call you. If you do not get a call soon, call {phone}.
   save: Save
   status:
-    sent: Waiting to be confirmed
+    sent: Awaiting confirmation
     accepted: Confirmed
-    planned: Planned
-    told: Those affected are told
-    started: Under way
+    planned: Scheduled
+    told: Those affected notified
+    started: In progress
     done: Done
-    not_in_order: Not in order
+    not_in_order: Failed inspection
     rejected: Rejected
     cancelled: Cancelled
     postponed: Postponed
   action:
     place: Ordered
     change: Choose another time
-    cancel: Cancel the order
-    report_told: Those affected are told
+    cancel: Cancel order
+    report_told: Those affected have been notified
     accept: Confirm the time
-    move: Give another time
+    move: Reschedule
     reject: Reject
-    start: We are there
+    start: We are on site
     complete: Done
-    report_fault: Not in order
+    report_fault: Failed inspection
     reopen: Undo “Done”
     postpone: Postpone
     wasted_trip: Wasted trip

@@ -1,103 +1,103 @@
 issue:
-  title: Report a fault
-  lead: Is something in the portal broken or hard to understand? Tell us here. If it is about a case, write in the case.
-  known_already: We know of this
+  title: Report a problem
+  lead: Is something in the portal broken or hard to understand? Let us know here. If it is about a case, send a message on the case instead.
+  known_already: Known problems
   what: What happened?
-  what_help: Write what you tried to do, and what happened instead.
-  email: E-mail
-  email_help: Give it if you want an answer.
-  sent_too: This is sent too
-  page: The page it is about
+  what_help: Describe what you were trying to do and what happened instead.
+  email: Email
+  email_help: Enter your address if you want a reply.
+  sent_too: Also included in the report
+  page: Page
   request_id: Reference
   browser: Browser
-  build: Version of the portal
+  build: Portal version
   reporter: Name
-  nothing_else: What you have written in other forms is not sent.
-  send: Send the report
-  sent: Thank you for telling us
-  sent_words: The report has the number {reference}. Keep the address of this page if you want to follow it. If we have your e-mail, you hear from us when we have answered or mended the fault.
+  nothing_else: Nothing you have entered in other forms is included.
+  send: Submit report
+  sent: Thank you for your report
+  sent_words: Your report number is {reference}. Bookmark this page to follow its progress. If we have your email address, we will notify you when we reply or fix the problem.
   picture: Add a screenshot
-  picture_sent: We have the picture. You can add more.
-  choose_picture: Picture
-  picture_help: Check that the picture shows no more than we need to see. Only the utility's administrators see it.
-  send_picture: Send the picture
+  picture_sent: Screenshot received. You can add more.
+  choose_picture: Screenshot
+  picture_help: Check that the screenshot shows only what we need to see. Only the utility's administrators can view it.
+  send_picture: Upload screenshot
   state:
     new: New
-    known: Known fault
-    mended: Mended
+    known: Known problem
+    mended: Fixed
     no_fault: Not a fault
 issues:
-  title: Reported faults
-  lead: What people report of faults in the portal itself.
+  title: Problem reports
+  lead: Problems that users have reported with the portal itself.
   view:
     open: Open
-    settled: Settled
+    settled: Resolved
   none: No reports here.
   doubles:
-    one: reported by one more
-    other: reported by {count} more
+    one: reported by 1 other person
+    other: reported by {count} other people
   is_published: on the status page
   numbered: Report {reference}
   pictures: Screenshots
-  picture_of: Screenshot of report {reference}
-  joined: Others who reported the same
-  answered: The answer from {name}
+  picture_of: Screenshot for report {reference}
+  joined: Others who reported the same problem
+  answered: Reply from {name}
   part_of: Answered together with another report
-  part: Part them again
-  settle: Answer
-  state: How does it stand?
-  answer: Answer to whoever reported it
-  answer_help: Sent by e-mail to everybody who reported the fault. When you choose "Mended", they are told so even if you write nothing.
+  part: Separate reports
+  settle: Reply
+  state: Status
+  answer: Reply to the reporter
+  answer_help: Emailed to everyone who reported the problem. If you choose "Fixed", they are notified even if you leave this blank.
   save: Save and send
-  publish: Make it a known fault
-  publish_again: Change what the status page says
-  publish_words: Shown to everybody on the status page, and to those about to report a fault.
+  publish: Publish as a known problem
+  publish_again: Edit the text on the status page
+  publish_words: Shown to everyone on the status page, and to anyone about to report a problem.
   known_title: What is wrong?
-  workaround: What can one do meanwhile?
-  workaround_help: Write it as simply as you can.
+  workaround: Workaround
+  workaround_help: Keep it as simple as possible.
   publish_button: Publish
-  same: Somebody else has reported the same
+  same: Merge with a duplicate report
   same_as: Which report?
-  same_help: The one you choose stays, and its answer goes to everybody.
-  join: Join them
+  same_help: The report you choose is kept, and its reply goes to everyone.
+  join: Merge
 portal_status:
   title: Status
-  all_up: Everything works as it should.
-  some_down: Something does not work right now. We have been told and are working on it.
-  now: Right now
+  all_up: Everything is working normally.
+  some_down: Something is not working right now. We have been notified and are working on it.
+  now: Current status
   task:
     emergencies: Report an emergency
     login: Log in
     applications: Applications and cases
     documents: Documents and attachments
     messages: Notifications, news and seminars
-  works: Works
-  down: Does not work
-  saved: What you have saved is safe. If it is urgent, ring the number at the top of the page.
+  works: Working
+  down: Not working
+  saved: Your saved work is safe. In an emergency, call the number at the top of the page.
   checked: Checked at {when}.
   again: Check again
-  freezes: Planned downtime
-  no_freezes: No downtime is planned.
-  known: Known faults
-  none_known: We know of no faults.
-  not_said: We cannot fetch the list right now.
+  freezes: Planned freezes
+  no_freezes: No freezes are planned.
+  known: Known problems
+  none_known: There are no known problems.
+  not_said: We cannot load the list right now.
   since: Since {day}
 releases:
-  title: What is new
+  title: What's new
   version: Version {version}, {day}
   since_last: New since your last visit
 refusal:
   IssueNotFound: We cannot find the report.
-  IssueJoined: This one is joined to another report. Answer that one instead.
+  IssueJoined: This report has been merged with another. Reply to that one instead.
 sent_message:
-  issue_answered: Answer to a report of a fault in the portal
+  issue_answered: Reply to a problem report
 trail:
   kind:
-    issue: Reported fault
+    issue: Problem report
   did:
-    issue_reported: Fault in the portal reported
-    issue_settled: Report of a fault handled
-    issue_joined: Reports of faults joined
-    issue_parted: Reports of faults parted
-    issue_published: Known fault published
-    issue_forgotten: Report of a fault deleted
+    issue_reported: Problem reported
+    issue_settled: Problem report handled
+    issue_joined: Problem reports merged
+    issue_parted: Problem reports separated
+    issue_published: Known problem published
+    issue_forgotten: Problem report deleted

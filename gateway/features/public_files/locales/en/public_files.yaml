@@ -1,20 +1,20 @@
 # Pictures and attachments of what the utility publishes.
 public_files:
-  title: Pictures and attachments
+  title: Images and attachments
   back: Back to the text
-  add_picture: Add a picture
+  add_picture: Add an image
   add_attachment: Add an attachment
-  change: Change the text
+  change: Edit text
   save: Save
-  file_picture: Picture
+  file_picture: Image
   file_attachment: File (PDF)
   alt: Alternative text
-  alt_help: What the picture shows, for those who do not see it.
+  alt_help: Describe the image for people who cannot see it.
   caption: Caption
-  name: Name of the attachment
+  name: Attachment name
   credit: Photo by
-  credit_help: Who took or made the picture.
-  remove: Remove the file
-  remove_words: The file is erased, also from a page that is published.
+  credit_help: Who took or created the image.
+  remove: Remove file
+  remove_words: The file will be deleted, including from any published page.
   by: "Photo: {name}"
   attachments: Attachments

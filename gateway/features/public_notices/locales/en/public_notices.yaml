@@ -1,54 +1,54 @@
 public_notices:
-  title: Service notices
-  lead: Closed water, boil-water notices and danger of flooding.
-  none: No service notices.
+  title: Public notices
+  lead: Water shut-offs, boil-water notices and flood warnings.
+  none: No public notices.
   holds: In force now
-  over: Over
+  over: Ended
   corrected: Corrected
   corrected_since: Corrected later.
   published: Published {when}
   earlier: Earlier notices
 notice_desk:
-  new: New service notice
+  new: New public notice
   drafts: Not published yet
   published: Published
-  preview: This is how it will read
+  preview: Preview
   written_by: Written by {name}
   released_by: Released by {name}
-  time_out: Its time is out. Is the water back?
-  go_on: Say so, or give a new time
+  time_out: The end time has passed. Is the water back on?
+  go_on: Confirm it, or set a new time
   publish: Publish now
-  by_mail: E-mail
+  by_mail: Email
   to_firms: Send the notice to all approved firms
   change: Change
   discard: Discard
   needs_another: A colleague must release the notice
-  needs_another_words: People's health depends on it. Ask a colleague on duty or in the zone to read it here and publish it.
-  asked: 'They have had a text message, and we call them in turn in five minutes. You can call them yourself:'
-  waits: '{by} has written the notice, and somebody else must publish it.'
+  needs_another_words: This notice affects public health. Ask a colleague on call or in the zone to read and publish it here.
+  asked: "They have been sent an SMS, and we will call them in turn in five minutes. You can also call them yourself:"
+  waits: "{by} wrote this notice, and someone else must publish it."
   go_release: Read and publish
   next: Follow up
   correct: Correct the notice
-  see: See it as others see it
+  see: View public page
   what: What has happened?
   area: Where?
-  area_help: Streets or areas, as people know them. At most 200 characters.
+  area_help: Streets or areas, using the names people know. Up to 200 characters.
   draw: Draw the area on a map
   starts: From
-  starts_help: Leave it empty if it applies from now. A planned closure needs both times.
-  colleagues_are_told: For a boil-water notice, the colleagues who can release it get a text and an e-mail at once.
+  starts_help: Leave blank if it applies now. A planned shut-off needs both a start and an end time.
+  colleagues_are_told: For a boil-water notice, colleagues who can release it get an SMS and an email immediately.
   ends: Until
-  ends_help: Leave empty if you do not know.
+  ends_help: Leave blank if you do not know.
   note: Anything to add?
-  note_help: The rest of the text comes by itself, with advice on what to do.
-  other_languages: In nynorsk and English
-  read: See how it will read
+  note_help: The rest of the text is added automatically, with advice on what to do.
+  other_languages: In Nynorsk and English
+  read: Preview
   kind:
-    planned_closure: Planned closure
+    planned_closure: Planned shut-off
     acute_closure: The water is shut off
     changed_time: New time
-    closure_cancelled: The closure is cancelled
-    water_back: The water is back
+    closure_cancelled: The shut-off is cancelled
+    water_back: The water is back on
     boil_water: Boil-water notice
     boil_water_lifted: Lift the boil-water notice
-    flood: Danger of flooding
+    flood: Flood warning

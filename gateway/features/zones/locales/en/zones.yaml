@@ -1,32 +1,32 @@
 zones:
   title: Zones
-  lead: Which zone a case goes to, and whom firms can contact. If a property lies in several areas, the smallest one applies. Cases without a zone are distributed by hand.
+  lead: Which zone a case goes to, and who firms can contact. If a property is in several areas, the smallest one applies. Cases without a zone are allocated manually.
   name: Name
-  email: E-mail
-  phone: Telephone
-  default: Caseworker named on new cases
-  nobody: Nobody
+  email: Email
+  phone: Phone
+  default: Default caseworker for new cases
+  nobody: No one
   ranges: Properties
   ranges_help: 'One line per area: municipality and gnr, for example 4601 1-149. Part of a gnr: 4601 12/3-40.'
   polygons: Areas on the map
-  polygons_help: 'Corners in EUREF89 UTM 32 (EPSG:25832), east and north, one line per corner. An empty line between areas.'
+  polygons_help: Corners in EUREF89 UTM 32 (EPSG:25832) as easting and northing, one corner per line. Leave a blank line between areas.
   outlines:
     one: '{count} area on the map'
     other: '{count} areas on the map'
-  save: Save the zone
+  save: Save zone
   change: Change
   new: New zone
   code: Code
-  code_help: Small letters, digits and hyphens. Cannot be changed later.
-  route: Distribute the case
-  give: Give the case
+  code_help: Lower-case letters, numbers and hyphens. Cannot be changed later.
+  route: Allocate the case
+  give: Assign the case to
   zone: Zone
   reason: Reason
-  send: Move to the zone
-  by_hand: By hand (no zone)
+  send: Move to zone
+  by_hand: Manual allocation (no zone)
 queue:
   view:
-    fordeling: By hand
+    fordeling: Manual allocation
 timeline:
   route: Moved to another zone
 field:

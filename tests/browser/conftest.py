@@ -1,4 +1,4 @@
-"""Chromium, people with a window each, and a watch on the content security policy."""
+"""Chromium fixtures: one window per user, with a check for Content Security Policy violations."""
 
 from __future__ import annotations
 
@@ -31,8 +31,11 @@ ARGUMENTS = [
 ]
 WATCH = "document.addEventListener('securitypolicyviolation', e => console.error('CSP ' + e.violatedDirective + ' ' + e.sourceFile + ':' + e.lineNumber))"  # noqa: E501 - a script, on one line
 NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = () => Promise.reject()"
-"""As a browser refuses one. Playwright's own "block" looks like a success, after which each new
-window would fetch the pages for use without coverage, and all they are made of."""
+"""Makes service worker registration fail, as a browser that refuses it would.
+
+Playwright's "block" looks like a success, so each new window would prefetch the offline pages and
+their assets.
+"""
 
 
 @dataclass
@@ -44,16 +47,16 @@ class Window:
     phones: Phones
 
     def open(self, path: str) -> None:
-        """Go to a page of the portal, when what was pressed has been sent."""
+        """Wait for pending form submissions, then navigate to a path."""
         self.settle()
         self.page.goto(self.url + path)
 
     def settle(self) -> None:
-        """A form asks whether there is a line before it goes."""
+        """Wait until no form is sending; forms check the connection before they submit."""
         self.page.wait_for_selector("form[data-sending]", state="detached")
 
     def log_in(self, email: str, mobile: str) -> None:
-        """Logged in, in a session that another test may have opened."""
+        """Log in, reusing a cached session from another test if possible."""
         if cookies := sessions.shared(self.url, email):
             about: Any = {"domain": urlsplit(self.url).hostname, "path": "/", "secure": True}
             context = self.page.context
@@ -67,12 +70,12 @@ class Window:
         self.log_in_anew(email, mobile)
 
     def log_in_anew(self, email: str, mobile: str) -> None:
-        """Password, then the code from the phone: a session of one's own."""
+        """Start a new session with the password and the SMS code."""
         self.open("/logg-inn")
         self.log_in_here(email, mobile)
 
     def log_in_here(self, email: str, mobile: str) -> None:
-        """The same on a login page that leads on to where one was."""
+        """Log in on the login page that is already open, preserving its redirect target."""
         with self.phones.code_to(mobile) as code:
             self.page.fill("[name=email]", email)
             self.page.fill("[name=password]", PASSWORD)
@@ -93,7 +96,7 @@ class Window:
         self.page.wait_for_load_state()
 
     def log_out(self) -> None:
-        """With the button at the top of every page."""
+        """Log out with the button in the page header."""
         self.page.click('form[action="/logg-ut"] button')
         self.page.wait_for_load_state()
 
@@ -103,7 +106,7 @@ Enter = Callable[..., Window]
 
 @pytest.fixture(scope="package")
 def playwright() -> Iterator[Playwright]:
-    """Ends with this folder: while it is open, an event loop runs in the test process."""
+    """Run Playwright for this package only, since it holds an event loop in the test process."""
     with sync_playwright() as running:
         yield running
 
@@ -122,10 +125,9 @@ def phones(bed: Description) -> Phones:
 
 @pytest.fixture
 def enter(bed: Description, browser: Browser, phones: Phones) -> Iterator[Enter]:
-    """Somebody comes to a portal; anything the policy stops fails the test.
+    """Yield a factory for browser windows. Any CSP violation fails the test.
 
-    Only a test of what happens without coverage allows service workers: a request that goes
-    through one cannot be held up or turned away.
+    Only offline tests allow service workers, because their requests cannot be intercepted.
     """
     contexts: list[BrowserContext] = []
     stopped: list[str] = []
@@ -150,7 +152,7 @@ def enter(bed: Description, browser: Browser, phones: Phones) -> Iterator[Enter]
 
 @pytest.fixture(scope="session")
 def inputs(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
-    """Real-looking files by name."""
+    """Write the sample uploads to disk and return their paths by name."""
     folder = tmp_path_factory.mktemp("inputs")
     files = {name: folder / name for name in INPUTS}
     for name, file in files.items():
@@ -160,5 +162,5 @@ def inputs(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
 
 @pytest.fixture
 def approved_case(bed: Description) -> str:
-    """An approved plumbing notice of the firm's."""
+    """Return the id of an approved plumbing notice of the demo firm."""
     return approved(bed, "RORM")

@@ -1,4 +1,4 @@
-"""Does a page fit its screen?"""
+"""Measure a page's horizontal overflow."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ BEYOND_THE_EDGE = "document.documentElement.scrollWidth - document.documentEleme
 
 
 def beyond_the_edge(page: Page) -> int:
-    """How many pixels of it one must scroll sideways for, once it has loaded."""
+    """Return the loaded page's horizontal overflow in pixels."""
     page.wait_for_load_state()
     page.wait_for_function("document.body !== null")
     pixels: int = page.evaluate(BEYOND_THE_EDGE)

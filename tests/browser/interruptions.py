@@ -1,4 +1,4 @@
-"""Forms of both portals that somebody writes in, and what comes in between."""
+"""The forms of both portals under test, and ways to interrupt filling in and sending them."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from tests.journeys.cases import sent_in
 from tests.journeys.visitor import Visitor
 
 LONGEST = 20_000
-"""Milliseconds until the line is noticed."""
+"""The timeout in milliseconds for the page to notice a connection change."""
 
 
 @dataclass
 class Town:
-    """People at the API, beside the windows, and the case they write about."""
+    """API clients that accompany the browser windows, and the current case."""
 
     firm: Visitor
     caseworker: Visitor
@@ -33,7 +33,7 @@ class Town:
     case: str = ""
 
     def begin(self, *, draft: bool, asked: bool) -> None:
-        """A new draft, or a case somebody handles, with a deficiency letter when `asked`."""
+        """Create a draft or an assigned case, with a deficiency letter if `asked`."""
         if draft:
             self.case = self.firm.post("/cases", {"type": "RORM", "title": "Avbrutt"})["case_id"]
             return
@@ -45,22 +45,22 @@ class Town:
             self.caseworker.act(self.case, "request_information", missing=missing, due_on=due_on)
 
     def close(self) -> None:
-        """A colleague closes the case."""
+        """Close the case as a colleague."""
         self.caseworker.act(self.case, "close", reason="Ferdig behandlet")
 
     def reopen(self) -> None:
-        """It was a mistake."""
+        """Reopen the case as the approver."""
         self.approver.act(self.case, "reopen", reason="Lukket ved en feil")
 
     def heard(self, part: str, words: str) -> int:
-        """How often the services tell exactly these words in this part of the case."""
+        """Count the exact occurrences of the text in one of the case's API resources."""
         told = self.firm.get(f"/cases/{self.case}{part}")
         return json.dumps(told, ensure_ascii=False).count(json.dumps(words, ensure_ascii=False))
 
 
 @dataclass(frozen=True)
 class Form:
-    """Who writes in which form, and where the services tell what was sent."""
+    """A form under test: its portal, its action, and the API resource that shows the result."""
 
     portal: str
     action: str
@@ -70,17 +70,17 @@ class Form:
 
     @property
     def selector(self) -> str:
-        """Its element."""
+        """The selector of the form element."""
         return f'form[action$="/{self.action}"]'
 
     @property
     def field(self) -> str:
-        """What is written in."""
+        """The selector of the form's first text area."""
         return f"{self.selector} textarea >> nth=0"
 
     @property
     def button(self) -> str:
-        """What sends it."""
+        """The selector of the form's submit button."""
         return f"{self.selector} .actions [type=submit] >> nth=0"
 
 
@@ -97,34 +97,34 @@ FORMS = (
 
 @dataclass
 class Desk:
-    """Somebody's window at a page, and the cookies of two logins."""
+    """A user's window, its current path, and the cookies of two sessions."""
 
     window: Window
     logins: list[list[Any]]
     path: str = ""
 
     def reload(self) -> None:
-        """By hand, or because the browser had put the tab away."""
+        """Reload the page, as a user does or as a browser does after discarding a tab."""
         self.window.page.reload()
 
     def drop_tab(self) -> None:
-        """The phone needed the room for its camera."""
+        """Close the tab and open a new one, as when a phone runs out of memory."""
         dropped = self.window.page
         self.window.page = dropped.context.new_page()
         dropped.close()
         self.window.open(self.path)
 
     def lose_line(self) -> None:
-        """Somebody loads the page again without a line, and later with one."""
+        """Reload the page while offline, then open it again online."""
         context = self.window.page.context
         context.set_offline(True)
-        with contextlib.suppress(Error):  # the browser's own page, in place of ours
+        with contextlib.suppress(Error):  # the browser shows its own offline page
             self.window.page.reload()
         context.set_offline(False)
         self.window.open(self.path)
 
     def end_session(self) -> None:
-        """Press, be asked to log in, and come back in a new session."""
+        """End the session, get redirected to the login page, and return in a new session."""
         context = self.window.page.context
         context.clear_cookies()
         self.window.open(self.path)
@@ -143,19 +143,19 @@ INTERRUPTIONS: tuple[Callable[[Desk], None], ...] = (
 
 
 def press(desk: Desk, form: Form) -> None:
-    """As always."""
+    """Submit the form normally."""
     desk.window.page.click(form.button)
     desk.window.settle()
 
 
 def press_twice(desk: Desk, form: Form) -> None:
-    """Impatiently."""
+    """Submit the form with a double click."""
     desk.window.page.dblclick(form.button)
     desk.window.settle()
 
 
 def press_without_line(desk: Desk, form: Form) -> None:
-    """The page stays, and the form goes by itself when the line is back."""
+    """Submit while offline; the form is sent automatically after reconnecting."""
     page = desk.window.page
     page.context.set_offline(True)
     page.click(form.button)
@@ -165,7 +165,7 @@ def press_without_line(desk: Desk, form: Form) -> None:
 
 
 def lose_answer(route: Route) -> None:
-    """The form arrives at the portal, and its answer does not come back."""
+    """Let the POST reach the server but drop its response."""
     request = route.request
     if request.method != "POST":
         route.continue_()
@@ -178,9 +178,7 @@ def lose_answer(route: Route) -> None:
 
 
 def press_and_hear_nothing(desk: Desk, form: Form) -> None:
-    """It arrives, but the answer does not: whoever comes back sees the words, and sends them again
-    where there is still a form for them.
-    """
+    """Submit and lose the response, then return and resend if the form is still there."""
     page = desk.window.page
     page.route(f"**/{form.action}", lose_answer)
     with page.expect_event("requestfailed", lambda request: request.method == "POST"):

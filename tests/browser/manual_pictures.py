@@ -1,6 +1,6 @@
-"""The manual's pictures of screens, taken anew from a running demo by `make manual-pictures`.
+"""Capture the manual's screenshots from a running demo (`make manual-pictures`).
 
-In bokmål; the texts say in each language what they show. The suite does not run this.
+Screenshots are in bokmål, with a description in each language. The suite does not run this.
 """
 
 from __future__ import annotations
@@ -21,14 +21,14 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 QUALITY = 55
 AS_IT_IS: dict[str, Any] = {"animations": "allow", "caret": "initial"}
-"""Else styles are put into the page, which its policy forbids."""
+"""Screenshot options that stop Playwright from injecting styles, which the CSP forbids."""
 SETTLES = 800
-"""Milliseconds until small pictures on a page are there."""
+"""Milliseconds to wait for thumbnails to load."""
 
 
 @dataclass(frozen=True)
 class Shot:
-    """What is seen of a page from the top of its main part."""
+    """A screenshot of a page, taken from the top of its main element."""
 
     name: str
     path: str
@@ -51,7 +51,7 @@ SHOTS = (
 )
 
 
-def test_each_screen_is_pictured(enter: Enter, things: dict[str, str]) -> None:  # noqa: F811 - that fixture
+def test_capture_each_screenshot(enter: Enter, things: dict[str, str]) -> None:  # noqa: F811 - that fixture
     for shot in SHOTS:
         somebody = enter(shot.portal, viewport={"width": shot.width, "height": 900})
         somebody.log_in(*shot.who)

@@ -1,4 +1,4 @@
-"""What a map shows, as somebody who looks at it sees it."""
+"""Helpers that inspect rendered maps and pages."""
 
 from __future__ import annotations
 
@@ -14,34 +14,34 @@ from tests.browser.test_axe import FOUND
 from tests.browser.test_security import AXE
 
 SHOTS = os.environ.get("MAP_SHOTS", "")
-"""A folder for pictures of the pages, to be looked at."""
+"""An optional folder in which to save screenshots for inspection."""
 SIZES: tuple[ViewportSize, ...] = ({"width": 390, "height": 844}, {"width": 1280, "height": 900})
 PLACE: Geolocation = {"latitude": 60.39292, "longitude": 5.3221, "accuracy": 8}
-"""Near Eksempelveien 14, as the made-up address register has it."""
+"""A position near Eksempelveien 14 in the sandbox's address register."""
 RED = (192, 27, 27)
-"""The colour of the point one sets."""
+"""The colour of the position marker."""
 A_DOT = 100
-"""Pixels; a map has no other red."""
+"""The red pixel count above which a marker is present; maps contain no other red."""
 
 
 def canvas(page: Page) -> Locator:
-    """The maps one can see."""
+    """Locate the visible maps."""
     return page.locator("[data-map]:visible")
 
 
 def pixels(page: Page, colour: tuple[int, int, int]) -> int:
-    """How much of the first map has that colour."""
+    """Count the pixels of a colour in the first map."""
     picture = Image.open(io.BytesIO(canvas(page).first.screenshot())).convert("RGB")
     return {of: count for count, of in picture.getcolors(1 << 24) or ()}.get(colour, 0)
 
 
 def has_mark(page: Page) -> bool:
-    """Whether the point one set is on the map."""
+    """Return whether the map shows the position marker."""
     return pixels(page, RED) > A_DOT
 
 
 def look(page: Page, name: str) -> None:
-    """The page as it stands fits, and axe finds nothing; a picture for whoever wants one."""
+    """Assert that the page fits and passes axe; save a screenshot if MAP_SHOTS is set."""
     page.evaluate(AXE.read_text())
     wrong = page.evaluate(FOUND)
     assert wrong == [], wrong

@@ -1,4 +1,4 @@
-"""How a rørlegger fills in a rørleggermelding, in any browser."""
+"""Helpers that fill in a plumbing notice (rørleggermelding) in any browser."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ WORK = "Bytte av stikkledning for vann fra stoppekran til husvegg."
 
 
 def begin(window: Window) -> str:
-    """A draft from the catalogue; gives its id."""
+    """Start a draft from the catalogue and return its id."""
     window.open("/katalog/RORM")
     window.press("Start utfylling")
     window.page.wait_for_url("**/skjema/property")
@@ -28,7 +28,7 @@ def fill_property(page: Page) -> None:
 
 
 def look_up(page: Page, address: str) -> None:
-    """The first property by its address, from the hits below the button."""
+    """Look up the first property by its address and select the match."""
     page.fill('[name="properties.0.address"]', address)
     page.locator("[data-look]").first.click()
     page.locator(".hits button", has_text=address).first.click()
@@ -63,7 +63,7 @@ def go_on(window: Window, to: str) -> None:
 
 
 def attach(page: Page, kind: str, files: list[Path]) -> None:
-    """Chosen files go up by themselves; waits until they have arrived."""
+    """Select files and wait for their automatic upload to finish."""
     box = page.locator(f'[data-kind="{kind}"]')
     before = box.locator("[data-kept] .file").count()
     box.locator("input[type=file]").set_input_files(files)
@@ -71,7 +71,7 @@ def attach(page: Page, kind: str, files: list[Path]) -> None:
 
 
 def ask_for_two_things(caseworker: Window) -> None:
-    """A deficiency letter on the case page that is open."""
+    """Send a deficiency letter with two items from the open case page."""
     caseworker.press("Send mangelbrev")
     caseworker.press("Legg til punkt")
     caseworker.page.fill('[name="missing.0.text"]', "Høyder mangler på ledningskartet.")

@@ -1,4 +1,4 @@
-"""A property is found by its address, with and without scripts, or written by hand."""
+"""Address lookup for properties, with and without JavaScript, and manual entry."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 @pytest.fixture
 def kartverket(bed: Description) -> Iterator[str]:
-    """Where its faults are set; all is well again afterwards."""
+    """Yield the sandbox's fault URL, and clear the address service's faults afterwards."""
     faults = f"{bed.sandbox_url}/api/faults"
     yield faults
     httpx.post(faults, json={"target": "addresses", "mode": "none"})
@@ -71,7 +71,7 @@ def test_the_address_fills_in_the_numbers_of_each_property(enter: Enter) -> None
     assert _plot(page, 1) == ["", "", "", "", "Storgata 5"], "the numbers were those of another"
 
 
-def test_without_scripts_the_same_button_finds_it(enter: Enter) -> None:
+def test_address_lookup_works_without_scripts(enter: Enter) -> None:
     firm = enter(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
@@ -91,7 +91,9 @@ def test_without_scripts_the_same_button_finds_it(enter: Enter) -> None:
     assert _point(page) == "", "another number is another place"
 
 
-def test_when_kartverket_is_away_one_writes_it_oneself(enter: Enter, kartverket: str) -> None:
+def test_property_is_entered_manually_when_kartverket_is_down(
+    enter: Enter, kartverket: str
+) -> None:
     httpx.post(kartverket, json={"target": "addresses", "mode": "500"})
     firm = enter()
     firm.log_in(*FIRM_ADMIN)

@@ -1,4 +1,4 @@
-"""The firm's administrator makes a key for the firm's software, sees it once, and ends it."""
+"""A firm's administrator creates an API key, sees it once, and revokes it."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ PATH = "/foretak/api-nokler"
 
 
 def asked_with(bed: Description, secret: str) -> int:
-    """What the firm's software is answered."""
+    """Return the status of an API request made with the key."""
     headers = {"Host": f"localhost:{bed.port}", "Authorization": f"Bearer {secret}"}
     return httpx.get(f"http://127.0.0.1:{bed.port}/api/v1/cases", headers=headers).status_code
 
 
 @pytest.mark.parametrize("scripts", [True, False], ids=["scripts", "no-scripts"])
-def test_a_key_is_made_seen_once_and_ended(
+def test_key_is_created_shown_once_and_revoked(
     bed: Description, enter: Enter, *, scripts: bool
 ) -> None:
     window = enter(java_script_enabled=scripts, viewport={"width": 390, "height": 800})

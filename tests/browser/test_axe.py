@@ -1,6 +1,7 @@
-"""Every type of page of both portals has no violation axe finds.
+"""Every type of page in both portals passes the axe accessibility checks.
 
-The suite walks bokmål on a narrow screen; `AXE_LANGUAGES="nb nn en"` walks all three, wide too.
+By default only bokmål on a narrow screen is checked. `AXE_LANGUAGES="nb nn en"` checks all three
+languages, on a wide screen too.
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ from tests.support.pages import pages
 from tests.support.waiting import until
 
 SHOTS = os.environ.get("AXE_SHOTS", "")
-"""A folder for a picture of each page at 320 px, to be looked at."""
+"""An optional folder in which to save a 320 px screenshot of each page."""
 LANGUAGES = os.environ.get("AXE_LANGUAGES", "nb").split()
 WIDE: ViewportSize = {"width": 1280, "height": 900}
 NARROW: ViewportSize = {"width": 320, "height": 640}
@@ -41,8 +42,9 @@ NO_MOBILE = "ny@uregistrert.example"
 WHOLE = "AXE_LANGUAGES" in os.environ
 SIZES = (WIDE, NARROW) if WHOLE else (NARROW,)
 RULES = {} if WHOLE else {"color-contrast": {"enabled": False}}
-"""Contrast takes axe as long as all else. Pages have their colours from one stylesheet, and many
-are looked at by tests of their own, with every rule.
+"""Disables the contrast rule by default, as it takes as long as all others together.
+
+All pages share one stylesheet, and many have their own tests that run every rule.
 """
 FOUND = (
     "rules => axe.run({resultTypes: ['violations'], preload: false, rules: rules ?? {}})"
@@ -53,7 +55,7 @@ FOUND = (
 
 @dataclass
 class Walk:
-    """Goes from page to page and notes what is wrong, so that one run tells it all."""
+    """Visits pages and collects their violations, so that one run reports them all."""
 
     enter: Enter
     language: str
@@ -61,7 +63,7 @@ class Walk:
     wrong: list[str] = field(default_factory=list)
 
     def begin(self, portal: str = "contractor") -> Window:
-        """A window in the walk's language."""
+        """Open a window in the selected language."""
         window = self.enter(portal, viewport=SIZES[-1])
         window.page.context.add_init_script(path=AXE)
         window.open("/logg-inn")
@@ -70,7 +72,7 @@ class Walk:
         return window
 
     def look(self, page: Page) -> None:
-        """As it stands."""
+        """Check the current page at each viewport size."""
         page.wait_for_load_state()
         page.locator("main").wait_for()
         for size in SIZES:
@@ -89,13 +91,13 @@ class Walk:
             )
 
     def all_of(self, window: Window, paths: tuple[str, ...]) -> None:
-        """Each of them, with the walk's own things where a path wants one."""
+        """Check each path, filling its placeholders from `things`."""
         for path in paths:
             window.open(path.format(**self.things))
             self.look(window.page)
 
     def wrongly_sent(self, window: Window, path: str, button: str) -> None:
-        """A form sent empty, with its faults."""
+        """Submit a form empty and check the page with its validation errors."""
         window.open(path)
         window.page.locator(button).locator("visible=true").last.click()
         window.page.wait_for_load_state()
@@ -103,7 +105,7 @@ class Walk:
 
 
 def reported(visitor: Visitor) -> dict[str, str]:
-    """An emergency with a place on the map; its reference, and its reporter's secret."""
+    """Report an emergency with a map position; return its reference and the reporter's secret."""
     told: dict[str, str] = visitor.post(
         "/emergencies",
         {
@@ -118,7 +120,7 @@ def reported(visitor: Visitor) -> dict[str, str]:
 
 
 def published(bed: Description, firm: Visitor) -> dict[str, str]:
-    """A post with a picture, and a seminar about which the firm has asked something."""
+    """Publish a news article with a picture, and a seminar with a question from the firm."""
     words = {"nb": "Til gjennomsyn"}
     with Visitor(bed, "operator") as editor:
         editor.log_in(*STAFF["editor"])
@@ -136,7 +138,7 @@ def published(bed: Description, firm: Visitor) -> dict[str, str]:
 
 @pytest.fixture
 def things(bed: Description) -> Iterator[dict[str, str]]:
-    """A draft, a case with a letter and a message, news and notices, people and a firm."""
+    """Create the objects that the pages need: cases, news, notices, users and a firm."""
     with Visitor(bed) as firm, Visitor(bed, "operator") as staff:
         firm.log_in(*FIRM_ADMIN)
         staff.log_in(*STAFF["caseworker"])
@@ -223,7 +225,7 @@ def walk_as_a_stranger(walking: Walk, phones: Phones) -> None:
 
 
 def register(stranger: Window, firm: NewFirm) -> None:
-    """As far as the page that waits for two proofs."""
+    """Register a firm up to the page that awaits phone and email verification."""
     stranger.open("/registrer")
     page = stranger.page
     for name, value in {
@@ -286,7 +288,7 @@ def walk_as_staff(walking: Walk) -> None:
 
 
 def log_in(walking: Walk, window: Window, email: str, mobile: str) -> None:
-    """With a look at the page that asks for the code."""
+    """Log in, checking the page that asks for the code."""
     page = window.page
     with window.phones.code_to(mobile) as code:
         window.open("/logg-inn")
@@ -304,7 +306,7 @@ def log_in(walking: Walk, window: Window, email: str, mobile: str) -> None:
         page.click(language)
 
 
-def test_every_page_is_walked_or_says_why_not() -> None:
+def test_every_page_is_checked_or_exempted() -> None:
     left_out = [
         f"{portal} {route}: put it in tests/browser/walk.py"
         for portal, route in set(pages())
@@ -315,7 +317,7 @@ def test_every_page_is_walked_or_says_why_not() -> None:
 
 
 def walked(portal: str, route: str) -> bool:
-    """Some path of the walk is served there."""
+    """Return whether any checked path matches the route."""
     paths = {"contractor": walk.CONTRACTOR, "operator": walk.OPERATOR}
     every = paths.get(portal, (*walk.CONTRACTOR, *walk.OPERATOR))
     pattern = re.compile(re.sub(r"\\{\w+\\}", "[^/]+", re.escape(route)))
@@ -323,7 +325,7 @@ def walked(portal: str, route: str) -> bool:
     return any(fits(path.partition("?")[0]) for path in every)
 
 
-def test_a_page_nobody_walks_is_noticed() -> None:
+def test_unchecked_page_is_detected() -> None:
     assert not walked("operator", "/sporing/{entry_id}")
     assert not walked("contractor", "/sporing")
     assert walked("operator", "/ansatte/{person_id}")

@@ -1,4 +1,4 @@
-"""The week on a phone, and the address that takes it into one's own calendar."""
+"""The week view on a phone, and the calendar subscription URL."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.storage.cases.complete_forms import COMPLETE
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
-def test_the_week_leads_to_the_order_and_goes_along_in_ones_own_calendar(
+def test_week_view_links_to_the_order_and_offers_a_calendar_feed(
     enter: Enter, bed: Description, approved_case: str
 ) -> None:
     with Visitor(bed) as visitor:

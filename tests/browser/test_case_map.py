@@ -1,4 +1,4 @@
-"""The page of a case shows where it lies, and leads to the open cases around it."""
+"""The case page shows the case's location and links to open cases nearby."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PLACES = ({"lat": 60.4512, "lon": 5.4613}, {"lat": 60.4515, "lon": 5.4613})
-"""Some metres from each other."""
+"""Two positions a few dozen metres apart."""
 
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))

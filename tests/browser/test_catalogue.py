@@ -1,4 +1,4 @@
-"""The public catalogue and forms with rows, with scripts and without, at a desk and on a phone."""
+"""The public catalogue and forms with repeating rows, with and without JavaScript."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PHONE = {"width": 390, "height": 844}
 
 
-def test_a_stranger_finds_the_form_by_its_old_name_and_reads_it_on_paper(enter: Enter) -> None:
+def test_anonymous_user_finds_a_form_by_its_old_name_and_prints_it(enter: Enter) -> None:
     visitor = enter(java_script_enabled=False, viewport=PHONE)
     page = visitor.page
     visitor.open("/katalog")
@@ -94,7 +94,7 @@ def _says_what_is_wrong(firm: Window) -> None:
     expect(page.locator('[name="plugs.0.point"]')).to_have_value("Kum 12")
 
 
-def test_an_administrator_checks_a_version_and_sees_what_is_wrong(enter: Enter) -> None:
+def test_administrator_validates_a_version_and_sees_its_errors(enter: Enter) -> None:
     desk = enter("operator", java_script_enabled=False)
     desk.log_in(*STAFF["administrator"])
     page = desk.page
@@ -116,8 +116,8 @@ def test_an_administrator_checks_a_version_and_sees_what_is_wrong(enter: Enter) 
     )
 
 
-def test_an_outdated_draft_is_taken_over_before_it_is_sent_in(enter: Enter) -> None:
-    """A type of this story's own is replaced while somebody fills in the form."""
+def test_outdated_draft_is_upgraded_before_submission(enter: Enter) -> None:
+    """The test's own case type gets a new version while a firm fills in its form."""
     desk, firm = enter("operator", java_script_enabled=False), enter(java_script_enabled=False)
     code = f"UTGAVE-{seeded.word().upper()}"
     desk.log_in(*STAFF["administrator"])

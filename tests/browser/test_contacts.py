@@ -1,4 +1,4 @@
-"""An editor says whom one turns to, and everybody reads it where it belongs."""
+"""An editor changes contact points, and the pages that use them show the change."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def write(editor: Window, **said: str) -> None:
 
 
 def reads(page: Page, words: str, *, shown: bool = True) -> None:
-    """Whoever looks again sees it, as soon as the news has gone round."""
+    """Reload until the text is shown, or gone, since changes propagate asynchronously."""
 
     def looked() -> bool:
         page.reload()
@@ -76,7 +76,7 @@ def test_an_editor_changes_a_number_and_everybody_reads_it(enter: Enter) -> None
     reads(stranger.page, name, shown=False)
 
 
-def test_two_who_change_different_fields_lose_neither(enter: Enter) -> None:
+def test_concurrent_edits_of_different_fields_are_both_saved(enter: Enter) -> None:
     one, other = enter("operator"), enter("operator")
     for editor in (one, other):
         editor.log_in(*STAFF["editor"])
@@ -97,7 +97,7 @@ def test_two_who_change_different_fields_lose_neither(enter: Enter) -> None:
     expect(item).to_contain_text("10-14")
 
 
-def test_the_number_to_the_zone_and_to_the_duty_centre(enter: Enter) -> None:
+def test_zone_and_duty_centre_numbers_can_be_changed(enter: Enter) -> None:
     editor = enter("operator", java_script_enabled=False)
     editor.log_in(*STAFF["editor"])
     editor.open("/kontaktpunkter/soner/nord")

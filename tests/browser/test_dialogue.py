@@ -59,9 +59,7 @@ def test_a_message_appears_on_the_other_side_and_is_answered(
     expect(firm.page.locator("#meldinger")).to_contain_text("Lest av")
 
 
-def test_a_file_that_arrives_with_one_refresh_stays_on_the_page(
-    enter: Enter, bed: Description
-) -> None:
+def test_file_that_arrives_with_a_refresh_stays_on_the_page(enter: Enter, bed: Description) -> None:
     case_id, photo = received(bed, "RORM"), "grøft med posisjon.jpg"
     caseworker = enter("operator")
     caseworker.log_in(*STAFF["caseworker"])

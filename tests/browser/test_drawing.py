@@ -1,4 +1,4 @@
-"""Lines and areas are drawn on a map; the corners in the field beside it are what is sent."""
+"""Lines and areas are drawn on a map; the adjacent coordinate field is what is submitted."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ SQUARE = ((90, 90), (190, 90), (190, 190), (90, 190))
 
 
 def draw(page: Page, canvas: Locator) -> None:
-    """A square, closed where it began."""
+    """Draw a square, closing it at its first corner."""
     canvas.scroll_into_view_if_needed()
     until(lambda: canvas.locator("canvas").count() > 0, what="the map")
     for x, y in (*SQUARE, SQUARE[0]):
         canvas.click(position={"x": x, "y": y})
-        page.wait_for_timeout(300)  # two presses at once would be a double press
+        page.wait_for_timeout(300)  # avoid registering a double click
 
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
@@ -88,7 +88,7 @@ def test_a_pipe_map_is_ordered_for_a_drawn_area(enter: Enter, size: ViewportSize
     page.wait_for_url("**/kvittering")
 
 
-def test_without_scripts_the_corners_are_written(enter: Enter) -> None:
+def test_coordinates_can_be_typed_without_scripts(enter: Enter) -> None:
     firm = enter(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page

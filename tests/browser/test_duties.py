@@ -1,4 +1,4 @@
-"""What an approval obliges to, on a phone, with and without scripts."""
+"""Permit obligations on a phone, with and without JavaScript."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ REPORT = "Årsrapport for utskilleren"
 
 @pytest.fixture
 def closed(bed: Description) -> str:
-    """A separator's permit; its case has ended."""
+    """Return the id of a closed case with a grease separator permit."""
     case_id = approved(bed, "PASL-FETT")
     with Visitor(bed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])
@@ -31,7 +31,7 @@ def closed(bed: Description) -> str:
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_a_yearly_report_is_found_and_answered_after_the_case_has_ended(
+def test_yearly_report_is_filed_after_the_case_is_closed(
     enter: Enter, closed: str, inputs: dict[str, Path], scripts: bool
 ) -> None:
     firm = enter(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
@@ -66,7 +66,7 @@ def test_a_yearly_report_is_found_and_answered_after_the_case_has_ended(
         assert beyond_the_edge(page) == 0
 
 
-def test_staff_read_the_answer_and_find_what_is_late(enter: Enter, closed: str) -> None:
+def test_staff_read_the_report_and_find_overdue_obligations(enter: Enter, closed: str) -> None:
     staff = enter("operator", viewport={"width": 390, "height": 844})
     staff.page.context.add_init_script(path=AXE)
     staff.log_in(*STAFF["caseworker"])

@@ -1,4 +1,4 @@
-"""An emergency on a phone: reported in a minute, and followed until somebody has taken it."""
+"""An emergency is reported on a phone and tracked until it is acknowledged."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from tests.journeys.visitor import Visitor
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 TALLEST = 1850
-"""Pixels at 390 px of width, from the top of the page to its foot."""
+"""The maximum page height in pixels at a width of 390 px."""
 
 
-def test_a_plumber_reports_where_they_stand_and_sees_that_it_is_taken(
+def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
     enter: Enter, bed: Description, phones: Phones
 ) -> None:
     firm = enter(viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])

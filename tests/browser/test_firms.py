@@ -1,4 +1,4 @@
-"""Firms in a browser: found, registered, kept right, stopped; private persons shown the way."""
+"""Firms in the browser: search, registration, profiles, suspension and private persons."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ PRIVATE_PERSON = "010170 12345"
 
 @pytest.fixture
 def firm(bed: Description, phones: Phones) -> NewFirm:
-    """An approved firm nobody else uses."""
+    """Register and approve a new firm."""
     made = NewFirm.made_up()
     with Visitor(bed) as visitor, Visitor(bed, "operator") as registrar:
         register(visitor, made, phones)
@@ -38,12 +38,12 @@ def firm(bed: Description, phones: Phones) -> NewFirm:
 
 
 def ensure_fits(page: Page) -> None:
-    """No sideways scrolling, one first heading."""
+    """Assert that the page has no horizontal overflow and exactly one `h1`."""
     assert beyond_the_edge(page) == 0, page.url
     assert page.locator("h1").count() == 1, page.url
 
 
-def test_from_a_hit_it_is_one_click_to_the_login_of_that_firm(enter: Enter, phones: Phones) -> None:
+def test_search_result_links_to_the_firms_login(enter: Enter, phones: Phones) -> None:
     email, mobile = FIRM_ADMIN
     visitor = enter(viewport=PHONE)
     page = visitor.page
@@ -65,7 +65,7 @@ def test_from_a_hit_it_is_one_click_to_the_login_of_that_firm(enter: Enter, phon
     page.wait_for_url("**/saker")
 
 
-def test_no_hit_registers_right_there_with_what_was_typed(enter: Enter) -> None:
+def test_empty_search_offers_a_prefilled_registration(enter: Enter) -> None:
     visitor = enter(viewport=PHONE)
     page = visitor.page
     visitor.open("/finn-firma?q=Qvxzt+Qwxk")
@@ -77,7 +77,7 @@ def test_no_hit_registers_right_there_with_what_was_typed(enter: Enter) -> None:
     ensure_fits(page)
 
 
-def test_another_number_brings_another_name(enter: Enter) -> None:
+def test_changing_the_organisation_number_updates_the_name(enter: Enter) -> None:
     visitor = enter()
     visitor.open("/registrer")
     name = visitor.page.locator("#f-firm-name")
@@ -93,7 +93,7 @@ def test_another_number_brings_another_name(enter: Enter) -> None:
     expect(name).to_have_value("TRYKKSONE AS")
 
 
-def test_a_private_person_is_shown_where_their_forms_are(enter: Enter) -> None:
+def test_private_person_is_referred_to_the_right_forms(enter: Enter) -> None:
     visitor = enter()
     page = visitor.page
     visitor.open("/registrer")
@@ -107,7 +107,7 @@ def test_a_private_person_is_shown_where_their_forms_are(enter: Enter) -> None:
     expect(page.get_by_role("heading", name="Er du privatperson?")).to_be_visible()
 
 
-def test_each_utility_has_its_host_its_name_its_colours_and_its_numbers(
+def test_each_utility_has_its_own_host_branding_and_phone_numbers(
     enter: Enter, bed: Description
 ) -> None:
     visitor = enter()
@@ -123,7 +123,7 @@ def test_each_utility_has_its_host_its_name_its_colours_and_its_numbers(
         ensure_fits(page)
 
 
-def test_a_firm_keeps_its_profile_asks_elsewhere_and_proves_what_it_can(
+def test_firm_edits_its_profile_applies_elsewhere_and_adds_qualifications(
     enter: Enter, firm: NewFirm, phones: Phones, inputs: dict[str, Path]
 ) -> None:
     administrator = enter(viewport=PHONE)
@@ -175,7 +175,7 @@ def test_a_firm_keeps_its_profile_asks_elsewhere_and_proves_what_it_can(
 
 
 def ensure_verified(registrar: Window, firm: NewFirm) -> None:
-    """The registrar finds it in the queue, and looks at the proof without its file."""
+    """Find the qualification in the registrar's queue and verify it."""
     registrar.log_in(*STAFF["registrar"])
     registrar.open("/foretak")
     registrar.page.click("text=Kompetanse som venter")
@@ -188,7 +188,7 @@ def ensure_verified(registrar: Window, firm: NewFirm) -> None:
     expect(row).to_have_count(0)
 
 
-def test_a_registrar_stops_a_firm_and_lets_it_go_on(enter: Enter, firm: NewFirm) -> None:
+def test_registrar_suspends_and_reinstates_a_firm(enter: Enter, firm: NewFirm) -> None:
     registrar = enter("operator", viewport=PHONE)
     page = registrar.page
     registrar.log_in(*STAFF["registrar"])

@@ -1,4 +1,4 @@
-"""One freeze shown everywhere: move its end once, and every place says the new date."""
+"""Changing a freeze window's end updates every page that shows it."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 ZONE = ("sone@vann.example", "+4790000014")
 
 
-def test_one_freeze_in_every_place(enter: Enter, bed: Description) -> None:
+def test_freeze_is_shown_consistently_on_every_page(enter: Enter, bed: Description) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")
@@ -57,13 +57,13 @@ def test_one_freeze_in_every_place(enter: Enter, bed: Description) -> None:
 
 
 def gone(stranger: Window, reason: str) -> bool:
-    """A stranger's page is not pushed to; it shows what holds when it is opened."""
+    """Reload the front page, which gets no live updates, and check that the freeze is gone."""
     stranger.open("/")
     return reason not in stranger.page.locator("#varsler").inner_text()
 
 
 def places(stranger: Window, slug: str) -> list[Page]:
-    """The front page, the catalogue, and the post that embeds it, as a stranger opens them."""
+    """Open the front page, the catalogue and the news article as an anonymous user."""
     pages = []
     for path in ("/", "/katalog", f"/nyheter/{slug}"):
         page = stranger.page.context.new_page()
@@ -75,7 +75,7 @@ def places(stranger: Window, slug: str) -> list[Page]:
 
 
 def published(enter: Enter) -> str:
-    """A post with the live freezes in it."""
+    """Publish a news article that embeds the current freezes."""
     editor = enter("operator", java_script_enabled=False)
     editor.log_in(*STAFF["editor"])
     editor.open("/nyheter/ny")
@@ -106,7 +106,7 @@ def item(window: Window, reason: str) -> Locator:
 
 
 def look_at(enter: Enter, address: str) -> None:
-    """The form as an administrator with scripts sees it, in a phone's width."""
+    """Check the form as an administrator, with JavaScript and at phone width."""
     window = enter("operator", viewport={"width": 390, "height": 844})
     window.log_in(*STAFF["administrator"])
     window.page.goto(address)
@@ -119,7 +119,7 @@ def open_to_change(window: Window, reason: str) -> None:
 
 
 def exempt(enter: Enter, reason: str, firm: Window, case_id: str) -> None:
-    """The zone lets the case through; the firm reads so on the case, in a phone's width."""
+    """Exempt the case as zone staff and check that the firm sees it, at phone width."""
     zone = enter("operator")
     zone.log_in(*ZONE)
     firm.open(f"/saker/{case_id}")

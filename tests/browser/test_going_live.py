@@ -1,4 +1,4 @@
-"""An administrator sees what is missing, and brings in the cases of the earlier system."""
+"""An administrator checks readiness and imports cases from the previous system."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 HEADER = "Saksnummer;Sakstype;Status;Tittel;Mottatt;Orgnr;Foretak;Gnr;Bnr"
 
 
-def test_old_cases_come_in_and_their_firm_finds_them_by_their_number(enter: Enter) -> None:
+def test_imported_cases_are_found_by_their_old_number(enter: Enter) -> None:
     number = f"2019/{seeded.generator().randrange(10**7, 10**8)}"
     rest = "12.03.2019;311 153 056;Fjordby Rør AS"
     lines = [
@@ -31,7 +31,7 @@ def test_old_cases_come_in_and_their_firm_finds_them_by_their_number(enter: Ente
     administrator.open("/import")
     content = "\r\n".join(lines).encode("cp1252")
     file = {"name": "saker.csv", "mimeType": "text/csv", "buffer": content}
-    page.set_input_files("[name=file]", file)  # type: ignore[arg-type]  # a file without a place
+    page.set_input_files("[name=file]", file)  # type: ignore[arg-type] # an in-memory file
     administrator.press("Les filen")
     expect(page.locator("[role=status]").first).to_contain_text("2 nye rader")
 
@@ -63,7 +63,7 @@ def test_old_cases_come_in_and_their_firm_finds_them_by_their_number(enter: Ente
 
 
 def reloaded(window: Window, is_there: Callable[[], bool]) -> None:
-    """The page again, until it says so."""
+    """Reload the import page until the condition holds."""
 
     def look_again() -> bool:
         window.open("/import")
@@ -72,7 +72,7 @@ def reloaded(window: Window, is_there: Callable[[], bool]) -> None:
     until(look_again, what="the rows read")
 
 
-def test_what_is_missing_and_what_the_utility_is_called(enter: Enter) -> None:
+def test_administrator_sees_readiness_and_the_utilitys_name(enter: Enter) -> None:
     for size in SIZES:
         administrator = enter("operator", viewport=size)
         administrator.log_in(*STAFF["administrator"])

@@ -1,4 +1,4 @@
-"""An administrator says when unused accounts rest, in a browser without scripts, on a phone."""
+"""An administrator configures the deactivation of unused accounts, without JavaScript."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ FORM = "form[action='/oppsett/ubrukte-kontoer']"
 FIELDS = ("warn_days", "rest_days", "erase_days")
 
 
-def test_what_is_too_short_is_refused_and_the_rest_is_kept(enter: Enter) -> None:
+def test_too_short_periods_are_rejected_and_valid_ones_saved(enter: Enter) -> None:
     window = enter("operator", java_script_enabled=False, viewport={"width": 390, "height": 844})
     window.log_in(*STAFF["administrator"])
     window.open("/oppsett")

@@ -1,4 +1,4 @@
-"""Photos of an emergency follow the report, never hold it up, and the duty officer sees them."""
+"""Emergency photos are uploaded after the report, never delay it, and reach the duty officer."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SHOWN = "[...document.querySelectorAll('.pictures img')].filter((img) => img.nat
 
 
 def fill_report(page: Page) -> None:
-    """As short as it gets."""
+    """Fill in a minimal report."""
     page.fill("[name=description]", "Vann spruter opp av asfalten.")
     page.fill('[name="place.address"]', "Eksempelveien 14")
     notice.choose(page, "severity", "2")
@@ -27,7 +27,7 @@ def fill_report(page: Page) -> None:
     page.fill('[name="reporter.phone"]', "90 00 00 01")
 
 
-def test_photos_follow_the_report_as_soon_as_the_line_allows(
+def test_photos_are_uploaded_when_the_connection_allows(
     enter: Enter, inputs: dict[str, Path]
 ) -> None:
     visitor = enter(viewport=SIZES[0])

@@ -1,4 +1,4 @@
-"""The duty centre's list while reports come in: a flood is closed at once, and nothing is lost."""
+"""The duty centre's list during a flood of reports: bulk closing, with no lost input."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def report(bed: Description, address: str, words: str) -> str:
-    """Somebody at that address reports an emergency; its reference."""
+    """Report an emergency from the IP address and return its reference."""
     with Visitor(bed, address=address) as visitor:
         taken = visitor.post(
             "/emergencies",
@@ -33,11 +33,11 @@ def report(bed: Description, address: str, words: str) -> str:
 
 
 def is_the_list(response: Response) -> bool:
-    """The page has fetched its list anew."""
+    """Return whether the response is a refresh of the incident list."""
     return "/hendelser?vis=" in response.url
 
 
-def test_a_note_being_written_outlives_new_reports_and_closes_the_flood(
+def test_note_survives_new_reports_and_bulk_closes_the_flood(
     enter: Enter, bed: Description
 ) -> None:
     words = f"Falsk {seeded.word(12)}"
@@ -64,7 +64,7 @@ def test_a_note_being_written_outlives_new_reports_and_closes_the_flood(
 
 
 @pytest.mark.parametrize("size", [0, 1])
-def test_what_somebody_says_on_the_phone_is_written_down_and_rings_nobody(
+def test_report_taken_by_phone_is_recorded_without_paging_anyone(
     enter: Enter, phones: Phones, size: int
 ) -> None:
     duty = enter("operator", viewport=SIZES[size])

@@ -1,4 +1,4 @@
-"""Documents of the utility's: put on a case at a desk, read on a phone, shielded under its eyes."""
+"""Staff add and shield documents, and the firm's open page updates accordingly."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ REPORT = "Befaringsrapport fra januar"
 
 
 def put_in(desk: Window, case_id: str, journal_type: str, title: str, file: Path) -> None:
-    """The form filled in and sent."""
+    """Add a document to the case through the form."""
     desk.open(f"/saker/{case_id}")
     desk.press("Legg til dokument")
     desk.page.check(f'[name="entry.journal_type"][value="{journal_type}"]')
@@ -30,7 +30,7 @@ def put_in(desk: Window, case_id: str, journal_type: str, title: str, file: Path
 
 
 def about(desk: Window, case_id: str, title: str) -> None:
-    """The page of a document on the case, once it has passed inspection."""
+    """Wait for the document to pass inspection and open its page."""
     row = desk.page.locator("#dokumenter li", has_text=title)
     expect(row.locator("a[download]")).to_be_visible(timeout=20_000)
     desk.open(f"/saker/{case_id}")
@@ -38,7 +38,7 @@ def about(desk: Window, case_id: str, title: str) -> None:
     desk.page.wait_for_url("**/dokumenter/*")
 
 
-def test_the_firm_reads_what_goes_out_and_loses_what_is_shielded_at_once(
+def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     enter: Enter, bed: Description, inputs: dict[str, Path]
 ) -> None:
     plan = inputs["situasjonsplan.pdf"]
@@ -73,7 +73,7 @@ def test_the_firm_reads_what_goes_out_and_loses_what_is_shielded_at_once(
     about(desk, case_id, "fdv oljeutskiller")
     shield(desk, "FORRETNINGSHEMMELIGHETER")
     expect(firm.page.locator("body")).not_to_contain_text("fdv oljeutskiller", timeout=10_000)
-    expect(mine).not_to_contain_text("Kvittering")  # it lists the names of what was sent in
+    expect(mine).not_to_contain_text("Kvittering")  # the receipt lists the file names
     desk.open(f"/saker/{case_id}")
     about(desk, case_id, REPORT)
     desk.press("Skjerm dokumentet")
@@ -95,7 +95,7 @@ def test_the_firm_reads_what_goes_out_and_loses_what_is_shielded_at_once(
 
 
 def shield(desk: Window, basis: str) -> None:
-    """The form of the document's page."""
+    """Shield the document with the form on its page."""
     desk.page.select_option("[name=basis]", basis)
     desk.page.fill("[name=reason]", "Skal ikke ut.")
     if desk.page.get_by_label("Ja, ta det fra foretaket").count():
@@ -104,7 +104,7 @@ def shield(desk: Window, basis: str) -> None:
     expect(desk.page.locator("main")).to_contain_text("Skjermet for foretakene")
 
 
-def test_the_same_without_scripts_on_a_phone(
+def test_documents_are_added_and_shielded_without_scripts_on_a_phone(
     enter: Enter, bed: Description, inputs: dict[str, Path]
 ) -> None:
     firm = enter()

@@ -1,6 +1,6 @@
-"""Whatever comes in between, nothing typed is lost and nothing is sent twice.
+"""Interruptions lose no typed text and cause no duplicate submissions.
 
-`INTERRUPTED` sets how many forms are filled in, `SEED` which.
+`INTERRUPTED` sets the number of forms to fill in, and `SEED` the random choices.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def town(bed: Description) -> Iterator[Town]:
 
 
 def sit_down(enter: Enter, portal: str) -> Desk:
-    """Somebody who has logged in twice, and is in the second session."""
+    """Log in twice and return a window that uses the second session."""
     window = enter(portal)
     logins = []
     for _ in range(2):
@@ -55,7 +55,7 @@ def test_nothing_typed_is_lost_and_nothing_is_sent_twice(enter: Enter, town: Tow
 
 
 def fill_in(desk: Desk, form: Form, town: Town, chance: Random) -> None:
-    """One form, interrupted twice, and sent in one of the ways it may go."""
+    """Fill in one form, interrupt it twice, and submit it in a randomly chosen way."""
     town.begin(draft=form.action == "work", asked=form.action == "svar")
     desk.path = form.page.format(case=town.case)
     desk.window.open(desk.path)
@@ -79,7 +79,7 @@ def fill_in(desk: Desk, form: Form, town: Town, chance: Random) -> None:
 
 
 def be_late(desk: Desk, form: Form, town: Town, words: str) -> None:
-    """A colleague has closed the case: the words are still there, and fit when it is open again."""
+    """Submit after a colleague closed the case; the text survives until it is reopened."""
     town.close()
     desk.window.page.click(form.button)
     desk.window.settle()

@@ -1,4 +1,4 @@
-"""Something does not work: reported from the page where it happened, answered, known to all."""
+"""A problem with the portal is reported from the affected page, answered and published."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support import seeded
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
-def test_a_fault_is_reported_without_a_login_and_mended(
+def test_problem_is_reported_anonymously_and_resolved(
     enter: Enter, inputs: dict[str, Path], phones: Phones
 ) -> None:
     mark = seeded.word()

@@ -1,4 +1,4 @@
-"""Deficiency letters, versions, an appeal and the overdue list as people meet them."""
+"""Deficiency letters, versions, appeals and the overdue list in the browser."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
 
 
 def send_to_the_appeal_body(caseworker: Window, case_id: str) -> None:
-    """The letter is written, the package fetched, and the page says where the appeal lies."""
+    """Write the letter, download the package, and check that the appeal shows as forwarded."""
     page = caseworker.page
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Skriv brev til klageinstansen")
@@ -72,10 +72,10 @@ def send_to_the_appeal_body(caseworker: Window, case_id: str) -> None:
     expect(page.locator("#status")).to_contain_text("Ligger hos klageinstansen")
 
 
-def test_two_colleagues_with_the_same_letter_lose_nothing(
+def test_two_colleagues_answering_one_letter_lose_nothing(
     bed: Description, enter: Enter, inputs: dict[str, Path]
 ) -> None:
-    """A refused answer keeps words and files; a colleague's is replaced only by one who says so."""
+    """A rejected answer retains its text and files; overwriting a colleague's needs confirming."""
     with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
@@ -129,7 +129,7 @@ def test_two_colleagues_with_the_same_letter_lose_nothing(
 
 
 def prepare_and_send(caseworker: Window, case_id: str) -> None:
-    """Saved, found again, and sent as it was saved."""
+    """Save a deficiency letter, reopen it, and send it unchanged."""
     page = caseworker.page
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Send mangelbrev")
@@ -149,7 +149,7 @@ def prepare_and_send(caseworker: Window, case_id: str) -> None:
 
 
 def answer(firm: Window) -> None:
-    """With the corrected value in the item's own field."""
+    """Answer the letter with a corrected value in the item's field."""
     page = firm.page
     page.fill("[name$='.value']", "40")
     page.fill("[name^='answers.'][name$='.text']", "Rettet etter skissen.")
@@ -158,7 +158,7 @@ def answer(firm: Window) -> None:
 
 
 def decide(enter: Enter, caseworker: Window, case_id: str) -> None:
-    """Accepted, proposed by one, refused by another."""
+    """Accept the answers, propose a refusal, and have the approver decide it."""
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Godta svarene")
     caseworker.press("Foreslå vedtak")

@@ -1,4 +1,4 @@
-"""What happens elsewhere appears in an open page, pushed: the page asks only for what changed."""
+"""Changes are pushed to open pages, which fetch only the parts that changed."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.waiting import until
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
-def test_an_open_case_page_asks_for_nothing_until_something_happens(
+def test_open_case_page_makes_no_requests_until_something_changes(
     enter: Enter, bed: Description
 ) -> None:
     firm = enter()
@@ -41,9 +41,7 @@ def test_an_open_case_page_asks_for_nothing_until_something_happens(
     assert [url for url in asked if not any(part in url for part in parts)] == []
 
 
-def test_a_change_told_while_an_earlier_one_is_being_fetched_is_not_lost(
-    enter: Enter, bed: Description
-) -> None:
+def test_change_during_an_ongoing_refresh_is_not_lost(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")
@@ -72,7 +70,7 @@ def test_a_change_told_while_an_earlier_one_is_being_fetched_is_not_lost(
     expect(firm.page.locator("#mangler .item")).to_have_count(2, timeout=20_000)
 
 
-def test_a_fetch_that_fails_is_repeated(enter: Enter, bed: Description) -> None:
+def test_failed_refresh_is_retried(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")

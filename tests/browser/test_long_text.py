@@ -22,14 +22,14 @@ PASTED = (
 
 
 def paste(page: Page, field: str, text: str) -> None:
-    """Unlike setting the value, this obeys `maxlength`."""
+    """Paste the text. Unlike setting the value, pasting obeys `maxlength`."""
     page.fill(field, "")
     page.focus(field)
     page.keyboard.insert_text(text)
 
 
 @pytest.mark.parametrize("width", [0, 1])
-def test_a_long_answer_is_counted_and_kept_whole(enter: Enter, width: int) -> None:
+def test_long_answer_is_counted_and_not_truncated(enter: Enter, width: int) -> None:
     firm = enter(viewport=SIZES[width])
     firm.log_in(*FIRM_ADMIN)
     page = firm.page

@@ -1,4 +1,4 @@
-"""The main job as a rørlegger and the utility's people do it in their browsers."""
+"""The main workflow in the browser, for a plumbing firm and the utility's staff."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
     assert Path(download.value.path()).read_bytes().startswith(b"%PDF-")
 
 
-def test_a_page_is_a_handful_of_files(enter: Enter) -> None:
+def test_page_loads_only_a_few_files(enter: Enter) -> None:
     visitor = enter()
     visitor.open("/logg-inn")
     fetched = visitor.page.evaluate("performance.getEntriesByType('resource').map(f => f.name)")
@@ -51,7 +51,7 @@ def test_a_page_is_a_handful_of_files(enter: Enter) -> None:
     assert 0 < len(scripts) <= 4, scripts
 
 
-def test_a_firm_registers_and_is_let_in(enter: Enter, phones: Phones) -> None:
+def test_firm_registers_and_is_approved(enter: Enter, phones: Phones) -> None:
     made_up = NewFirm.made_up()
     visitor = enter()
     page = visitor.page
@@ -91,7 +91,7 @@ def test_a_firm_registers_and_is_let_in(enter: Enter, phones: Phones) -> None:
 
 
 def fill_in_and_leave_half_way(firm: Window) -> str:
-    """What was written is there again without a button having been pressed."""
+    """Fill in part of the form, leave, and check that it was autosaved."""
     case_id = notice.begin(firm)
     notice.fill_property(firm.page)
     notice.go_on(firm, "work")
@@ -105,7 +105,7 @@ def fill_in_and_leave_half_way(firm: Window) -> str:
 
 
 def come_back_and_submit(firm: Window, case_id: str, inputs: dict[str, Path]) -> str:
-    """Gives the case number on the receipt."""
+    """Complete and submit the form; return the case number on the receipt."""
     notice.fill_work(firm.page)
     notice.go_on(firm, "parties")
     notice.fill_parties(firm.page)
@@ -121,7 +121,7 @@ def come_back_and_submit(firm: Window, case_id: str, inputs: dict[str, Path]) ->
 
 
 def send_deficiency_letter(caseworker: Window, number: str) -> None:
-    """Found in the queue by its number, taken, and asked about in two items."""
+    """Find and assign the case, then send a deficiency letter with two items."""
     caseworker.open(f"/?vis=alle&q={number}")
     caseworker.page.click("main a.cover")
     caseworker.press("Ta saken")
@@ -129,7 +129,7 @@ def send_deficiency_letter(caseworker: Window, number: str) -> None:
 
 
 def answer(firm: Window, inputs: dict[str, Path]) -> None:
-    """The letter has come into the open page; both items are answered with a file."""
+    """Wait for the letter to appear live, then answer both items with a file."""
     items = firm.page.locator("#mangler .item")
     expect(items).to_have_count(2, timeout=20_000)
     expect(firm.page.locator("#status")).to_contain_text("Dere må svare")
@@ -142,7 +142,7 @@ def answer(firm: Window, inputs: dict[str, Path]) -> None:
 
 
 def propose(caseworker: Window) -> None:
-    """The answers come into the open page; then an approval with a condition is proposed."""
+    """Wait for the answers to appear live, then propose an approval with a condition."""
     caseworker.page.click("button:has-text('Godta svarene')", timeout=20_000)
     caseworker.press("Foreslå vedtak")
     form = caseworker.page.locator('form[action$="/foresla"]')

@@ -1,4 +1,4 @@
-"""Somebody new is introduced, finds an answer, and has one written where there was none."""
+"""The introduction for new users, searching the manual, and adding a missing answer."""
 
 from __future__ import annotations
 
@@ -19,7 +19,9 @@ WRITING = ".ProseMirror"
 FIRST_HIT = "#treff + ul a >> nth=0"
 
 
-def test_a_new_person_is_introduced_once_by_keyboard(enter: Enter, bed: Description) -> None:
+def test_new_user_completes_the_introduction_once_by_keyboard(
+    enter: Enter, bed: Description
+) -> None:
     account = new_account(bed)
     somebody = enter(viewport=SIZES[0])
     page = somebody.page
@@ -43,7 +45,7 @@ def test_a_new_person_is_introduced_once_by_keyboard(enter: Enter, bed: Descript
     expect(step).to_contain_text("Steg 1 av 3")
 
 
-def test_a_question_finds_its_answer_or_gets_one(enter: Enter) -> None:
+def test_manual_search_finds_an_answer_or_an_editor_adds_one(enter: Enter) -> None:
     reader, editor = enter(viewport=SIZES[0]), enter("operator", viewport=SIZES[1])
     page, word = reader.page, f"gebyr{seeded.word(6)}"
     reader.open("/hjelp")

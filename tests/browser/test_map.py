@@ -1,4 +1,4 @@
-"""A place is set on a map, by where the device is, or in the field beside them."""
+"""A position is set on the map, by geolocation, or in the coordinate field."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LIBRARY = re.compile(r"/static/(openlayers|map-\w+)\.\w+\.js")
 
 
 def kept_point(firm: Window) -> list[float]:
-    """Where the draft's property lies, as cases has it."""
+    """Return the property's coordinates as stored in the draft."""
     case_id = firm.page.url.split("/saker/")[1].split("/")[0]
     draft = firm.page.request.get(f"{firm.url}/api/v1/cases/{case_id}").json()
     return [
@@ -58,7 +58,7 @@ def test_a_property_that_is_looked_up_is_shown_on_the_map_and_can_be_moved(
     until(lambda: kept_point(firm) == [], what="no point kept")
 
 
-def test_where_one_stands_finds_the_property(enter: Enter) -> None:
+def test_geolocation_finds_the_property(enter: Enter) -> None:
     firm = enter(geolocation=PLACE, permissions=["geolocation"])
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)
@@ -69,7 +69,7 @@ def test_where_one_stands_finds_the_property(enter: Enter) -> None:
     notice.go_on(firm, "work")
 
 
-def test_a_point_is_written_where_there_are_no_scripts(enter: Enter) -> None:
+def test_position_can_be_typed_without_scripts(enter: Enter) -> None:
     firm = enter(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
@@ -86,7 +86,7 @@ def test_a_point_is_written_where_there_are_no_scripts(enter: Enter) -> None:
 
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
-def test_an_emergency_is_placed_by_keyboard_on_a_map_fetched_when_asked_for(
+def test_emergency_is_placed_by_keyboard_on_a_lazily_loaded_map(
     enter: Enter, size: ViewportSize
 ) -> None:
     caller = enter(viewport=size)
@@ -111,7 +111,7 @@ def test_an_emergency_is_placed_by_keyboard_on_a_map_fetched_when_asked_for(
     expect(page.locator("h1")).to_have_text("Meldingen er mottatt")
 
 
-def test_without_a_background_a_map_is_a_grid_that_still_takes_a_point(enter: Enter) -> None:
+def test_map_without_tiles_still_accepts_a_position(enter: Enter) -> None:
     caller = enter()
     caller.page.route("**/kart/**", lambda route: route.abort())
     caller.open("/akutt")
@@ -123,8 +123,8 @@ def test_without_a_background_a_map_is_a_grid_that_still_takes_a_point(enter: En
     assert caller.page.input_value('[name="place.position"]')
 
 
-def test_pages_without_a_map_fetch_nothing_of_it(enter: Enter) -> None:
-    """What is kept for a phone without coverage comes later, and holds up no page."""
+def test_pages_without_a_map_load_no_map_code(enter: Enter) -> None:
+    """Assets for offline use are prefetched later and do not block any page."""
     stranger = enter()
     for path in ("/", "/katalog", "/logg-inn"):
         stranger.open(path)

@@ -1,4 +1,4 @@
-"""An editor writes a post as it will look, with pictures and attachments; anybody reads it."""
+"""An editor writes a news article in the rich text editor, with pictures and attachments."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ RECEIVERS = re.compile(r"abonnenter og [1-9]\d* foretak")
 
 
 def write(editor: Window, title: str) -> None:
-    """A draft with rows of a table from elsewhere, a heading and a list, made with the buttons."""
+    """Write a draft with pasted table rows, and a heading and list made with the toolbar."""
     page = editor.page
     editor.open("/nyheter/ny")
     page.fill('[name="title.nb"]', title)
@@ -52,7 +52,7 @@ def write(editor: Window, title: str) -> None:
 
 
 def add_files(editor: Window, inputs: dict[str, Path]) -> None:
-    """A picture, which is refused without its words, and an attachment."""
+    """Add a picture, which is rejected without a description, and an attachment."""
     page = editor.page
     editor.press("Legg til bilde")
     page.set_input_files("[name=file]", inputs[PHOTO])
@@ -72,7 +72,7 @@ def add_files(editor: Window, inputs: dict[str, Path]) -> None:
 
 
 def leave_words(editor: Window) -> None:
-    """In the form of another picture, which is not sent: they belong there alone."""
+    """Leave unsent text in another picture's form; it must not appear in other forms."""
     desk = editor.page.url
     editor.press("Legg til bilde")
     editor.page.fill('[name="caption.nb"]', "Grøfta fra baksiden")
@@ -80,7 +80,7 @@ def leave_words(editor: Window) -> None:
 
 
 def place_picture(editor: Window) -> None:
-    """Into the text, after the list."""
+    """Insert the picture into the text after the list."""
     page = editor.page
     page.reload()
     text = page.get_by_role("textbox", name="Tekst").first
@@ -92,7 +92,9 @@ def place_picture(editor: Window) -> None:
     expect(text.get_by_alt_text("To rør i en grøft")).to_be_visible()
 
 
-def test_a_post_is_written_as_it_will_look(enter: Enter, inputs: dict[str, Path]) -> None:
+def test_news_article_is_written_in_the_rich_text_editor(
+    enter: Enter, inputs: dict[str, Path]
+) -> None:
     editor, reader = enter("operator", viewport=SIZES[1]), enter(viewport=SIZES[0])
     editor.log_in(*STAFF["editor"])
     page, title = editor.page, f"📢 Fagdag {seeded.word(6)}"

@@ -1,4 +1,4 @@
-"""What somebody has written or photographed is not lost where a line or a limit ends."""
+"""Typed text and photos are not lost when the connection drops or a limit is reached."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ LARGEST = """() => {
     const seen = [...document.querySelectorAll("body *")].filter((part) => part.checkVisibility());
     return seen.sort((one, other) => size(other) - size(one))[0].className;
 }"""
-"""What is written largest on the page."""
+"""A script that returns the text with the largest font on the page."""
 ON_THE_DEVICE = "caches.match('/uten-nett', { ignoreVary: true }).then(Boolean)"
 WHOSE = """async () => {
     const found = [];
@@ -37,11 +37,11 @@ WHOSE = """async () => {
     }
     return [...new Set(found.filter(Boolean))];
 }"""
-"""Whose pages lie on the device."""
+"""A script that returns the users whose pages are cached on the device."""
 
 
 def describe_leak(page: Page, words: str) -> None:
-    """What a passer-by fills in."""
+    """Fill in an emergency report as a passer-by."""
     page.fill("[name=description]", words)
     page.fill('[name="place.address"]', "Eksempelveien 3")
     notice.choose(page, "severity", "1")
@@ -49,7 +49,7 @@ def describe_leak(page: Page, words: str) -> None:
     page.fill('[name="reporter.phone"]', "90 00 00 55")
 
 
-def test_an_emergency_without_coverage_says_whom_to_ring_and_goes_when_there_is_a_line(
+def test_offline_emergency_shows_a_number_and_is_sent_on_reconnect(
     enter: Enter,
 ) -> None:
     visitor = enter(viewport=SIZES[0])
@@ -69,7 +69,7 @@ def test_an_emergency_without_coverage_says_whom_to_ring_and_goes_when_there_is_
     )
 
 
-def test_an_emergency_without_coverage_outlives_its_tab_and_goes_from_any_page(
+def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
     enter: Enter, bed: Description
 ) -> None:
     visitor = enter(viewport=SIZES[0], service_workers="allow")
@@ -102,7 +102,7 @@ def test_an_emergency_without_coverage_outlives_its_tab_and_goes_from_any_page(
         assert told.count(words) == 1
 
 
-def test_what_lies_on_a_device_is_shown_to_nobody_else(
+def test_cached_pages_are_not_shown_to_another_user(
     enter: Enter, bed: Description, approved_case: str
 ) -> None:
     with Visitor(bed) as by_api:
@@ -125,7 +125,7 @@ def test_what_lies_on_a_device_is_shown_to_nobody_else(
     expect(device.page.get_by_role("heading", level=1)).to_have_text("Du er uten nett")
 
 
-def test_a_board_that_is_reloaded_without_a_line_comes_back_with_it(enter: Enter) -> None:
+def test_board_reloaded_offline_recovers_on_reconnect(enter: Enter) -> None:
     wall = enter("operator", viewport=SIZES[1], service_workers="allow")
     wall.log_in(*STAFF["duty"])
     wall.open("/tavle")
@@ -137,7 +137,7 @@ def test_a_board_that_is_reloaded_without_a_line_comes_back_with_it(enter: Enter
     expect(wall.page.locator("#tavle")).to_be_visible(timeout=20_000)
 
 
-def test_an_urgent_order_without_coverage_says_whom_to_ring_and_what_is_missing_later(
+def test_offline_urgent_order_shows_a_number_and_later_its_errors(
     enter: Enter, approved_case: str
 ) -> None:
     firm = enter(viewport=SIZES[0])
@@ -163,7 +163,7 @@ def test_an_urgent_order_without_coverage_says_whom_to_ring_and_what_is_missing_
     expect(firm.page.locator("#unsent")).to_be_hidden()
 
 
-def test_a_file_chosen_without_a_line_goes_up_when_there_is_one(
+def test_file_chosen_offline_is_uploaded_on_reconnect(
     enter: Enter, inputs: dict[str, Path]
 ) -> None:
     firm = enter()
@@ -178,7 +178,7 @@ def test_a_file_chosen_without_a_line_goes_up_when_there_is_one(
     expect(box.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
 
 
-def test_a_photo_there_is_no_room_for_is_not_said_to_be_received(
+def test_photo_over_the_file_limit_is_not_shown_as_received(
     enter: Enter, inputs: dict[str, Path], tmp_path: Path
 ) -> None:
     firm = enter()
@@ -197,7 +197,7 @@ def test_a_photo_there_is_no_room_for_is_not_said_to_be_received(
     firm.page.route("**/parts/*", hold)
     box.locator("input[type=file]").set_input_files(photos)
     left_over = box.locator(".file", has_text="bilde20.png")
-    expect(left_over).to_contain_text("her er det plass til 20 filer")  # before any has gone up
+    expect(left_over).to_contain_text("her er det plass til 20 filer")  # before any upload finishes
     firm.page.unroute("**/parts/*")
     for route in held:
         route.continue_()
@@ -207,7 +207,7 @@ def test_a_photo_there_is_no_room_for_is_not_said_to_be_received(
     expect(box.locator(".file")).to_have_count(20)
 
 
-def test_a_closing_by_mistake_is_undone(enter: Enter, bed: Description) -> None:
+def test_incident_closed_by_mistake_is_reopened(enter: Enter, bed: Description) -> None:
     words = f"Vannet river med seg veien {seeded.word(12)}"
     reference = report(bed, "127.0.45.1", words)
     duty = enter("operator")
@@ -224,7 +224,7 @@ def test_a_closing_by_mistake_is_undone(enter: Enter, bed: Description) -> None:
     expect(duty.page.locator("#hendelse")).to_contain_text("Du har hendelsen")
 
 
-def test_who_logs_in_at_the_employers_sees_the_security_page(enter: Enter) -> None:
+def test_sso_user_can_open_the_security_page(enter: Enter) -> None:
     staff = enter("operator")
     choose(staff, "Siri Saksbehandler")
     for path in ("", "/hendelser"):

@@ -1,4 +1,4 @@
-"""People choose how they are told; staff see what the portal writes."""
+"""Users set notification preferences, and staff preview the message templates."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 pytestmark = [pytest.mark.system, pytest.mark.timeout(240)]
 
 
-def test_everybody_chooses_how_they_are_told(enter: Enter) -> None:
+def test_user_sets_notification_preferences(enter: Enter) -> None:
     person = enter(viewport=SIZES[0])
     person.log_in(*FIRM_ADMIN)
     person.open("/min-side/varsler")
@@ -28,7 +28,7 @@ def test_everybody_chooses_how_they_are_told(enter: Enter) -> None:
     person.press("Lagre")
 
 
-def test_staff_see_what_the_portal_writes_in_each_language(enter: Enter) -> None:
+def test_staff_preview_messages_in_each_language(enter: Enter) -> None:
     staff = enter("operator", viewport=SIZES[1])
     staff.log_in(*STAFF["caseworker"])
     staff.open("/meldinger")

@@ -1,4 +1,4 @@
-"""The firm's first page and the utility's queue: narrowed, saved and taken out as a file."""
+"""The firm's overview and the staff queue: filters, saved views and export."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_a_firm_narrows_its_list_saves_that_and_takes_it_out(enter: Enter, scripts: bool) -> None:
+def test_firm_filters_its_list_saves_the_view_and_exports_it(enter: Enter, scripts: bool) -> None:
     firm = enter(java_script_enabled=scripts)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
@@ -43,7 +43,7 @@ def test_a_firm_narrows_its_list_saves_that_and_takes_it_out(enter: Enter, scrip
     expect(page.locator(f'.chips a:has-text("{name}")')).to_have_count(0)
 
 
-def test_the_queue_is_narrowed_too(enter: Enter) -> None:
+def test_staff_queue_can_be_filtered(enter: Enter) -> None:
     staff = enter("operator")
     staff.log_in(*STAFF["caseworker"])
     page = staff.page
@@ -57,9 +57,7 @@ def test_the_queue_is_narrowed_too(enter: Enter) -> None:
     assert "zone" not in page.url
 
 
-def test_a_case_leads_on_to_the_one_that_followed_in_the_list(
-    enter: Enter, bed: Description
-) -> None:
+def test_case_links_to_the_next_one_in_the_list(enter: Enter, bed: Description) -> None:
     for _ in range(2):
         received(bed, "RORM")
     staff = enter("operator")

@@ -1,4 +1,4 @@
-"""Firms on a case, and a change of firm, as people do it on the pages."""
+"""Inviting firms to a case and transferring it, in the browser."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def approved_rival(bed: Description, phones: Phones) -> NewFirm:
-    """Another rørlegger firm."""
+    """Register and approve another plumbing firm."""
     firm = NewFirm.made_up()
     with Visitor(bed) as stranger, Visitor(bed, "operator") as registrar:
         register(stranger, firm, phones)

@@ -1,4 +1,4 @@
-"""Narrow screens, keyboards, languages: the portal is for everybody."""
+"""Accessibility: narrow screens, keyboard use and languages."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ LANGUAGES = ("nb", "nn", "en")
 
 
 def ensure_whole(page: Page, language: str) -> None:
-    """No sideways scrolling, one first heading, the emergency number, the right language."""
+    """Assert no overflow, exactly one `h1`, the emergency number and the right language."""
     assert beyond_the_edge(page) == 0, page.url
     assert page.locator("h1").count() == 1, page.url
     expect(page.locator(".emergency a[href='tel:+4712345678']")).to_be_visible()
@@ -52,7 +52,7 @@ def ensure_whole(page: Page, language: str) -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_public_pages_are_whole_at_320_pixels(enter: Enter, language: str) -> None:
+def test_public_pages_fit_320_pixels(enter: Enter, language: str) -> None:
     visitor = enter(viewport={"width": 320, "height": 640})
     visitor.open("/")
     visitor.page.click(f".language-form button[value={language}]")
@@ -61,7 +61,7 @@ def test_public_pages_are_whole_at_320_pixels(enter: Enter, language: str) -> No
         ensure_whole(visitor.page, language)
 
 
-def test_pages_of_a_firm_are_whole_at_320_pixels(enter: Enter) -> None:
+def test_firm_pages_fit_320_pixels(enter: Enter) -> None:
     firm = enter(viewport={"width": 320, "height": 640})
     firm.log_in(*FIRM_ADMIN)
     for path in FIRM:
@@ -69,7 +69,7 @@ def test_pages_of_a_firm_are_whole_at_320_pixels(enter: Enter) -> None:
         ensure_whole(firm.page, "nb")
 
 
-def test_pages_of_the_staff_are_whole_at_320_pixels(enter: Enter) -> None:
+def test_staff_pages_fit_320_pixels(enter: Enter) -> None:
     for task, paths in (("editor", STAFF_PAGES), ("administrator", ("/nedetid", "/drift"))):
         staff = enter("operator", viewport={"width": 320, "height": 640})
         staff.log_in(*STAFF[task])
@@ -79,7 +79,7 @@ def test_pages_of_the_staff_are_whole_at_320_pixels(enter: Enter) -> None:
                 ensure_whole(staff.page, "nb")
 
 
-def test_one_logs_in_by_keyboard_alone(enter: Enter, phones: Phones) -> None:
+def test_login_works_by_keyboard_alone(enter: Enter, phones: Phones) -> None:
     email, mobile = FIRM_ADMIN
     firm = enter()
     page = firm.page
@@ -104,7 +104,7 @@ def test_one_logs_in_by_keyboard_alone(enter: Enter, phones: Phones) -> None:
 
 
 def tab_to(page: Page, selector: str, most: int = 60) -> None:
-    """Tab until it has focus; each stop on the way shows that it has it."""
+    """Press Tab until the element has focus, checking the focus indicator at each stop."""
     for _ in range(most):
         if page.evaluate("s => document.activeElement.matches(s)", selector):
             return

@@ -1,4 +1,4 @@
-"""A newcomer practises on a phone: both sides of a case, and nothing of it reaches anybody."""
+"""A new user practises both sides of a case on a phone, without any message being sent."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
     expect(page.locator(".practice")).to_have_count(0)
 
 
-def test_practice_and_what_is_meant_never_meet(enter: Enter, bed: Description) -> None:
+def test_practice_is_isolated_from_real_data(enter: Enter, bed: Description) -> None:
     stranger = enter()
     stranger.page.goto(f"http://ovingsvann.localhost:{bed.port}/saker")
     expect(stranger.page).to_have_url(f"{bed.base_url}/logg-inn?til=/oving")
@@ -92,12 +92,12 @@ def test_practice_and_what_is_meant_never_meet(enter: Enter, bed: Description) -
 
 
 def to_other_side(page: Any, words: str) -> None:
-    """By the bar that is on every page."""
+    """Switch between the firm and staff roles with the practice bar."""
     page.locator(".practice").get_by_role("link", name=words).click()
 
 
 def ask(staff: Window) -> None:
-    """A deficiency letter with one question."""
+    """Send a deficiency letter with one question."""
     staff.press("Send mangelbrev")
     staff.page.fill("[name='missing.0.text']", "Hvor skal måleren sitte?")
     staff.page.click('form[action$="/mangelbrev"] [type=submit]:not([name])')
@@ -105,7 +105,7 @@ def ask(staff: Window) -> None:
 
 
 def build(firm: Window) -> None:
-    """The work is done, and documented in words."""
+    """Report the work as complete and document it with text."""
     firm.press("Arbeidet er ferdig")
     firm.press("Meld ferdig")
     firm.press("Lever dokumentasjon")
@@ -116,7 +116,7 @@ def build(firm: Window) -> None:
 
 
 def answer(firm: Window) -> None:
-    """A few words."""
+    """Answer the deficiency letter with a short text."""
     firm.page.fill("[name^='answers.'][name$='.text']", "I kjelleren.")
     firm.press("Send svar")
     expect(firm.page.locator("#hode")).to_contain_text("Ettersendt")

@@ -1,4 +1,4 @@
-"""Staff log in with their utility's own login, in a browser; who should not get in does not."""
+"""Staff log in through the utility's SSO provider, and unauthorised users are rejected."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def choose(window: Window, name: str) -> None:
-    """From the portal's login page to the provider's, and back."""
+    """Log in through the SSO provider as the named user."""
     window.open("/logg-inn")
     window.page.get_by_role("link", name="Logg inn med Fjordby ID").click()
     window.page.get_by_role("link", name=name).click()
@@ -22,7 +22,7 @@ def choose(window: Window, name: str) -> None:
 
 
 @pytest.mark.parametrize("scripts", [True, False], ids=["scripts", "no-scripts"])
-def test_a_caseworker_comes_in_and_out(enter: Enter, *, scripts: bool) -> None:
+def test_caseworker_logs_in_and_out_through_sso(enter: Enter, *, scripts: bool) -> None:
     window = enter("operator", java_script_enabled=scripts, viewport={"width": 390, "height": 800})
     window.open("/logg-inn?til=/nedetid")
     window.page.get_by_role("link", name="Logg inn med Fjordby ID").click()
@@ -34,7 +34,7 @@ def test_a_caseworker_comes_in_and_out(enter: Enter, *, scripts: bool) -> None:
     expect(window.page.locator("main")).to_contain_text("siri@fjordby.example")
 
 
-def test_one_without_a_role_is_told_so_and_can_still_use_a_password(enter: Enter) -> None:
+def test_sso_user_without_a_role_is_denied_and_can_use_a_password(enter: Enter) -> None:
     window = enter("operator")
     choose(window, "Nils Nabo")
     expect(window.page.get_by_role("alert")).to_contain_text("Du får ikke tilgang hit")
@@ -43,14 +43,14 @@ def test_one_without_a_role_is_told_so_and_can_still_use_a_password(enter: Enter
     expect(window.page.get_by_role("alert")).to_contain_text("Du får ikke tilgang hit")
 
 
-def test_a_password_there_alone_leads_on_to_a_mobile_here(enter: Enter) -> None:
+def test_single_factor_sso_login_requires_mobile_enrolment(enter: Enter) -> None:
     window = enter("operator")
     choose(window, "Egil Enkel")
     window.page.wait_for_url("**/logg-inn/mobil")
     expect(window.page.get_by_role("heading", level=1)).to_contain_text("Registrer mobil")
 
 
-def test_the_same_person_is_staff_and_contractor_each_on_their_own_portal(
+def test_staff_and_contractor_sessions_of_one_person_are_separate(
     bed: Description, enter: Enter
 ) -> None:
     staff, firm = enter("operator"), enter()
@@ -78,7 +78,7 @@ def test_the_same_person_is_staff_and_contractor_each_on_their_own_portal(
         assert answer.status_code == 401
 
 
-def test_with_the_provider_away_the_page_says_so(bed: Description, enter: Enter) -> None:
+def test_provider_outage_is_reported_on_the_page(bed: Description, enter: Enter) -> None:
     window = enter("operator")
     fault = {"target": "oidc", "mode": "500", "seconds": 60}
     httpx.post(f"{bed.sandbox_url}/api/faults", json=fault).raise_for_status()

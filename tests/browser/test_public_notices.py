@@ -1,4 +1,4 @@
-"""A boil-water notice: written on a phone at night, released by a colleague, read by everybody."""
+"""A boil-water notice is written on a phone, approved by a colleague and shown publicly."""
 
 from __future__ import annotations
 

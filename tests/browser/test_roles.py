@@ -1,4 +1,4 @@
-"""Each is told what concerns them, begins at their own work, and is offered only what they may."""
+"""Each role gets its own notifications and start page, and only the actions it may use."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
 def proposed(bed: Description) -> str:
-    """A case in which Siri has proposed a decision."""
+    """Return the id of a case in which the caseworker has proposed a decision."""
     with Visitor(bed) as firm, Visitor(bed, "operator") as siri:
         firm.log_in(*FIRM_ADMIN)
         siri.log_in(*STAFF["caseworker"])
@@ -44,13 +44,13 @@ def send(window: Window, address: str, **fields: str) -> None:
 
 
 def status_of(window: Window, address: str) -> int:
-    """What the portal answers whoever goes there."""
+    """Navigate to the URL and return its HTTP status."""
     answer = window.page.goto(address)
     assert answer is not None
     return answer.status
 
 
-def test_colleagues_tell_each_other_what_they_do_with_a_case(
+def test_colleagues_are_notified_of_each_others_actions(
     bed: Description, enter: Enter, phones: Phones
 ) -> None:
     seen = phones.ids(GEIR)
@@ -84,7 +84,7 @@ def test_colleagues_tell_each_other_what_they_do_with_a_case(
     phones.next_to(SIRI, seen, holding="Geir Godkjenner har overtatt saken.")
 
 
-def test_a_question_is_seen_by_all_and_no_decision_passes_it_by_unasked(
+def test_open_question_is_visible_and_a_decision_must_confirm_it(
     bed: Description, enter: Enter
 ) -> None:
     case_id = proposed(bed)
@@ -117,7 +117,7 @@ def test_a_question_is_seen_by_all_and_no_decision_passes_it_by_unasked(
         ("duty", "/hendelser"),
     ],
 )
-def test_each_begins_at_their_own_work_and_no_menu_leads_to_a_refusal(
+def test_each_role_has_its_start_page_and_no_forbidden_menu_links(
     enter: Enter, role: str, start: str
 ) -> None:
     window = enter("operator")
@@ -130,9 +130,7 @@ def test_each_begins_at_their_own_work_and_no_menu_leads_to_a_refusal(
     assert set(answers.values()) == {200}, answers
 
 
-def test_the_link_in_the_text_leads_the_duty_officer_to_the_incident(
-    enter: Enter, bed: Description
-) -> None:
+def test_sms_link_leads_the_duty_officer_to_the_incident(enter: Enter, bed: Description) -> None:
     reference = report(bed, "127.0.46.1", "Vann i kjelleren")
     duty = enter("operator")
     duty.log_in(*STAFF["duty"])
@@ -141,7 +139,7 @@ def test_the_link_in_the_text_leads_the_duty_officer_to_the_incident(
     expect(duty.page.locator("#hendelse")).to_contain_text("Vann i kjelleren")
 
 
-def test_a_field_worker_is_told_whom_to_ask(enter: Enter, bed: Description) -> None:
+def test_field_worker_is_shown_whom_to_ask(enter: Enter, bed: Description) -> None:
     account = new_account(bed, role="field_worker")
     window = enter(viewport={"width": 390, "height": 844})
     window.log_in(account.email, account.mobile)
@@ -154,7 +152,7 @@ def test_a_field_worker_is_told_whom_to_ask(enter: Enter, bed: Description) -> N
 
 
 def published(bed: Description, title: str) -> str:
-    """The address of a post of the test's own."""
+    """Publish a news article for this test and return its path."""
     words = {"nb": title}
     with Visitor(bed, "operator") as editor:
         editor.log_in(*STAFF["editor"])
@@ -164,7 +162,7 @@ def published(bed: Description, title: str) -> str:
     return f"/nyheter/{slug}"
 
 
-def test_an_editor_takes_a_post_down(enter: Enter, bed: Description) -> None:
+def test_editor_unpublishes_a_news_article(enter: Enter, bed: Description) -> None:
     title = f"Spyling av nettet {seeded.word(6)}"
     address = published(bed, title)
     editor, public = enter("operator"), enter()

@@ -1,4 +1,4 @@
-"""Duty officers see who is on call, swap a shift and let somebody stand in; without scripts too."""
+"""Duty officers view the roster, swap shifts and add substitutes, also without JavaScript."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ BACKUP = ("bakvakt@vann.example", "+4799900002")
 
 
 def open_form(window: Window, words: str) -> None:
-    """Unfold one of the page's forms."""
+    """Expand one of the page's collapsed forms."""
     window.page.locator("summary", has_text=words).click()
 
 
-def test_a_shift_is_given_to_a_colleague_who_says_yes(enter: Enter) -> None:
+def test_colleague_accepts_a_shift_swap(enter: Enter) -> None:
     officer = enter("operator", java_script_enabled=False, viewport=SIZES[0])
     officer.log_in(*STAFF["duty"])
     officer.open("/hendelser")
@@ -46,7 +46,7 @@ def test_a_shift_is_given_to_a_colleague_who_says_yes(enter: Enter) -> None:
     )
 
 
-def test_somebody_stands_in_and_a_wrong_time_is_said_so(enter: Enter) -> None:
+def test_substitute_is_added_and_an_invalid_time_is_rejected(enter: Enter) -> None:
     officer = enter("operator", viewport=SIZES[0])
     officer.log_in(*STAFF["duty"])
     officer.open("/vaktplan")
@@ -68,7 +68,7 @@ def test_somebody_stands_in_and_a_wrong_time_is_said_so(enter: Enter) -> None:
     expect(substitute).to_have_count(0)
 
 
-def test_the_pages_fit_and_are_read_by_all(enter: Enter) -> None:
+def test_roster_pages_fit_and_pass_axe(enter: Enter) -> None:
     for size in SIZES:
         officer = enter("operator", viewport=size)
         officer.log_in(*STAFF["duty"])

@@ -1,4 +1,4 @@
-"""Sikkerhet, as a person uses it: app, passkey, paper, a forgotten password, a new number."""
+"""The security pages: authenticator app, passkeys, recovery codes, password and mobile number."""
 
 from __future__ import annotations
 
@@ -30,18 +30,18 @@ NEW_PASSWORD = "kumlokk-og-rist-88"
 
 @pytest.fixture
 def nora(bed: Description) -> Account:
-    """Somebody of an approved firm, with a mobile and nothing else."""
+    """Create a user of an approved firm whose only second factor is SMS."""
     return new_account(bed)
 
 
 @pytest.fixture
 def vera(bed: Description) -> Account:
-    """Somebody of the utility's staff."""
+    """Create a staff member."""
     return new_account(bed, portal="operator")
 
 
 def authenticator(page: Page) -> tuple[Any, str]:
-    """A phone or a security key that says yes, plugged into Chromium; how to reach it."""
+    """Add a virtual WebAuthn authenticator to Chromium; return the CDP session and its id."""
     chrome = page.context.new_cdp_session(page)
     chrome.send("WebAuthn.enable")
     options = {
@@ -57,7 +57,7 @@ def authenticator(page: Page) -> tuple[Any, str]:
 
 
 def violations(page: Page) -> list[str]:
-    """What axe has to say, rule by rule; empty when nothing."""
+    """Return the page's axe violations, one per rule."""
     page.evaluate(AXE.read_text())
     found = "axe.run().then(r => r.violations.map(v => v.id + ' ' + v.nodes.map(n => n.target)))"
     return [str(each) for each in page.evaluate(found)]
@@ -76,7 +76,7 @@ def give_password(window: Window, account: Account, password: str = PASSWORD) ->
     window.page.wait_for_url("**/logg-inn/kode")
 
 
-def test_an_app_and_paper_stand_in_for_the_phone(enter: Enter, nora: Account) -> None:
+def test_totp_and_recovery_codes_replace_sms(enter: Enter, nora: Account) -> None:
     window = enter()
     page = window.page
     window.log_in(nora.email, nora.mobile)
@@ -144,7 +144,7 @@ def test_staff_make_a_passkey_and_log_in_with_it(enter: Enter, vera: Account) ->
     expect(page.locator("main")).to_contain_text("Passnøkkel fjernet")
 
 
-def test_a_passkey_that_signs_wrongly_is_refused_and_a_code_still_works(
+def test_bad_passkey_signature_is_rejected_and_a_code_still_works(
     enter: Enter, vera: Account
 ) -> None:
     window = enter("operator")
@@ -190,10 +190,10 @@ def test_a_forgotten_password_without_scripts(enter: Enter, nora: Account, phone
     page.wait_for_url("**/saker")
 
 
-def test_whoever_has_no_mobile_registers_one_by_the_link_in_the_mail(
+def test_user_without_a_mobile_enrols_one_through_a_mailed_link(
     bed: Description, enter: Enter, nora: Account, phones: Phones
 ) -> None:
-    """The firm's administrator has let the lost phone go; the explanation is on the page."""
+    """The firm's administrator has removed the lost phone, and the page explains this."""
     with Visitor(bed) as admin:
         admin.log_in(*FIRM_ADMIN)
         [row] = admin.get("/firm/users", params={"q": nora.email})["items"]
@@ -252,7 +252,7 @@ def test_a_new_number_and_password_without_scripts(
     page.wait_for_url("**gjort=passord")
 
 
-def test_an_old_login_is_led_through_the_step_up_and_back(
+def test_stale_login_goes_through_step_up_and_returns(
     enter: Enter, nora: Account, phones: Phones
 ) -> None:
     window = enter(java_script_enabled=False)
@@ -270,7 +270,7 @@ def test_an_old_login_is_led_through_the_step_up_and_back(
     page.wait_for_url(re.compile("/logg-inn"))
 
 
-def test_the_pages_are_whole_and_open_to_all_in_three_languages_on_a_narrow_screen(
+def test_pages_fit_and_pass_axe_in_three_languages_on_a_narrow_screen(
     enter: Enter, nora: Account
 ) -> None:
     window = enter(viewport={"width": 320, "height": 640})

@@ -69,7 +69,7 @@ def test_a_seminar_from_its_invitation_to_its_last_answer(enter: Enter, phones: 
 
 
 def invite(editor: Window, phones: Phones, title: str) -> None:
-    """Published, and told to the firms it is for."""
+    """Publish the seminar and invite the firms it targets."""
     look(editor.page, "seminar-draft")
     editor.press("Publiser og åpne for påmelding")
     mailbox = "post@entreprenor.example"
@@ -80,7 +80,7 @@ def invite(editor: Window, phones: Phones, title: str) -> None:
 
 
 def sign_up(firm: Window, headcount: int, question: str = "") -> None:
-    """For the first slot that is open to the firm."""
+    """Sign up for the first slot that is open to the firm."""
     firm.press("Meld på")
     firm.page.get_by_label("Hvor mange kommer").fill(f"{headcount}")
     firm.page.get_by_label("Spørsmål på forhånd").fill(question)
@@ -89,7 +89,7 @@ def sign_up(firm: Window, headcount: int, question: str = "") -> None:
 
 
 def count_at_the_door(phone: Window, slug: str) -> None:
-    """One press for a firm that came as it said."""
+    """Record with one click that a firm attended with its registered headcount."""
     phone.log_in(*STAFF["editor"])
     phone.open(f"/fagdager/{slug}/oppmote")
     phone.page.get_by_role("button", name="Registrer Antall fra Fjordby Rør AS").click()
@@ -98,7 +98,7 @@ def count_at_the_door(phone: Window, slug: str) -> None:
 
 
 def answer(editor: Window, words: str) -> None:
-    """The question asked at sign-up, for everybody to read."""
+    """Publish an answer to the question asked at sign-up."""
     editor.press("Innspill")
     editor.page.get_by_role("link", name="Svar Fjordby Rør AS").first.click()
     editor.page.get_by_role("textbox", name="Svar").fill(words)
@@ -108,7 +108,7 @@ def answer(editor: Window, words: str) -> None:
 
 
 def plan(editor: Window, title: str) -> str:
-    """As the editor writes it; its address."""
+    """Create the seminar through the editor's form and return its slug."""
     editor.open("/fagdager/ny")
     editor.press("Del dagen i enda en pulje")
     look(editor.page, "seminar-form")
@@ -137,7 +137,7 @@ def plan(editor: Window, title: str) -> str:
 
 
 def set_day(editor: Window, slug: str, day: date) -> None:
-    """Nobody can wait five weeks: the plan moves instead of the clock."""
+    """Move the seminar's dates, instead of advancing the clock by five weeks."""
     editor.open(f"/fagdager/{slug}/endre")
     for name in ("day", "answer_by"):
         editor.page.fill(f"[name={name}]", day.isoformat())

@@ -1,4 +1,4 @@
-"""What was only chosen is no document of a case, and what was removed is nowhere."""
+"""Unsent files do not become case documents, and removed files are not shown anywhere."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ WRONG, RIGHT = "feil-motiv.jpg", "stoppekran.jpg"
 
 
 def documents_of(window: Window, case_id: str) -> Locator:
-    """The list of documents on the case's page, fetched anew."""
+    """Reload the case page and return its document list."""
     window.open(f"/saker/{case_id}")
     return window.page.locator("#dokumenter")
 
 
 @pytest.fixture
 def photos(inputs: dict[str, Path], tmp_path: Path) -> dict[str, Path]:
-    """Two photos with names no other document has."""
+    """Create two photos with unique file names."""
     files = {name: tmp_path / name for name in (WRONG, RIGHT)}
     for file in files.values():
         file.write_bytes(inputs["grøft med posisjon.jpg"].read_bytes())
@@ -35,7 +35,7 @@ def photos(inputs: dict[str, Path], tmp_path: Path) -> dict[str, Path]:
 
 @pytest.fixture
 def asked(bed: Description) -> str:
-    """A case whose firm has been asked for one thing."""
+    """Return the id of a case with a one-item deficiency letter."""
     with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
@@ -46,7 +46,7 @@ def asked(bed: Description) -> str:
     return case_id
 
 
-def test_a_wrong_tap_in_an_answer_is_seen_by_nobody_and_the_right_photo_is_sent_once(
+def test_removed_photo_is_never_shown_and_the_right_one_is_sent_once(
     enter: Enter, photos: dict[str, Path], asked: str
 ) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
@@ -74,7 +74,7 @@ def test_a_wrong_tap_in_an_answer_is_seen_by_nobody_and_the_right_photo_is_sent_
     expect(journal).not_to_contain_text("feil-motiv")
 
 
-def test_a_message_with_a_refused_file_sends_nothing_and_the_next_sends_the_other_once(
+def test_message_with_a_rejected_file_is_sent_only_on_retry(
     enter: Enter, photos: dict[str, Path], asked: str, tmp_path: Path
 ) -> None:
     firm, caseworker = enter(), enter("operator")
@@ -94,7 +94,7 @@ def test_a_message_with_a_refused_file_sends_nothing_and_the_next_sends_the_othe
     expect(documents_of(caseworker, asked).locator("li", has_text="stoppekran")).to_have_count(1)
 
 
-def test_a_draft_names_the_file_that_must_go_and_is_deleted_after_a_question(
+def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     enter: Enter, tmp_path: Path
 ) -> None:
     firm = enter()
@@ -106,7 +106,7 @@ def test_a_draft_names_the_file_that_must_go_and_is_deleted_after_a_question(
     false.write_bytes(b"MZ er ikke en PDF")
     notice.attach(firm.page, "LEDNINGSKART", [false])
     rejected = firm.page.locator('[data-kind="LEDNINGSKART"] .file[data-state=rejected]')
-    expect(rejected).to_contain_text("Avvist.", timeout=60_000)  # told while the page is open
+    expect(rejected).to_contain_text("Avvist.", timeout=60_000)  # updated live
     firm.press("Til oppsummering")
     problem = firm.page.locator(".summary")
     expect(problem).to_contain_text("Fjern falsk.pdf. Innholdet er ikke en PDF.")

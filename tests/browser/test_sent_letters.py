@@ -1,4 +1,4 @@
-"""A deficiency letter that is out, as caseworker and firm see it change."""
+"""Changes to a sent deficiency letter, as the caseworker and the firm see them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.journeys.visitor import Visitor
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
-def test_a_letter_gets_another_date_and_a_case_goes_on_without_an_answer(
+def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
     bed: Description, enter: Enter
 ) -> None:
     with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
@@ -56,7 +56,7 @@ def test_a_letter_gets_another_date_and_a_case_goes_on_without_an_answer(
     phone.open(f"/saker/{case_id}")
     expect(phone.page.locator("#mangler .item").first).to_contain_text("Frafalt")
     look(phone.page, "frafalt-hos-foretaket")
-    phone.page.close()  # axe leaves marks that a live change of the page would carry on
+    phone.page.close()  # axe leaves markup that a live update would carry over
 
     desk.press("Trekk mangelbrevet")
     withdrawing = desk.page.locator("form[action$='/withdraw_letter']")

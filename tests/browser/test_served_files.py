@@ -1,7 +1,7 @@
-"""Whatever a file holds, a browser that is given it runs nothing of it.
+"""Download headers stop a browser from executing scripts in a served file.
 
-Inspection refuses HTML and SVG; here they are served all the same, as if it had not. Nothing of the
-portal runs but the headers it answers with.
+Inspection rejects HTML and SVG, but these tests serve them as if it had not. Only the portal's
+response headers are used; the portal itself does not run.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ WAYS = ("iframe src", "object data", "embed src", "img src", "script src")
 
 
 def headers_of(folder: Path, name: str) -> dict[str, str]:
-    """What the portal answers with."""
+    """Return the headers with which the portal would serve the file."""
     media_type, content = FILES[name]
     store, body = store_from(f"folder:{folder}"), content.encode()
     key = content_key("ab" * 32)
@@ -50,14 +50,16 @@ def headers_of(folder: Path, name: str) -> dict[str, str]:
     opened = OpenDocument(
         key=key, filename=name, media_type=media_type, size=len(body), sha256="ab" * 32
     )
-    with ThreadPoolExecutor(1) as apart:  # in this thread the browser has an event loop
+    with ThreadPoolExecutor(1) as apart:  # this thread runs Playwright's event loop
         return dict(apart.submit(asyncio.run, download(store, opened)).result().headers)
 
 
 @contextmanager
 def served(folder: Path) -> Iterator[tuple[str, list[str]]]:
-    """An address, and what was asked for there: `/held/NAME` as the portal answers, `/shown/NAME`
-    without its word to save it, `/free/NAME` with nothing but the type.
+    """Serve the files; yield the server's URL and the list of requested paths.
+
+    `/held/NAME` has the portal's headers, `/shown/NAME` does not force a download, and `/free/NAME`
+    has only the content type.
     """
     answers: dict[str, tuple[dict[str, str], str]] = {}
     for name, (media_type, content) in FILES.items():
@@ -75,10 +77,9 @@ def served(folder: Path) -> Iterator[tuple[str, list[str]]]:
     asked: list[str] = []
 
     class Handler(BaseHTTPRequestHandler):
-        """Answers from the table."""
+        """Serves the prepared responses."""
 
         def do_GET(self) -> None:
-            """As it is called there."""
             asked.append(self.path)
             headers, content = answers.get(self.path, ({}, ""))
             self.send_response(200 if headers else 404)
@@ -90,7 +91,7 @@ def served(folder: Path) -> Iterator[tuple[str, list[str]]]:
             self.wfile.write(content.encode())
 
         def log_message(self, *_: object) -> None:
-            """Nobody reads it."""
+            """Log nothing."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -102,10 +103,10 @@ def served(folder: Path) -> Iterator[tuple[str, list[str]]]:
 
 
 def visited(browser: Browser, address: str, paths: list[str]) -> None:
-    """Each opened by itself, long enough for a script to speak up."""
+    """Open each path in its own tab, long enough for a script to run."""
     for path in paths:
         page = browser.new_page()
-        with suppress(Error):  # what is saved is not shown
+        with suppress(Error):  # a download aborts the navigation
             page.goto(address + path)
         page.wait_for_timeout(300)
         page.close()

@@ -1,4 +1,4 @@
-"""Two people in one draft, and what is written there: nothing of it is ever lost."""
+"""Concurrent edits of one draft never lose input."""
 
 from __future__ import annotations
 
@@ -27,9 +27,7 @@ def _saved(window: Window) -> None:
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_two_colleagues_choose_field_by_field_whose_answer_stands(
-    enter: Enter, scripts: bool
-) -> None:
+def test_colleagues_resolve_conflicting_edits_field_by_field(enter: Enter, scripts: bool) -> None:
     ada, mons = enter(java_script_enabled=scripts), enter(java_script_enabled=False)
     ada.log_in(*FIRM_ADMIN)
     case_id = notice.begin(ada)
@@ -103,7 +101,7 @@ def test_a_reload_and_an_ended_session_lose_nothing(enter: Enter) -> None:
     expect(elsewhere.page.locator(FIELD)).to_have_value("Skrevet etter at økten tok slutt")
 
 
-def test_a_copy_begins_with_the_answers_and_says_what_was_left(enter: Enter) -> None:
+def test_copied_draft_has_the_answers_and_lists_what_was_omitted(enter: Enter) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)

@@ -1,4 +1,4 @@
-"""Sjekk innmålingsfilen, on a phone, with and without scripts."""
+"""The survey file check (Sjekk innmålingsfilen) on a phone, with and without JavaScript."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def file(content: str) -> FilePayload:
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_what_is_wrong_is_read_by_line_and_corrected(enter: Enter, scripts: bool) -> None:
+def test_survey_errors_are_listed_by_line_and_corrected(enter: Enter, scripts: bool) -> None:
     firm = enter(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
     page = firm.page
     firm.log_in(*FIRM_ADMIN)
@@ -56,7 +56,7 @@ def test_what_is_wrong_is_read_by_line_and_corrected(enter: Enter, scripts: bool
     expect(page.locator("main dl")).to_contain_text("EUREF89 UTM sone 32")
 
 
-def test_a_survey_in_a_form_says_what_is_wrong_before_it_is_sent(
+def test_survey_in_a_form_shows_its_errors_before_submission(
     bed: Description, enter: Enter
 ) -> None:
     with Visitor(bed) as by_api:
@@ -74,7 +74,7 @@ def test_a_survey_in_a_form_says_what_is_wrong_before_it_is_sent(
     expect(firm.page.locator("h1")).to_have_text("Sjekk innmålingsfilen")
 
 
-def test_a_survey_that_was_sent_lies_on_the_map_of_its_case(bed: Description, enter: Enter) -> None:
+def test_submitted_survey_is_shown_on_the_case_map(bed: Description, enter: Enter) -> None:
     with Visitor(bed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         case_id = draft(by_api)
@@ -100,7 +100,7 @@ def test_a_survey_that_was_sent_lies_on_the_map_of_its_case(bed: Description, en
     look(firm.page, "survey")
 
 
-def test_the_answer_can_be_read_by_everybody(enter: Enter) -> None:
+def test_survey_check_result_is_accessible(enter: Enter) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.page.context.add_init_script(path=AXE)
     firm.log_in(*FIRM_ADMIN)

@@ -1,4 +1,4 @@
-"""An administrator says from when and why two factors; whoever logs in reads it."""
+"""An administrator announces the date and reason for two-factor login on the login page."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ FIELDS = ("since", "why.nb", "why.nn", "why.en")
 
 
 def fill(page: Page, **said: str) -> None:
-    """Write in the form and send it."""
+    """Fill in the form and submit it."""
     for name, text in said.items():
         page.fill(f"{FORM} [name='{name}']", text)
     page.click(f"{FORM} [type=submit]")
 
 
 def reads(page: Page, words: str, *, shown: bool = True) -> None:
-    """Whoever opens the page again, as soon as the news has gone round."""
+    """Reload until the text is shown, or gone, since changes propagate asynchronously."""
 
     def looked() -> bool:
         page.reload()
@@ -35,7 +35,7 @@ def reads(page: Page, words: str, *, shown: bool = True) -> None:
     until(looked, what=f"{words!r} {'on' if shown else 'gone from'} {page.url}")
 
 
-def test_the_day_and_the_words_are_told_and_open_no_way_round(enter: Enter) -> None:
+def test_policy_is_announced_and_grants_no_exemption(enter: Enter) -> None:
     administrator = enter(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
@@ -67,7 +67,7 @@ def test_the_day_and_the_words_are_told_and_open_no_way_round(enter: Enter) -> N
         expect(stranger.page.locator("main")).to_contain_text("logger alle inn i to trinn")
 
         colleague = enter("operator")
-        colleague.log_in(*STAFF["caseworker"])  # a code all the same, though the day is far ahead
+        colleague.log_in(*STAFF["caseworker"])  # needs a code despite the future date
         colleague.open("/oppsett")
         expect(colleague.page.locator("main")).to_contain_text("Innføres fra")
         expect(colleague.page.locator("a[href='/oppsett/to-trinn']")).to_have_count(0)

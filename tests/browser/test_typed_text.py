@@ -1,4 +1,4 @@
-"""What somebody types is never lost: not by a reload, a login, a colleague or a lost line."""
+"""Typed text survives reloads, logins, colleagues' changes and lost connections."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ REASON = 'form[action$="/avslutt"] [name=reason]'
 
 
 def begin_handling(caseworker: Visitor, firm: Visitor) -> str:
-    """A case that somebody has taken."""
+    """Submit and assign a case; return its id."""
     case_id = str(sent_in(firm, "RORM")["case_id"])
     caseworker.act(case_id, "assign")
     return case_id
@@ -34,7 +34,7 @@ def begin_handling(caseworker: Visitor, firm: Visitor) -> str:
 
 @pytest.fixture
 def case(bed: Description) -> str:
-    """A case under handling."""
+    """Return the id of an assigned case."""
     with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
@@ -42,7 +42,7 @@ def case(bed: Description) -> str:
 
 
 def write_reason(staff: Window, words: str = WORDS) -> Locator:
-    """Begin to close the case that is open."""
+    """Type a reason in the open case's closing form, without submitting it."""
     staff.page.click('details:has(form[action$="/avslutt"]) > summary')
     staff.page.fill(REASON, words)
     return staff.page.locator(REASON)
@@ -65,7 +65,7 @@ def test_a_reload_keeps_what_staff_and_firm_write(enter: Enter, case: str) -> No
     expect(staff.page.locator(MESSAGE)).to_have_value("")
 
 
-def test_two_tabs_keep_their_own_words_and_a_closed_one_leaves_them_to_the_next(
+def test_tabs_have_separate_text_and_a_new_tab_restores_a_closed_ones(
     enter: Enter, case: str
 ) -> None:
     one = enter("operator")
@@ -84,7 +84,7 @@ def test_two_tabs_keep_their_own_words_and_a_closed_one_leaves_them_to_the_next(
     expect(one.page.locator(MESSAGE)).to_have_value(WORDS)
 
 
-def test_a_message_whose_answer_is_lost_is_sent_once_with_its_file(
+def test_message_with_a_lost_response_is_sent_once_with_its_file(
     enter: Enter, case: str, inputs: dict[str, Path]
 ) -> None:
     for portal, who, button in (
@@ -126,7 +126,7 @@ def test_staff_keep_the_files_of_a_message_that_was_refused(
     expect(sent).to_contain_text("situasjonsplan.pdf")
 
 
-def test_an_ended_session_leads_back_to_what_was_written(enter: Enter, case: str) -> None:
+def test_text_is_restored_after_the_session_ends(enter: Enter, case: str) -> None:
     staff = enter("operator")
     staff.log_in(*STAFF["caseworker"])
     staff.open(f"/saker/{case}")
@@ -140,7 +140,7 @@ def test_an_ended_session_leads_back_to_what_was_written(enter: Enter, case: str
     expect(staff.page.locator(REASON)).to_be_visible()
 
 
-def test_a_colleague_who_was_first_takes_no_words_away(
+def test_colleagues_earlier_change_does_not_discard_typed_text(
     enter: Enter, case: str, bed: Description
 ) -> None:
     staff = enter("operator")
@@ -158,7 +158,7 @@ def test_a_colleague_who_was_first_takes_no_words_away(
         staff.page.reload()
 
 
-def test_without_a_line_the_page_stays_and_the_form_goes_once(enter: Enter, case: str) -> None:
+def test_form_submitted_offline_is_sent_once_on_reconnect(enter: Enter, case: str) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case}")
@@ -174,7 +174,7 @@ def test_without_a_line_the_page_stays_and_the_form_goes_once(enter: Enter, case
     expect(firm.page.locator(MESSAGE)).to_have_value("")
 
 
-def test_a_step_without_a_line_stays_and_goes_on_by_itself(enter: Enter) -> None:
+def test_form_step_submitted_offline_continues_on_reconnect(enter: Enter) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
@@ -190,7 +190,7 @@ def test_a_step_without_a_line_stays_and_goes_on_by_itself(enter: Enter) -> None
     expect(firm.page.locator("[name=description]")).to_have_value(notice.WORK)
 
 
-def test_an_answer_to_a_letter_comes_back_with_its_date_and_files(
+def test_answer_to_a_letter_is_restored_with_its_date_and_files(
     enter: Enter, bed: Description, case: str, inputs: dict[str, Path]
 ) -> None:
     missing = [
@@ -219,9 +219,7 @@ def test_an_answer_to_a_letter_comes_back_with_its_date_and_files(
     expect(item.nth(1)).to_contain_text(WORDS)
 
 
-def test_nobody_sees_what_another_has_written_and_who_logs_out_leaves_nothing(
-    enter: Enter, case: str
-) -> None:
+def test_saved_text_is_private_and_cleared_on_logout(enter: Enter, case: str) -> None:
     shared = enter("operator")
     shared.log_in(*STAFF["caseworker"])
     shared.open(f"/saker/{case}")
@@ -238,7 +236,7 @@ def test_nobody_sees_what_another_has_written_and_who_logs_out_leaves_nothing(
     expect(shared.page.locator(MESSAGE)).to_have_value(WORDS)
 
 
-def test_an_order_that_was_refused_waits_in_its_own_form(enter: Enter, approved_case: str) -> None:
+def test_rejected_order_is_restored_in_its_own_form(enter: Enter, approved_case: str) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{approved_case}/bestill?type=shut_off")
@@ -252,7 +250,7 @@ def test_an_order_that_was_refused_waits_in_its_own_form(enter: Enter, approved_
     expect(firm.page.locator("[name=description]")).to_have_value(WORDS)
 
 
-def test_a_refused_form_leaves_an_address_that_can_be_opened_again(enter: Enter, case: str) -> None:
+def test_rejected_form_leaves_a_url_that_can_be_reloaded(enter: Enter, case: str) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     draft = notice.begin(firm)
@@ -267,7 +265,7 @@ def test_a_refused_form_leaves_an_address_that_can_be_opened_again(enter: Enter,
         expect(firm.page).to_have_url(f"{firm.url}/saker/{case}")
 
 
-def test_a_tab_takes_over_the_live_changes_of_one_that_was_logged_out(
+def test_tab_takes_over_live_updates_from_a_logged_out_tab(
     enter: Enter, bed: Description, case: str
 ) -> None:
     old = enter()

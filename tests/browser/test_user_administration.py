@@ -1,4 +1,4 @@
-"""Brukere in a browser, scripts off where people may have them off."""
+"""User administration (Brukere) in the browser, partly without JavaScript."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def made_up() -> tuple[str, str]:
-    """An address and a mobile nobody has used."""
+    """Return an unused email address and mobile number."""
     number = int(seeded.digits(7))
     return f"tone{number}@nytt.example", f"+474{number:07d}"
 
@@ -71,12 +71,12 @@ def test_a_user_is_invited_joins_without_scripts_and_is_locked(
 
 
 def is_out(person: Window) -> bool:
-    """Looks again; the gateway may remember a session for three seconds."""
+    """Return whether the user is logged out; the gateway caches sessions for three seconds."""
     person.open("/saker")
     return "/logg-inn" in person.page.url
 
 
-def test_the_utility_sees_users_staff_and_the_trail_and_tries_an_import(
+def test_utility_sees_users_staff_and_audit_log_and_previews_an_import(
     enter: Enter, tmp_path: Path
 ) -> None:
     staff = enter("operator", viewport={"width": 390, "height": 800})
@@ -99,7 +99,7 @@ def test_the_utility_sees_users_staff_and_the_trail_and_tries_an_import(
     assert staff.page.locator("button[value=run]").count() == 0
 
 
-def test_nobody_is_erased_by_accident(enter: Enter) -> None:
+def test_erasure_is_guarded_against_mistakes(enter: Enter) -> None:
     person = enter()
     person.log_in(*FIRM_ADMIN)
     person.open("/min-side/personvern")
@@ -113,9 +113,7 @@ def test_nobody_is_erased_by_accident(enter: Enter) -> None:
     expect(person.page.locator(".summary")).to_contain_text("siste administratoren")
 
 
-def test_who_is_in_two_firms_chooses_from_any_page_without_scripts(
-    enter: Enter, phones: Phones
-) -> None:
+def test_user_in_two_firms_switches_firm_without_scripts(enter: Enter, phones: Phones) -> None:
     email, mobile = made_up()
     admin, other = enter(), enter()
     admin.log_in(*FIRM_ADMIN)

@@ -1,4 +1,4 @@
-"""A document is seen beside its case, while one writes about it."""
+"""The document viewer shows a file beside its case while the user writes about it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ WRITTEN = "Mål mangler ved kummen."
 
 @pytest.fixture
 def case_id(bed: Description) -> str:
-    """A case with a plan; a report of many pages and a text document were sent with a message."""
+    """Create a case with a plan, plus a long report and a text document sent in a message."""
     with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
@@ -44,7 +44,7 @@ def zoom_of(page: Page) -> str | None:
 
 
 def has_loaded(page: Page) -> None:
-    """The picture itself came, not only its place."""
+    """Wait until the page image has loaded, not just its element."""
     page.locator(".sheet image").wait_for(state="attached")
     page.wait_for_function(
         """async () => {
@@ -125,7 +125,7 @@ def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(enter: Enter, case_id: 
     expect(firm.page.locator(".sheet p")).to_contain_text("Målestokk")
 
 
-def test_lengths_are_measured_by_one_that_is_known(enter: Enter, case_id: str) -> None:
+def test_lengths_are_measured_against_a_known_length(enter: Enter, case_id: str) -> None:
     caseworker = enter("operator", viewport=SIZES[1])
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
@@ -172,7 +172,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(enter: Enter, case_id: s
     expect(page.locator(".sheet p")).to_contain_text("Ledningen legges frostfritt")
 
 
-def test_on_a_phone_it_fits_and_lists_show_what_files_look_like(enter: Enter, case_id: str) -> None:
+def test_viewer_fits_a_phone_and_lists_show_thumbnails(enter: Enter, case_id: str) -> None:
     firm = enter(viewport=SIZES[0])
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}?dokument=")

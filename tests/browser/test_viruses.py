@@ -1,4 +1,4 @@
-"""Files that wait for the virus scanner, and what it found, as a caseworker reads it."""
+"""Caseworkers see which files await the virus scan and what the scanner found."""
 
 from __future__ import annotations
 

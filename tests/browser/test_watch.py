@@ -1,4 +1,4 @@
-"""A watch at night: one tap from the text, one large button after the other; and the board."""
+"""A duty officer handles an incident on a phone from the SMS link, and the wall board."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ LOUDNESS = """() => {
 
 
 def burst(bed: Description, where: str, address: str) -> str:
-    """Somebody reports a burst main with a live cable in the water; the reference."""
+    """Report a burst main with a live cable in the water; return the reference."""
     with Visitor(bed, address=address) as passer_by:
         told = passer_by.post(
             "/emergencies",
@@ -72,7 +72,7 @@ def burst(bed: Description, where: str, address: str) -> str:
     return str(told["reference"])
 
 
-def test_a_night_from_the_text_to_the_note_for_the_next_shift(
+def test_incident_is_handled_from_the_sms_to_the_handover_note(
     enter: Enter, bed: Description, phones: Phones
 ) -> None:
     where, seen = f"Nattveien {seeded.word(6)}", phones.ids(ON_CALL)
@@ -118,9 +118,7 @@ def test_a_night_from_the_text_to_the_note_for_the_next_shift(
     expect(now).to_contain_text("Lekkasje på stikkledning")
 
 
-def test_each_step_pressed_without_coverage_arrives_in_its_order(
-    enter: Enter, bed: Description
-) -> None:
+def test_steps_recorded_offline_arrive_in_order(enter: Enter, bed: Description) -> None:
     reference = burst(bed, f"Grøfteveien {seeded.word(6)}", "127.0.47.2")
     duty = enter("operator", **PHONE)
     duty.log_in(*STAFF["duty"])
@@ -150,14 +148,14 @@ def test_each_step_pressed_without_coverage_arrives_in_its_order(
     expect(page.get_by_label("Skriv i loggen")).to_have_value("")
 
 
-def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
+def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
     enter: Enter, bed: Description
 ) -> None:
     caller = seeded.mobile()
     with httpx.Client(base_url=bed.sandbox_url, timeout=20) as outside:
 
         def is_recorded() -> bool:
-            """Whoever is rung hangs up; so does the caller, after the tone."""
+            """Hang up each forwarded call, and then the caller's after the voicemail tone."""
             calls = outside.get("/api/messages", params={"kind": "call"}).json()
             for call in calls:
                 if call["listening"] and own in (call["id"], call["parent"]):
@@ -181,7 +179,7 @@ def test_what_a_caller_said_when_nobody_answered_is_played_on_the_page(
     player = duty.page.get_by_label("Hør opptaket")
 
     def is_played() -> bool:
-        """By its own button, in a log that has been refreshed."""
+        """Click the player's button and check that the recording has loaded."""
         player.click(position={"x": 27, "y": 27})
         return bool(player.evaluate("sound => sound.duration === 1"))
 
@@ -196,7 +194,7 @@ def is_stale_in_a_while(board: Page) -> bool:
 
 
 @pytest.mark.parametrize("size", [0, 1])
-def test_the_board_shows_the_worst_first_and_how_old_it_is_without_a_line(
+def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     enter: Enter, bed: Description, size: int
 ) -> None:
     window = enter("operator", viewport=SIZES[size])
@@ -225,7 +223,7 @@ def test_the_board_shows_the_worst_first_and_how_old_it_is_without_a_line(
     expect(page.locator("#alder")).to_be_hidden(timeout=20_000)
 
 
-def test_a_board_whose_session_has_ended_keeps_what_it_had(enter: Enter, bed: Description) -> None:
+def test_board_retains_its_content_after_the_session_ends(enter: Enter, bed: Description) -> None:
     window = enter("operator", viewport=SIZES[1])
     window.log_in(*STAFF["duty"])
     page = window.page
@@ -241,7 +239,7 @@ def test_a_board_whose_session_has_ended_keeps_what_it_had(enter: Enter, bed: De
     expect(page.locator("#tavle")).to_contain_text(where)
 
 
-def test_the_board_is_heard_again_and_again_until_somebody_has_taken_it(
+def test_board_alarm_repeats_until_the_incident_is_acknowledged(
     enter: Enter, bed: Description
 ) -> None:
     window = enter("operator", viewport=SIZES[1])
@@ -271,12 +269,12 @@ def test_the_board_is_heard_again_and_again_until_somebody_has_taken_it(
 
 
 def shows_in_a_while(board: Page, where: str) -> bool:
-    """After the time between two of its refreshes."""
+    """Advance the clock by one refresh interval and check that the board shows the address."""
     board.clock.run_for(16_000)
     return where in board.locator("#tavle").inner_text()
 
 
-def test_a_screen_nobody_is_logged_in_on_shows_the_board_until_it_is_ended(
+def test_screen_without_a_login_shows_the_board_until_revoked(
     enter: Enter, bed: Description
 ) -> None:
     desk = enter("operator", viewport=SIZES[1])

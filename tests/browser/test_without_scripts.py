@@ -1,4 +1,4 @@
-"""Everything works in a browser that runs no scripts."""
+"""The portal works in a browser without JavaScript."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.journeys.conftest import FIRM_ADMIN
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
-def test_a_notice_is_sent_in_with_its_files(enter: Enter, inputs: dict[str, Path]) -> None:
+def test_notice_is_submitted_with_its_files(enter: Enter, inputs: dict[str, Path]) -> None:
     firm = enter(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
@@ -25,7 +25,7 @@ def test_a_notice_is_sent_in_with_its_files(enter: Enter, inputs: dict[str, Path
     notice.fill_property(page)
     notice.go_on(firm, "work")
     notice.choose(page, "work_kind", "repair")
-    firm.press("Lagre og gå videre")  # now the questions that follow from the answer are there
+    firm.press("Lagre og gå videre")  # reveals the conditional questions
     notice.fill_work(page)
     notice.go_on(firm, "parties")
     notice.fill_parties(page)
@@ -40,7 +40,7 @@ def test_a_notice_is_sent_in_with_its_files(enter: Enter, inputs: dict[str, Path
     expect(page.locator(".receipt .big")).to_contain_text("VA-")
 
 
-def test_a_step_says_what_it_lacks_and_keeps_what_was_written(enter: Enter) -> None:
+def test_step_lists_missing_fields_and_retains_the_input(enter: Enter) -> None:
     firm = enter(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)
@@ -52,7 +52,7 @@ def test_a_step_says_what_it_lacks_and_keeps_what_was_written(enter: Enter) -> N
     expect(firm.page.locator('[name="properties.0.address"]')).to_have_value("Eksempelveien 14")
 
 
-def test_an_emergency_is_taken_in_without_a_login(enter: Enter) -> None:
+def test_emergency_is_reported_without_a_login(enter: Enter) -> None:
     visitor = enter(java_script_enabled=False)
     visitor.open("/akutt")
     page = visitor.page
@@ -67,7 +67,7 @@ def test_an_emergency_is_taken_in_without_a_login(enter: Enter) -> None:
     expect(page.locator("main a.call")).to_have_attribute("href", "tel:+4712345678")
 
 
-def test_an_old_browser_says_so_and_a_new_one_does_not(enter: Enter) -> None:
+def test_only_an_outdated_browser_shows_a_warning(enter: Enter) -> None:
     new, old = enter(), enter()
     old.page.add_init_script("CSS.supports = () => false")
     for window, shown in ((new, False), (old, True)):

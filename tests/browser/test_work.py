@@ -1,4 +1,4 @@
-"""From an approval to a closed case, on a phone in the trench, with and without coverage."""
+"""From approval to a closed case on a phone at the site, online and offline."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def test_a_plumber_orders_documents_and_is_done(
     expect(firm.page.locator("#hode")).to_contain_text("Avsluttet")
 
 
-def test_what_is_returned_has_a_reason_and_is_mended_and_sent_again(
+def test_returned_documentation_has_a_reason_and_is_resubmitted(
     bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
 ) -> None:
     with Visitor(bed) as by_api:
@@ -119,10 +119,10 @@ def test_what_is_returned_has_a_reason_and_is_mended_and_sent_again(
     expect(firm.page.locator("#status")).not_to_contain_text("Lever dokumentasjon")
 
 
-def test_a_file_chosen_before_the_page_had_its_scripts_is_taken(
+def test_file_chosen_before_the_scripts_load_is_uploaded(
     bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
 ) -> None:
-    """On a slow line one is faster than the page."""
+    """On a slow connection, the user can act before the page's scripts have loaded."""
     with Visitor(bed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         by_api.act(approved_case, "report_start")
@@ -147,7 +147,7 @@ def test_a_file_chosen_before_the_page_had_its_scripts_is_taken(
     expect(photos).to_contain_text("Levert", timeout=30_000)
 
 
-def test_a_photo_that_was_deleted_is_not_delivered_when_its_position_comes(
+def test_deleted_photo_is_not_delivered_when_its_position_arrives(
     bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
 ) -> None:
     firm = enter(viewport=PHONE)
@@ -186,7 +186,7 @@ def order_first_free(page: Page) -> None:
 
 
 def deliver_all(firm: Window, inputs: dict[str, Path], state: str = "Mangler") -> None:
-    """Every part in that state: photos with the camera's button, papers in their form."""
+    """Deliver every checklist item in that state: photos by camera button, documents by form."""
     page = firm.page
     tag = f":is(.tag, .ds-tag):has-text('{state}')"
     missing = page.locator(f"li.item:has({tag})")
@@ -205,7 +205,7 @@ def deliver_all(firm: Window, inputs: dict[str, Path], state: str = "Mangler") -
 
 
 def started(playwright: Playwright, folder: Path) -> BrowserContext:
-    """A browser that keeps what it has in that folder, as one's own phone does."""
+    """Launch a browser with a persistent profile in the folder, like a personal phone."""
     return playwright.chromium.launch_persistent_context(
         str(folder),
         executable_path=CHROMIUM,
@@ -218,7 +218,7 @@ def started(playwright: Playwright, folder: Path) -> BrowserContext:
 
 
 def kill(folder: Path) -> None:
-    """The phone runs out of power: no process of that browser says goodbye."""
+    """Kill every process of that browser, simulating a power loss."""
     marker = f"--user-data-dir={folder}".encode()
     for process in Path("/proc").glob("[0-9]*"):
         try:
@@ -228,7 +228,7 @@ def kill(folder: Path) -> None:
             continue
 
 
-def test_photos_taken_without_coverage_arrive_once_after_the_browser_was_killed(
+def test_offline_photos_arrive_once_after_the_browser_is_killed(
     bed: Description,
     playwright: Playwright,
     approved_case: str,

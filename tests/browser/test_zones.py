@@ -1,4 +1,4 @@
-"""An administrator sets a zone up, a case is distributed by hand, without scripts and with."""
+"""Zones are configured and cases routed to them, with and without JavaScript."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ PLACE = "Kumlokkvegen 10"
 
 
 def send_in(firm: Window, inputs: dict[str, Path], address: str) -> str:
-    """A notice about the property of a looked-up address."""
+    """Submit a notice for a property found by address lookup."""
     case_id = notice.begin(firm)
     notice.look_up(firm.page, address)
     notice.go_on(firm, "work")
@@ -37,10 +37,10 @@ def send_in(firm: Window, inputs: dict[str, Path], address: str) -> str:
     return case_id
 
 
-def test_a_looked_up_property_goes_to_the_zone_whose_polygon_holds_it(
+def test_property_is_routed_to_the_zone_that_contains_its_position(
     enter: Enter, inputs: dict[str, Path]
 ) -> None:
-    """The number says another zone, or none; the point is more exact."""
+    """The position takes precedence over the cadastral number's zone."""
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     found = firm.page.request.get(f"{firm.url}/api/v1/addresses", params={"q": PLACE}).json()
@@ -62,7 +62,7 @@ def test_a_looked_up_property_goes_to_the_zone_whose_polygon_holds_it(
     expect(firm.page.locator("#fakta")).to_contain_text(f"Kai {code}")
 
 
-def test_a_zone_is_made_and_a_case_sent_to_it(enter: Enter, bed: Description) -> None:
+def test_zone_is_created_and_a_case_is_routed_to_it(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")

@@ -1,4 +1,4 @@
-"""Every type of page, by the route it is served at: who opens it, and where."""
+"""The paths that the accessibility test visits, grouped by user role."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ NOT_PAGES = {
     "/tavle/{secret}": "the board on a wall, looked at in test_watch.py",
     "/varsler": "the notices at the top of every page",
 }
-"""Route -> why nobody looks at it by itself."""
+"""Routes that are not checked as pages, with the reason."""
 
 STRANGER = (
     "/",
@@ -78,7 +78,7 @@ SECURITY = tuple(
         "/passord",
     )
 )
-"""Of both portals; axe looks at them in test_security.py."""
+"""Security pages of both portals, which test_security.py checks with axe."""
 FIRM = (
     "/brukere",
     "/brukere/{person_id}",
@@ -227,6 +227,6 @@ ON_THE_WAY = (
     "/registrer/{registration_id}",
     "/registrer/{registration_id}/epost",
 )
-"""Reached by filling something in, as the test does."""
+"""Pages that the test reaches by submitting a form."""
 CONTRACTOR = (*STRANGER, *SECURITY, *FIRM, *ON_THE_WAY)
 OPERATOR = ("/logg-inn", *CASEWORKER, *ZONE, *DUTY, *EDITOR, *REGISTRAR, *ADMINISTRATOR)

@@ -1,1 +1,1 @@
-"""Journeys of people through the running system, over HTTP."""
+"""End-to-end user journeys through the running system, over HTTP."""

@@ -1,4 +1,4 @@
-"""Accounts of a test's own: what it does to their passwords and phones troubles nobody else."""
+"""Per-test accounts, so that changing a password or phone number affects no other test."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from tests.journeys.visitor import PASSWORD, Visitor
 
 @dataclass(frozen=True)
 class Account:
-    """Somebody invited into the demo's rørlegger firm, or among the utility's staff."""
+    """A user invited to the demo's plumbing firm or to the utility's staff."""
 
     email: str
     mobile: str
     portal: Portal
 
     def another_mobile(self) -> str:
-        """A number nobody has."""
+        """Return an unused mobile number."""
         return f"+474{self.mobile[4:]}"
 
 
 def new_account(bed: Description, portal: Portal = "contractor", role: str = "") -> Account:
-    """Invited by an administrator, and joined with a mobile and a password.
+    """Invite a user, who joins with a mobile number and a password.
 
-    Who writes cases or handles them, unless another role is named.
+    The default role is the one that writes cases (firm) or handles them (staff).
     """
     phones, made_up = Phones(bed.sandbox_url), NewFirm.made_up()
     email = f"ny.{made_up.orgnr}@{'nytt' if portal == 'contractor' else 'vann'}.example"
@@ -46,7 +46,7 @@ def new_account(bed: Description, portal: Portal = "contractor", role: str = "")
 def join(
     bed: Description, portal: Portal, link: str, mobile: str, name: str = "Tone Trykk"
 ) -> None:
-    """Somebody new opens the link of an invitation, and proves a mobile."""
+    """Accept an invitation as a new user and verify the mobile number."""
     address = f"/invitations/{urlsplit(link).path.rsplit('/', 1)[1]}"
     with Visitor(bed, portal) as visitor:
         with Phones(bed.sandbox_url).code_to(mobile) as code:

@@ -1,4 +1,4 @@
-"""Stopping and killing parts of a whole system, and people who use it meanwhile."""
+"""Helpers that stop and kill components of a running testbed."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
 RECOVERY_SECONDS = RATE_WINDOW.total_seconds() + 20
-"""Seconds for a ring: a phone that was called three times within a minute has to wait for it."""
+"""The timeout for a call, allowing for the limit of three calls per phone per minute."""
 ADDRESSES = itertools.count(1)
 
 
 @contextmanager
 def without(system: Description, part: str) -> Iterator[None]:
-    """The part is stopped inside, and back and ready afterwards."""
+    """Stop the component during the block, then restart it and wait until it is ready."""
     system.control.stop(part)
     try:
         yield
@@ -33,7 +33,7 @@ def without(system: Description, part: str) -> Iterator[None]:
 
 @contextmanager
 def dying_once(system: Description, process: str, point: str, flag: Path) -> Iterator[None]:
-    """The process ends itself at that point, once, and is started again by the supervisor."""
+    """Make the process crash once at a fault point; the supervisor restarts it."""
     system.control.stop(process)
     flag.touch()
     system.control.start(process, {"FAULT_POINT": f"{point}:{flag}"})
@@ -45,7 +45,7 @@ def dying_once(system: Description, process: str, point: str, flag: Path) -> Ite
 
 @contextmanager
 def dying(system: Description, parts: Sequence[str], chance: Random) -> Iterator[list[str]]:
-    """One part after the other is killed, or stopped for a while, in any order; gives which."""
+    """Kill or briefly stop random components during the block; yield the list of their names."""
     done, deaths = threading.Event(), []
 
     def kill() -> None:
@@ -70,5 +70,5 @@ def dying(system: Description, parts: Sequence[str], chance: Random) -> Iterator
 
 
 def come(system: Description, people: ExitStack, portal: Portal = "contractor") -> Visitor:
-    """Somebody who has not logged in, from an address of their own."""
+    """Return an anonymous client with its own IP address."""
     return people.enter_context(Visitor(system, portal, address=f"127.0.55.{next(ADDRESSES)}"))

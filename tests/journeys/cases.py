@@ -1,4 +1,4 @@
-"""Cases as tests need them: sent in, decided, approved."""
+"""Helpers that create submitted, decided and approved cases."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ PDF, PHOTO = "situasjonsplan.pdf", "grøft med posisjon.jpg"
 
 
 def sent_in(firm: Visitor, kind: str, **answers: Any) -> Any:
-    """A complete form of the type, with its files, received."""
+    """Submit a complete case of the given type, with its attachments."""
     case = firm.post("/cases", {"type": kind, "title": f"Sakens gang {kind}"})
     case_id = case["case_id"]
     values = {**COMPLETE[kind], **answers}
@@ -31,7 +31,7 @@ def sent_in(firm: Visitor, kind: str, **answers: Any) -> Any:
 
 
 def submitted(firm: Visitor, case_id: str) -> Any:
-    """Sent in, once cases has heard of every file."""
+    """Try to submit; return None while the cases service still awaits a file's inspection."""
     answer = firm.ask("POST", f"/cases/{case_id}/actions/submit", json={})
     if answer.status_code == 422 and answer.json()["code"] == "DocumentNotReady":
         return None
@@ -40,7 +40,7 @@ def submitted(firm: Visitor, case_id: str) -> Any:
 
 
 def decided(caseworker: Visitor, approver: Visitor, case_id: str, outcome: str) -> Any:
-    """Taken, proposed by one and decided by another."""
+    """Assign the case, propose a decision as caseworker, and decide it as approver."""
     if caseworker.get(f"/cases/{case_id}")["status"] == "received":
         caseworker.act(case_id, "assign")
     caseworker.act(case_id, "propose_decision", outcome=outcome, text="Vurdert etter forskriften.")
@@ -48,14 +48,14 @@ def decided(caseworker: Visitor, approver: Visitor, case_id: str, outcome: str) 
 
 
 def received(bed: Description, kind: str, **answers: Any) -> str:
-    """The id of a case that the demo's rørlegger firm has just sent in."""
+    """Submit a case as the demo's plumbing firm and return its id."""
     with Visitor(bed) as firm:
         firm.log_in(*FIRM_ADMIN)
         return str(sent_in(firm, kind, **answers)["case_id"])
 
 
 def approved(bed: Description, kind: str) -> str:
-    """The id of an approved case of the demo's rørlegger firm."""
+    """Create an approved case for the demo's plumbing firm and return its id."""
     with (
         Visitor(bed) as firm,
         Visitor(bed, "operator") as caseworker,

@@ -1,4 +1,4 @@
-"""People at the two portals, and the firm that most journeys are about."""
+"""Fixtures for users of both portals and for the firm that most journeys use."""
 
 from __future__ import annotations
 
@@ -28,13 +28,16 @@ STAFF = {
 }
 FIRM_ADMIN = ("admin@rorlegger.example", "+4790000001")
 APPLICANT = ("montor@rorlegger.example", "+4790000002")
-"""Of the same firm. Use it for replies by mail: a test makes FIRM_ADMIN staff, who cannot reply."""
+"""An applicant in FIRM_ADMIN's firm, to use for replies by mail.
+
+One test gives FIRM_ADMIN a staff role, and staff cannot reply by mail.
+"""
 OTHER_FIRM = ("leder@entreprenor.example", "+4790000003")
 
 
 @dataclass(frozen=True)
 class NewFirm:
-    """A firm nobody has registered before, and who registers it."""
+    """An unregistered firm and the contact details of the user who registers it."""
 
     orgnr: str
     mobile: str
@@ -42,7 +45,7 @@ class NewFirm:
 
     @classmethod
     def made_up(cls) -> NewFirm:
-        """Another one each time, so that a suite can run twice against one system."""
+        """Generate a unique firm, so that the suite can run twice against one system."""
         number = int(seeded.digits(7))
         while True:
             try:
@@ -54,7 +57,7 @@ class NewFirm:
 
 
 def _check_digit(eight: str) -> str:
-    """Weights 3,2,7,6,5,4,3,2 modulo 11; `x` where no number is issued."""
+    """Return the modulo 11 check digit, or `x` if no such number can be issued."""
     total = sum(int(d) * w for d, w in zip(eight, (3, 2, 7, 6, 5, 4, 3, 2), strict=True))
     digit = (11 - total % 11) % 11
     return str(digit) if digit < 10 else "x"
@@ -67,7 +70,7 @@ def phones(bed: Description) -> Phones:
 
 @pytest.fixture
 def enter(bed: Description) -> Iterator[ENTER]:
-    """Somebody comes to a portal, without having logged in."""
+    """Yield a factory for anonymous clients of either portal."""
     with ExitStack() as stack:
 
         def come(
@@ -80,7 +83,7 @@ def enter(bed: Description) -> Iterator[ENTER]:
 
 @pytest.fixture
 def staff(enter: ENTER) -> Callable[[str], Visitor]:
-    """Somebody of the utility, logged in, by task."""
+    """Return a factory that logs in the staff member with a given role."""
 
     def logged_in(task: str) -> Visitor:
         visitor = enter("operator")
@@ -92,7 +95,7 @@ def staff(enter: ENTER) -> Callable[[str], Visitor]:
 
 @pytest.fixture
 def firm_admin(enter: ENTER) -> Visitor:
-    """The administrator of an approved rørlegger firm."""
+    """Log in as the administrator of an approved plumbing firm."""
     visitor = enter()
     visitor.log_in(*FIRM_ADMIN)
     return visitor
@@ -100,7 +103,7 @@ def firm_admin(enter: ENTER) -> Visitor:
 
 @pytest.fixture
 def other_firm(enter: ENTER) -> Visitor:
-    """Somebody of another approved firm."""
+    """Log in as a user of another approved firm."""
     visitor = enter()
     visitor.log_in(*OTHER_FIRM)
     return visitor
@@ -108,6 +111,6 @@ def other_firm(enter: ENTER) -> Visitor:
 
 @pytest.fixture
 def people() -> Iterator[ExitStack]:
-    """Everybody who comes to a portal leaves in the end."""
+    """Yield an exit stack that closes the test's clients."""
     with ExitStack() as stack:
         yield stack

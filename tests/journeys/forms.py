@@ -1,4 +1,4 @@
-"""What a rørlegger writes in the forms of these journeys; all of it made up."""
+"""Fictional form values for the journeys."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ PROPERTY = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Eksempelvei
 
 
 def plumbing_notice() -> dict[str, Any]:
-    """A rørleggermelding without its attachments."""
+    """Return the values of a plumbing notice (rørleggermelding), without attachments."""
     start = clock.today() + timedelta(days=14)
     return {
         "properties": [PROPERTY],

@@ -1,4 +1,4 @@
-"""An open event stream, read beside what the test does."""
+"""A client that reads the server-sent event stream in the background."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.support.waiting import until
 
 @dataclass
 class Live:
-    """Every event pushed to a visitor since it was opened, oldest first."""
+    """Collects the events pushed to a user since the stream was opened, oldest first."""
 
     visitor: Visitor
     seen: list[tuple[str, dict[str, Any]]] = field(default_factory=list)
@@ -46,15 +46,15 @@ class Live:
 
     @property
     def ended(self) -> bool:
-        """The portal has closed it."""
+        """Whether the server has closed the stream."""
         return not self._reader.is_alive()
 
     def of(self, name: str) -> list[dict[str, Any]]:
-        """The bodies of one sort of event."""
+        """Return the payloads of the events with this name."""
         return [body for seen, body in list(self.seen) if seen == name]
 
     def told_of(self, case_id: str) -> int:
-        """How often something happened to the case."""
+        """Count the events received about the case."""
         return sum(body["case_id"] == case_id for body in self.of("case"))
 
     def _read(self) -> None:

@@ -1,4 +1,4 @@
-"""The phones and mailboxes of the sandbox, as their owners read them."""
+"""Read the SMS, calls and mail that the sandbox has received."""
 
 from __future__ import annotations
 
@@ -14,27 +14,27 @@ import httpx
 from tests.support.waiting import until
 
 _CODE = re.compile(r"(?<![-\w])(\d{6})\b")
-"""Six digits by themselves: the number of a case ends with six too."""
+"""A standalone six-digit code; the lookbehind excludes the end of a case number."""
 NO_CERTIFICATES = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-"""For the loopback, which needs none: httpx would read the machine's for each client, in 40 ms."""
+"""An empty TLS context for loopback; otherwise httpx spends 40 ms per client loading CAs."""
 _LINK = re.compile(r"https?://\S+")
 
 
 @dataclass(frozen=True)
 class Phones:
-    """Reads messages over the sandbox's own API."""
+    """A client for the sandbox's message API."""
 
     sandbox_url: str
 
     def messages(self, to: str) -> list[dict[str, Any]]:
-        """Newest first."""
+        """Return the messages to a number or address, newest first."""
         address = f"{self.sandbox_url}/api/messages"
         answer = httpx.get(address, params={"to": to}, verify=NO_CERTIFICATES)
         found: list[dict[str, Any]] = answer.raise_for_status().json()
         return found
 
     def next_to(self, to: str, seen: set[str], *, holding: str = "") -> dict[str, Any]:
-        """The first message that was not there before and holds the text."""
+        """Wait for a message that is not in `seen` and contains `holding`."""
 
         def look() -> dict[str, Any] | None:
             for message in self.messages(to):
@@ -67,12 +67,12 @@ class Phones:
                 sandbox.post("/api/faults", json={"target": "smtp", "mode": "none"})
 
     def ids(self, to: str) -> set[str]:
-        """Those that are there now."""
+        """Return the ids of the recipient's current messages."""
         return {str(message["id"]) for message in self.messages(to)}
 
     @contextmanager
     def code_to(self, to: str) -> Iterator[Callable[[], str]]:
-        """The code that comes because of what is done inside."""
+        """Yield a function that waits for the one-time code that the block triggers."""
         seen = self.ids(to)
 
         def code() -> str:
@@ -89,7 +89,7 @@ class Phones:
         return None
 
     def link_to(self, to: str, seen: set[str]) -> str:
-        """The address in the newest mail that was not there before."""
+        """Wait for a mail that is not in `seen` and return its link."""
 
         def look() -> str | None:
             for message in self.messages(to):

@@ -22,7 +22,7 @@ AFTERNOON |= {"professions": ["konsulent"], "programme": []}
 
 
 def seminar_plan(**own: Any) -> dict[str, Any]:
-    """In five weeks, with four weeks to answer."""
+    """Return a seminar plan dated five weeks ahead, with four weeks to sign up."""
     facts = {
         "title": {"nb": "Fagdag om portalen"},
         "about": {"nb": "Vi går gjennom portalen og svarer på spørsmål."},

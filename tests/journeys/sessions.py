@@ -1,4 +1,4 @@
-"""Sessions that tests share: most of them only need somebody who is logged in."""
+"""A cache of login sessions, shared by tests that only need a logged-in user."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from services.chassis import clock
 from services.identity.domain.lifetimes import STEP_UP_WINDOW
 
 _OPENED: dict[tuple[str, str], tuple[datetime, dict[str, str]]] = {}
-"""Portal and e-mail -> when somebody logged in last, and the cookies of that session."""
+"""The time and cookies of the latest login, by portal URL and email address."""
 
 
 def share(url: str, email: str, cookies: Mapping[str, str]) -> None:
-    """Keep the session that these cookies open at the portal."""
+    """Cache the session cookies for reuse."""
     own = {name: value for name, value in cookies.items() if name.startswith("__Host-")}
     _OPENED[url, email] = clock.now(), own
 
 
 def shared(url: str, email: str) -> dict[str, str]:
-    """The cookies somebody logged in with a short while ago, so that nothing asks for a new proof.
+    """Return cached cookies if they are recent enough to avoid step-up authentication.
 
-    The session may have ended since.
+    The session may have ended since they were cached.
     """
     opened_at, cookies = _OPENED.get((url, email), (clock.now(), {}))
     return dict(cookies) if clock.now() - opened_at < STEP_UP_WINDOW / 2 else {}

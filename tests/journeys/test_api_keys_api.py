@@ -1,4 +1,4 @@
-"""A firm's ERP applies with a key of its own, sees its own firm alone, and is out at once."""
+"""API keys let a firm's ERP submit cases, are limited to that firm, and can be revoked."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ALL = ["cases:read", "cases:write", "documents:read", "documents:write", "firm:r
 
 
 class Machine(Visitor):
-    """Software with a key: no cookies, no page of ours, no browser."""
+    """An API client that authenticates with a key and sends no cookies or browser headers."""
 
     key: str = ""
 
@@ -32,7 +32,7 @@ class Machine(Visitor):
 
 @pytest.fixture
 def machine(bed: Description) -> Iterator[Any]:
-    """Software that calls with a secret."""
+    """Yield a factory for API clients with a given key."""
     with ExitStack() as stack:
 
         def with_key(secret: str) -> Machine:
@@ -45,14 +45,14 @@ def machine(bed: Description) -> Iterator[Any]:
 
 @contextmanager
 def mail_to(bed: Description, address: str, holding: str) -> Iterator[None]:
-    """What is done inside causes a mail."""
+    """Assert that the block sends a mail that contains `holding` to the address."""
     phones = Phones(bed.sandbox_url)
     seen = phones.ids(address)
     yield
     phones.next_to(address, seen, holding=holding)
 
 
-def test_an_erp_applies_with_its_key_and_is_out_at_once_when_it_is_ended(
+def test_erp_submits_with_its_key_and_revocation_is_immediate(
     bed: Description, firm_admin: Visitor, other_firm: Visitor, machine: Any
 ) -> None:
     with mail_to(bed, "post@rorlegger.example", "Rørbok"):
@@ -105,7 +105,7 @@ def test_a_key_that_may_only_read_cannot_write(firm_admin: Visitor, machine: Any
     assert (refused.status_code, refused.json()["facts"]) == (403, {"needs": "cases:write"})
 
 
-def test_a_key_that_asks_too_often_is_told_to_wait(firm_admin: Visitor, machine: Any) -> None:
+def test_api_key_is_rate_limited(firm_admin: Visitor, machine: Any) -> None:
     made = firm_admin.post("/firm/api-keys", {"name": "Ivrig", "scopes": ["cases:read"]})
     eager = machine(made["secret"])
     answers: list[httpx.Response] = []
@@ -127,7 +127,7 @@ def test_a_key_that_asks_too_often_is_told_to_wait(firm_admin: Visitor, machine:
         ({"firm_id": "another"}, "firm_id"),
     ],
 )
-def test_a_key_asked_for_wrongly_is_not_made(
+def test_invalid_key_request_creates_no_key(
     firm_admin: Visitor, changed: dict[str, Any], field: str
 ) -> None:
     before = firm_admin.get("/firm/api-keys")

@@ -1,4 +1,4 @@
-"""What goes wrong is answered in words that help, and changes nothing."""
+"""Bad input gets a helpful error message and changes nothing."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
 PRIVATE_PERSON = "12057900499"
-"""Eleven digits, as a private person's number has; made up, and not a valid one."""
+"""An invalid, fictional number with eleven digits, like a national identity number."""
 
 
 def registration(**changed: Any) -> dict[str, Any]:
@@ -47,11 +47,11 @@ def registration(**changed: Any) -> dict[str, Any]:
 
 
 def begun(visitor: Visitor) -> Any:
-    """A draft with nothing in it."""
+    """Create an empty draft."""
     return visitor.post("/cases", {"type": "RORM"})
 
 
-def test_a_wrong_organisation_number(enter: ENTER) -> None:
+def test_invalid_organisation_number_is_rejected(enter: ENTER) -> None:
     answer = enter().ask("POST", "/registrations", json=registration(orgnr="311153057"))
     assert answer.status_code == 422
     (error,) = answer.json()["errors"]
@@ -59,7 +59,7 @@ def test_a_wrong_organisation_number(enter: ENTER) -> None:
     assert "311153057" not in answer.text
 
 
-def test_a_private_person_is_shown_the_way(enter: ENTER) -> None:
+def test_private_person_is_referred_to_the_municipality(enter: ENTER) -> None:
     answer = enter().ask("POST", "/registrations", json=registration(orgnr=PRIVATE_PERSON))
     assert (answer.status_code, answer.json()["code"]) == (422, "PrivatePerson")
     assert "kommunens nettsider" in answer.json()["detail"]
@@ -75,7 +75,7 @@ def test_a_missing_field_is_named(enter: ENTER) -> None:
     ]
 
 
-def test_the_sixth_guess_is_not_looked_at(enter: ENTER, phones: Phones) -> None:
+def test_sixth_code_guess_is_rejected(enter: ENTER, phones: Phones) -> None:
     visitor, firm = enter(), registration()
     with phones.code_to(firm["admin"]["mobile"]) as code:
         address = f"/registrations/{visitor.post('/registrations', firm)['registration_id']}/mobile"
@@ -141,7 +141,7 @@ def test_a_dangerous_file_is_rejected(
 
 
 def settled(visitor: Visitor, document_id: str) -> Any:
-    """The document, once it is out of quarantine."""
+    """Return the document, or None while it is in quarantine."""
     document = visitor.get(f"/documents/{document_id}")
     return document if document["state"] != "quarantined" else None
 
@@ -156,7 +156,7 @@ def test_an_incomplete_form_names_what_is_missing(firm_admin: Visitor) -> None:
     assert all(error["message"] for error in errors.values())
 
 
-def test_another_firms_case_is_not_there(firm_admin: Visitor, other_firm: Visitor) -> None:
+def test_another_firms_case_returns_404(firm_admin: Visitor, other_firm: Visitor) -> None:
     case_id = begun(firm_admin)["case_id"]
     for method, path, body in (
         ("GET", f"/cases/{case_id}", None),
@@ -176,7 +176,7 @@ def test_another_firms_case_is_not_there(firm_admin: Visitor, other_firm: Visito
         assert other_firm.refused(method, path, **options) == (404, "CaseUnknown"), path
 
 
-def test_a_submitted_form_is_closed(firm_admin: Visitor) -> None:
+def test_submitted_form_cannot_be_edited(firm_admin: Visitor) -> None:
     case_id = begun(firm_admin)["case_id"]
     plan = INPUTS["situasjonsplan.pdf"]()
     values = plumbing_notice() | {
@@ -193,7 +193,7 @@ def test_a_submitted_form_is_closed(firm_admin: Visitor) -> None:
     assert (status, code) == (409, "ActionNotOpen")
 
 
-def test_the_same_key_has_one_effect(firm_admin: Visitor) -> None:
+def test_same_idempotency_key_has_one_effect(firm_admin: Visitor) -> None:
     headers = {"Idempotency-Key": seeded.identifier()}
     first = firm_admin.post("/cases", {"type": "RORM"}, headers=headers)
     second = firm_admin.post("/cases", {"type": "RORM"}, headers=headers)
@@ -202,7 +202,7 @@ def test_the_same_key_has_one_effect(firm_admin: Visitor) -> None:
     assert (status, code) == (409, "KeyReused")
 
 
-def test_a_date_in_the_past_is_no_deadline(
+def test_staff_cannot_request_information_on_a_draft(
     firm_admin: Visitor, staff: Callable[[str], Visitor]
 ) -> None:
     case_id = begun(firm_admin)["case_id"]
@@ -210,11 +210,11 @@ def test_a_date_in_the_past_is_no_deadline(
     body = {"missing": [{"text": "Mer"}], "due_on": due}
     address = f"/cases/{case_id}/actions/request_information"
     status, code = staff("caseworker").refused("POST", address, json=body)
-    assert (status, code) == (404, "CaseNotFound")  # a draft is its firm's alone
+    assert (status, code) == (404, "CaseNotFound")  # only the firm can see its draft
 
 
 @pytest.mark.parametrize("content", [b"{", b"ikke json", b"\xff", b'{"email": "a\\u0000b"}'])
-def test_a_body_that_is_not_json(enter: ENTER, content: bytes) -> None:
+def test_non_json_body_is_rejected(enter: ENTER, content: bytes) -> None:
     headers = {"Content-Type": "application/json"}
     refused = enter().refused("POST", "/sessions", content=content, headers=headers)
     assert refused == (400, "BodyNotJson")
@@ -224,7 +224,7 @@ def test_a_body_of_50_megabytes_is_not_read(enter: ENTER) -> None:
     headers = {"Content-Type": "application/json"}
     try:
         refused = enter().refused("POST", "/sessions", content=b" " * 50_000_000, headers=headers)
-    except httpx.WriteError:  # the portal has hung up before all was sent
+    except httpx.WriteError:  # the server closed the connection mid-upload
         return
     assert refused == (413, "BodyTooLarge")
 
@@ -242,7 +242,7 @@ def test_a_wrong_password_and_an_unknown_address_look_alike(enter: ENTER) -> Non
     assert first["status"] == 401
 
 
-def test_somebody_with_a_closed_session_is_nobody(enter: ENTER) -> None:
+def test_ended_session_is_rejected(enter: ENTER) -> None:
     visitor = enter()
     visitor.log_in("montor@rorlegger.example", "+4790000002")
     stolen = enter()

@@ -1,4 +1,4 @@
-"""A plumber's phone follows the calendar, and stops the moment its address is ended."""
+"""Calendar feeds show orders and stop working as soon as their URL is revoked."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ Staff = Callable[[str], Visitor]
 
 
 def read(bed: Description, owner: Visitor, url: str) -> dict[str, Any]:
-    """What a calendar program finds at an address, without a login: events by their id."""
+    """Fetch the feed anonymously and return its events by UID."""
     with Visitor(bed, owner.portal) as program:
         answer = program.ask("GET", url)
     assert answer.status_code == 200, answer.text
     return {event["uid"]: event for event in read_calendar(answer.content)["events"]}
 
 
-def test_orders_reach_the_phone_of_the_firm_and_of_the_zone(
+def test_orders_appear_in_the_feeds_of_the_firm_and_the_zone(
     bed: Description, firm_admin: Visitor, staff: Staff
 ) -> None:
     case_id = sent_in(firm_admin, "RORM")["case_id"]

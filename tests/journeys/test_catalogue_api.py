@@ -1,4 +1,4 @@
-"""A new case type from an administrator's text to a firm's draft, and the next version of it."""
+"""An administrator publishes a case type, a firm drafts a case, and a new version follows."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(180)]
 
 
 def _code() -> str:
-    """Another one each time: a published version stays."""
+    """Return a unique type code, because published versions cannot be deleted."""
     return f"T-{seeded.word(7).upper()}"
 
 
 def _next(text: str, version: int) -> str:
-    """The next version: no wish for a deadline, a rule under its old name."""
+    """Return the definition with a new version number and one field renamed."""
     return text.replace("version: 1001", f"version: {version}").replace(
         "name: alternative", "name: instead"
     )

@@ -1,4 +1,4 @@
-"""Under root, the servers keep their data in a data folder that their users cannot walk to."""
+"""As root, the servers store data in a folder that their system users cannot traverse to."""
 
 import os
 import subprocess

@@ -1,4 +1,4 @@
-"""Whom one turns to, over HTTP: set by the editor, read by anybody; one number for emergencies."""
+"""Contact points over HTTP: editors set them, anyone reads them, and the duty number changes."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_an_editor_sets_a_contact_point_and_anybody_reads_it(
     )
 
 
-def test_the_duty_centre_gets_another_number_everywhere(enter: ENTER, staff: Staff) -> None:
+def test_changed_duty_number_is_shown_everywhere(enter: ENTER, staff: Staff) -> None:
     stranger, duty = enter(), staff("duty")
     address = "/operator/contacts/emergency"
 

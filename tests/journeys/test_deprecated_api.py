@@ -38,7 +38,7 @@ def test_a_saved_view_has_both_names(firm_admin: Visitor, name: str) -> None:
     assert (view["filters"]["ball"], view["filters"]["waiting_on"]) == ("firm", "firm")
 
 
-def test_deeds_are_the_activity(firm_admin: Visitor) -> None:
+def test_deprecated_deeds_route_returns_the_activity(firm_admin: Visitor) -> None:
     draft(firm_admin)
     deeds = firm_admin.get("/me/deeds?limit=1")
     assert len(deeds["items"]) == 1
@@ -65,8 +65,8 @@ def test_with_letters_decides_whether_the_receipt_is_shielded_too(
     assert the_letter(firm_admin, case_id, "receipt") is None
 
 
-def test_the_description_marks_them_as_deprecated(firm_admin: Visitor) -> None:
-    firm_admin.compares = False  # the description does not describe itself
+def test_openapi_document_marks_them_as_deprecated(firm_admin: Visitor) -> None:
+    firm_admin.compares = False  # the OpenAPI document omits its own route
     document = firm_admin.get("/openapi.json")
     paths, schemas = document["paths"], document["components"]["schemas"]
     assert paths[f"{API}/me/deeds"]["get"]["deprecated"]

@@ -1,4 +1,4 @@
-"""What a permit obliges to after its case has ended, over the API."""
+"""Permit obligations that continue after a case is closed, over the API."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Staff = Callable[[str], Visitor]
 PDF = "situasjonsplan.pdf"
 
 
-def test_a_yearly_report_is_answered_with_files_on_a_closed_case_and_comes_again(
+def test_yearly_report_is_filed_on_a_closed_case_and_recurs(
     firm_admin: Visitor, other_firm: Visitor, staff: Staff
 ) -> None:
     caseworker = staff("caseworker")
@@ -45,7 +45,7 @@ def test_a_yearly_report_is_answered_with_files_on_a_closed_case_and_comes_again
 
 
 def listed(reader: Visitor, **wanted: Any) -> list[Any]:
-    """Every page of the reader's duties."""
+    """Return the user's permit obligations from all pages."""
     found: list[Any] = []
     cursor: str | None = ""
     while cursor is not None:
@@ -57,6 +57,6 @@ def listed(reader: Visitor, **wanted: Any) -> list[Any]:
 
 
 def in_journal(reader: Visitor, case_id: str, document_id: str) -> bool:
-    """The file has a number there."""
+    """Return whether the document has a journal number."""
     found = reader.get(f"/cases/{case_id}/documents")["items"]
     return any(each["journal_number"] for each in found if each["document_id"] == document_id)

@@ -1,4 +1,4 @@
-"""One part is stopped or killed: the phone of whoever is on call rings all the same."""
+"""The on-call phone is called even when one component is stopped or killed."""
 
 from __future__ import annotations
 
@@ -33,8 +33,9 @@ UPDATE attempt SET started_at = started_at - interval '2 min' WHERE outcome IS N
 
 @pytest.fixture(autouse=True)
 def rested_phone(bed: Description) -> None:
-    """The phone on call rings three times a minute at most: notify takes the last calls for older
-    ones, and the lifeline, which counts for itself, forgets them when it dies.
+    """Reset the on-call phone's limit of three calls a minute.
+
+    Notify's recent calls are backdated. The lifeline counts in memory, so a restart resets it.
     """
     engine = create_engine(bed.database_urls["notify"], isolation_level="AUTOCOMMIT")
     with engine.connect() as database:
@@ -45,7 +46,7 @@ def rested_phone(bed: Description) -> None:
 
 
 def report(visitor: Visitor, marker: str) -> str:
-    """An emergency, told without logging in; its reference."""
+    """Report an emergency anonymously and return its reference."""
     told = visitor.post(
         "/emergencies",
         {
@@ -62,7 +63,7 @@ def report(visitor: Visitor, marker: str) -> str:
 
 
 def rings(system: Description, marker: str, phone: str = ON_CALL) -> list[dict[str, Any]]:
-    """Calls to the person on call that speak of that place."""
+    """Return the calls to the phone that mention the marker."""
     messages = Phones(system.sandbox_url).messages(phone)
     return [
         message
@@ -72,7 +73,7 @@ def rings(system: Description, marker: str, phone: str = ON_CALL) -> list[dict[s
 
 
 def press(system: Description, call: dict[str, Any]) -> None:
-    """The person on call presses 1."""
+    """Acknowledge the call by pressing 1."""
     answer = httpx.post(
         f"{system.sandbox_url}/api/press", json={"call": call["id"], "digit": "1"}, timeout=20
     )
@@ -88,12 +89,12 @@ def test_with_everything_running_the_phone_rings_once(bed: Description, people: 
 
 
 def stood_down(spool: str) -> bool:
-    """The lifeline has noted that it need not ring."""
+    """Return whether the lifeline has cancelled its fallback call."""
     return Path(f"{spool}.stood_down").exists()
 
 
 @pytest.mark.parametrize("part", ["notify", "notify-relay", "rabbitmq", "postgres", "cases"])
-def test_with_a_part_stopped_the_phone_rings(
+def test_phone_rings_with_one_component_stopped(
     bed: Description, people: ExitStack, part: str
 ) -> None:
     with without(bed, part):
@@ -109,7 +110,7 @@ def test_with_the_lifeline_stopped_the_phone_rings(bed: Description, people: Exi
 
 @contextmanager
 def first_provider_down(system: Description) -> Iterator[None]:
-    """The usual telephone provider takes neither texts nor calls."""
+    """Make the primary telephony provider fail SMS and calls during the block."""
     faults = f"{system.sandbox_url}/api/faults"
     for target in ("sms", "call"):
         httpx.post(faults, json={"target": target, "mode": "500"}).raise_for_status()
@@ -119,7 +120,7 @@ def first_provider_down(system: Description) -> Iterator[None]:
         httpx.post(faults, json={"target": "all", "mode": "none"}).raise_for_status()
 
 
-def test_with_the_first_telephone_provider_down_the_second_rings_once_and_is_answered(
+def test_second_provider_calls_once_when_the_first_is_down(
     bed: Description, people: ExitStack
 ) -> None:
     officer = come(bed, people, "operator")
@@ -135,7 +136,7 @@ def test_with_the_first_telephone_provider_down_the_second_rings_once_and_is_ans
     assert seen()["acknowledged_phone"] == ON_CALL
 
 
-def test_with_the_gateway_gone_after_the_report_the_call_itself_says_what_it_is(
+def test_call_carries_the_details_when_the_gateway_is_down(
     bed: Description, people: ExitStack
 ) -> None:
     with without(bed, "notify"), without(bed, "lifeline"):
@@ -155,7 +156,7 @@ def test_with_the_gateway_gone_after_the_report_the_call_itself_says_what_it_is(
     assert "Kritisk. Fare: undergraving. Eksempelveien 3101" in words
 
 
-def test_what_was_reported_while_notify_was_down_stands_in_the_duty_centre_afterwards(
+def test_report_during_a_notify_outage_reaches_the_duty_centre(
     bed: Description, people: ExitStack
 ) -> None:
     with without(bed, "notify"):
@@ -167,7 +168,7 @@ def test_what_was_reported_while_notify_was_down_stands_in_the_duty_centre_after
 
     def acknowledged() -> bool:
         answer = officer.ask("GET", "/operator/incidents")
-        if answer.status_code == 503:  # honest while notify is not back yet
+        if answer.status_code == 503:  # expected until notify has restarted
             return False
         incidents = answer.json()["items"]
         return [i["state"] for i in incidents if i["reference"] == reference] == ["acknowledged"]
@@ -176,7 +177,7 @@ def test_what_was_reported_while_notify_was_down_stands_in_the_duty_centre_after
     assert len(rings(bed, "4001")) == 1
 
 
-def test_an_overdue_step_is_taken_once_when_notify_is_back(
+def test_overdue_escalation_runs_once_after_notify_restarts(
     bed: Description, people: ExitStack
 ) -> None:
     reference = report(come(bed, people), "5001")
@@ -197,7 +198,7 @@ def test_an_overdue_step_is_taken_once_when_notify_is_back(
     assert len(rings(bed, "5001", BACKUP)) == 1
 
 
-def test_a_caller_is_dialled_on_with_the_gateway_closed(bed: Description) -> None:
+def test_incoming_call_is_forwarded_while_the_gateway_is_down(bed: Description) -> None:
     folder = Path(bed.data_dir, "lifeline", "fallback")
     file = until(lambda: next(folder.glob("fjordby-*.xml"), None), what="the file that dials")
     assert file is not None
@@ -214,7 +215,7 @@ def test_a_caller_is_dialled_on_with_the_gateway_closed(bed: Description) -> Non
 
 
 @pytest.mark.parametrize("point", ["between-claim-and-send", "between-answer-and-status"])
-def test_an_emergency_rings_although_notify_dies_while_sending(
+def test_phone_rings_even_if_notify_crashes_while_sending(
     bed: Description, people: ExitStack, tmp_path: Path, point: str
 ) -> None:
     with dying_once(bed, "notify", point, tmp_path / "die"):

@@ -1,4 +1,4 @@
-"""An emergency: reported by anybody, rung out, read aloud, acknowledged by a key."""
+"""An anonymous emergency report triggers a call that reads it out and is acknowledged by key."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ON_CALL = "+4799900001"
 
 
 def report(where: str) -> dict[str, Any]:
-    """Water where it should not be."""
+    """Return a report of a water leak at the address."""
     return {
         "place": {"address": where, "gnr": 164, "bnr": 123},
         "description": "Vannet spruter opp av gaten",
@@ -30,7 +30,7 @@ def report(where: str) -> dict[str, Any]:
     }
 
 
-def test_a_report_rings_the_person_on_call_who_takes_it_by_a_key(
+def test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(
     enter: ENTER, staff: Callable[[str], Visitor], bed: Description
 ) -> None:
     where = f"Eksempelgaten {seeded.word(6)}"
@@ -58,7 +58,7 @@ def test_a_report_rings_the_person_on_call_who_takes_it_by_a_key(
 
 
 def ringing(bed: Description, where: str) -> Any:
-    """The call in which the place is read aloud."""
+    """Return the call that reads out the address, if any."""
     answer = httpx.get(
         f"{bed.sandbox_url}/api/messages", params={"to": ON_CALL, "kind": "call"}, timeout=20
     )
@@ -69,7 +69,7 @@ def ringing(bed: Description, where: str) -> Any:
 
 
 def acknowledged(duty: Visitor, reference: str) -> Any:
-    """The incident, once somebody has taken it."""
+    """Return the incident if it is acknowledged, otherwise None."""
     for incident in duty.get("/operator/incidents")["items"]:
         if incident["reference"] == reference and incident["state"] == "acknowledged":
             return incident

@@ -1,4 +1,4 @@
-"""Factors over HTTP: set up, used, stepped up, recovered; and what a stolen password is worth."""
+"""Second factors over HTTP: enrolment, login, step-up, recovery and stolen passwords."""
 
 from __future__ import annotations
 
@@ -26,20 +26,20 @@ UNSEEN = ("date", "x-request-id", "set-cookie")
 
 @pytest.fixture
 def nora(bed: Description) -> Account:
-    """Somebody of an approved firm, with a mobile and nothing else."""
+    """Create a user of an approved firm whose only second factor is SMS."""
     return new_account(bed)
 
 
 @pytest.fixture
 def hers(enter: ENTER, nora: Account) -> Visitor:
-    """Nora has logged in."""
+    """Return a client logged in as Nora."""
     visitor = enter()
     visitor.log_in_anew(nora.email, nora.mobile)
     return visitor
 
 
 def with_password(visitor: Visitor, account: Account, password: str = PASSWORD) -> list[str]:
-    """The methods a right password offers."""
+    """Submit the password and return the second-factor methods on offer."""
     step = visitor.post("/sessions", {"email": account.email, "password": password})
     return list(step["methods"])
 
@@ -49,7 +49,7 @@ def by(visitor: Visitor, method: str, code: str) -> tuple[int, str]:
     return answer.status_code, answer.json().get("code", "")
 
 
-def test_an_app_a_passkey_and_paper(
+def test_login_with_totp_passkey_and_recovery_code(
     hers: Visitor, nora: Account, enter: ENTER, bed: Description
 ) -> None:
     begun = hers.post("/me/totp")
@@ -101,7 +101,7 @@ def test_a_step_up_rotates_the_session(hers: Visitor, nora: Account, phones: Pho
     assert hers.refused("GET", "/me") == (401, "SignInNeeded")
 
 
-def test_a_password_and_a_number_are_changed_and_everybody_else_is_out(
+def test_changing_password_or_number_ends_other_sessions(
     hers: Visitor, nora: Account, enter: ENTER, phones: Phones
 ) -> None:
     other = enter()
@@ -126,7 +126,7 @@ def test_a_password_and_a_number_are_changed_and_everybody_else_is_out(
     assert hers.refused("GET", "/me") == (401, "SignInNeeded")
 
 
-def test_a_forgotten_password(nora: Account, enter: ENTER, phones: Phones) -> None:
+def test_password_reset(nora: Account, enter: ENTER, phones: Phones) -> None:
     visitor = enter()
     seen = phones.ids(nora.email)
     visitor.post("/password-resets", {"email": nora.email})
@@ -147,17 +147,19 @@ def test_a_forgotten_password(nora: Account, enter: ENTER, phones: Phones) -> No
 
 
 def seen_from_outside(answer: httpx.Response) -> tuple[int, bytes, dict[str, str]]:
-    """Status, body and headers, less what differs from answer to answer anyway."""
+    """Return the status, body and headers, without values that vary per response."""
     body = answer.content.replace(answer.headers.get("x-request-id", "-").encode(), b"")
     headers = {k: v for k, v in answer.headers.items() if k.lower() not in UNSEEN}
     return answer.status_code, body, headers
 
 
 @pytest.mark.parametrize("what", ["/sessions", "/password-resets"])
-def test_known_and_unknown_are_answered_alike(nora: Account, enter: ENTER, what: str) -> None:
-    """Same status, body and headers; and over many tries none is twice as slow as the other.
+def test_known_and_unknown_accounts_get_the_same_response(
+    nora: Account, enter: ENTER, what: str
+) -> None:
+    """Status, body and headers are equal, and response times are similar.
 
-    The work is counted in `tests/storage/identity`; the ratio here is a coarse second look.
+    `tests/storage/identity` counts the work done; the timing ratio here is a coarse extra check.
     """
     visitor = enter()
     seconds: dict[bool, list[float]] = {True: [], False: []}
@@ -176,7 +178,7 @@ def test_known_and_unknown_are_answered_alike(nora: Account, enter: ENTER, what:
     assert 1 / 4 < ratio < 4, seconds
 
 
-def test_of_many_guesses_over_many_connections_five_are_compared(
+def test_only_five_of_many_parallel_guesses_are_compared(
     nora: Account, bed: Description, enter: ENTER
 ) -> None:
     """A small version of the `guesses` proof in `tests/proofs`."""
@@ -190,7 +192,7 @@ def test_of_many_guesses_over_many_connections_five_are_compared(
 
 
 def guess(bed: Description, visitor: Visitor, number: int) -> str:
-    """One guess on a connection of its own."""
+    """Submit one guess on its own connection and return the error code."""
     with Visitor(bed, cookies=dict(visitor.cookies)) as other:
         body = {"method": "sms", "code": f"{number:06d}"}
         return other.refused("POST", "/sessions/current/factor", json=body)[1]
@@ -199,7 +201,7 @@ def guess(bed: Description, visitor: Visitor, number: int) -> str:
 def test_a_stolen_password_enrols_nothing_and_reaches_no_case(
     nora: Account, enter: ENTER, bed: Description
 ) -> None:
-    """Every path of the API a thief with the password alone could try."""
+    """Tries every API route that an attacker with only the password could use."""
     thief = enter()
     assert with_password(thief, nora) == ["sms"]
     attempt = dict(thief.cookies)

@@ -1,4 +1,4 @@
-"""Firms over HTTP: found, let in, stopped, merged, kept right, let in elsewhere, with proofs."""
+"""Firms over HTTP: search, approval, suspension, merging, profiles and qualifications."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def firm() -> NewFirm:
 
 @pytest.fixture
 def admin(enter: ENTER, staff: Staff, phones: Phones, firm: NewFirm) -> Visitor:
-    """The administrator of a firm nobody else uses, approved and logged in."""
+    """Register and approve a new firm, and return its logged-in administrator."""
     visitor = enter()
     register(visitor, firm, phones)
     approve(staff("registrar"), firm)
@@ -40,7 +40,7 @@ def admin(enter: ENTER, staff: Staff, phones: Phones, firm: NewFirm) -> Visitor:
 
 
 def at_vestvik(visitor: Visitor, bed: Description) -> Visitor:
-    """The same portal of the other utility."""
+    """Point the client at the same portal of the Vestvik tenant."""
     host = "vestvik.localhost" if visitor.portal == "contractor" else "operator.vestvik.localhost"
     visitor._host = f"{host}:{bed.port}"
     return visitor
@@ -50,7 +50,7 @@ def firm_id_of(visitor: Visitor) -> str:
     return str(visitor.get("/me")["firm_id"])
 
 
-def test_anybody_finds_a_firm_and_comes_to_its_login(
+def test_anonymous_user_finds_a_firm_and_reaches_its_login(
     admin: Visitor, enter: ENTER, firm: NewFirm, bed: Description
 ) -> None:
     stranger = enter()
@@ -67,7 +67,7 @@ def test_anybody_finds_a_firm_and_comes_to_its_login(
     assert stranger.get("/utilities")["items"][1]["private_forms"].startswith("https://")
 
 
-def test_a_firm_is_stopped_lifted_and_merged_and_its_case_follows(
+def test_case_follows_its_firm_through_suspension_and_merge(
     admin: Visitor, enter: ENTER, staff: Staff, phones: Phones
 ) -> None:
     gone = firm_id_of(admin)
@@ -114,7 +114,7 @@ def _with_reason(case: Any, reason: str) -> Any:
     return case if submit["reason"] == reason else None
 
 
-def test_a_firm_keeps_its_profile_right(admin: Visitor, enter: ENTER, phones: Phones) -> None:
+def test_firm_updates_its_profile(admin: Visitor, enter: ENTER, phones: Phones) -> None:
     number = seeded.digits(6)
     new, impossible = f"ny{number}@nytt.example", f"dødpost{number}@nytt.example"
     seen = phones.ids(new)
@@ -142,7 +142,7 @@ def test_a_firm_keeps_its_profile_right(admin: Visitor, enter: ENTER, phones: Ph
     assert [error["code"] for error in refused["errors"]] == ["email_not_ascii"]
 
 
-def test_mail_that_does_not_arrive_is_shown_to_the_firm(
+def test_bounced_address_is_shown_to_the_firm(
     enter: ENTER, staff: Staff, phones: Phones, firm: NewFirm
 ) -> None:
     visitor = enter()
@@ -155,7 +155,7 @@ def test_mail_that_does_not_arrive_is_shown_to_the_firm(
     assert [(each["purpose"], each["email"]) for each in marked] == [("post", dead)]
 
 
-def test_a_firm_is_let_in_at_one_more_utility(
+def test_firm_is_approved_at_a_second_utility(
     admin: Visitor, enter: ENTER, bed: Description, firm: NewFirm
 ) -> None:
     before = {each["utility"]: each["status"] for each in admin.get("/firm/utilities")["items"]}
@@ -178,7 +178,7 @@ def test_a_firm_is_let_in_at_one_more_utility(
     until(lambda: admin.get("/firm")["status"] == "approved", what="the firm to be let in")
 
 
-def test_a_proof_is_uploaded_verified_and_read_by_the_registrar_alone(
+def test_qualification_is_uploaded_verified_and_kept_from_other_firms(
     admin: Visitor, other_firm: Visitor, staff: Staff
 ) -> None:
     content = INPUTS["situasjonsplan.pdf"]()

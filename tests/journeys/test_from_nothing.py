@@ -33,18 +33,18 @@ OF_WHO_RUNS_THE_MACHINE = {"encryption", "backup"}
 
 @pytest.fixture(scope="module")
 def empty() -> Iterator[Description]:
-    """A whole system in which nothing was ever set up."""
+    """Start a full testbed without any seed data."""
     with Testbed(seed=False) as system:
         yield system.here
 
 
 def set_up(system: Description, *options: str) -> int:
-    """As whoever runs the machine types it."""
+    """Run the set-up command as an operator would."""
     return suite.set_up(DataFolder(Path(system.data_dir)), list(options))
 
 
 def missing(administrator: Visitor) -> set[str]:
-    """What the portal says a utility still needs."""
+    """Return the readiness checks that are still missing."""
     points = administrator.get("/operator/readiness")["items"]
     return {point["name"] for point in points if point["state"] == "missing"}
 
@@ -83,7 +83,7 @@ def test_an_empty_installation_is_set_up_and_decides_its_first_case(
 
 
 def set_up_the_rest(administrator: Visitor) -> None:
-    """What the administrator does in the portal."""
+    """Complete the set-up as the administrator."""
     everywhere = {"kommunenr": "4601", "gnr_from": 1, "gnr_to": 399}
     administrator.did(
         "PUT", "/operator/zones/hele", json={"name": "Hele Nordvik", "ranges": [everywhere]}
@@ -98,7 +98,7 @@ def set_up_the_rest(administrator: Visitor) -> None:
 def invite(
     system: Description, administrator: Visitor, person: tuple[str, str], roles: list[str]
 ) -> None:
-    """Invited by mail, and joined."""
+    """Invite a staff member by mail and accept the invitation."""
     (email, mobile), phones = person, Phones(system.sandbox_url)
     seen = phones.ids(email)
     administrator.post("/operator/staff/invitations", {"email": email, "roles": roles})

@@ -1,4 +1,4 @@
-"""The demo that `up` creates by default shows real work at every desk, on any day and hour."""
+"""The default demo shows realistic work for every role, at any date and time."""
 
 from __future__ import annotations
 
@@ -152,11 +152,11 @@ def test_this_week_has_orders(log_in: dict[str, Visitor], now: datetime) -> None
     assert {"sent", "accepted", "done"} <= {each["status"] for each in orders}
 
 
-def test_the_past_reaches_no_phone_or_mailbox(sent_at_start: list[dict[str, Any]]) -> None:
+def test_seeding_the_demo_sends_no_messages(sent_at_start: list[dict[str, Any]]) -> None:
     assert sent_at_start == []
 
 
-def test_no_event_is_parked_and_every_audit_chain_is_whole(demo: Description) -> None:
+def test_no_event_is_parked_and_every_audit_chain_is_intact(demo: Description) -> None:
     for service, url in demo.database_urls.items():
         with Session(create_engine(url, poolclass=NullPool)) as session:
             assert inbox.count_unhandled(session).parked == 0, service

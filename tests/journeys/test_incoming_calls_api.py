@@ -1,4 +1,4 @@
-"""Somebody rings the duty centre's number, and whoever is on call answers."""
+"""Incoming calls to the duty number are forwarded to the on-call staff."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.system
 FIRST, SECOND = "+4799900001", "+4799900002"
 
 
-def test_the_second_answers_when_the_first_does_not(
+def test_call_goes_to_the_second_number_if_the_first_does_not_answer(
     staff: Callable[[str], Visitor], bed: Description
 ) -> None:
     caller = seeded.mobile()

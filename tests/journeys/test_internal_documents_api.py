@@ -1,4 +1,4 @@
-"""The utility's own documents: what goes out, what stays inside, what is shielded."""
+"""Visibility of the utility's outgoing, internal and shielded documents."""
 
 from __future__ import annotations
 
@@ -46,13 +46,13 @@ READ_BY_FIRMS = (
     "/saker/{case}/versjoner",
     "/saker/{case}/meldinger",
 )
-"""Everything a firm can read of a case without naming a document."""
+"""Every path at which a firm can read about a case without a document id."""
 SEARCHES = ("/api/v1/cases?q={word}", "/saker?q={word}")
 
 
 @pytest.fixture
 def other_firm(enter: ENTER, staff: Staff, phones: Phones) -> Visitor:
-    """The administrator of another rørlegger firm, which nobody had heard of before."""
+    """Log in as the administrator of a newly registered plumbing firm."""
     firm = NewFirm.made_up()
     visitor = enter()
     register(visitor, firm, phones)
@@ -62,7 +62,7 @@ def other_firm(enter: ENTER, staff: Staff, phones: Phones) -> Visitor:
 
 
 def put_in(staff: Visitor, case_id: str, word: str, **entry: Any) -> str:
-    """A document of the utility's whose title and file name hold the word; inspected."""
+    """Upload a staff document with the word in its title and file name; await inspection."""
     content = INPUTS["situasjonsplan.pdf"]()
     said = {"title": f"Notat {word}", **entry}
     document = staff.upload(case_id, f"{word}.pdf", content, "ANNET", entry=said)
@@ -75,7 +75,7 @@ def journal(visitor: Visitor, case_id: str) -> list[Any]:
 
 
 def ids_firms_may_see(staff: Visitor, case_id: str) -> list[str]:
-    """The utility's own list, less internal and shielded entries."""
+    """Return the journal's document ids, excluding internal and shielded entries."""
     return [
         each["document_id"]
         for each in journal(staff, case_id)
@@ -84,7 +84,7 @@ def ids_firms_may_see(staff: Visitor, case_id: str) -> list[str]:
 
 
 def places_with(visitor: Visitor, case_id: str, word: str) -> list[str]:
-    """Where a firm reads the word, or finds the case by it, without naming a document."""
+    """Return the paths that reveal the word to a firm, or find the case by it."""
     http = httpx.Client(base_url=f"http://127.0.0.1:{visitor.bed.port}", timeout=30)
     found = []
     with http:
@@ -102,12 +102,12 @@ def places_with(visitor: Visitor, case_id: str, word: str) -> list[str]:
 
 
 def reaches(visitor: Visitor, document_id: str) -> set[int]:
-    """How the document answers when it is named."""
+    """Return the status codes for the document's metadata and content."""
     ways = (f"/documents/{document_id}", f"/documents/{document_id}/content")
     return {visitor.ask("GET", way).status_code for way in ways}
 
 
-def test_firms_read_the_journal_less_what_is_internal_and_shielded(
+def test_firms_see_the_journal_without_internal_or_shielded_entries(
     firm_admin: Visitor, other_firm: Visitor, staff: Staff, phones: Phones
 ) -> None:
     caseworker, word = staff("caseworker"), f"merke{seeded.word(12)}"
@@ -165,13 +165,13 @@ def test_firms_read_the_journal_less_what_is_internal_and_shielded(
 
 
 def the_entry(visitor: Visitor, case_id: str, document: Any) -> bool:
-    """The timeline says that the document was put in."""
+    """Return whether the timeline has an entry for the document."""
     timeline = visitor.get(f"/cases/{case_id}/timeline")["items"]
     return any(each["facts"].get("document_id") == document["document_id"] for each in timeline)
 
 
 def give_to(other: Visitor, case_id: str, caseworker: Visitor) -> None:
-    """The case changes firm."""
+    """Transfer the case to another firm."""
     caseworker.act(case_id, "assign")
     said = [
         {"side": "former", "by": "Ada Rørvik", "how": "email"},
@@ -188,7 +188,9 @@ def give_to(other: Visitor, case_id: str, caseworker: Visitor) -> None:
     )
 
 
-def test_what_is_refused_says_why_and_changes_nothing(firm_admin: Visitor, staff: Staff) -> None:
+def test_rejected_request_gives_a_reason_and_changes_nothing(
+    firm_admin: Visitor, staff: Staff
+) -> None:
     caseworker = staff("caseworker")
     case_id = draft(firm_admin)
     attach_and_submit(firm_admin, case_id)

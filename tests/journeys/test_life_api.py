@@ -1,4 +1,4 @@
-"""One journey for each class over HTTP: application, notice, statement, appeal."""
+"""One lifecycle journey per case class: application, notice, statement and appeal."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ REASON = "Vi har sett på saken på nytt"
 
 
 def names(case: Any) -> set[str]:
-    """The actions open to whoever asked."""
+    """Return the names of the actions enabled for the caller."""
     return {action["name"] for action in case["actions"] if action["enabled"]}
 
 
-def test_an_application_is_asked_for_more_compared_extended_and_opened_again(
+def test_application_is_supplemented_compared_extended_and_reopened(
     firm_admin: Visitor, staff: Staff
 ) -> None:
     caseworker, approver = staff("caseworker"), staff("approver")
@@ -66,7 +66,7 @@ def test_an_application_is_asked_for_more_compared_extended_and_opened_again(
     assert any(row["reason"] == "contradicts" for row in counted["items"])
 
 
-def test_a_notice_is_taken_note_of_without_a_decision(firm_admin: Visitor, staff: Staff) -> None:
+def test_notice_is_accepted_without_a_decision(firm_admin: Visitor, staff: Staff) -> None:
     caseworker = staff("caseworker")
     case_id = sent_in(firm_admin, "RORM")["case_id"]
     more = firm_admin.act(case_id, "supplement", text="Vi starter en uke senere")
@@ -93,7 +93,7 @@ def test_a_statement_is_given_closed_and_not_appealed(firm_admin: Visitor, staff
     assert caseworker.act(case_id, "close")["status"] == "closed"
 
 
-def test_an_appeal_is_a_case_that_takes_the_decided_one_along(
+def test_appeal_is_a_case_that_also_updates_the_appealed_case(
     firm_admin: Visitor, other_firm: Visitor, staff: Staff
 ) -> None:
     caseworker, approver = staff("caseworker"), staff("approver")
@@ -120,9 +120,7 @@ def test_an_appeal_is_a_case_that_takes_the_decided_one_along(
     assert (again["status"], again["decision"]) == ("in_progress", None)
 
 
-def test_the_overdue_list_and_bulk_closing_are_the_utilitys_alone(
-    firm_admin: Visitor, staff: Staff
-) -> None:
+def test_overdue_list_and_bulk_closing_are_staff_only(firm_admin: Visitor, staff: Staff) -> None:
     caseworker, approver = staff("caseworker"), staff("approver")
     assert firm_admin.ask("GET", "/operator/unanswered").status_code == 404
     case_id = sent_in(firm_admin, "RORM")["case_id"]

@@ -1,4 +1,4 @@
-"""Live changes reach those they concern, and nobody else; a closed session is closed here too."""
+"""Live updates reach only authorised users, and the stream ends with its session."""
 
 from __future__ import annotations
 
@@ -37,13 +37,13 @@ def test_logging_out_elsewhere_ends_the_stream_within_seconds(enter: ENTER) -> N
         assert live.of("end") == [{"why": "signed_out"}]
 
 
-def test_a_second_stream_of_a_session_takes_the_place_of_the_first(firm_admin: Visitor) -> None:
+def test_second_stream_of_a_session_replaces_the_first(firm_admin: Visitor) -> None:
     with Live(firm_admin) as first, Live(firm_admin):
         until(lambda: first.ended, within=5, what="the end of the first stream")
         assert first.of("end") == [{"why": "replaced"}]
 
 
-def test_a_draft_is_its_firms_alone(firm_admin: Visitor, enter: ENTER) -> None:
+def test_draft_changes_are_not_pushed_to_staff(firm_admin: Visitor, enter: ENTER) -> None:
     caseworker = enter("operator")
     caseworker.log_in("saksbehandler@vann.example", "+4790000011")
     with Live(caseworker) as live:

@@ -1,4 +1,4 @@
-"""The main job over HTTP: from "no firm" to "decision received", as the manual tells it."""
+"""The main workflow over HTTP, from firm registration to decision, as the manual describes it."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ pytestmark = [pytest.mark.system, pytest.mark.main_job]
 Staff = Callable[[str], Visitor]
 
 
-def test_a_firm_comes_in_applies_answers_and_gets_its_decision(
+def test_firm_registers_applies_answers_and_gets_its_decision(
     enter: ENTER, staff: Staff, phones: Phones
 ) -> None:
     firm = NewFirm.made_up()
@@ -32,7 +32,7 @@ def test_a_firm_comes_in_applies_answers_and_gets_its_decision(
     admin.log_in(firm.email, firm.mobile)
 
     case_id = draft(admin)
-    admin = again(enter, firm)  # she left half-way and finds the draft again
+    admin = again(enter, firm)  # resume the draft in a new session
     found = admin.get("/cases", params={"status": "draft"})
     assert [row["case_id"] for row in found["items"]] == [case_id]
 
@@ -62,7 +62,7 @@ def test_a_firm_comes_in_applies_answers_and_gets_its_decision(
 
 
 def register(visitor: Visitor, firm: NewFirm, phones: Phones, post: str = "") -> None:
-    """Both the phone and the e-mail address are proven; `post` is the firm's own address."""
+    """Register the firm and verify phone and email. `post` is the firm's own email address."""
     seen = phones.ids(firm.email)
     body = {
         "orgnr": firm.orgnr,
@@ -92,7 +92,7 @@ def register(visitor: Visitor, firm: NewFirm, phones: Phones, post: str = "") ->
 
 
 def approve(registrar: Visitor, firm: NewFirm) -> None:
-    """The registrar finds it in the queue."""
+    """Find the firm in the registrar's queue and approve it."""
     waiting = registrar.get("/operator/firms", params={"status": "waiting", "limit": 100})
     (row,) = [row for row in waiting["items"] if row["orgnr"] == firm.orgnr]
     approved = registrar.post(f"/operator/firms/{row['firm_id']}/approve")
@@ -100,7 +100,7 @@ def approve(registrar: Visitor, firm: NewFirm) -> None:
 
 
 def draft(admin: Visitor) -> str:
-    """Chosen from the catalogue, begun, and left."""
+    """Start a draft from the catalogue and return its id."""
     codes = [item["code"] for item in admin.get("/catalogue")["items"]]
     assert {"RORM", "PASL-FETT", "FORH"} <= set(codes)
     case = admin.post("/cases", {"type": "RORM", "title": "Eksempelveien 14"})
@@ -113,7 +113,7 @@ def draft(admin: Visitor) -> str:
 
 
 def again(enter: ENTER, firm: NewFirm) -> Visitor:
-    """Another day, another browser."""
+    """Log in as the firm's administrator with a new client."""
     visitor = enter()
     visitor.log_in(firm.email, firm.mobile)
     return visitor
@@ -122,7 +122,7 @@ def again(enter: ENTER, firm: NewFirm) -> Visitor:
 def attach_and_submit(
     admin: Visitor, case_id: str, other_words: dict[str, Any] | None = None
 ) -> Any:
-    """Two PDFs and a photo, then the rest of the form, then off it goes."""
+    """Attach two PDFs and a photo, complete the form, and submit it."""
     pipe_map = INPUTS["situasjonsplan.pdf"]()
     documents = {
         "pipe_map": [admin.upload(case_id, "situasjonsplan.pdf", pipe_map, "LEDNINGSKART")],
@@ -145,14 +145,14 @@ def attach_and_submit(
 
 
 def receipt_comes(admin: Visitor, case_id: str, firm: NewFirm, phones: Phones, number: str) -> None:
-    """On screen, by e-mail, and as a PDF among the documents."""
+    """Assert that the receipt arrives by email and as a PDF among the documents."""
     phones.next_to(firm.email, set(), holding=number)
     receipt = until(lambda: the_letter(admin, case_id, "receipt"), what="receipt")
     assert read(admin, receipt).startswith(b"%PDF-")
 
 
 def send_deficiency_letter(caseworker: Visitor, case_id: str, number: str) -> list[Any]:
-    """Found in the queue, read, taken, and asked for two things."""
+    """Find and assign the case, then send a deficiency letter with two items."""
     found = until(lambda: caseworker.get("/cases", params={"q": number})["items"], what="queue")
     assert found[0]["case_id"] == case_id
     files = caseworker.get(f"/cases/{case_id}/documents")["items"]
@@ -171,7 +171,7 @@ def send_deficiency_letter(caseworker: Visitor, case_id: str, number: str) -> li
 
 
 def told_of_what_is_missing(admin: Visitor, case_id: str, firm: NewFirm, phones: Phones) -> None:
-    """By SMS, by e-mail, and on the case: it waits on them."""
+    """Assert that the firm is notified of the deficiency by SMS, by email and on the case."""
     case = admin.get(f"/cases/{case_id}")
     phones.next_to(firm.mobile, set(), holding=case["number"])
     phones.next_to(firm.email, set(), holding="trykkprøvingsrapport")
@@ -180,7 +180,7 @@ def told_of_what_is_missing(admin: Visitor, case_id: str, firm: NewFirm, phones:
 
 
 def answer_items(admin: Visitor, case_id: str, items: list[Any]) -> None:
-    """Both items get a file."""
+    """Answer each deficiency item with a file."""
     report = INPUTS["trykkprøving og innmåling.pdf"]()
     answers = []
     for item in items:
@@ -195,7 +195,7 @@ LETTER = "Meldingen er behandlet og kan gjennomføres på vilkårene under."
 
 
 def decide(caseworker: Visitor, approver: Visitor, case_id: str, letter: str = LETTER) -> Any:
-    """Accepted, proposed by one, decided by another."""
+    """Accept the supplement, propose a decision, and have the approver decide."""
     caseworker.act(case_id, "accept_supplement")
     proposal = {
         "outcome": "approved_with_conditions",
@@ -209,20 +209,20 @@ def decide(caseworker: Visitor, approver: Visitor, case_id: str, letter: str = L
 
 
 def in_status(visitor: Visitor, case_id: str, status: str) -> Any:
-    """The case, once it is there."""
+    """Return the case if it has the status, otherwise None."""
     case = visitor.get(f"/cases/{case_id}")
     return case if case["status"] == status else None
 
 
 def accepted(visitor: Visitor, document_id: str) -> bool:
-    """Inspected and clean."""
+    """Return whether the document has passed inspection; fail if it was rejected."""
     document = visitor.get(f"/documents/{document_id}")
     assert document["state"] != "rejected", document
     return bool(document["state"] == "accepted")
 
 
 def the_letter(visitor: Visitor, case_id: str, letter: str) -> Any:
-    """A letter of the utility, once it can be read."""
+    """Return the utility's letter of that kind if it is ready, otherwise None."""
     for document in visitor.get(f"/cases/{case_id}/documents")["items"]:
         if document["letter"] == letter and document["state"] == "accepted":
             return document
@@ -230,7 +230,7 @@ def the_letter(visitor: Visitor, case_id: str, letter: str) -> Any:
 
 
 def read(visitor: Visitor, document: Any) -> bytes:
-    """The bytes of a document."""
+    """Download a document's content."""
     answer = visitor.ask("GET", f"/documents/{document['document_id']}/content")
     assert answer.status_code == 200, answer.text
     assert answer.headers["content-disposition"].startswith("attachment")

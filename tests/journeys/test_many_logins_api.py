@@ -1,4 +1,4 @@
-"""Two hundred people log in at the same moment: each is answered, and the one at work goes on."""
+"""Two hundred concurrent logins all get a response and do not block a logged-in user."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(180)]
 PEOPLE, TIMES = 40, 5
 
 
-def test_two_hundred_logins_are_let_on_or_told_to_come_back(
+def test_two_hundred_logins_succeed_or_are_asked_to_retry(
     bed: Description, firm_admin: Visitor
 ) -> None:
     emails = newcomers(bed, PEOPLE)

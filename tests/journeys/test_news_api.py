@@ -1,4 +1,4 @@
-"""News by mail, from the wish to the mail program's own button."""
+"""News by email, from subscription to one-click unsubscribe."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.system
 
 
 def publish(editor: Visitor, title: str) -> str:
-    """A post in bokmål, public from now on; its address."""
+    """Publish a news article in bokmål and return its slug."""
     words = {"nb": title}
     slug = str(
         editor.post("/operator/news", {"title": words, "lead": words, "body": words})["slug"]
@@ -26,7 +26,7 @@ def publish(editor: Visitor, title: str) -> str:
     return slug
 
 
-def test_somebody_subscribes_reads_and_ends_it_from_the_mail_program(
+def test_reader_subscribes_gets_mail_and_unsubscribes_with_one_click(
     enter: ENTER, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
     address = f"leser-{seeded.word(10)}@hage.example"
@@ -39,7 +39,7 @@ def test_somebody_subscribes_reads_and_ends_it_from_the_mail_program(
     mail = phones.next_to(address, set(), holding=f"/nyheter/{slug}")
     assert len(phones.messages(address)) == 2
     stop = urlsplit(str(mail["stop"]))
-    pressed = httpx.post(  # as a mail program does: no cookies, no page of ours
+    pressed = httpx.post(  # like a mail client: no cookies or CSRF token
         f"http://127.0.0.1:{stranger.bed.port}{stop.path}",
         headers={"Host": stop.netloc},
         data={"List-Unsubscribe": "One-Click"},

@@ -1,4 +1,4 @@
-"""A right password alone opens no door of either portal, whichever way its attempt is shown."""
+"""A correct password alone grants no access to either portal, however its token is sent."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ SOMETHING = "none"
 
 
 def guarded_addresses(portal: Portal) -> list[tuple[str, str]]:
-    """Every method and API address of the portal that wants a session, from the classification."""
+    """Return the method and path of each authenticated API route in borders.yaml."""
     doors = (door for rule in rules() for door in rule.doors if door.portal in (None, portal))
     routes = (door.route.partition(" ") for door in doors if " /api/" in door.route)
     return [(method, _filled(path)) for method, _, path in routes]
@@ -25,7 +25,7 @@ def _filled(path: str) -> str:
 
 
 def with_password_only(visitor: Visitor, email: str) -> str:
-    """The secret of the attempt a right password opens."""
+    """Submit the correct password and return the login attempt's secret."""
     step = visitor.post("/sessions", {"email": email, "password": PASSWORD})
     assert step["next"] == "factor"
     assert "__Host-session" not in visitor.cookies

@@ -1,4 +1,4 @@
-"""A firm's overview over HTTP: filters, search, saved views, the list as a file, what is new."""
+"""A firm's overview over HTTP: filters, search, saved views, CSV export and unread changes."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 
 
-def test_a_firm_finds_its_cases_again_and_nobody_elses(
+def test_firm_finds_only_its_own_cases(
     firm_admin: Visitor, other_firm: Visitor, staff: Staff
 ) -> None:
     mark = f"Merke{seeded.word()}"
@@ -34,9 +34,7 @@ def test_a_firm_finds_its_cases_again_and_nobody_elses(
     assert mark.encode() not in other_firm.ask("GET", "/cases.csv").content
 
 
-def test_a_saved_view_is_found_again_and_is_ones_own(
-    firm_admin: Visitor, other_firm: Visitor
-) -> None:
+def test_saved_view_is_stored_and_private(firm_admin: Visitor, other_firm: Visitor) -> None:
     name = f"Utkast {seeded.word(6)}"
     filters = {"status": ["draft"], "sort": "due"}
     kept = firm_admin.post("/saved-views", {"name": name, "filters": filters})
@@ -47,9 +45,7 @@ def test_a_saved_view_is_found_again_and_is_ones_own(
     assert firm_admin.refused("DELETE", address) == (404, "ViewNotFound")
 
 
-def test_looking_at_a_case_needs_the_right_to_see_it(
-    firm_admin: Visitor, other_firm: Visitor
-) -> None:
+def test_marking_a_case_as_seen_requires_access(firm_admin: Visitor, other_firm: Visitor) -> None:
     case = firm_admin.post("/cases", {"type": "RORM"})
     firm_admin.post(f"/cases/{case['case_id']}/seen")
     seen = f"/cases/{case['case_id']}/seen"

@@ -1,4 +1,4 @@
-"""One's own data over HTTP, existing users from a file, and the trail of it all."""
+"""Personal data export and erasure, user import, and their audit log entries, over HTTP."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ AUDITOR = ("revisor@vann.example", "+4790000018")
 
 
 def csv(*lines: str) -> bytes:
-    """As Excel writes it on a Norwegian machine."""
+    """Return a CSV file as Excel writes it in a Norwegian locale."""
     return "\r\n".join(("E-post;Navn;Orgnr;Roller", *lines)).encode("cp1252")
 
 
-def test_a_person_takes_out_their_data_and_is_erased(
+def test_user_exports_their_data_and_is_erased(
     enter: ENTER, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
     firm = NewFirm.made_up()
@@ -71,10 +71,10 @@ def test_a_person_takes_out_their_data_and_is_erased(
     assert staff("caseworker").refused("GET", "/operator/audit") == (403, "RoleMissing")
 
 
-def test_what_one_did_everywhere_is_taken_out_listed_and_in_the_trail(
+def test_users_actions_appear_in_export_activity_and_audit_log(
     firm_admin: Visitor, staff: Callable[[str], Visitor], enter: ENTER
 ) -> None:
-    """One case with a message and a file; who did it, in every part, and nobody else."""
+    """Every service attributes a case, its message and its file to the acting user only."""
     word = f"Merkeord{seeded.word(12)}"
     case = firm_admin.post("/cases", {"type": "RORM", "title": word})
     case_id = str(case["case_id"])
@@ -86,7 +86,7 @@ def test_what_one_did_everywhere_is_taken_out_listed_and_in_the_trail(
     number = firm_admin.get(f"/cases/{case_id}")["number"]
 
     def taken_out(part: str) -> list[dict[str, Any]]:
-        """What the part keeps of this case; the others hear its number a moment later."""
+        """Return one service's exported entries for the case; the number arrives asynchronously."""
         return [e for e in firm_admin.get("/me/export")["parts"][part] if e["about"] == number]
 
     assert f"Vi graver {word}" in [each["details"].get("text") for each in taken_out("cases")]
@@ -130,7 +130,7 @@ def test_what_one_did_everywhere_is_taken_out_listed_and_in_the_trail(
     assert caseworker.refused("GET", "/operator/audit") == (403, "RoleMissing")
 
 
-def test_existing_users_come_from_a_file(
+def test_existing_users_are_imported_from_a_file(
     enter: ENTER, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
     firm = NewFirm.made_up()

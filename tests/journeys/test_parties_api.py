@@ -1,4 +1,4 @@
-"""Two firms on one case, then a change of firm; documents and open streams follow."""
+"""A second firm joins a case and takes it over; document access and live updates follow."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ BOTH_SAID = [
 
 @pytest.fixture
 def other_firm(enter: ENTER, staff: Staff, phones: Phones) -> Visitor:
-    """The administrator of another rørlegger firm, which nobody had heard of before."""
+    """Log in as the administrator of a newly registered plumbing firm."""
     firm = NewFirm.made_up()
     visitor = enter()
     register(visitor, firm, phones)
@@ -78,7 +78,7 @@ def test_a_firm_joins_a_case_and_takes_it_over(
         until(lambda: other_firm.get(where)["standing"] == "applicant", what="the new firm's case")
         until(lambda: former.told_of(case_id), within=5, what="the last word to the former firm")
         add_and_hear = partial(add_file, other_firm, case_id, new)
-        add_and_hear("først.jpg")  # what was on its way at the transfer has arrived before it
+        add_and_hear("først.jpg")  # flushes events in flight at the transfer
         heard = former.told_of(case_id)
         later = add_and_hear("ny.jpg")
         assert former.told_of(case_id) == heard
@@ -96,7 +96,7 @@ def test_a_firm_joins_a_case_and_takes_it_over(
 
 
 def add_file(visitor: Visitor, case_id: str, live: Live, name: str) -> str:
-    """Put a photo on the case and wait until the visitor's own open page has been told."""
+    """Upload a photo and wait until the user's event stream reports it."""
     known = live.told_of(case_id)
     added = visitor.upload(case_id, name, INPUTS["grøft med posisjon.jpg"](), "ANNET")
     until(partial(accepted, visitor, added), what="the new file")
@@ -105,7 +105,7 @@ def add_file(visitor: Visitor, case_id: str, live: Live, name: str) -> str:
 
 
 def only_own(visitor: Visitor, case_id: str) -> list[str]:
-    """Documents heard of the transfer when nothing of the utility's is listed any more."""
+    """List the documents once the transfer has hidden the utility's; until then return none."""
     listed = visitor.get(f"/cases/{case_id}/documents")["items"]
     if any(document["direction"] != "incoming" for document in listed):
         return []

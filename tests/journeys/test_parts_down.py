@@ -1,6 +1,6 @@
-"""One part is stopped or killed: nothing is lost, and answers are honest.
+"""With one component stopped or killed, nothing is lost and responses report the outage.
 
-That emergencies ring stands in `test_emergencies_parts_down.py`.
+Emergency calls during outages are tested in `test_emergencies_parts_down.py`.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from tests.support.waiting import until
 pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
 
 
-def test_a_code_is_not_sent_twice_although_notify_dies_after_the_provider_answered(
+def test_code_is_not_resent_if_notify_crashes_after_sending(
     bed: Description, people: ExitStack, tmp_path: Path
 ) -> None:
     email, mobile = FIRM_ADMIN
@@ -33,11 +33,11 @@ def test_a_code_is_not_sent_twice_although_notify_dies_after_the_provider_answer
         come(bed, people).post("/sessions", {"email": email, "password": PASSWORD})
         until(lambda: phones.ids(mobile) - before, within=RECOVERY_SECONDS, what="the code")
     officer = come(bed, people, "operator")
-    officer.log_in_anew(*STAFF["duty"])  # a later message has gone through
+    officer.log_in_anew(*STAFF["duty"])  # a later SMS has been delivered
     assert len(phones.ids(mobile) - before) == 1
 
 
-def test_a_stopped_service_is_answered_503_within_the_budget_and_the_rest_works(
+def test_stopped_service_gives_a_timely_503_and_the_rest_works(
     bed: Description, people: ExitStack
 ) -> None:
     admin = come(bed, people)
@@ -78,24 +78,24 @@ def test_a_broker_killed_in_the_middle_of_a_case_loses_nothing(
 
 
 def works(visitor: Visitor) -> bool:
-    """The services answer again."""
+    """Return whether the services respond again."""
     return all(visitor.ask("GET", path).status_code == 200 for path in ("/me", "/cases", "/news"))
 
 
 def letters(visitor: Visitor, case_id: str) -> list[str]:
-    """The utility's letters in the journal."""
+    """Return the kinds of the utility's letters on the case."""
     answer = visitor.ask("GET", f"/cases/{case_id}/documents")
     items = answer.json()["items"] if answer.is_success else []
     return [item["letter"] for item in items if item["letter"]]
 
 
 def receipts(system: Description, number: str) -> int:
-    """Receipt mails about the case."""
+    """Count the receipt mails about the case."""
     mails = Phones(system.sandbox_url).messages(FIRM_ADMIN[0])
     return sum(number in str(mail["body"]) for mail in mails)
 
 
-def test_with_the_database_stopped_a_draft_is_refused_honestly_and_kept(
+def test_database_outage_rejects_a_save_and_keeps_the_draft(
     bed: Description, people: ExitStack
 ) -> None:
     admin = come(bed, people)
@@ -113,7 +113,7 @@ def test_with_the_database_stopped_a_draft_is_refused_honestly_and_kept(
     assert saved["version"] == case["version"] + 1
 
 
-def test_with_documents_away_the_export_and_the_trail_say_what_is_missing(
+def test_export_and_audit_log_report_a_documents_outage(
     bed: Description, people: ExitStack
 ) -> None:
     firm = come(bed, people)

@@ -1,4 +1,4 @@
-"""Brukeradministrasjonen over HTTP: invited, joined, locked, helped with a lost phone."""
+"""User administration over HTTP: invitations, locking and recovery from a lost phone."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def firm() -> NewFirm:
 
 @pytest.fixture
 def admin(enter: ENTER, staff: Callable[[str], Visitor], phones: Phones, firm: NewFirm) -> Visitor:
-    """The administrator of a firm nobody else uses, approved and logged in."""
+    """Register and approve a new firm, and return its logged-in administrator."""
     visitor = enter()
     register(visitor, firm, phones)
     approve(staff("registrar"), firm)
@@ -33,7 +33,7 @@ def admin(enter: ENTER, staff: Callable[[str], Visitor], phones: Phones, firm: N
 
 
 def invite(admin: Visitor, phones: Phones, email: str, *roles: str) -> str:
-    """Somebody is invited; the token in their mail."""
+    """Invite a user and return the token from the mail."""
     seen = phones.ids(email)
     row = admin.post("/firm/invitations", {"email": email, "roles": list(roles)})
     assert (row["state"], row["email"]) == ("open", email)
@@ -41,7 +41,7 @@ def invite(admin: Visitor, phones: Phones, email: str, *roles: str) -> str:
 
 
 def join(visitor: Visitor, phones: Phones, token: str, mobile: str) -> None:
-    """Somebody new proves their mobile."""
+    """Accept an invitation as a new user and verify the mobile number."""
     offered = visitor.get(f"/invitations/{token}")
     assert not offered["has_account"]
     body = {"name": "Tone Trykk", "mobile": mobile, "password": PASSWORD}
@@ -52,7 +52,7 @@ def join(visitor: Visitor, phones: Phones, token: str, mobile: str) -> None:
     assert joined["portal"] == "contractor"
 
 
-def test_somebody_is_invited_joins_is_locked_and_gets_a_new_phone(
+def test_user_is_invited_joins_is_locked_and_gets_a_new_phone(
     admin: Visitor, enter: ENTER, phones: Phones, firm: NewFirm
 ) -> None:
     email, mobile = f"tone.{firm.orgnr}@nytt.example", f"+474{firm.mobile[4:]}"
@@ -92,7 +92,7 @@ def test_somebody_is_invited_joins_is_locked_and_gets_a_new_phone(
     assert admin.refused("POST", "/firm/leave") == (409, "LastAdministrator")
 
 
-def test_an_invited_account_is_not_taken_over_and_accepts_logged_in(
+def test_existing_account_must_log_in_to_accept_an_invitation(
     admin: Visitor, enter: ENTER, phones: Phones
 ) -> None:
     email, mobile = OTHER_FIRM
@@ -116,7 +116,7 @@ def test_an_invited_account_is_not_taken_over_and_accepts_logged_in(
     owner.did("POST", "/firm/leave")
 
 
-def test_bad_input_is_named_and_an_identity_number_never_kept(admin: Visitor) -> None:
+def test_bad_input_is_reported_and_identity_numbers_are_not_stored(admin: Visitor) -> None:
     answer = admin.ask("POST", "/firm/invitations", json={"email": "ikke en adresse", "roles": []})
     assert {error["field"] for error in answer.json()["errors"]} == {"email", "roles"}
     me = admin.get("/me")["person_id"]

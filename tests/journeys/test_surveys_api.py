@@ -1,4 +1,4 @@
-"""A firm checks its survey file, corrects it and sends it; both sides have it on the map."""
+"""A firm validates, corrects and submits a survey file, which then appears on the map."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ pytestmark = pytest.mark.system
 
 
 def checked(visitor: Visitor, filename: str, content: str, **form: str) -> Any:
-    """What is said of a file."""
+    """Validate a survey file and return the result."""
     files = {"file": (filename, content.encode(), "application/octet-stream")}
     return visitor.did("POST", "/survey-checks", files=files, data=form)
 
 
 def place(admin: Visitor, case_id: str) -> None:
-    """The case's property lies where the surveys do."""
+    """Set the property's position to match the sample surveys."""
     (known, *_) = plumbing_notice()["properties"]
     properties = [{**known, "lat": PLACE[0], "lon": PLACE[1]}]
     version = admin.get(f"/cases/{case_id}")["version"]
@@ -61,7 +61,9 @@ def test_a_survey_is_checked_corrected_sent_and_shown(
     assert other_firm.refused("GET", f"/documents/{document_id}/geojson")[0] == 404
 
 
-def test_what_is_sent_instead_of_a_survey(firm_admin: Visitor, other_firm: Visitor) -> None:
+def test_invalid_survey_check_requests_are_rejected(
+    firm_admin: Visitor, other_firm: Visitor
+) -> None:
     empty = firm_admin.ask("POST", "/survey-checks", data={"case_id": ""})
     assert empty.json()["errors"][0]["field"] == "file"
     wrong = {"file": ("plan.pdf", b"%PDF-1.7")}

@@ -1,4 +1,4 @@
-"""What one case leaves behind: numbers in every process, an audit row a step, no stray words."""
+"""A case updates each process's metrics, is audited step by step, and leaks no user input."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ GROWS = {
     "notify-relay": "",
     "lifeline": "",
 }
-"""The counter one case must move, by process; those without one are served and may stand still."""
+"""The counter that one case must increase, by process. Others only need to serve metrics."""
 STEPS = {
     "case_created.v1": "Ada Rørvik",
     "case_submitted.v1": "Ada Rørvik",
@@ -64,7 +64,7 @@ STEPS = {
 
 
 def counted(bed: Description, process: str, name: str) -> float:
-    """A counter of a process, all labels together; 0 before its first label."""
+    """Return a process's counter summed over all labels; 0 if it has no samples yet."""
     answer = httpx.get(f"http://127.0.0.1:{bed.metrics_ports[process]}/metrics", timeout=10)
     assert answer.status_code == 200
     if not name:
@@ -74,7 +74,7 @@ def counted(bed: Description, process: str, name: str) -> float:
 
 
 def whole_case(admin: Visitor, staff: Staff, words: Callable[[str], str]) -> str:
-    """From draft to decision; `words` makes what is typed into each field."""
+    """Take a case from draft to decision; `words` generates the text for each field."""
     case = admin.post("/cases", {"type": "RORM", "title": words("title")})
     case_id = str(case["case_id"])
     typed = plumbing_notice() | {"description": words("description")}
@@ -99,7 +99,7 @@ def whole_case(admin: Visitor, staff: Staff, words: Callable[[str], str]) -> str
 
 
 def shielded_note(caseworker: Visitor, case_id: str, title: str, reason: str) -> None:
-    """A document of the utility's, kept from firms."""
+    """Add a staff document and shield it from firms."""
     entry = {"journal_type": "U", "title": title}
     content = INPUTS["situasjonsplan.pdf"]()
     note = caseworker.upload(case_id, "notat.pdf", content, "ANNET", entry=entry)
@@ -109,7 +109,7 @@ def shielded_note(caseworker: Visitor, case_id: str, title: str, reason: str) ->
 
 
 def databases(bed: Description) -> Iterator[tuple[str, Any]]:
-    """Each service's database, as the superuser sees it."""
+    """Yield each service's name and a superuser engine for its database."""
     for service in topology.SERVICES:
         address = make_url(bed.superuser_url).set(database=service)
         engine = create_engine(address)
@@ -117,7 +117,7 @@ def databases(bed: Description) -> Iterator[tuple[str, Any]]:
         engine.dispose()
 
 
-def test_one_case_moves_the_numbers_of_every_process_and_leaves_an_audit_row_a_step(
+def test_case_updates_metrics_and_writes_an_audit_row_per_step(
     bed: Description, firm_admin: Visitor, staff: Staff
 ) -> None:
     before = {process: counted(bed, process, name) for process, name in GROWS.items()}
@@ -173,13 +173,13 @@ BELONGS = {
     "rejected": set(),
     "emergency": {"notify.incident", "notify.delivery"},
 }
-"""Where what is typed into each field may stand; everything else is a leak."""
+"""The tables in which each field's input may be stored. Any other location is a leak."""
 ANSWERS_KEPT = {"cases.idempotency", "documents.letter_job", "cases.history", "cases.letter"}
-"""Replies kept for a repeated key, and jobs that write letters, repeat what the case says."""
+"""Tables that may repeat the case's content, such as idempotent replies and letter jobs."""
 
 
 def places_of(bed: Description, word: str) -> set[str]:
-    """Every table with a row that holds the word, and every log file and dead letter."""
+    """Return every table, log file and dead-letter queue that contains the word."""
     found = set()
     for service, engine in databases(bed):
         with engine.connect() as connection:
@@ -197,7 +197,7 @@ def places_of(bed: Description, word: str) -> set[str]:
 
 
 def dead_letters_with(bed: Description, word: str) -> set[str]:
-    """Dead queues with a message that holds the word; the messages stay."""
+    """Return the dead-letter queues that contain the word, without consuming messages."""
     found = set()
     with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as connection:
         for service in topology.SERVICES:
@@ -212,7 +212,7 @@ def dead_letters_with(bed: Description, word: str) -> set[str]:
     return found
 
 
-def test_what_is_typed_stands_only_where_it_belongs(
+def test_user_input_is_stored_only_where_it_belongs(
     bed: Description, firm_admin: Visitor, staff: Staff, enter: ENTER
 ) -> None:
     markers = {field: f"merke{field}{seeded.word(12)}" for field in BELONGS}

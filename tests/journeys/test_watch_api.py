@@ -1,4 +1,4 @@
-"""After an emergency in which a firm did the work: what it has to send in, and the log."""
+"""After a firm repairs an emergency leak, it gets a draft notice and the log records it."""
 
 from __future__ import annotations
 
@@ -38,16 +38,16 @@ def test_a_firm_that_repaired_a_leak_finds_its_notice(
 
 
 def known(duty: Visitor, reference: str) -> bool:
-    """The duty centre has it."""
+    """Return whether the incident is in the duty centre's list."""
     return any(each["reference"] == reference for each in duty.get("/operator/incidents")["items"])
 
 
 def draft_at(firm: Visitor, where: str) -> Any:
-    """The firm's draft for that place."""
+    """Return the firm's draft for the address, if any."""
     drafts = firm.get("/cases", params={"status": "draft"})["items"]
     return next((each for each in drafts if where in each["place"]), None)
 
 
 def kinds(duty: Visitor, address: str) -> list[str]:
-    """What the log tells of."""
+    """Return the kinds of the incident log's entries."""
     return [entry["kind"] for entry in duty.get(f"{address}/log")["items"]]

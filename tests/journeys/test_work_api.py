@@ -21,7 +21,7 @@ AFFECTED = {"who": "Eksempelveien 12 og 16", "told_by": "firm"}
 
 
 def free_window(firm: Visitor, case_id: str, kind: str) -> dict[str, Any]:
-    """The first one can still order."""
+    """Return the first time slot that can still be ordered."""
     days = firm.get(f"/order-kinds/{kind}/windows", params={"case_id": case_id})["items"]
     day = next(day for day in days if any(window["free"] for window in day["windows"]))
     window = next(window for window in day["windows"] if window["free"])
@@ -29,14 +29,14 @@ def free_window(firm: Visitor, case_id: str, kind: str) -> dict[str, Any]:
 
 
 def ordered(firm: Visitor, case_id: str, kind: str) -> Any:
-    """The first free window, for somebody whose water is gone meanwhile."""
+    """Order the first free time slot, listing the customers who lose their water."""
     wanted = free_window(firm, case_id, kind)
     body = {"kind": kind, "wanted": wanted, "details": {"affected": AFFECTED}}
     return firm.post(f"/cases/{case_id}/orders", body)
 
 
 def deliver(firm: Visitor, case_id: str, item: dict[str, Any]) -> Any:
-    """A photo of it, once cases has heard of the file."""
+    """Upload a photo and deliver it for the checklist item."""
     document = firm.upload(case_id, PHOTO, INPUTS[PHOTO](), item["kind"])
     taken = [{"document_id": document, "lat": 60.39, "lon": 5.32, "accuracy": 6}]
     body = {"document_ids": [document], "taken": taken if item["on_site"] else []}
@@ -84,7 +84,7 @@ def test_a_plumber_orders_builds_documents_and_is_done(
 
 
 def journal_has_photos(reader: Visitor, case_id: str) -> bool:
-    """Delivered files are documents of the case, with numbers."""
+    """Return whether the delivered photos have journal numbers."""
     found = reader.get(f"/cases/{case_id}/documents")["items"]
     numbered = [each for each in found if each["filename"] == PHOTO and each["journal_number"]]
     return len(numbered) >= 3

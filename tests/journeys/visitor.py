@@ -1,4 +1,4 @@
-"""Somebody with a browser: keeps cookies, proves that forms are its own, speaks the JSON API."""
+"""A browser-like client for the JSON API that handles cookies and CSRF tokens."""
 
 from __future__ import annotations
 
@@ -24,23 +24,26 @@ PASSWORD = "vann-og-avlop-2026"
 
 @cache
 def described(port: int, host: str) -> Described:
-    """What the running gateway says of its API."""
+    """Return the running gateway's OpenAPI document as a response validator."""
     address = f"http://127.0.0.1:{port}{API}/openapi.json"
     return Described(httpx.get(address, headers={"Host": host}, timeout=30).json())
 
 
 @dataclass
 class Visitor:
-    """One person at one portal. Requests go to the loopback under the portal's own host name."""
+    """One user of one portal. Requests go to loopback with the portal's Host header."""
 
     bed: Description
     portal: Portal = "contractor"
     language: str = "nb"
     address: str = "127.0.0.1"
-    """Where the requests come from: any address of the loopback, 127.0.0.0/8."""
+    """The client's source address, anywhere in 127.0.0.0/8."""
     cookies: dict[str, str] = field(default_factory=dict)
     compares: bool = True
-    """Each answer with the description of the API; that of an earlier release may not be whole."""
+    """Whether to validate responses against OpenAPI.
+
+    An old release's document may be incomplete.
+    """
     transport: httpx.BaseTransport | None = None
     """Replaces the direct connection to the gateway."""
 
@@ -61,7 +64,7 @@ class Visitor:
         self._http.close()
 
     def ask(self, method: str, path: str, **options: Any) -> httpx.Response:
-        """One request; a full address, as the API gives for parts, is asked for as it is."""
+        """Send a request to an API path, or to a full URL such as that of an upload part."""
         parts = urlsplit(path)
         target = parts.path + (f"?{parts.query}" if parts.query else "")
         headers = self.headers() | options.pop("headers", {})
@@ -74,21 +77,21 @@ class Visitor:
         return answer
 
     def get(self, path: str, **options: Any) -> Any:
-        """What it reads, when it may."""
+        """GET the path and return its JSON; fail on an error status."""
         return self.did("GET", path, **options)
 
     def post(self, path: str, body: Any = None, **options: Any) -> Any:
-        """What it is answered, when it works."""
+        """POST the body and return the JSON response; fail on an error status."""
         return self.did("POST", path, json={} if body is None else body, **options)
 
     def did(self, method: str, path: str, **options: Any) -> Any:
-        """The JSON of a request that succeeded; says the problem when it did not."""
+        """Send a request and return its JSON; fail with the response body on an error status."""
         answer = self.ask(method, path, **options)
         assert answer.is_success, f"{method} {path}: {answer.status_code} {answer.text}"
         return answer.json() if answer.content else None
 
     def refused(self, method: str, path: str, **options: Any) -> tuple[int, str]:
-        """Status and code of a request that must not succeed."""
+        """Send a request that must fail, and return its status and problem code."""
         answer = self.ask(method, path, **options)
         assert answer.headers["content-type"] == "application/problem+json", answer.text
         problem = answer.json()
@@ -97,18 +100,18 @@ class Visitor:
         return answer.status_code, problem["code"]
 
     def act(self, case_id: str, action: str, **body: Any) -> Any:
-        """A move of a case."""
+        """Perform a workflow action on a case."""
         return self.post(f"/cases/{case_id}/actions/{action}", body)
 
     def log_in(self, email: str, mobile: str) -> None:
-        """Logged in, in a session that another test may have opened."""
+        """Log in, reusing a cached session from another test if possible."""
         self.cookies = sessions.shared(self._url, email)
         if not self.cookies or not self.ask("GET", "/me").is_success:
             self.cookies = {}
             self.log_in_anew(email, mobile)
 
     def log_in_anew(self, email: str, mobile: str, password: str = PASSWORD) -> Any:
-        """Password, then the code that comes by SMS: a session of one's own."""
+        """Start a new session with the password and the SMS code."""
         phones = Phones(self.bed.sandbox_url)
         with phones.code_to(mobile) as code:
             step = self.post("/sessions", {"email": email, "password": password})
@@ -118,7 +121,7 @@ class Visitor:
         return opened
 
     def upload(self, case_id: str, filename: str, content: bytes, kind: str, **more: Any) -> str:
-        """A file in parts; its document id."""
+        """Upload a file in parts and return its document id."""
         body = {"filename": filename, "size": len(content), "kind": kind, **more}
         upload = self.post(f"/cases/{case_id}/uploads", body)
         for part in upload["parts"]:
@@ -128,7 +131,7 @@ class Visitor:
         return str(self.post(f"/uploads/{upload['upload_id']}/complete")["document_id"])
 
     def headers(self) -> dict[str, str]:
-        """What a browser on our own page sends."""
+        """Return the headers that a browser sends from one of the portal's pages."""
         return {
             "Host": self._host,
             "Accept-Language": self.language,

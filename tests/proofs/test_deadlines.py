@@ -160,4 +160,4 @@ def test_oracle_matches_known_dates() -> None:
 def test_calendar_without_holidays_fails_the_proof(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.chassis.norway.calendar.is_public_holiday", lambda _day: False)
     with pytest.raises(AssertionError):
-        test_appeals_letters_reminders_and_closings()
+        test_appeal_reply_reminder_and_closing_deadlines()

@@ -73,7 +73,7 @@ def test_case_workflow_uses_seaweedfs_and_postfix(
     folder = store_from(f"folder:{site.bed.data_dir}/objects")
     in_folder = list(folder.walk())
 
-    main_job.test_a_firm_comes_in_applies_answers_and_gets_its_decision(enter, staff, phones)
+    main_job.test_firm_registers_applies_answers_and_gets_its_decision(enter, staff, phones)
 
     upload = INPUTS["situasjonsplan.pdf"]()
     stored = store_from(site.store.address).get(content_key(hashlib.sha256(upload).hexdigest()))
@@ -103,7 +103,7 @@ def test_a_mailed_reply_reaches_the_case_through_dovecot(site: RealSite, enter: 
 def test_an_emergency_is_acknowledged_by_a_webhook_through_caddy(
     site: RealSite, enter: ENTER, staff: Staff
 ) -> None:
-    emergency.test_a_report_rings_the_person_on_call_who_takes_it_by_a_key(enter, staff, site.bed)
+    emergency.test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(enter, staff, site.bed)
 
 
 def test_the_doctor_passes_the_broker_the_store_and_the_fallback(site: RealSite) -> None:

@@ -1,1 +1,1 @@
-"""Rules, one module at a time, without a broker or a database."""
+"""Unit tests of single modules, without a broker or a database."""

@@ -1,1 +1,1 @@
-"""The chassis, without a broker or a database."""
+"""Unit tests of the chassis, without a broker or a database."""

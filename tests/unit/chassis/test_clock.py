@@ -1,4 +1,4 @@
-"""One clock, moved only in the sandbox."""
+"""The shared clock, which can be offset only in the sandbox."""
 
 from datetime import UTC, date, datetime, timedelta
 
@@ -20,7 +20,7 @@ def test_now_is_the_present_in_utc() -> None:
     assert told.utcoffset() == timedelta(0)
 
 
-def test_the_sandbox_may_live_a_day_ahead(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sandbox_clock_can_be_offset_by_a_day(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("ENVIRONMENT", "sandbox")
     monkeypatch.setenv("CLOCK_OFFSET", "86400")
     ahead = clock.now() - datetime.now(UTC)
@@ -60,7 +60,7 @@ def test_today_is_oslos_date_when_utc_is_still_on_yesterday(
     assert clock.today() == date(2023, 5, 17)
 
 
-def test_the_stopwatch_never_goes_back_and_knows_no_offset(
+def test_monotonic_clock_ignores_the_offset(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     start = clock.monotonic()

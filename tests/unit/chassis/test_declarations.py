@@ -1,4 +1,4 @@
-"""A service that is put together wrongly does not start."""
+"""Invalid service declarations fail at startup."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.chassis.transport.specs import operation_spec, service_class
 from services.documents.contract.operations import ListDocuments
 
 
-def test_an_operation_is_named_as_the_request_it_answers() -> None:
+def test_operation_must_be_named_after_its_request() -> None:
     def list_letters(_request: ListDocuments, _work: Work) -> Nothing:
         return Nothing()
 

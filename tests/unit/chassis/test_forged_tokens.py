@@ -1,4 +1,4 @@
-"""Forgeries of the service token: each is refused, and each was seen to work without its check."""
+"""Forged service tokens are refused, and are accepted once the relevant check is removed."""
 
 from __future__ import annotations
 
@@ -15,30 +15,30 @@ BELIEVABLE = [name for name, forgery in FORGERIES.items() if forgery.removed]
 
 @pytest.fixture
 def mint(tmp_path: Path) -> Mint:
-    """Two live keys."""
+    """Provide a token factory with two valid keys."""
     keys = [new_key("one"), new_key("two")]
     public = tmp_path / "public.json"
     public.write_text(json.dumps({"keys": [public_half(key) for key in keys]}))
     return Mint(keys, public)
 
 
-def test_what_the_forgers_change_is_right_before_they_change_it(mint: Mint) -> None:
+def test_unmodified_token_is_valid(mint: Mint) -> None:
     """Otherwise the refusals below would prove nothing."""
     assert TokenVerifier(str(mint.public)).verify(mint.right()) == STAFF
 
 
-def test_there_are_more_than_forty_and_no_two_are_alike(mint: Mint) -> None:
+def test_there_are_over_40_distinct_forgeries(mint: Mint) -> None:
     assert len({forgery.make(mint) for forgery in FORGERIES.values()}) == len(FORGERIES) > 40
 
 
 @pytest.mark.parametrize("name", FORGERIES)
-def test_it_proves_nobody(mint: Mint, name: str) -> None:
+def test_forgery_is_refused(mint: Mint, name: str) -> None:
     with pytest.raises(TokenRefused):
         TokenVerifier(str(mint.public)).verify(FORGERIES[name].make(mint))
 
 
 @pytest.mark.parametrize("name", BELIEVABLE)
-def test_without_its_check_it_would_go_through(
+def test_forgery_passes_without_its_checks(
     mint: Mint, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     token = FORGERIES[name].make(mint)
@@ -49,10 +49,9 @@ def test_without_its_check_it_would_go_through(
 
 
 @pytest.mark.parametrize("name", BELIEVABLE)
-def test_no_check_is_removed_that_did_not_stop_it(
+def test_each_listed_check_stops_the_forgery_alone(
     mint: Mint, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """With any one of the checks that stop it left in place, it is still refused."""
     token = FORGERIES[name].make(mint)
     for kept in FORGERIES[name].removed:
         with monkeypatch.context() as patch:

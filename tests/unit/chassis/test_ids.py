@@ -1,4 +1,4 @@
-"""Identifiers sort by age; secrets are long enough."""
+"""Identifiers sort by creation time, and secrets have a minimum length."""
 
 import re
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +18,7 @@ def test_an_id_is_a_uuid_of_version_7_in_32_hex_digits() -> None:
 
 
 def test_an_id_holds_the_instant_it_was_made(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(ids, "_ticks", ids._Ticks())  # other tests may have been in the future
+    monkeypatch.setattr(ids, "_ticks", ids._Ticks())  # other tests may have moved the clock forward
     milliseconds = UUID(ids.new_id()).int >> 80
     made_at = datetime.fromtimestamp(milliseconds / 1000, UTC)
     assert abs(made_at - datetime.now(UTC)) < timedelta(minutes=1)
@@ -43,12 +43,12 @@ def test_threads_never_share_an_id() -> None:
     assert len(set(made)) == len(made)
 
 
-def test_a_secret_holds_as_many_bytes_as_asked_and_goes_into_a_link() -> None:
+def test_secret_has_the_requested_length_and_is_url_safe() -> None:
     assert re.fullmatch(r"[A-Za-z0-9_-]{43}", ids.secret())
     assert re.fullmatch(r"[A-Za-z0-9_-]{22}", ids.secret(bytes=16))
     assert ids.secret() != ids.secret()
 
 
-def test_a_secret_that_could_be_guessed_is_refused() -> None:
+def test_short_secret_is_refused() -> None:
     with pytest.raises(ValueError, match="16 bytes"):
         ids.secret(bytes=15)

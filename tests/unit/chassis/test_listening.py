@@ -1,4 +1,4 @@
-"""One reaction may listen to several events of a kind."""
+"""One event handler can subscribe to several event types."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.chassis.transport.specs import ListenerSpec, declared
 
 
 class NoteEvent(Event):
-    """Something happened to a note."""
+    """Base class of the sample events."""
 
     aggregate_kind = "note"
     aggregate_field = "note_id"
@@ -20,34 +20,34 @@ class NoteEvent(Event):
 
 
 class NoteWritten(NoteEvent):
-    """It is new."""
+    """Sample event: a note was written."""
 
 
 class NoteRead(NoteEvent):
-    """Somebody looked."""
+    """Sample event: a note was read."""
 
 
 class NoteLost(NoteEvent):
-    """It is gone."""
+    """Sample event: a note was lost."""
 
 
 def follow(event: NoteEvent, work: Work) -> None:
-    """Never called here."""
+    """Handle several event types (declared only, never called)."""
 
 
 def on_note_lost(event: NoteLost, work: Work) -> None:
-    """Never called here."""
+    """Handle one event type (declared only, never called)."""
 
 
 class Notes:
-    """A table of contents."""
+    """A sample service declaration."""
 
     name = "notes"
     follow = listen(follow, NoteWritten, NoteRead, ahead=True)
     on_note_lost = listen(on_note_lost)
 
 
-def test_a_reaction_is_declared_and_bound_for_each_event_it_listens_to() -> None:
+def test_handler_is_declared_and_bound_for_each_event_type() -> None:
     expected = {
         (follow, NoteWritten, True),
         (follow, NoteRead, True),

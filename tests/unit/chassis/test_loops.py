@@ -1,4 +1,4 @@
-"""Loops that take from one table: one polls, the others sleep until woken."""
+"""Worker loops that share a table: one polls while the others sleep until woken."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ LONGEST_SECONDS = 20
 
 
 def idle_loops(pool: Pool) -> list[Loop]:
-    """Three loops that are idle; the first is the poller."""
+    """Create three idle loops, of which the first is the poller."""
     loops = [Loop("at-rest", EVERY, lambda: 0, pool) for _ in range(3)]
     assert [pool.join(loop) for loop in loops] == [True, False, False]
     return loops
 
 
 def interrupted(loops: list[Loop]) -> list[bool]:
-    """Which of them had its sleep interrupted."""
+    """Return for each loop whether it was woken."""
     return [loop._signal.ready() for loop in loops]
 
 
@@ -44,7 +44,7 @@ def test_the_poller_stays_when_another_is_woken() -> None:
     assert pool.join(loops[2]) is False
 
 
-def test_whoever_comes_back_first_polls_when_all_were_at_work() -> None:
+def test_first_loop_to_become_idle_is_the_poller() -> None:
     pool = Pool()
     loops = idle_loops(pool)
     for loop in loops:
@@ -53,7 +53,7 @@ def test_whoever_comes_back_first_polls_when_all_were_at_work() -> None:
 
 
 class Crew:
-    """Three loops of one pool, which hold on to what they take until let go."""
+    """Three loops in one pool, each blocking on its job until released."""
 
     def __init__(self) -> None:
         self.waiting = 0
@@ -63,7 +63,7 @@ class Crew:
         self.threads = [eventlet.spawn(loop.run) for loop in self.loops]
 
     def once(self) -> int:
-        """A round."""
+        """Take one job, if there is any, and block until released."""
         if not self.waiting:
             return 0
         self.waiting -= 1
@@ -72,7 +72,7 @@ class Crew:
         return 1
 
     def stop(self) -> None:
-        """End all of them."""
+        """Stop all the loops."""
         for loop in self.loops:
             loop.stop()
             self.let_go.release()
@@ -82,14 +82,14 @@ class Crew:
 
 @pytest.fixture
 def crew() -> Iterator[Crew]:
-    """At work; whoever waits for it in vain fails."""
+    """Provide running loops, with a timeout that fails a blocked test."""
     made = Crew()
     with eventlet.Timeout(LONGEST_SECONDS):
         yield made
         made.stop()
 
 
-def test_by_the_clock_alone_each_of_them_comes_to_work(crew: Crew) -> None:
+def test_polling_alone_puts_every_loop_to_work(crew: Crew) -> None:
     for _ in crew.loops:
         crew.waiting = 1
         crew.taken.acquire()
@@ -99,7 +99,7 @@ def test_by_the_clock_alone_each_of_them_comes_to_work(crew: Crew) -> None:
     assert crew.waiting == 0
 
 
-def test_a_loop_with_a_pace_rests_after_a_round_though_there_is_more_to_do() -> None:
+def test_paced_loop_sleeps_between_rounds_despite_a_backlog() -> None:
     rounds: list[int] = []
 
     def once() -> int:
@@ -117,7 +117,7 @@ def test_a_loop_with_a_pace_rests_after_a_round_though_there_is_more_to_do() -> 
 
 
 @pytest.mark.parametrize(("calls_end_at", "second_round_at"), [(0, 1), (2.5, 4), (100, 6)])
-def test_a_loop_that_yields_waits_for_a_pause_in_the_calls_but_not_for_ever(
+def test_yielding_loop_waits_a_bounded_time_for_a_pause_in_calls(
     monkeypatch: pytest.MonkeyPatch, calls_end_at: float, second_round_at: float
 ) -> None:
     now, rounds = [0.0], []

@@ -1,4 +1,4 @@
-"""Names and shapes on the wire."""
+"""Wire names and serialisation of messages."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def test_a_request_knows_its_service_its_operation_and_its_reply() -> None:
     assert RequestInformation.mutates
 
 
-def test_an_event_knows_its_type_and_who_tells_it() -> None:
+def test_event_knows_its_type_and_publisher() -> None:
     assert DecisionRecorded.type_name() == "decision_recorded.v1"
     assert DecisionRecorded.publisher() == "cases"
 
@@ -41,9 +41,9 @@ def test_a_rejected_value_is_not_repeated() -> None:
     assert "marker-91c2" not in str(caught.value)
 
 
-def test_a_refusal_travels_with_code_facts_and_fields() -> None:
+def test_refusal_serialises_its_code_facts_and_fields() -> None:
     class TooDeep(Refusal):
-        """A trench."""
+        """A sample domain error."""
 
         kind = "invalid"
 

@@ -1,4 +1,4 @@
-"""A broker that comes back at another address is found there at once."""
+"""DNS results are not cached, so a broker that changes address is found immediately."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ print(found())
 """
 
 
-def test_where_a_name_leads_is_asked_anew() -> None:
-    """eventlet patches its whole process, so it gets one of its own."""
+def test_host_name_is_resolved_again() -> None:
+    """Runs in a subprocess, because eventlet monkey-patches the whole process."""
     done = subprocess.run(
         [sys.executable, "-W", "ignore", "-c", PROGRAM], capture_output=True, text=True, check=True
     )

@@ -1,4 +1,4 @@
-"""Password hashing leaves the event loop two at a time, with fifty waiting at most."""
+"""Password hashing runs off the event loop, two at a time, with at most 50 waiting."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def _fresh() -> Iterator[None]:
 
 
 class Work:
-    """Hashing that takes until it is told to end."""
+    """A fake hashing job that blocks until released."""
 
     def __init__(self) -> None:
         self.go = threading.Event()
@@ -46,7 +46,7 @@ class Work:
             self.said.append("done")
 
 
-def test_of_two_hundred_two_work_fifty_wait_at_most_and_the_rest_are_told() -> None:
+def test_of_200_jobs_two_run_50_wait_and_the_rest_are_refused() -> None:
     work = Work()
     people = [threading.Thread(target=work.ask) for _ in range(200)]
     for person in people:

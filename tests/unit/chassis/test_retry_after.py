@@ -1,4 +1,4 @@
-"""`Retry-After` in both of its forms, and what is neither."""
+"""Parsing of `Retry-After` as seconds, as a date, and when invalid."""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ from services.chassis.settings import settings
 
 @pytest.fixture
 def private_key(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Notify's key; its public half is in the settings."""
+    """Provide notify's private key file, with the public key in the settings."""
     key = PrivateKey.generate()
     (tmp_path / "private").write_bytes(key.encode(Base64Encoder))
     (tmp_path / "public").write_bytes(key.public_key.encode(Base64Encoder))
@@ -29,7 +29,7 @@ def test_a_sealed_code_is_read_with_the_private_key(private_key: Path) -> None:
     assert unseal(seal("482915"), str(private_key)) == "482915"
 
 
-def test_a_sealed_code_does_not_show(private_key: Path) -> None:
+def test_sealed_code_is_opaque_and_randomised(private_key: Path) -> None:
     assert "482915" not in seal("482915")
     assert seal("482915") != seal("482915")
 

@@ -1,4 +1,4 @@
-"""A broker that takes a connection and then says nothing does not keep a service waiting."""
+"""Consumer setup times out when the broker accepts a connection and then stops responding."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.chassis.transport.raw_consumer import ConsumerSetupTimeout, RawQue
 
 
 class Connection:
-    """Made at once; its broker answers nothing more."""
+    """A fake connection that opens immediately and then never responds."""
 
     dropped = False
 
@@ -23,19 +23,19 @@ class Connection:
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Released."""
+        """Do nothing: there is nothing to release."""
 
     def ensure_connection(self, *_: Any, **__: Any) -> None:
-        """It is there."""
+        """Do nothing: the fake is always connected."""
 
     def collect(self) -> None:
-        """Dropped without a goodbye."""
+        """Record that the connection was dropped without a close handshake."""
         self.dropped = True
 
 
 @pytest.fixture
 def connection(monkeypatch: pytest.MonkeyPatch) -> Connection:
-    """What the consumer connects by; five hundredths of a second are long here."""
+    """Give the consumer a fake connection and a setup timeout of 50 ms."""
     made = Connection()
     monkeypatch.setattr(raw_consumer, "SETUP_TIMEOUT_SECONDS", 0.05)
     monkeypatch.setattr(RawQueueConsumer, "create_connection", lambda _: made)
@@ -45,12 +45,12 @@ def connection(monkeypatch: pytest.MonkeyPatch) -> Connection:
 
 @contextmanager
 def patience() -> Any:
-    """The test ends whatever happens."""
+    """Fail the test if the block takes more than 20 seconds."""
     with eventlet.Timeout(20, AssertionError("waits for ever")):
         yield
 
 
-def test_setting_up_is_given_up(connection: Connection) -> None:
+def test_setup_times_out(connection: Connection) -> None:
     with (
         patience(),
         pytest.raises(ConsumerSetupTimeout),
@@ -60,7 +60,7 @@ def test_setting_up_is_given_up(connection: Connection) -> None:
     assert connection.dropped
 
 
-def test_a_consumer_that_is_ready_waits_for_messages_as_long_as_it_takes(
+def test_timeout_does_not_apply_once_the_consumer_is_ready(
     connection: Connection,
 ) -> None:
     consumer = RawQueueConsumer()
@@ -71,7 +71,7 @@ def test_a_consumer_that_is_ready_waits_for_messages_as_long_as_it_takes(
     assert not connection.dropped
 
 
-def test_kombus_loop_takes_it_for_a_lost_connection_and_begins_anew() -> None:
+def test_kombu_treats_the_timeout_as_a_connection_error() -> None:
     assert issubclass(
         ConsumerSetupTimeout, kombu.connection.Connection("amqp://").connection_errors
     )

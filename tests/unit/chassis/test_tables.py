@@ -88,7 +88,7 @@ def test_cells_are_normalised_and_unwrapped() -> None:
         ("Kari; Kum;1\n", "cells"),
     ],
 )
-def test_a_row_that_would_be_misread_is_named(rows: str, why: str) -> None:
+def test_ambiguous_row_is_refused_with_its_line_number(rows: str, why: str) -> None:
     assert refusal(f"Navn;Nr\n{rows}".encode()).facts == {"why": why, "line": 2}
 
 

@@ -1,4 +1,4 @@
-"""What nobody sees in a text is not kept: it could make one name look like another."""
+"""Invisible characters are removed from text fields, since they can disguise a name."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ UNSEEN = "\u200b"
 
 
 class Written(Message):
-    """A contract like those that use them."""
+    """A sample message that uses the text field types."""
 
     name: Annotated[str, Field(min_length=2, max_length=6), OneLine]
     text: Annotated[str, Field(max_length=20), Lines] = ""
@@ -30,25 +30,25 @@ class Written(Message):
         ("\u00a0Rør\u2028AS ", "Rør AS"),
     ],
 )
-def test_a_name_is_one_line_of_what_is_seen(written: str, kept: str) -> None:
+def test_name_is_reduced_to_one_line_of_visible_characters(written: str, kept: str) -> None:
     name = Annotated[str, OneLine]
     made = type("Named", (Message,), {"__annotations__": {"name": name}})
     assert made.model_validate({"name": written}).name == kept
 
 
-def test_lines_stay_and_what_is_not_seen_goes() -> None:
+def test_line_breaks_are_preserved_and_invisible_characters_removed() -> None:
     text = f"Først.\r\n\r\nSå\tda.{TURNED}\0"
     assert Written(name="Kari", text=text).text == "Først.\n\nSå da."
 
 
-def test_limits_count_what_is_left() -> None:
+def test_length_limits_apply_after_cleaning() -> None:
     assert Written(name=f"Kari{UNSEEN * 20}").name == "Kari"
     with pytest.raises(ValidationError) as refused:
         Written(name=UNSEEN * 3)
     assert refused.value.errors()[0]["type"] == "string_too_short"
 
 
-def test_what_is_no_text_is_refused_as_such() -> None:
+def test_non_string_is_a_type_error() -> None:
     with pytest.raises(ValidationError) as refused:
         Written.model_validate({"name": 12})
     assert refused.value.errors()[0]["type"] == "string_type"

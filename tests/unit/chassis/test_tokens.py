@@ -1,4 +1,4 @@
-"""Service tokens: only a fresh token of our own proves a caller."""
+"""Signing and verification of service tokens, including expiry and key rotation."""
 
 from __future__ import annotations
 
@@ -17,38 +17,38 @@ ACTOR = Actor(audience="operator", user_id="u1", name="Siri", roles=frozenset({"
 
 
 class Keys:
-    """Both key files."""
+    """The private and public key files."""
 
     def __init__(self, folder: Path) -> None:
         self.private, self.public = folder / "private.json", folder / "public.json"
         self.hold(new_key("one"))
 
     def hold(self, *keys: dict[str, Any]) -> None:
-        """Replace what the files hold; the first key signs."""
+        """Replace the keys in both files. The first key signs."""
         self.keys = list(keys)
         self.private.write_text(json.dumps({"keys": self.keys}))
         self.public.write_text(json.dumps({"keys": [public_half(key) for key in keys]}))
 
     def signer(self) -> TokenSigner:
-        """Identity's."""
+        """Return a signer, as identity uses."""
         return TokenSigner(str(self.private))
 
     def verifier(self) -> TokenVerifier:
-        """Everybody's."""
+        """Return a verifier, as every service uses."""
         return TokenVerifier(str(self.public))
 
 
 @pytest.fixture
 def keys(tmp_path: Path) -> Keys:
-    """One live key."""
+    """Provide key files with one key."""
     return Keys(tmp_path)
 
 
-def test_a_fresh_token_proves_the_actor(keys: Keys) -> None:
+def test_fresh_token_yields_the_actor(keys: Keys) -> None:
     assert keys.verifier().verify(keys.signer().sign(ACTOR)) == ACTOR
 
 
-def test_one_that_was_verified_is_refused_when_its_time_is_over(
+def test_previously_verified_token_is_refused_after_expiry(
     keys: Keys, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     token, verifier = keys.signer().sign(ACTOR), keys.verifier()
@@ -64,7 +64,7 @@ def test_a_public_actor_is_not_signed_for(keys: Keys) -> None:
         keys.signer().sign(Actor())
 
 
-def test_a_new_key_is_read_when_first_seen_and_the_old_one_lives_on(
+def test_new_key_is_loaded_on_demand_and_the_old_one_stays_valid(
     keys: Keys, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     moment = [0.0]
@@ -78,14 +78,14 @@ def test_a_new_key_is_read_when_first_seen_and_the_old_one_lives_on(
     assert verifier.verify(old_token) == ACTOR
 
 
-def test_a_removed_key_proves_nobody_to_a_new_process(keys: Keys) -> None:
+def test_removed_key_is_refused_by_a_new_verifier(keys: Keys) -> None:
     token = keys.signer().sign(ACTOR)
     keys.hold(new_key("two"))
     with pytest.raises(TokenRefused):
         keys.verifier().verify(token)
 
 
-def test_unknown_names_cause_one_reread_a_second(
+def test_unknown_key_ids_cause_at_most_one_reread_a_second(
     keys: Keys, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     moment, reads = [0.0], []

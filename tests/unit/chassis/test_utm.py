@@ -1,4 +1,4 @@
-"""Points whose coordinates in both systems are published or follow from the definition."""
+"""Map projections, checked against published or defined coordinates."""
 
 from __future__ import annotations
 
@@ -31,14 +31,14 @@ def test_the_zone_is_symmetric_about_its_meridian() -> None:
     ("epsg", "lat", "lon"),
     [(25832, 60.39, 5.32), (25833, 69.65, 18.95), (25835, 70.1, 29.0), (5110, 59.91, 10.75)],
 )
-def test_there_and_back(epsg: int, lat: float, lon: float) -> None:
+def test_projection_round_trips(epsg: int, lat: float, lon: float) -> None:
     plane = projection(epsg)
     assert plane is not None
     assert plane.to_degrees(*plane.to_plane(lat, lon)) == pytest.approx((lat, lon), abs=1e-8)
 
 
-def test_zones_begin_where_they_are_defined() -> None:
-    """EPSG:25833 and EPSG:5110, by their parameters."""
+def test_zone_origins_match_their_definitions() -> None:
+    """The expected values are the parameters of EPSG:25833 and EPSG:5110."""
     assert utm(33).to_plane(0, 15) == pytest.approx((500_000, 0))
     assert ntm(10).to_plane(58, 10.5) == pytest.approx((100_000, 1_000_000))
     assert projection(4326) is None

@@ -1,4 +1,4 @@
-"""As many loops are woken as there is work for, not all: each that wakes queries the database."""
+"""Only as many workers are woken as there are jobs, because each one queries the database."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.support.waiting import Worker
 
 
 def registered(*workers: Worker) -> str:
-    """The name they are woken by."""
+    """Register the workers and return their wake-up name."""
     name = f"{os.getpid()}-{seeded.word()}"
     for worker in workers:
         on_wake(name, worker)
@@ -37,7 +37,7 @@ def test_idle_workers_are_woken_and_all_when_too_few_are_idle(
     assert [worker.woken.is_set() for worker in workers] == woken
 
 
-def test_one_worker_is_woken_when_the_time_has_come() -> None:
+def test_wake_later_wakes_one_worker_after_the_delay() -> None:
     first, second = Worker(), Worker()
     wake_later(registered(first, second), 0.05)
     assert first.is_idle

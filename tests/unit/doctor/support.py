@@ -9,7 +9,7 @@ from deploy.doctor.runner import run_check
 
 
 def doctor(name, environment, phone=""):
-    """The check's state and its advice in English, for one process with `environment`."""
+    """Run a check for one process and return its state and English advice."""
     [check] = [each for each in CHECKS if each.name == name]
     result = run_check(replace(check, processes=("one",)), {"one": environment}, phone)
     return result.state, "\n".join(advice["en"] for advice in result.advice)

@@ -59,7 +59,7 @@ def test_an_invalid_setting_is_named_without_its_value():
     assert "hunter2" not in result.model_dump_json()
 
 
-def test_nobody_is_called_without_a_number():
+def test_no_test_call_is_made_without_a_phone_number():
     assert diagnose([replace(DATABASE, needs_phone=True)], {}).checks == []
 
 

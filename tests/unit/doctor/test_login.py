@@ -30,7 +30,7 @@ def canned():
 
 @pytest.fixture
 def entra(canned):
-    """Put up Entra ID's responses and return their issuer."""
+    """Stub Entra ID's responses and return the issuer."""
     issuer = canned.url.replace("localhost", "127.0.0.1")
     description = {
         "issuer": issuer,
@@ -64,7 +64,7 @@ def check(at, /, settings=None, **changes):
     return state, advice
 
 
-def test_without_a_provider_it_is_skipped():
+def test_check_is_skipped_without_a_provider():
     assert doctor("login", {})[0] == "skipped"
 
 

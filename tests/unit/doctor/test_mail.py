@@ -18,7 +18,11 @@ from tests.unit.sandbox.outside import Sandbox
 
 
 def planted(servers, changes):
-    """`INBOX.port` changes a key of a JSON setting. A port may be named, as in `servers.ports`."""
+    """Return the mail servers' environment with `changes` applied.
+
+    A name such as `INBOX.port` changes one key of a JSON setting. A port may be given by its name
+    in `servers.ports`.
+    """
     environment = servers.environment(oauth=any(name.startswith("MAIL_OAUTH") for name in changes))
     ports = {**servers.ports, "closed": free_port()}
     for name, given in changes.items():

@@ -1,4 +1,4 @@
-"""The store check, against a folder and against S3's documented error answers."""
+"""The object store check, against a folder and S3's documented error responses."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ def advice(monkeypatch):
     return check
 
 
-def test_a_folder_passes_and_keeps_no_file(tmp_path):
+def test_folder_passes_and_no_file_is_left_behind(tmp_path):
     assert doctor("store", {"OBJECT_STORE": f"folder:{tmp_path}"}) == ("ok", "")
     assert [path for path in tmp_path.rglob("*") if path.is_file()] == []
 
 
-def test_the_old_store_of_a_move_is_checked_too(advice, tmp_path):
+def test_former_store_of_a_migration_is_checked_too(advice, tmp_path):
     (tmp_path / "file").touch()
     found = advice(f"folder:{tmp_path}/new then folder:{tmp_path}/file/old")
     assert f"folder:{tmp_path}/file/old cannot be opened" in found
@@ -47,7 +47,7 @@ def test_a_malformed_address_is_not_printed(advice):
         ([THERE, THERE, (500, "InternalError")], "gives no usable answer"),
     ],
 )
-def test_a_refusal_is_named(advice, answers, named):
+def test_s3_error_is_named(advice, answers, named):
     with s3_answering(*answers) as address:
         found = advice(address)
     assert named in found

@@ -1,1 +1,1 @@
-"""Pure rules of documents, inspection of files, and letters."""
+"""Unit tests of the documents service: domain rules, file inspection and letters."""

@@ -1,4 +1,4 @@
-"""A file through the inspection as the inspector does it, without the books it keeps."""
+"""Helpers that run the isolated inspection without the database."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.documents.inspection.subject import Rejected, Subject
 
 
 def verdict(filename: str, content: bytes, format: str | None = None) -> str:
-    """`accepted` or the reason. Raises InspectionFailed when there is none."""
+    """Return `accepted` or the rejection reason. Raises InspectionFailed without a verdict."""
     with tempfile.TemporaryFile() as file:
         file.write(content)
         file.flush()
@@ -25,7 +25,7 @@ def verdict(filename: str, content: bytes, format: str | None = None) -> str:
 
 
 def end_servers() -> None:
-    """Those a test leaves behind."""
+    """Stop the idle fork servers that a test left running."""
     while not isolation.idle.empty():
         isolation.idle.get().close()
 

@@ -1,4 +1,4 @@
-"""What the letters of one made-up case say."""
+"""Sample letter data for one fictitious case."""
 
 from __future__ import annotations
 
@@ -80,4 +80,4 @@ LETTERS: dict[LetterKind, dict[str, Any]] = {
         "reason": "Kartet kom ikke.\n\nVi har minnet om det.",
     },
 }
-"""One of each kind, as a job keeps it."""
+"""The data for each kind of letter, as stored in its job."""

@@ -1,4 +1,4 @@
-"""Files of each format, small and readable, and files that pretend."""
+"""Small valid files of each format, and files disguised as another format."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ GMI, GEOJSON = surveys.gmi().encode(), surveys.geojson().encode()
 DXF = b"  0\nSECTION\n  2\nHEADER\n  0\nENDSEC\n  0\nEOF\n"
 DWG = b"AC1032\x00\x00\x00\x00\x00\x00" + bytes(512)
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-"""How an object begins that was put into an Office file, and a file of an old Office program."""
+"""The signature of embedded OLE objects and of legacy Office files."""
 HTML = b"<!DOCTYPE html><html><body><script>alert(1)</script></body></html>"
 
 
@@ -40,19 +40,19 @@ def _box(name: bytes, content: bytes) -> bytes:
 
 
 def heic(*sizes: tuple[int, int]) -> bytes:
-    """The boxes in front of HEIC pictures of those sizes; the pictures themselves are noise."""
+    """Build HEIC headers for pictures of these sizes, without valid image data."""
     ispe = [_box(b"ispe", struct.pack(">III", 0, *size)) for size in sizes or [(4032, 3024)]]
     meta = _box(b"meta", bytes(4) + _box(b"iprp", _box(b"ipco", b"".join(ispe))))
     return _box(b"ftyp", b"heic\x00\x00\x00\x00mif1heic") + meta + _box(b"mdat", bytes(64))
 
 
 def mp4() -> bytes:
-    """The boxes of a film without pictures."""
+    """Build an MP4 container without frames."""
     return _box(b"ftyp", b"isom\x00\x00\x02\x00isomiso2mp41") + _box(b"mdat", bytes(128))
 
 
 def picture(format: str, width: int = 64, height: int = 48) -> bytes:
-    """A grey picture."""
+    """Build a grey image."""
     out = io.BytesIO()
     Image.new("L", (width, height), 128).save(out, format)
     return out.getvalue()
@@ -60,7 +60,7 @@ def picture(format: str, width: int = 64, height: int = 48) -> bytes:
 
 @lru_cache(maxsize=1)
 def locked_pdf() -> bytes:
-    """A PDF that opens with a password only."""
+    """Build a password-protected PDF."""
     writer = PdfWriter(clone_from=PdfReader(io.BytesIO(oversized(2048))))
     writer.encrypt("hemmelig", algorithm="AES-128")
     out = io.BytesIO()
@@ -69,7 +69,7 @@ def locked_pdf() -> bytes:
 
 
 def archive() -> bytes:
-    """A ZIP."""
+    """Build a ZIP archive."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w") as packed:
         packed.writestr("innhold.txt", "x")
@@ -77,12 +77,12 @@ def archive() -> bytes:
 
 
 def with_object(content: bytes) -> bytes:
-    """A text document with that put into it."""
+    """Build a DOCX with `content` as an embedded object."""
     return office.docx("Se vedlegget.", beside={"word/embeddings/oleObject1.bin": content})
 
 
 def _listed_with(at: int, said: bytes) -> bytes:
-    """A text document whose list of parts says that, so far into the line of the first."""
+    """Build a DOCX whose first central directory entry has `said` at offset `at`."""
     content = bytearray(office.docx("x"))
     start = content.index(b"PK\x01\x02") + at
     content[start : start + len(said)] = said
@@ -90,7 +90,7 @@ def _listed_with(at: int, said: bytes) -> bytes:
 
 
 def _wide(text: str) -> bytes:
-    """As names stand in an object."""
+    """Encode as UTF-16LE, like names in an OLE object."""
     return text.encode("utf-16-le")
 
 
@@ -220,4 +220,4 @@ TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
     "a name without extension": ("situasjonsplan", oversized(2048), "type_not_allowed"),
     "an extension nobody takes": ("a.exe", exe_named_pdf(), "type_not_allowed"),
 }
-"""What a file is -> its name, its bytes, and the reason it is rejected for."""
+"""Disguised files: description -> file name, content and expected rejection reason."""

@@ -1,1 +1,1 @@
-"""The gateway's own concerns, without servers: hosts, proofs, sizes, problems, files, streams."""
+"""Unit tests of the gateway, with a fake RPC client in place of the services."""

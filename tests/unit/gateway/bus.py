@@ -1,4 +1,4 @@
-"""A bus that answers as a test tells it; what the services themselves do is tested elsewhere."""
+"""A fake RPC client with replies configured by the test."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.support import seeded
 
 @dataclass(frozen=True)
 class Asked:
-    """One call as it went out."""
+    """A recorded RPC call."""
 
     request: Any
     token: str
@@ -28,7 +28,7 @@ class Asked:
 
 
 class Bus:
-    """Shaped like the RPC client; what no answer was given for is unavailable."""
+    """A fake RPC client. A request without a configured reply fails as unavailable."""
 
     connected = True
 
@@ -40,22 +40,22 @@ class Bus:
         self._listeners: list[Callable[[Envelope], None]] = []
 
     async def start(self) -> None:
-        """Nothing to connect to."""
+        """Do nothing: the fake has no connection."""
 
     async def stop(self) -> None:
-        """Nothing to close."""
+        """Do nothing: the fake has no connection."""
 
     def events(self, on_event: Callable[[Envelope], None]) -> None:
         self._listeners.append(on_event)
 
     def peers(self, callback: Callable[[bytes], None]) -> None:
-        """There are no other gateways."""
+        """Do nothing: there are no other gateways."""
 
     def publish_to_peers(self, body: bytes) -> None:
-        """As above."""
+        """Do nothing: there are no other gateways."""
 
     def answer(self, request: type, answer: Any) -> None:
-        """A reply, an exception, or a function of the request that gives either."""
+        """Configure a reply, an exception, or a function of the request that returns either."""
         self._answers[request] = answer
 
     def open_session(self, secret: str, actor: Actor, portal: Portal = "contractor") -> None:
@@ -68,11 +68,11 @@ class Bus:
         del self._sessions[secret]
 
     def of(self, request: type) -> list[Asked]:
-        """Every call of that sort."""
+        """Return the recorded calls of this request type."""
         return [asked for asked in self.asked if type(asked.request) is request]
 
     def tell(self, event: Event, utility: str = "fjordby", sequence: int = 1) -> None:
-        """As a service would."""
+        """Deliver an event to the listeners, as if a service had published it."""
         envelope = Envelope(
             id=seeded.identifier(),
             type=event.type_name(),

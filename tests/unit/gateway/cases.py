@@ -1,4 +1,4 @@
-"""A case as the services tell of it, for its page."""
+"""Fake service replies for rendering a case page."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from services.chassis import clock
 from tests.unit.gateway.bus import Bus
 
 WEEKS = 5
-"""What the case type gives to answer a letter."""
+"""The case type's deadline for answering a deficiency letter."""
 WORDS = {"nb": "Melding", "nn": "Melding", "en": "Notice"}
 
 
 def show_case(
     bus: Bus, *timeline: TimelineEntry, fields: Sequence[FieldView] = (), **changes: Any
 ) -> CaseView:
-    """A case that is being handled, unless the changes say otherwise; its form has one step.
+    """Stub a case with a one-step form, in progress unless `changes` overrides that.
 
-    Forms are kept by type: a case with fields has a type of its own.
+    Forms are cached by case type, so a case with fields needs its own type.
     """
     nothing = dict.fromkeys(
         ("zone", "caseworker", "expected_by", "due_at", "received_at", "complete_at",

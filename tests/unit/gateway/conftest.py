@@ -1,4 +1,4 @@
-"""The whole application on a bus that answers as told."""
+"""Fixtures that run the gateway application on a fake RPC client."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ VESTVIK = UtilityView(
     contractor_url="http://vestvik.localhost:8000",
     operator_url="http://operator.vestvik.localhost:8000",
 )
-"""A second utility, at addresses of its own."""
+"""A second utility with its own host names."""
 
 
 NOBODY_THERE = "http://127.0.0.1:9"
 _described: dict[str, dict[str, Any]] = {}
-"""The description of the API: the same for each application here, and seconds to make."""
+"""Cache of the OpenAPI document, which takes seconds to build and is the same in every test."""
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""Made-up callers, and the headers their clients send."""
+"""Test users and their request headers."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ REGISTRAR = SIGRID.model_copy(
 
 
 def by_token(secret: str) -> dict[str, str]:
-    """An API client."""
+    """Return the headers of an API client."""
     return {"Authorization": f"Bearer {secret}"}
 
 
 def by_cookie(secret: str, *, csrf: bool = True) -> dict[str, str]:
-    """A browser; with `csrf`, our own page in it."""
+    """Return the headers of a browser, with a valid CSRF token if `csrf` is set."""
     headers = {"Cookie": f"__Host-session={secret}"}
     return headers | ({"X-CSRF-Token": csrf_token(secret)} if csrf else {})

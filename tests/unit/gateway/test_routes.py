@@ -1,4 +1,4 @@
-"""Every route says who may use it; what strangers may do is this list and no more."""
+"""Every route declares its audience, and only the listed routes allow anonymous access."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from gateway.platform.session.access import Access, access_of
 pytestmark = pytest.mark.anyio
 
 OPEN_TO_STRANGERS = {
-    "GET /api/v1/calendar.ics",  # the secret in the address is the proof
+    "GET /api/v1/calendar.ics",  # authenticated by the secret in the URL
     "GET /api/v1/catalogue",
     "GET /api/v1/catalogue/{code}",
     "GET /api/v1/contacts",
@@ -63,7 +63,7 @@ OPEN_TO_STRANGERS = {
     "POST /api/v1/sessions/current/factor/options",
     "POST /api/v1/sessions/current/factor/resend",
     "POST /api/v1/news-subscriptions",
-    "POST /api/v1/news-subscriptions/{secret}/confirm",  # the secret from the mail is the proof
+    "POST /api/v1/news-subscriptions/{secret}/confirm",  # authenticated by the emailed secret
     "DELETE /api/v1/news-subscriptions/{secret}",
     "GET /api/v1/status",
     "POST /api/v1/issues",
@@ -74,13 +74,13 @@ OPEN_TO_STRANGERS = {
     "POST /api/v1/password-resets/{token}",
     "POST /api/v1/sessions/current/mobile",
     "POST /api/v1/sessions/current/mobile/confirm",
-    "PUT /api/v1/uploads/{upload_id}/parts/{number}",  # the address itself is signed
+    "PUT /api/v1/uploads/{upload_id}/parts/{number}",  # the URL is signed
 }
 PROBES = {"/healthz", "/readyz"}
 
 
 def api_routes(app: FastAPI) -> Iterator[tuple[str, APIRoute]]:
-    """Every route of the API by method and path."""
+    """Yield every API route with its method and path."""
     for context in iter_route_contexts(app.routes):
         route = context.original_route
         if isinstance(route, APIRoute) and route.path.startswith("/api/"):
@@ -93,7 +93,7 @@ async def test_every_route_of_the_api_names_one_audience(app: FastAPI) -> None:
     assert unclear == []
 
 
-async def test_strangers_may_do_only_what_is_listed(app: FastAPI) -> None:
+async def test_only_listed_routes_allow_anonymous_access(app: FastAPI) -> None:
     open_routes = {
         name
         for name, route in api_routes(app)
@@ -110,7 +110,7 @@ async def test_operator_routes_are_on_the_operator_portal_only(app: FastAPI) -> 
             ), name
 
 
-async def test_every_webhook_wants_a_signature(app: FastAPI) -> None:
+async def test_every_webhook_requires_a_signature(app: FastAPI) -> None:
     hooks = [
         context.original_route
         for context in iter_route_contexts(app.routes)
@@ -123,7 +123,7 @@ async def test_every_webhook_wants_a_signature(app: FastAPI) -> None:
         assert proofs & {inner.call for inner in hook.dependant.dependencies}, hook.path
 
 
-async def test_a_stranger_gets_401_wherever_a_session_is_needed(
+async def test_anonymous_client_gets_401_on_protected_routes(
     app: FastAPI, client: AsyncClient, staff_client: AsyncClient
 ) -> None:
     for name, route in api_routes(app):
@@ -138,7 +138,7 @@ async def test_a_stranger_gets_401_wherever_a_session_is_needed(
         assert (name, answer.status_code) == (name, 401)
 
 
-async def test_the_description_is_complete(client: AsyncClient, app: FastAPI) -> None:
+async def test_openapi_document_is_complete(client: AsyncClient, app: FastAPI) -> None:
     document = (await client.get(ADDRESS)).json()
     assert document == openapi(app)
     assert document["openapi"] == "3.1.0"
@@ -160,5 +160,5 @@ async def test_the_description_is_complete(client: AsyncClient, app: FastAPI) ->
 
 
 @pytest.mark.parametrize("path", ["/api/v1", "/api/v1/", "/api", "//", "/tull"])
-async def test_what_begins_like_no_route_is_not_there(client: AsyncClient, path: str) -> None:
+async def test_unknown_path_prefix_returns_404(client: AsyncClient, path: str) -> None:
     assert (await client.get(f"http://localhost:8000{path}")).status_code == 404

@@ -1,4 +1,4 @@
-"""What the gateway refuses to start with."""
+"""Validation of the gateway's settings."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def test_a_proxy_is_an_address_or_a_network(proxies: str) -> None:
         GatewaySettings(environment="sandbox", trusted_proxies=proxies)
 
 
-def test_pictures_may_come_from_the_tile_service_and_from_nowhere_else() -> None:
+def test_csp_allows_external_images_only_from_the_tile_service() -> None:
     url = "https://tiles.example:8443/topo/{z}/{y}/{x}.png"
     tiles = TileService(url=url, credit="Kartverket")
     assert tiles.origin == "https://tiles.example:8443"
@@ -38,6 +38,6 @@ def test_pictures_may_come_from_the_tile_service_and_from_nowhere_else() -> None
         "data:{z}{x}{y}",
     ],
 )
-def test_a_tile_service_has_an_address_for_every_tile(url: str) -> None:
+def test_tile_url_requires_the_tile_placeholders(url: str) -> None:
     with pytest.raises(ValidationError):
         TileService(url=url)

@@ -1,4 +1,4 @@
-"""An instance that was never started."""
+"""Fixtures for a local instance that is never started."""
 
 from pathlib import Path
 

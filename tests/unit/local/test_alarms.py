@@ -1,4 +1,4 @@
-"""Alarms sound when they should, have a page each, and ask for numbers that are told."""
+"""Prometheus alerts fire on time, have a runbook page, and use exported metrics."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ PROMETHEUS, RUNBOOK = ROOT / "deploy" / "prometheus", ROOT / "deploy" / "runbook
 GROUPS: list[Any] = yaml.safe_load((PROMETHEUS / "alerts.yml").read_text())["groups"]
 RULES = {rule["alert"]: rule for group in GROUPS for rule in group["rules"]}
 FROM_OTHERS = ("up", "ALERTS", "process_", "rabbitmq_")
-"""Told by Prometheus itself, its library for Python, and the broker."""
+"""Metric prefixes exported by Prometheus, its Python client and RabbitMQ."""
 
 
 class Case(NamedTuple):
-    """Numbers by the minute, the minute until which all is quiet, and the one when it sounds."""
+    """An alert test: series by minute, the last quiet minute, and the minute it fires."""
 
     series: dict[str, str]
     quiet: int
@@ -129,7 +129,7 @@ CASES = {
 
 
 def checked(name: str, case: Case) -> dict[str, Any]:
-    """The case as `promtool` takes it."""
+    """Convert the case to a `promtool` test."""
     rule = RULES[name]
     summary = re.sub(
         r"{{ \$labels\.(\w+) }}",
@@ -151,7 +151,7 @@ def checked(name: str, case: Case) -> dict[str, Any]:
 
 
 @pytest.mark.system
-def test_every_alarm_sounds_in_time_and_not_before(tmp_path: Path) -> None:
+def test_every_alarm_fires_on_time_and_not_before(tmp_path: Path) -> None:
     if shutil.which("promtool") is None:
         pytest.skip("Debian's prometheus is not installed")
     tests = [checked(name, CASES[name]) for name in RULES]
@@ -173,7 +173,7 @@ def test_every_alarm_has_a_page_and_every_page_an_alarm() -> None:
     assert pages == listed == set(RULES)
 
 
-def test_rules_and_overview_ask_for_numbers_that_are_told() -> None:
+def test_rules_and_dashboard_use_only_exported_metrics() -> None:
     told = {
         name
         for source in python("services", "gateway")
@@ -192,11 +192,11 @@ def test_rules_and_overview_ask_for_numbers_that_are_told() -> None:
 
 
 def bare(question: str) -> str:
-    """Without the labels that a sum is by."""
+    """Strip label selectors and `by` clauses from a query."""
     return re.sub(r"\bby \([^)]*\)|\{[^}]*\}", "", question)
 
 
-def test_every_process_is_asked_for_its_numbers() -> None:
+def test_every_process_is_scraped() -> None:
     jobs = yaml.safe_load((PROMETHEUS / "prometheus.yml").read_text())["scrape_configs"]
     [portal] = [job for job in jobs if job["job_name"] == "portal"]
     running = [process.name for process in deployed() if not process.task]

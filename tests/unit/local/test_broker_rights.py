@@ -1,4 +1,4 @@
-"""A broker user reaches what its work needs and nothing else."""
+"""Each broker user has only the permissions that it needs."""
 
 import base64
 import hashlib
@@ -12,17 +12,17 @@ QUEUE = "7f0c3a"
 
 
 def may(user: str, right: str, name: str) -> bool:
-    """RabbitMQ searches the name for the expression; anchors are the expression's own."""
+    """Check a permission as RabbitMQ does, with an unanchored regex search."""
     return re.search(getattr(USERS[user], right), name) is not None
 
 
 @pytest.mark.parametrize("service", SERVICES)
 class TestService:
-    def test_answers_calls_and_tells_its_own_events(self, service: str) -> None:
+    def test_answers_calls_and_publishes_its_own_events(self, service: str) -> None:
         for name in ("nameko-rpc", f"{service}.events", f"{service}.dlx"):
             assert may(service, "write", name)
 
-    def test_hears_its_own_queues(self, service: str) -> None:
+    def test_consumes_its_own_queues(self, service: str) -> None:
         for name in (f"rpc-{service}", f"{service}.inbox", f"{service}.dead"):
             assert may(service, "read", name)
 
@@ -30,14 +30,14 @@ class TestService:
         for name in ("anything", service, f"rpc-{service}", f"{service}.inbox"):
             assert not may(service, "configure", name)
 
-    def test_touches_nobody_elses(self, service: str) -> None:
+    def test_cannot_access_other_services_resources(self, service: str) -> None:
         for other in set(SERVICES) - {service}:
             for name in (f"{other}.events", f"{other}.dlx", f"{service}x.events", "amq.default"):
                 assert not may(service, "write", name)
             for name in (f"rpc-{other}", f"{other}.inbox", f"x-rpc-{service}", "nameko-rpc"):
                 assert not may(service, "read", name)
 
-    def test_can_answer_the_gateway_but_call_nobody(self, service: str) -> None:
+    def test_can_reply_to_the_gateway_but_not_make_calls(self, service: str) -> None:
         assert may(service, "calls_write", f"reply.gateway.{QUEUE}")
         for other in SERVICES:
             assert not may(service, "calls_write", f"{other}.submit_case")
@@ -56,7 +56,7 @@ class TestGateway:
             assert not may("gateway", "configure", name)
 
     @pytest.mark.parametrize("service", SERVICES)
-    def test_calls_and_hears_every_service(self, service: str) -> None:
+    def test_calls_and_subscribes_to_every_service(self, service: str) -> None:
         assert may("gateway", "calls_write", f"{service}.anything")
         assert may("gateway", "read", f"{service}.events")
         assert not may("gateway", "write", f"{service}.events")
@@ -82,19 +82,19 @@ def test_the_lifeline_only_reads_its_own_queue() -> None:
         assert not may("lifeline", right, "lifeline.emergencies")
 
 
-def test_only_the_one_who_declares_is_an_administrator() -> None:
+def test_only_the_topology_user_is_an_administrator() -> None:
     document = definitions(dict.fromkeys(USERS, "secret"))
     administrators = [user["name"] for user in document["users"] if user["tags"]]
     assert administrators == ["topology"]
 
 
-def test_everyone_else_is_narrowed_on_the_exchange_for_calls() -> None:
+def test_all_other_users_have_topic_permissions() -> None:
     document = definitions(dict.fromkeys(USERS, "secret"))
     narrowed = {row["user"] for row in document["topic_permissions"]}
     assert narrowed == set(USERS) - {"topology"}
 
 
-def test_the_document_holds_no_password() -> None:
+def test_definitions_contain_no_password() -> None:
     assert "open sesame" not in str(definitions(dict.fromkeys(USERS, "open sesame")))
 
 

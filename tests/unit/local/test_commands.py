@@ -1,4 +1,4 @@
-"""What a command decides before it starts anything."""
+"""The checks and preparation that local commands run before starting anything."""
 
 import json
 import os
@@ -19,7 +19,7 @@ from deploy.local.up import Options
 from deploy.postgres.roles import DATABASES, grant_statements, role_statements
 
 
-def test_a_missing_package_is_named_to_whom_may_not_install_it(
+def test_missing_package_is_reported_to_a_non_root_user(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
@@ -30,7 +30,7 @@ def test_a_missing_package_is_named_to_whom_may_not_install_it(
 
 @pytest.fixture
 def installed(monkeypatch: pytest.MonkeyPatch) -> list[debian.Package]:
-    """The Debian packages that preparing a command asks for."""
+    """Record the Debian packages requested while preparing a command."""
     asked: list[debian.Package] = []
     monkeypatch.setattr(debian, "install", asked.extend)
     monkeypatch.setattr(setup, "IN_CHECKOUT", False)
@@ -71,7 +71,7 @@ def test_without_root_a_missing_optional_package_is_only_reported(
 
 @pytest.fixture
 def environment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
-    """A source tree in which nothing is installed; gives the commands that installing would run."""
+    """Provide a source tree with nothing installed, and record the install commands."""
     ran: list[list[str]] = []
     for lock in ("requirements.lock", "requirements-dev.lock"):
         (tmp_path / lock).write_text(lock)
@@ -115,7 +115,7 @@ def test_a_changed_lock_file_is_installed_on_top(environment: list[list[str]]) -
     assert steps(environment) == [".venv", "requirements.lock", "requirements.lock"]
 
 
-def test_a_half_built_environment_is_built_anew(environment: list[list[str]]) -> None:
+def test_half_built_environment_is_rebuilt(environment: list[list[str]]) -> None:
     venv.STAMP.parent.mkdir()
     (venv.STAMP.parent / "python").touch()
     venv.ensure(for_tests=False)
@@ -131,8 +131,8 @@ def test_one_instance_per_data_folder(data: DataFolder) -> None:
     assert running_pid(data) is None
 
 
-def test_a_stale_process_number_is_nobodys(data: DataFolder) -> None:
-    """The supervisor was killed and another process has its number now: nobody is stopped."""
+def test_stale_pid_is_not_signalled(data: DataFolder) -> None:
+    """The supervisor was killed and another process has reused its pid."""
     data.supervisor.write_text(json.dumps({"pid": os.getpid(), "born": "1"}))
     data.lock.touch()
     assert not stop_running(data)
@@ -142,7 +142,7 @@ def test_a_stale_process_number_is_nobodys(data: DataFolder) -> None:
 
 
 @pytest.mark.parametrize("nonsense", ["http", "0", "70000", "-1"])
-def test_a_port_must_be_one(nonsense: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_invalid_port_is_refused(nonsense: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PORT", nonsense)
     with pytest.raises(CannotStart, match="PORT must be a port number"):
         port_setting("PORT", 8000)
@@ -153,12 +153,12 @@ def test_an_empty_setting_means_the_default(monkeypatch: pytest.MonkeyPatch) -> 
     assert port_setting("PORT", 8000) == 8000
 
 
-def test_a_stranger_among_the_processes_is_named(data: DataFolder) -> None:
+def test_unknown_process_name_is_refused(data: DataFolder) -> None:
     with pytest.raises(CannotStart, match="no process called kases"):
         Options(data, 8000, 8025, only=("kases",)).check()
 
 
-def test_a_closed_folder_is_noticed(tmp_path: Path) -> None:
+def test_untraversable_folder_is_detected(tmp_path: Path) -> None:
     inner = tmp_path / "closed" / "inner"
     inner.mkdir(parents=True)
     (tmp_path / "closed").chmod(0o700)
@@ -172,7 +172,7 @@ def test_the_ready_lines_name_both_portals_and_the_sandbox(instance: Instance) -
 
 
 @pytest.mark.parametrize("database", DATABASES)
-def test_the_runtime_role_is_given_rows_and_nothing_more(database: str) -> None:
+def test_runtime_role_gets_only_row_privileges(database: str) -> None:
     to_runtime = [line for line in grant_statements(database) if line.endswith(f" TO {database}")]
     given = " ".join(to_runtime).replace("ALTER DEFAULT PRIVILEGES", "")
     assert "SELECT, INSERT, UPDATE, DELETE ON TABLES" in given
@@ -180,7 +180,7 @@ def test_the_runtime_role_is_given_rows_and_nothing_more(database: str) -> None:
         assert word not in given
 
 
-def test_waiting_has_a_limit_for_every_runtime_role() -> None:
+def test_every_runtime_role_has_timeouts() -> None:
     passwords = {"cases": "a", "cases_owner": "b"}
     statements = " ".join(role_statements("cases", passwords))
     for limit in ("statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"):

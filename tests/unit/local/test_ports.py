@@ -1,4 +1,4 @@
-"""Ports are picked once and kept, unless somebody took them meanwhile."""
+"""Ports are assigned once and reused unless another process has taken them."""
 
 import os
 import socket
@@ -23,7 +23,7 @@ def test_a_remembered_port_is_kept() -> None:
     assert assign(NAMES, remembered, (), free=lambda _: True) == remembered
 
 
-def test_a_port_that_was_taken_meanwhile_is_picked_anew() -> None:
+def test_taken_port_is_reassigned() -> None:
     remembered = {"postgres": 20001, "rabbitmq": 20002, "smtp": 20003}
     ports = assign(NAMES, remembered, (), free=lambda port: port != 20002)
     assert ports["rabbitmq"] not in remembered.values()
@@ -34,7 +34,7 @@ def test_a_fixed_port_is_never_picked() -> None:
     assert assign(("smtp",), {"smtp": 20001}, (20001,), free=lambda _: True) != {"smtp": 20001}
 
 
-def test_two_that_start_together_pick_apart(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_instances_pick_different_ports(monkeypatch: pytest.MonkeyPatch) -> None:
     picked = []
     for process in (4711, 4712):
         monkeypatch.setattr(os, "getpid", lambda number=process: number)

@@ -1,4 +1,4 @@
-"""Each process is given what its row in the table names, and no other secret."""
+"""Each process gets the settings in its process table row, and no other secret."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from deploy.rabbitmq.definitions import USERS
 
 LONG_RUNNING = [process.name for process in PROCESSES if not process.task]
 
-# Who may hold a secret. A new holder must be added here on purpose.
+# The processes that may hold each secret. A new holder must be added deliberately.
 HOLDERS = {
     "TOKEN_PRIVATE_KEYS": {"identity", "seed"},
     "SEAL_PRIVATE_KEY": {"notify"},
@@ -50,13 +50,13 @@ def test_the_hash_keys_of_two_services_differ(instance: Instance) -> None:
     assert "" not in keys
 
 
-def test_every_process_tells_how_it_does_on_a_port_of_its_own(instance: Instance) -> None:
+def test_every_process_has_its_own_metrics_port(instance: Instance) -> None:
     ports = [environment(BY_NAME[name], instance)["METRICS_PORT"] for name in LONG_RUNNING]
     assert len(set(ports)) == len(ports)
     assert environment(BY_NAME["gateway"], instance)["PORT"] not in ports
 
 
-def test_a_given_broker_replaces_all_users(instance: Instance) -> None:
+def test_external_broker_url_replaces_all_broker_users(instance: Instance) -> None:
     elsewhere = Instance(**{**vars(instance), "broker": "amqp://them@elsewhere/%2F"})
     uris = {values.get("AMQP_URI") for values in every_environment(elsewhere).values()}
     assert uris == {"amqp://them@elsewhere/%2F", None}
@@ -69,7 +69,7 @@ def test_nothing_else_of_the_callers_environment_leaks(
     assert "leak" not in str(every_environment(instance))
 
 
-def test_the_table_names_only_what_exists() -> None:
+def test_process_table_has_no_dangling_references() -> None:
     for process in PROCESSES:
         assert set(process.needs) <= {*SERVERS, *BY_NAME}
         assert set(process.settings) <= set(VALUES)

@@ -21,12 +21,12 @@ pytestmark = pytest.mark.system
 TWIML = "<Response><Dial>+4799900001</Dial></Response>"
 HANGUP = "<Response><Hangup/></Response>"
 HOSTS = ("entreprenor.fjordby.test", "entreprenor.vestvik.test")
-"""PUBLIC_URL's, and that of a utility which was added later."""
+"""The host of PUBLIC_URL, and that of a utility added later."""
 FILE = "/fallback/fjordby-0a1b.xml"
 
 
 class Gateway(BaseHTTPRequestHandler):
-    """Answers the proxy's question whether a host name has a portal."""
+    """A fake gateway that answers the proxy's check of whether a host has a portal."""
 
     def do_GET(self) -> None:
         self.send_response(200 if self.path.removeprefix("/healthz?domain=") in HOSTS else 404)
@@ -58,7 +58,7 @@ def client_of(caddy: Caddy) -> Iterator[httpx.Client]:
 def proxy(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[httpx.Client]:
-    """Caddy after a restart without the gateway. Each host was visited once before."""
+    """Run Caddy, restarted without the gateway after each host was visited once."""
     program = (
         conda_program("caddy", "caddy") if request.param == "pinned" else shutil.which("caddy")
     )

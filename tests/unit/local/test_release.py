@@ -1,4 +1,4 @@
-"""What is said of a release in several places is the same."""
+"""Release metadata is consistent across files."""
 
 from __future__ import annotations
 

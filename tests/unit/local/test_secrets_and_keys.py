@@ -1,4 +1,4 @@
-"""Secrets are made once, kept privately, and completed when the portal learns to need another."""
+"""Secrets are generated once and stored privately, and missing ones are added later."""
 
 import base64
 import json
@@ -36,7 +36,7 @@ def test_a_missing_secret_is_made_and_the_others_kept() -> None:
     assert renewed["upload"] != known["upload"]
 
 
-def test_the_account_at_twilio_looks_like_one() -> None:
+def test_generated_twilio_sid_has_the_right_format() -> None:
     sid = complete({})["twilio-sid"]
     assert sid.startswith("AC")
     assert len(bytes.fromhex(sid[2:])) == 16
@@ -69,7 +69,7 @@ def test_both_halves_of_the_sealing_key_belong_together(data: DataFolder) -> Non
     assert base64.b64decode((data.keys / "seal-public.key").read_text()) == bytes(secret.public_key)
 
 
-def test_a_half_written_pair_is_made_anew(data: DataFolder) -> None:
+def test_half_written_key_pair_is_regenerated(data: DataFolder) -> None:
     (data.keys / "token-private.json").write_text("{")
     ensure_keys(data)
     assert len(json.loads((data.keys / "token-private.json").read_text())["keys"]) == 2
@@ -84,7 +84,9 @@ def test_a_private_file_replaces_one_that_others_could_read(tmp_path: Path) -> N
     assert private(path)
 
 
-def test_a_folder_is_named_from_the_source_tree(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_relative_data_folder_resolves_from_the_source_tree(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.chdir("/")
     assert DataFolder.at("var").root == DataFolder.at("./x/../var").root
     assert DataFolder.at("/data").root == Path("/data")

@@ -1,4 +1,6 @@
-"""A site's containers run the same processes as one machine, with the same narrow settings."""
+"""A site's containers run the same processes as a local instance, with the same minimal
+settings.
+"""
 
 import json
 import re
@@ -20,7 +22,7 @@ IMAGES = ROOT / "deploy" / "images"
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
 TARGETS = set(re.findall(r"^FROM base AS (\w+)", (IMAGES / "Containerfile").read_text(), re.M))
 
-# Which setting lets a process see which file or folder.
+# The file or folder that is mounted for each setting.
 MOUNTED = {
     "TOKEN_PUBLIC_KEYS": "token-public.json",
     "TOKEN_PRIVATE_KEYS": "token-private.json",
@@ -37,7 +39,7 @@ every_process = pytest.mark.parametrize("process", deployed(), ids=lambda proces
 
 @pytest.fixture
 def filled_in(tmp_path: Path) -> Path:
-    """The example with names, numbers and secrets of a site's own."""
+    """Provide the example site file with its placeholders filled in."""
     text = (IMAGES / "site.example").read_text()
     for example, own in ((".example", ".test"), ("ACCESS:SECRET", "a:b"), ("0000000", "1234567")):
         text = text.replace(example, own)
@@ -65,7 +67,7 @@ def test_the_containers_are_the_processes_and_the_servers() -> None:
     assert set(COMPOSE["services"]) == processes | servers | watching | {"doctor"}
 
 
-def test_every_file_that_a_container_is_shown_exists(site: DataFolder) -> None:
+def test_every_mounted_file_exists(site: DataFolder) -> None:
     shown = [
         volume.replace("${SITE:?}", str(site.root)).split(":")[0]
         for container in COMPOSE["services"].values()
@@ -107,7 +109,7 @@ def test_the_examples_store_is_one_volume_for_all_that_use_it(site: DataFolder) 
         assert f"files:{folder}" in COMPOSE["services"][name]["volumes"]
 
 
-def test_who_looks_into_strangers_files_has_no_way_out() -> None:
+def test_file_inspection_has_no_outbound_network() -> None:
     containers = COMPOSE["services"]
     beside_it = {name for name, each in containers.items() if "scanning" in each["networks"]}
     assert beside_it == {"clamav", "documents-inspector", "doctor"}
@@ -116,7 +118,7 @@ def test_who_looks_into_strangers_files_has_no_way_out() -> None:
 
 
 @every_process
-def test_a_container_runs_what_the_table_says_after_what_it_needs(process: Process) -> None:
+def test_container_command_and_dependencies_match_the_process_table(process: Process) -> None:
     container = COMPOSE["services"][process.name]
     if "command" in container:
         assert container["command"] == ["python", *process.command]
@@ -134,14 +136,14 @@ def test_a_container_sees_only_the_keys_and_folders_of_its_settings(process: Pro
 
 
 @every_process
-def test_a_container_has_no_rights_of_its_own(process: Process) -> None:
+def test_container_is_unprivileged(process: Process) -> None:
     container = COMPOSE["services"][process.name]
     assert container["read_only"] is True
     assert container["cap_drop"] == ["ALL"]
     assert "user" not in container
 
 
-def test_every_image_ends_without_root() -> None:
+def test_every_image_runs_as_non_root() -> None:
     text = (IMAGES / "Containerfile").read_text()
     for stage in re.split(r"^FROM base AS ", text, flags=re.M)[1:]:
         users = re.findall(r"^USER (\S+)", stage, re.M)
@@ -158,7 +160,7 @@ def test_a_service_image_holds_no_other_service() -> None:
 
 
 @every_process
-def test_a_container_is_in_production_and_speaks_to_real_services(
+def test_container_runs_in_production_mode_with_real_services(
     process: Process, site: DataFolder
 ) -> None:
     given = settings(site, process.name)
@@ -168,7 +170,7 @@ def test_a_container_is_in_production_and_speaks_to_real_services(
     assert set(given) & {"CLOCK_OFFSET", "SANDBOX_URL", "PATH"} == set()
 
 
-def test_addresses_keep_user_and_place_and_change_server(site: DataFolder) -> None:
+def test_urls_retain_user_and_path_but_change_server(site: DataFolder) -> None:
     given = settings(site, "cases")
     assert re.fullmatch(
         r"postgresql\+psycopg2://cases:\w+@postgres:5432/cases", given["DATABASE_URL"]
@@ -183,19 +185,19 @@ def test_writing_again_keeps_the_secrets(site: DataFolder, filled_in: Path) -> N
     assert {path: path.read_text() for path in (site.root / "env").iterdir()} == before
 
 
-def test_the_folder_is_closed_and_the_secrets_file_too(site: DataFolder) -> None:
+def test_site_folder_and_secrets_file_are_private(site: DataFolder) -> None:
     assert site.root.stat().st_mode & 0o077 == 0
     assert site.secrets.stat().st_mode & 0o077 == 0
 
 
-def test_the_servers_learn_the_same_passwords(site: DataFolder) -> None:
+def test_servers_get_the_same_passwords_as_their_clients(site: DataFolder) -> None:
     script = (site.root / "postgres" / "databases.sql").read_text()
     password = settings(site, "cases")["DATABASE_URL"].split(":")[2].split("@")[0]
     assert f"ALTER ROLE cases PASSWORD '{password}'" in script
     assert script.index("CREATE DATABASE cases") < script.index("\\connect cases")
 
 
-def test_a_site_that_forgot_or_misspelt_a_setting_hears_of_it(filled_in: Path) -> None:
+def test_missing_or_misspelt_setting_is_reported(filled_in: Path) -> None:
     whole = filled_in.read_text()
     filled_in.write_text(whole.replace("TWILIO_FROM=", "TWILIO_FORM="))
     with pytest.raises(CannotStart, match=r"lacks TWILIO_FROM\."):
@@ -217,7 +219,7 @@ def test_the_first_releases_file_needs_only_the_settings_without_a_safe_default(
     assert {f"UTILITY_HOSTS={hosts}", "UTILITY=fjordby"} <= set(gateway)
 
 
-def test_what_was_only_copied_is_no_site(filled_in: Path) -> None:
+def test_unedited_example_values_are_refused(filled_in: Path) -> None:
     copied = "OBJECT_STORE=s3://ACCESS:SECRET@s3.vann.no/portal"
     filled_in.write_text(re.sub("OBJECT_STORE=.*", copied, filled_in.read_text()))
     with pytest.raises(CannotStart, match=r"still has the example's OBJECT_STORE\."):

@@ -1,4 +1,4 @@
-"""What dies is started again, what is stopped stays down, and nothing outlives the supervisor."""
+"""The supervisor restarts crashed processes, honours stops, and leaves no orphans."""
 
 import asyncio
 import os
@@ -43,7 +43,7 @@ def launch(code: str, *, name: str = "child", grace: float = 10.0) -> Launch:
 
 @pytest.fixture
 def supervise(data: DataFolder, monkeypatch: pytest.MonkeyPatch) -> Callable[[Story], None]:
-    """Runs a story with a supervisor, and closes it whatever happened."""
+    """Provide a function that runs a scenario with a supervisor and always closes it."""
     monkeypatch.setattr("deploy.local.child.MIN_RESTART_DELAY", 0.01)
 
     async def with_supervisor(story: Story) -> None:
@@ -71,7 +71,7 @@ def lives(pid: int) -> bool:
     return Path(f"/proc/{pid}").exists()
 
 
-def test_what_dies_is_started_again(supervise: Callable[[Story], None], data: DataFolder) -> None:
+def test_crashed_process_is_restarted(supervise: Callable[[Story], None], data: DataFolder) -> None:
     async def story(supervisor: Supervisor) -> None:
         child = await supervisor.run(launch(FOR_EVER))
         first = child.pid
@@ -83,7 +83,7 @@ def test_what_dies_is_started_again(supervise: Callable[[Story], None], data: Da
     supervise(story)
 
 
-def test_what_is_stopped_stays_down_until_started(
+def test_stopped_process_stays_down_until_started(
     supervise: Callable[[Story], None], data: DataFolder
 ) -> None:
     async def story(supervisor: Supervisor) -> None:
@@ -101,7 +101,9 @@ def test_what_is_stopped_stays_down_until_started(
     supervise(story)
 
 
-def test_a_kill_point_lasts_one_life(supervise: Callable[[Story], None], data: DataFolder) -> None:
+def test_fault_point_applies_to_one_run_only(
+    supervise: Callable[[Story], None], data: DataFolder
+) -> None:
 
     async def story(supervisor: Supervisor) -> None:
         control = Control(data.root)
@@ -116,7 +118,7 @@ def test_a_kill_point_lasts_one_life(supervise: Callable[[Story], None], data: D
     supervise(story)
 
 
-def test_who_does_not_listen_is_killed(
+def test_process_that_ignores_sigterm_is_killed(
     supervise: Callable[[Story], None], data: DataFolder
 ) -> None:
     async def story(supervisor: Supervisor) -> None:
@@ -128,7 +130,7 @@ def test_who_does_not_listen_is_killed(
     supervise(story)
 
 
-def test_a_helper_does_not_outlive_its_process(
+def test_subprocess_does_not_outlive_its_parent(
     supervise: Callable[[Story], None], data: DataFolder
 ) -> None:
     async def story(supervisor: Supervisor) -> None:
@@ -142,7 +144,7 @@ def test_a_helper_does_not_outlive_its_process(
     supervise(story)
 
 
-def test_stopping_between_two_lives_ends_the_waiting(
+def test_stop_cancels_a_pending_restart(
     supervise: Callable[[Story], None], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("deploy.local.child.MIN_RESTART_DELAY", 1000.0)
@@ -156,7 +158,7 @@ def test_stopping_between_two_lives_ends_the_waiting(
     supervise(story)
 
 
-def test_a_process_that_keeps_dying_is_given_up_at_the_start(
+def test_crash_loop_fails_the_startup(
     supervise: Callable[[Story], None],
 ) -> None:
     async def never() -> bool:
@@ -172,7 +174,7 @@ def test_a_process_that_keeps_dying_is_given_up_at_the_start(
     supervise(story)
 
 
-def test_a_failed_task_tells_its_last_words(supervise: Callable[[Story], None]) -> None:
+def test_failed_task_reports_its_last_output(supervise: Callable[[Story], None]) -> None:
     async def story(supervisor: Supervisor) -> None:
         await supervisor.run_task(launch("pass"), within=30)
         with pytest.raises(CannotStart, match=r"(?s)failed \(status 1\).*no such table"):
@@ -186,7 +188,7 @@ def test_a_failed_task_tells_its_last_words(supervise: Callable[[Story], None]) 
 def test_a_process_that_is_working_gets_more_time(
     supervise: Callable[[Story], None], tmp_path: Path
 ) -> None:
-    """It spins until the file exists, which is after the supervisor has first looked at it."""
+    """The process spins until a file appears, which is after the supervisor's first check."""
     go_on = tmp_path / "go-on"
     spinning = launch(f"import os\nwhile not os.path.exists({str(go_on)!r}): pass")
 
@@ -208,12 +210,12 @@ def test_an_unknown_process_is_refused(
     supervise(story)
 
 
-def test_nothing_answers_where_nothing_runs(data: DataFolder) -> None:
+def test_control_raises_when_nothing_is_running(data: DataFolder) -> None:
     with pytest.raises(ConnectionError, match="nothing is running"):
         Control(data.root).status()
 
 
-def test_the_control_socket_works_however_deep_the_folder_lies(
+def test_control_socket_works_with_a_long_folder_path(
     tmp_path: Path, supervise: Callable[[Story], None]
 ) -> None:
     deep = DataFolder(tmp_path / ("d" * 120))

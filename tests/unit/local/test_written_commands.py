@@ -18,8 +18,8 @@ TAKES_A_VALUE = ("-v", "--env", "-e")
 
 
 @pytest.mark.parametrize("command", sorted(set(COMMANDS)))
-def test_a_container_that_is_named_is_one(command: str) -> None:
-    """`run` and `exec` name one container, and what follows is told to it."""
+def test_named_containers_exist(command: str) -> None:
+    """`run` and `exec` name one container; the remaining words are its arguments."""
     action, *words = shlex.split(command)
     names = [
         word
@@ -29,7 +29,7 @@ def test_a_container_that_is_named_is_one(command: str) -> None:
     assert set(names[:1] if action in ("run", "exec") else names) <= set(COMPOSE["services"])
 
 
-def test_what_make_is_asked_for_it_knows() -> None:
+def test_named_make_targets_exist() -> None:
     known = set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(), re.M))
     asked = set(re.findall(r"`make ([\w-]+)", PAGE))
     assert {"backup", "restore", "follow", "images"} <= asked <= known

@@ -1,1 +1,1 @@
-"""The sandbox, seen by the packages and browsers that will meet it."""
+"""Tests of the sandbox through the real client libraries and its web pages."""

@@ -1,4 +1,4 @@
-"""A running sandbox, a portal that notes what it is told, and waiting with a timeout."""
+"""Test helpers: a running sandbox, a fake portal that records webhooks, and polling."""
 
 import asyncio
 import re
@@ -28,7 +28,7 @@ T = TypeVar("T")
 
 
 def until(look: Callable[[], T], seconds: float = TIMEOUT_SECONDS) -> T:
-    """Look again and again until there is something to see; fail after ``seconds``."""
+    """Poll until `look` returns a truthy value, and return it. Fail after `seconds`."""
     tick, end = threading.Event(), time.monotonic() + seconds
     while not (seen := look()):
         assert time.monotonic() < end, "waited in vain"
@@ -38,7 +38,7 @@ def until(look: Callable[[], T], seconds: float = TIMEOUT_SECONDS) -> T:
 
 @dataclass(frozen=True)
 class Told:
-    """One request the sandbox made to the portal."""
+    """A recorded webhook request from the sandbox."""
 
     path: str
     form: dict[str, str]
@@ -47,7 +47,7 @@ class Told:
 
 @dataclass
 class Portal:
-    """Answers webhooks with what a test has put up, and remembers them."""
+    """A fake portal that records webhooks and returns queued responses."""
 
     told: list[Told] = field(default_factory=list)
     answers: dict[str, list[tuple[int, str]]] = field(default_factory=dict)
@@ -56,7 +56,7 @@ class Portal:
 
     @property
     def url(self) -> str:
-        """Below it every test has its own path: late callbacks of the last one do not disturb."""
+        """Return a per-test base URL, so that late callbacks cannot affect the next test."""
         return f"{self.root}/t{self.test}"
 
     def clear(self) -> None:
@@ -65,14 +65,14 @@ class Portal:
         self.answers.clear()
 
     def at(self, path: str) -> list[dict[str, str]]:
-        """The forms posted to a path, in order of arrival."""
+        """Return the forms posted to a path, in order of arrival."""
         return [each.form for each in list(self.told) if each.path == path]
 
     def statuses(self, path: str, name: str = "MessageStatus") -> list[str]:
         return [form[name] for form in self.at(path)]
 
     def will_answer(self, path: str, *answers: str | tuple[int, str]) -> None:
-        """Put up answers in turn; the last one stays."""
+        """Queue responses for a path. The last one repeats."""
         self.answers[path] = [a if isinstance(a, tuple) else (200, a) for a in answers]
 
     def take_answer(self, path: str) -> tuple[int, str]:
@@ -81,7 +81,7 @@ class Portal:
 
 
 class PortalServer:
-    """The portal on a free port, in a thread."""
+    """The fake portal, served on a free port in a thread."""
 
     def __init__(self) -> None:
         self.portal = Portal()
@@ -113,7 +113,7 @@ class PortalServer:
                 self.wfile.write(b"" if status == 204 else content)
 
             def log_message(self, *_: Any) -> None:
-                """Quiet."""
+                """Log nothing."""
 
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self._server.daemon_threads = True
@@ -154,7 +154,7 @@ class Sandbox:
         return self.ports.smtp_port
 
     def client(self, token: str = TOKEN, timeout: float = TIMEOUT_SECONDS) -> Client:
-        """The real package, pointed here."""
+        """Return a real Twilio client that points at the sandbox."""
         return Client(ACCOUNT, token, http_client=_Rerouted(self.url, timeout))
 
     def messages(self, to: str | None = None) -> list[dict[str, Any]]:
@@ -182,7 +182,7 @@ class Sandbox:
             await self._stop.wait()
 
 
-class _Rerouted(TwilioHttpClient):  # type: ignore[misc]  # no types in it
+class _Rerouted(TwilioHttpClient):  # type: ignore[misc] # twilio is untyped
     """Twilio's own HTTP client with the host names swapped, as the portal's settings do."""
 
     def __init__(self, base: str, timeout: float) -> None:

@@ -1,4 +1,4 @@
-"""The address API answers as Kartverket does, about streets that do not exist."""
+"""The fake Kartverket address API, which serves fictitious streets."""
 
 from typing import Any
 
@@ -57,7 +57,7 @@ def test_an_address_has_kartverkets_field_names(sandbox: Sandbox) -> None:
     assert address["representasjonspunkt"]["epsg"] == "EPSG:4258"
 
 
-def test_words_are_whole_unless_a_star_ends_them(sandbox: Sandbox) -> None:
+def test_words_match_whole_unless_they_end_in_a_wildcard(sandbox: Sandbox) -> None:
     assert texts(sandbox, sok="Grøftebr") == []
     assert len(texts(sandbox, sok="grøftebr*")) == 4
     assert texts(sandbox, sok="Eksempelveien 2, sundet") == ["Eksempelveien 2"]

@@ -1,4 +1,4 @@
-"""The real twilio package calls someone, who listens, presses and hangs up."""
+"""Outgoing calls made with the real twilio package: prompts, keypresses and hang-ups."""
 
 from typing import Any
 
@@ -78,7 +78,7 @@ def test_a_press_just_after_dialling_waits_for_the_call_to_listen(
     assert sandbox.press(call.sid, "1").status_code == 200
 
 
-def test_only_completed_is_told_unless_more_is_asked_for(twilio: Client, portal: Portal) -> None:
+def test_only_completed_is_reported_by_default(twilio: Client, portal: Portal) -> None:
     portal.will_answer("/hooks/twilio/voice/start", "<Response><Say>Hei</Say></Response>")
     ring(twilio, portal, status_callback_event=None)
     until(lambda: portal.at("/hooks/twilio/status"))
@@ -115,7 +115,7 @@ def test_several_digits_can_come_one_by_one_and_end_with_a_key(
     assert portal.at("/hooks/twilio/voice/ack")[0]["Digits"] == "12"
 
 
-def test_redirects_are_followed_but_not_for_ever(
+def test_redirects_are_followed_up_to_a_limit(
     sandbox: Sandbox, twilio: Client, portal: Portal
 ) -> None:
     portal.will_answer(
@@ -135,7 +135,7 @@ def test_redirects_are_followed_but_not_for_ever(
         '<!DOCTYPE r [<!ENTITY a "b">]><Response><Say>&a;</Say></Response>',
     ],
 )
-def test_a_bad_document_ends_the_call_and_is_said_so(
+def test_invalid_twiml_ends_the_call_with_an_error(
     sandbox: Sandbox, twilio: Client, portal: Portal, answer: str | tuple[int, str]
 ) -> None:
     portal.will_answer("/hooks/twilio/voice/start", answer)
@@ -145,7 +145,7 @@ def test_a_bad_document_ends_the_call_and_is_said_so(
 
 
 @pytest.mark.parametrize("address", ["http://192.0.2.1/x", "http://localhost@192.0.2.1/x"])
-def test_a_document_cannot_lead_the_call_off_this_machine(
+def test_twiml_cannot_redirect_to_a_non_local_url(
     sandbox: Sandbox, twilio: Client, portal: Portal, address: str
 ) -> None:
     portal.will_answer(
@@ -166,7 +166,7 @@ def test_the_fallback_address_is_used_when_the_first_fails(
     assert portal.at("/fallback")[0]["ErrorCode"] == "11200"
 
 
-def test_the_document_can_come_with_the_call(sandbox: Sandbox, twilio: Client) -> None:
+def test_twiml_can_be_passed_inline(sandbox: Sandbox, twilio: Client) -> None:
     twilio.calls.create(
         to=PERSON, from_=PORTAL_NUMBER, twiml="<Response><Say>Rett i øret</Say></Response>"
     )
@@ -188,7 +188,7 @@ def test_the_caller_cancels_and_the_person_hangs_up(
 
 
 @pytest.mark.parametrize("mode", ["no-answer", "busy", "failed"])
-def test_a_person_who_does_not_take_the_call(
+def test_unanswered_call_reports_its_status(
     sandbox: Sandbox, twilio: Client, portal: Portal, mode: str
 ) -> None:
     sandbox.fault("call", mode, to=PERSON)
@@ -207,7 +207,7 @@ def test_a_person_who_does_not_take_the_call(
         ({"url": "http://192.0.2.1/voice"}, 21205),
     ],
 )
-def test_what_twilio_refuses_is_refused_with_its_code(
+def test_invalid_call_is_refused_with_twilios_error_code(
     sandbox: Sandbox, twilio: Client, portal: Portal, change: dict[str, Any], code: int
 ) -> None:
     with pytest.raises(TwilioRestException) as refused:

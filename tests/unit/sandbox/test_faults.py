@@ -1,4 +1,4 @@
-"""The outside world fails when told to, as told, and not for longer."""
+"""Fault injection in the sandbox's fake providers."""
 
 import smtplib
 import time
@@ -19,7 +19,7 @@ def text(twilio: Client, portal: Portal) -> str:
 
 
 @pytest.mark.parametrize("mode", ["429", "500"])
-def test_the_provider_refuses_a_counted_number_of_texts(
+def test_provider_refuses_the_given_number_of_sms(
     sandbox: Sandbox, twilio: Client, portal: Portal, mode: str
 ) -> None:
     sandbox.fault("sms", mode, count=2)
@@ -32,7 +32,7 @@ def test_the_provider_refuses_a_counted_number_of_texts(
     assert len(sandbox.messages()) == 1
 
 
-def test_a_hanging_provider_outlasts_the_callers_patience_and_ends_by_itself(
+def test_hang_outlasts_the_client_timeout_and_then_expires(
     sandbox: Sandbox, portal: Portal
 ) -> None:
     sandbox.fault("sms", "hang", seconds=1)
@@ -46,7 +46,7 @@ def test_a_hanging_provider_outlasts_the_callers_patience_and_ends_by_itself(
     assert sandbox.http.get("/api/faults").json() == []
 
 
-def test_lifting_a_fault_lets_go_of_those_who_hang(sandbox: Sandbox) -> None:
+def test_clearing_a_fault_releases_hanging_requests(sandbox: Sandbox) -> None:
     sandbox.fault("registry", "hang", seconds=600)
     with pytest.raises(requests.exceptions.ReadTimeout):
         requests.get(f"{sandbox.url}/enhetsregisteret/api/enheter/311153056", timeout=0.2)
@@ -55,7 +55,7 @@ def test_lifting_a_fault_lets_go_of_those_who_hang(sandbox: Sandbox) -> None:
     assert found.status_code == 200
 
 
-def test_accepted_and_dropped_is_known_to_the_provider_only(
+def test_dropped_sms_stays_queued_at_the_provider(
     sandbox: Sandbox, twilio: Client, portal: Portal
 ) -> None:
     sandbox.fault("sms", "accept-then-drop", count=1)
@@ -67,7 +67,7 @@ def test_accepted_and_dropped_is_known_to_the_provider_only(
     assert twilio.messages(dropped).fetch().status == "queued"
 
 
-def test_a_lost_answer_leaves_the_text_delivered_and_findable(
+def test_sms_with_a_lost_response_is_delivered_and_listed(
     sandbox: Sandbox, twilio: Client, portal: Portal
 ) -> None:
     sandbox.fault("sms", "answer-lost", count=1)
@@ -94,7 +94,9 @@ def test_a_duplicate_callback_comes_twice(sandbox: Sandbox, twilio: Client, port
     assert sorted(portal.statuses("/status")) == ["delivered", "delivered", "sent", "sent"]
 
 
-def test_an_undelivered_text_says_why(sandbox: Sandbox, twilio: Client, portal: Portal) -> None:
+def test_undelivered_sms_has_an_error_code(
+    sandbox: Sandbox, twilio: Client, portal: Portal
+) -> None:
     sandbox.fault("sms", "undelivered", count=1)
     sid = text(twilio, portal)
     until(lambda: len(portal.told) == 2)
@@ -112,7 +114,7 @@ def test_a_fault_can_be_for_one_number_only(
         twilio.messages.create(to="+4790000009", from_=PORTAL_NUMBER, body="hei")
 
 
-def test_a_fault_the_target_cannot_play_is_a_mistake(sandbox: Sandbox) -> None:
+def test_unsupported_fault_is_refused(sandbox: Sandbox) -> None:
     assert sandbox.fault("registry", "no-answer").status_code == 422
     assert sandbox.fault("sms", "500", seconds=3600).status_code == 422
     (on,) = sandbox.fault("smtp", "500", count=3).json()
@@ -139,7 +141,7 @@ def test_the_mail_server_fails_too(sandbox: Sandbox, mode: str, code: int) -> No
     assert refused.value.smtp_code == code
 
 
-def test_the_mail_server_can_lose_what_it_took(sandbox: Sandbox) -> None:
+def test_mail_server_can_accept_and_drop_a_message(sandbox: Sandbox) -> None:
     sandbox.fault("smtp", "accept-then-drop", count=1)
     with smtplib.SMTP("127.0.0.1", sandbox.smtp_port, timeout=5) as server:
         server.sendmail("a@vann.example", ["b@firma.example"], "Subject: hei\r\n\r\nhei")

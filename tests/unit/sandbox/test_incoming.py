@@ -1,4 +1,4 @@
-"""Somebody rings the portal, is put through, or says what has happened."""
+"""Simulated incoming calls: connecting the caller, voicemail and fallback."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ SCREEN = (
 
 
 def ring(sandbox: Sandbox, **more: Any) -> str:
-    """A person rings; the call's id."""
+    """Place an incoming call and return its id."""
     answer = sandbox.http.post("/api/ring", json={"from": PERSON, **more})
     assert answer.status_code == 201, answer.text
     return str(answer.json()["id"])
 
 
 def call_to(sandbox: Sandbox, person: str) -> Any:
-    """The call that waits for a key on somebody's phone."""
+    """Wait for a call to this person that is waiting for a keypress, and return it."""
     return until(lambda: next((c for c in sandbox.messages(person) if c["listening"]), None))
 
 
@@ -48,7 +48,7 @@ def test_a_caller_is_put_through_to_the_first_who_accepts(sandbox: Sandbox, port
     assert all(each.signed for each in portal.told)
 
 
-def test_one_whom_nobody_answers_leaves_a_message(sandbox: Sandbox, portal: Portal) -> None:
+def test_unanswered_caller_leaves_a_message(sandbox: Sandbox, portal: Portal) -> None:
     record = f'<Response><Record recordingStatusCallback="{VOICE}/recorded?ref=1"/></Response>'
     portal.will_answer(VOICE, DIAL)
     portal.will_answer(f"{VOICE}/after", record)
@@ -64,7 +64,7 @@ def test_one_whom_nobody_answers_leaves_a_message(sandbox: Sandbox, portal: Port
     assert recorded["RecordingSid"].startswith("RE")
 
 
-def test_with_the_portal_closed_the_fallback_dials(sandbox: Sandbox, portal: Portal) -> None:
+def test_fallback_dials_while_the_portal_is_down(sandbox: Sandbox, portal: Portal) -> None:
     portal.will_answer(VOICE, (503, ""))
     portal.will_answer("/static.xml", f"<Response><Dial>{COLLEAGUE}</Dial></Response>")
     call = ring(sandbox, fallback=f"{portal.root}/static.xml")

@@ -1,4 +1,4 @@
-"""The login provider answers as OpenID Connect says, and only to who asks rightly."""
+"""The fake OpenID Connect provider and its validation of requests."""
 
 from __future__ import annotations
 
@@ -27,14 +27,14 @@ ASKED = {
 
 
 def code(sandbox: Sandbox, sub: str = "sub-siri", **changes: str) -> dict[str, list[str]]:
-    """What somebody brings back."""
+    """Log in as `sub` and return the query parameters of the redirect."""
     answer = sandbox.http.get("/oidc/chosen", params={**ASKED, **changes, "sub": sub})
     assert answer.status_code == 303
     return parse_qs(urlsplit(answer.headers["location"]).query)
 
 
 def token(sandbox: Sandbox, **changes: str) -> tuple[int, dict[str, Any]]:
-    """What it is worth."""
+    """Make a token request and return its status and body."""
     fields = {
         "grant_type": "authorization_code",
         "redirect_uri": BACK,
@@ -46,12 +46,12 @@ def token(sandbox: Sandbox, **changes: str) -> tuple[int, dict[str, Any]]:
 
 
 def error(sandbox: Sandbox, **changes: str) -> tuple[int, str]:
-    """The status and OAuth error of a token request that fails."""
+    """Return the status and OAuth error of a failing token request."""
     status, answer = token(sandbox, **changes)
     return status, answer["error"]
 
 
-def test_it_describes_itself_by_the_address_it_is_reached_at(sandbox: Sandbox) -> None:
+def test_discovery_uses_the_request_url_as_issuer(sandbox: Sandbox) -> None:
     found = sandbox.http.get("/oidc/.well-known/openid-configuration").json()
     assert found["issuer"] == f"{sandbox.url}/oidc"
     assert found["token_endpoint"].startswith(found["issuer"])
@@ -67,18 +67,18 @@ def test_the_page_lists_people_without_scripts(sandbox: Sandbox) -> None:
 
 
 @pytest.mark.parametrize("change", ["client_id", "redirect_uri"])
-def test_a_stranger_is_sent_nowhere(sandbox: Sandbox, change: str) -> None:
+def test_unknown_client_or_redirect_uri_gets_no_redirect(sandbox: Sandbox, change: str) -> None:
     for path in ("/oidc/authorize", "/oidc/chosen"):
         answer = sandbox.http.get(path, params={**ASKED, change: "http://elsewhere.example"})
         assert answer.status_code == 400
 
 
 @pytest.mark.parametrize("change", ["response_type", "scope", "code_challenge"])
-def test_what_is_asked_wrongly_goes_back_as_an_error(sandbox: Sandbox, change: str) -> None:
+def test_invalid_request_is_redirected_with_an_error(sandbox: Sandbox, change: str) -> None:
     assert code(sandbox, **{change: "x"})["error"] == ["invalid_request"]
 
 
-def test_a_code_is_worth_one_token_with_the_verifier_it_was_asked_with(sandbox: Sandbox) -> None:
+def test_code_is_single_use_and_requires_its_pkce_verifier(sandbox: Sandbox) -> None:
     brought = code(sandbox)
     assert (brought["state"], brought["iss"]) == (["s"], [f"{sandbox.url}/oidc"])
     status, answer = token(sandbox, code=brought["code"][0])

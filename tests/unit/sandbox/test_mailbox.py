@@ -1,4 +1,4 @@
-"""E-mail arrives with its parts and files, and is shown as words and links only."""
+"""The fake mailbox stores emails with their attachments and shows only text and links."""
 
 import smtplib
 from email.message import EmailMessage
@@ -26,7 +26,7 @@ def letter(to: str) -> EmailMessage:
     return mail
 
 
-def test_a_mail_is_kept_with_its_parts_and_files(sandbox: Sandbox) -> None:
+def test_email_is_stored_with_its_parts_and_attachments(sandbox: Sandbox) -> None:
     deliver(sandbox, letter("Montor@Rorlegger.example, plan@konsulent.example"))
 
     (mail,) = sandbox.messages("montor@rorlegger.example")
@@ -40,7 +40,7 @@ def test_a_mail_is_kept_with_its_parts_and_files(sandbox: Sandbox) -> None:
     assert len(sandbox.messages()) == 2
 
 
-def test_a_mail_with_html_only_is_read_as_words_and_addresses(sandbox: Sandbox) -> None:
+def test_html_only_email_is_converted_to_text_and_urls(sandbox: Sandbox) -> None:
     mail = EmailMessage()
     mail["To"] = "a@firma.example"
     mail.set_content('<p>Velg <a href="https://vann.example/x">passord</a></p>', subtype="html")

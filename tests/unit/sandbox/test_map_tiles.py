@@ -1,4 +1,4 @@
-"""The made-up map lies where the made-up addresses do."""
+"""The fake map tiles match the positions of the fake addresses."""
 
 from xml.etree import ElementTree
 
@@ -16,7 +16,7 @@ def tile_of(z: int) -> tuple[int, int]:
     return int(x // SIZE), int(y // SIZE)
 
 
-def test_tiles_are_numbered_as_everywhere() -> None:
+def test_tiles_use_standard_xyz_numbering() -> None:
     assert Tile(0, 0, 0).pixel(0, 0) == (128, 128), "the equator at Greenwich is the middle"
     assert Tile(5, 0, 0).pixel(85.05112878, -180) == (0, 0), "the first corner is far northwest"
     assert tile_of(14) == (8434, 4721)
@@ -25,7 +25,7 @@ def test_tiles_are_numbered_as_everywhere() -> None:
 @pytest.mark.parametrize(
     ("z", "street", "number"), [(18, True, True), (15, True, False), (8, False, False)]
 )
-def test_what_a_tile_says_depends_on_how_near_one_is(
+def test_tile_labels_depend_on_the_zoom_level(
     sandbox: Sandbox, z: int, *, street: bool, number: bool
 ) -> None:
     x, y = tile_of(z)
@@ -35,5 +35,5 @@ def test_what_a_tile_says_depends_on_how_near_one_is(
     assert ("Eksempelveien" in words, "14" in words) == (street, number)
 
 
-def test_there_is_no_tile_beyond_the_deepest(sandbox: Sandbox) -> None:
+def test_zoom_beyond_the_maximum_is_refused(sandbox: Sandbox) -> None:
     assert sandbox.http.get("/kart/21/0/0.svg").status_code == 422

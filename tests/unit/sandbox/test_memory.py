@@ -1,4 +1,4 @@
-"""What the ledger keeps: over a restart, within bounds."""
+"""Persistence and size limits of the sandbox's message ledger."""
 
 from pathlib import Path
 
@@ -31,7 +31,7 @@ def sms(id: str, to: str = PERSON) -> Sms:
         ),
     ],
 )
-def test_every_kind_of_message_survives_being_written_down(message: Message) -> None:
+def test_every_message_type_round_trips(message: Message) -> None:
     assert read_record(message.record()) == message
 
 
@@ -55,7 +55,7 @@ def test_a_restart_keeps_messages_and_their_last_status(tmp_path: Path) -> None:
     after.close()
 
 
-def test_the_oldest_gives_way_and_indexes_follow() -> None:
+def test_oldest_message_is_evicted_from_the_ledger_and_indexes() -> None:
     ledger = Ledger(most=3)
     for number in range(5):
         ledger.add(sms(str(number), to=f"+479000000{number}"))
@@ -64,9 +64,7 @@ def test_the_oldest_gives_way_and_indexes_follow() -> None:
     assert ledger.people() == ["+4790000004", "+4790000003", "+4790000002"]
 
 
-def test_the_file_does_not_grow_without_end(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_journal_file_is_compacted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("deploy.sandbox.ledger.MAX_JOURNAL_LINES", 20)
     ledger = Ledger(Journal(tmp_path), most=3)
     for number in range(100):
@@ -75,7 +73,7 @@ def test_the_file_does_not_grow_without_end(
     ledger.close()
 
 
-def test_a_text_on_its_way_is_delivered_after_a_restart(tmp_path: Path) -> None:
+def test_queued_sms_is_delivered_after_a_restart(tmp_path: Path) -> None:
     ledger = Ledger(Journal(tmp_path))
     ledger.add(sms("SM1"))
     ledger.close()

@@ -1,4 +1,4 @@
-"""A person reads a phone and answers, also without JavaScript."""
+"""The sandbox's web pages for reading and answering messages, without JavaScript."""
 
 import re
 
@@ -53,7 +53,7 @@ def page_of(sandbox: Sandbox) -> str:
     return sandbox.http.get(f"/telefon/{PERSON}").text
 
 
-def test_a_person_writes_back_and_hears_when_it_fails(sandbox: Sandbox, portal: Portal) -> None:
+def test_sms_reply_is_sent_and_failure_is_shown(sandbox: Sandbox, portal: Portal) -> None:
     answer = {"tekst": "Jeg kommer"}
     path = f"/telefon/{PERSON}/svar"
     assert "Jeg kommer" in sandbox.http.post(path, data=answer, follow_redirects=True).text
@@ -78,12 +78,12 @@ def test_pages_have_no_inline_style_or_script(sandbox: Sandbox, twilio: Client) 
 
 
 @pytest.mark.parametrize("path", ["/telefon/abc", "/telefon/+47", "/post/a@b.example/EM0"])
-def test_what_is_not_there_is_404(sandbox: Sandbox, path: str) -> None:
+def test_unknown_page_is_404(sandbox: Sandbox, path: str) -> None:
     assert sandbox.http.get(path).status_code == 404
 
 
-def test_a_browser_may_say_where_a_form_stands(sandbox: Sandbox) -> None:
-    """With ``no-referrer`` a browser's form says ``Origin: null``, which the guard refuses."""
+def test_referrer_policy_lets_forms_send_their_origin(sandbox: Sandbox) -> None:
+    """With `no-referrer`, forms send `Origin: null`, which the origin check refuses."""
     page = sandbox.http.get("/")
     assert page.headers["referrer-policy"] == "same-origin"
     own = sandbox.http.post("/feil/slutt", headers={"Origin": sandbox.url})
@@ -91,7 +91,7 @@ def test_a_browser_may_say_where_a_form_stands(sandbox: Sandbox) -> None:
     assert sandbox.http.post("/feil/slutt", headers={"Origin": "null"}).status_code == 403
 
 
-def test_another_sites_page_cannot_press_or_read(sandbox: Sandbox) -> None:
+def test_cross_site_requests_are_refused(sandbox: Sandbox) -> None:
     foreign = sandbox.http.post(
         f"/telefon/{PERSON}/svar",
         data={"tekst": "x"},

@@ -1,4 +1,4 @@
-"""``python -m deploy.sandbox`` starts from the environment, answers, and ends when told."""
+"""Startup, settings and shutdown of `python -m deploy.sandbox`."""
 
 import os
 import signal
@@ -24,7 +24,7 @@ def healthy(port: int) -> bool:
         return False
 
 
-def test_the_process_serves_metrics_and_stops_when_told() -> None:
+def test_process_serves_metrics_and_stops_on_a_signal() -> None:
     web, mail, metrics = free_port(), free_port(), free_port()
     environment = os.environ | {
         "TWILIO_ACCOUNT_SID": ACCOUNT,

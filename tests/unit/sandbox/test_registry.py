@@ -1,4 +1,4 @@
-"""The register answers as Brønnøysund does, about firms that do not exist."""
+"""The fake Brønnøysund register, which serves fictitious firms."""
 
 from typing import Any
 
@@ -101,5 +101,5 @@ def test_every_number_is_valid_and_of_the_test_range() -> None:
 
 
 @pytest.mark.parametrize("number", ["311153057", "31115305", "3111530560", "abcdefghi"])
-def test_a_wrong_number_would_stop_the_start(number: str) -> None:
+def test_invalid_organisation_number_fails_validation(number: str) -> None:
     assert not is_valid(number)

@@ -1,4 +1,4 @@
-"""The real twilio package sends texts; the portal hears how they fare."""
+"""SMS sent with the real twilio package, and their status callbacks."""
 
 import pytest
 from twilio.base.exceptions import TwilioRestException
@@ -11,7 +11,7 @@ from deploy.sandbox.metrics import Metrics
 from .outside import ACCOUNT, PERSON, PORTAL_NUMBER, Portal, Sandbox, until
 
 
-def test_a_text_is_accepted_delivered_and_read(
+def test_sms_is_accepted_delivered_and_readable(
     sandbox: Sandbox, twilio: Client, portal: Portal
 ) -> None:
     sent = twilio.messages.create(
@@ -71,7 +71,7 @@ def test_messages_come_newest_first_and_can_be_limited(sandbox: Sandbox, twilio:
         ({"status_callback": "ftp://localhost/hook"}, 21609),
     ],
 )
-def test_what_twilio_refuses_is_refused_with_its_code(
+def test_invalid_sms_is_refused_with_twilios_error_code(
     sandbox: Sandbox, twilio: Client, change: dict[str, str], code: int
 ) -> None:
     wanted = {"to": PERSON, "from_": PORTAL_NUMBER, "body": "hei", **change}
@@ -91,13 +91,13 @@ def test_a_wrong_token_or_account_is_refused_as_the_vendor_does(sandbox: Sandbox
     assert sandbox.http.get("/v2/PhoneNumbers/+4790000001").status_code == 401
 
 
-def test_an_unknown_text_is_twilios_404(twilio: Client) -> None:
+def test_unknown_sms_returns_twilios_404(twilio: Client) -> None:
     with pytest.raises(TwilioRestException) as refused:
         twilio.messages("SM" + "0" * 32).fetch()
     assert (refused.value.status, refused.value.code) == (404, 20404)
 
 
-def test_texts_can_be_listed_page_by_page(twilio: Client) -> None:
+def test_sms_list_is_paginated(twilio: Client) -> None:
     for number in range(5):
         twilio.messages.create(to=PERSON, from_=PORTAL_NUMBER, body=str(number))
     twilio.messages.create(to="+4790000002", from_=PORTAL_NUMBER, body="another")
@@ -126,7 +126,7 @@ def test_a_reply_reaches_the_portal_signed_and_its_answer_comes_back(
     assert (newest["body"], newest["direction"]) == ("Takk, notert", "outbound-reply")
 
 
-def test_a_reply_the_portal_does_not_take_is_said_so(sandbox: Sandbox, portal: Portal) -> None:
+def test_reply_refused_by_the_portal_returns_502(sandbox: Sandbox, portal: Portal) -> None:
     portal.will_answer("/hooks/twilio/sms", (403, "no"))
     sent = sandbox.http.post("/api/reply", json={"from": PERSON, "body": "STOPP"})
     assert sent.status_code == 502

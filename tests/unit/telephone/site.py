@@ -32,7 +32,7 @@ def vonage_application() -> VonageApplication:
 
 @dataclass(frozen=True)
 class Site:
-    """`url` is the gateway's."""
+    """A running gateway and sandbox. `url` is the gateway's base URL."""
 
     url: str
     bus: Bus

@@ -35,7 +35,7 @@ def description(name: str) -> Description:
 
 @pytest.fixture
 def exchanges(monkeypatch: pytest.MonkeyPatch) -> list[requests.Response]:
-    """The response to every request that the portal's clients make."""
+    """Record the response to every request that the portal's clients make."""
     seen: list[requests.Response] = []
     send = requests.Session.send
 
@@ -59,7 +59,7 @@ def violations(exchanges: list[requests.Response], *names: str) -> list[str]:
 
 
 def use(site: Site, provider: Provider) -> None:
-    """Make each request that the provider's client has."""
+    """Exercise every request of the provider's client."""
     sms = accepted(provider.text(PERSON, "Hei på deg", "d1", 300))
     until(lambda: site.call(sms)["status"] == "delivered")
     provider.status_of(sms)

@@ -1,4 +1,4 @@
-"""Texts by key and language, and what is wrong with a catalogue."""
+"""Translation lookup by key and language, and catalogue validation."""
 
 from pathlib import Path
 
@@ -10,7 +10,7 @@ SAME = {"nb": "a: Hei {name}", "nn": "a: Hei {name}", "en": "a: Hello {name}"}
 
 
 def written(folder: Path, texts: dict[str, str], name: str = "texts.yaml") -> Path:
-    """A folder of texts as a service or the gateway keeps them."""
+    """Write one translation file per language and return the folder."""
     for language, source in texts.items():
         (folder / language).mkdir(parents=True, exist_ok=True)
         (folder / language / name).write_text(source, encoding="utf-8")
@@ -18,7 +18,7 @@ def written(folder: Path, texts: dict[str, str], name: str = "texts.yaml") -> Pa
 
 
 def in_all(folder: Path, source: str) -> Catalogue:
-    """The same texts in every language."""
+    """Load a catalogue with the same source in every language."""
     return Catalogue.load([written(folder, dict.fromkeys(LANGUAGES, source))])
 
 
@@ -41,7 +41,7 @@ def test_each_reader_gets_their_own_language(tmp_path: Path) -> None:
     assert catalogue.bound("nb")("a", name="Kari") == "Hei Kari"
 
 
-def test_words_yaml_would_take_for_something_else_stay_words(tmp_path: Path) -> None:
+def test_yaml_scalars_are_always_read_as_strings(tmp_path: Path) -> None:
     catalogue = in_all(tmp_path, "no: nei\nyes: on\ntime: 08:30\ndate: 2023-05-17\nnull: null\n")
     assert [catalogue.text(key, "nb") for key in ("no", "yes", "time", "date", "null")] == [
         "nei",
@@ -52,12 +52,12 @@ def test_words_yaml_would_take_for_something_else_stay_words(tmp_path: Path) -> 
     ]
 
 
-def test_a_value_is_put_in_as_it_is_and_not_read_again(tmp_path: Path) -> None:
+def test_substituted_values_are_not_formatted_again(tmp_path: Path) -> None:
     catalogue = Catalogue.load([written(tmp_path, SAME)])
     assert catalogue.text("a", "nb", name="{name} {x.__class__}") == "Hei {name} {x.__class__}"
 
 
-def test_a_placeholder_reaches_nothing_inside_a_value(tmp_path: Path) -> None:
+def test_placeholder_cannot_access_attributes(tmp_path: Path) -> None:
     catalogue = in_all(tmp_path, "a: '{name.__class__}'")
     assert catalogue.text("a", "nb", name="x") == "{name.__class__}"
     assert len(catalogue.problems()) == 3
@@ -100,7 +100,7 @@ def test_a_key_missing_in_one_language_does_not_fall_back_to_another(tmp_path: P
         catalogue.text("a", "en")
 
 
-def test_a_plural_without_a_count_is_an_error(tmp_path: Path) -> None:
+def test_plural_without_a_count_is_an_error(tmp_path: Path) -> None:
     catalogue = in_all(tmp_path, "cases:\n  one: én sak\n  other: '{count} saker'\n")
     with pytest.raises(KeyError):
         catalogue.text("cases", "nb")
@@ -121,7 +121,7 @@ def test_a_missing_value_is_an_error(tmp_path: Path) -> None:
         ({"en": "a: 'Hello {name} {'"}, "en a: a brace that is not a placeholder"),
     ],
 )
-def test_a_language_that_says_something_else_is_a_problem(
+def test_mismatch_between_languages_is_a_problem(
     tmp_path: Path, texts: dict[str, str], problem: str
 ) -> None:
     catalogue = Catalogue.load([written(tmp_path, {**SAME, **texts})])
@@ -132,11 +132,11 @@ def test_an_empty_text_is_a_problem(tmp_path: Path) -> None:
     assert in_all(tmp_path, "a:\n").problems() == ["en a: empty", "nb a: empty", "nn a: empty"]
 
 
-def test_half_a_plural_is_a_problem(tmp_path: Path) -> None:
+def test_incomplete_plural_is_a_problem(tmp_path: Path) -> None:
     assert in_all(tmp_path, "a:\n  one: én\n").problems()[0] == "en a.one: no .other beside it"
 
 
-def test_a_catalogue_that_says_the_same_has_no_problems(tmp_path: Path) -> None:
+def test_consistent_catalogue_has_no_problems(tmp_path: Path) -> None:
     assert Catalogue.load([written(tmp_path, SAME)]).problems() == []
 
 
@@ -153,16 +153,16 @@ def test_a_key_given_in_two_folders_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("source", ["a:\n  - one\n  - two", "- a", "just a text", "a: [x]"])
-def test_what_is_not_a_tree_of_texts_is_refused(tmp_path: Path, source: str) -> None:
+def test_source_that_is_not_a_tree_of_strings_is_refused(tmp_path: Path, source: str) -> None:
     with pytest.raises(ValueError, match=r"texts\.yaml:\d: expected a string or a mapping"):
         in_all(tmp_path, source)
 
 
-def test_what_is_not_yaml_is_refused_with_its_name(tmp_path: Path) -> None:
+def test_invalid_yaml_error_names_the_file(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match=r"texts\.yaml: not YAML"):
         in_all(tmp_path, "a: 'open")
 
 
-def test_a_folder_that_is_not_there_is_refused(tmp_path: Path) -> None:
+def test_missing_folder_is_refused(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError):
         Catalogue.load([tmp_path / "nowhere"])

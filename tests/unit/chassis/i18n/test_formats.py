@@ -1,4 +1,4 @@
-"""Dates, times and numbers as the reader writes them."""
+"""Localised formatting of dates, times and numbers."""
 
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
@@ -22,7 +22,7 @@ from services.chassis.i18n.formats import DateStyle
 from services.chassis.norway import end_of_day
 
 EVENING_BEFORE = datetime(2023, 5, 16, 22, 5, tzinfo=UTC)
-"""Already 17 May in Oslo."""
+"""An instant that is 16 May in UTC and 17 May in Oslo."""
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ EVENING_BEFORE = datetime(2023, 5, 16, 22, 5, tzinfo=UTC)
         ("en", "long", "17 May 2023"),
     ],
 )
-def test_a_date_is_oslos_and_in_the_readers_form(
+def test_date_is_in_oslo_time_and_localised(
     language: Language, style: DateStyle, shown: str
 ) -> None:
     assert show_date(EVENING_BEFORE, language, style) == shown
@@ -51,7 +51,7 @@ def test_a_date_is_oslos_and_in_the_readers_form(
         ("en", "17 May 2023 at 00:05"),
     ],
 )
-def test_an_instant_is_shown_on_oslos_clock(language: Language, shown: str) -> None:
+def test_instant_is_shown_in_oslo_time(language: Language, shown: str) -> None:
     assert show_datetime(EVENING_BEFORE, language) == shown
     assert show_time(EVENING_BEFORE, language) == "00:05"
 
@@ -83,7 +83,7 @@ def test_a_deadline_that_ends_within_a_day_shows_the_time(language: Language, sh
 
 
 @given(st.dates(date(2023, 1, 1), date(2030, 12, 31)))
-def test_the_last_day_of_a_days_end_is_the_day_itself(day: date) -> None:
+def test_last_day_inverts_end_of_day(day: date) -> None:
     assert last_day(end_of_day(day)) == day
     assert show_deadline(end_of_day(day)) == f"til og med {show_date(day)}"
 
@@ -120,17 +120,17 @@ def test_numbers_have_a_comma_in_norwegian_and_a_point_in_english(
         (24 * 14, "nb", "om 2 uker"),
     ],
 )
-def test_nearness_is_told_in_words(hours: int, language: Language, shown: str) -> None:
+def test_relative_time_is_worded(hours: int, language: Language, shown: str) -> None:
     there = EVENING_BEFORE + timedelta(hours=hours)
     assert show_relative(there, language, now=EVENING_BEFORE) == shown
 
 
-def test_nearness_is_counted_from_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_relative_time_defaults_to_the_current_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clock, "now", lambda: EVENING_BEFORE)
     assert show_relative(EVENING_BEFORE - timedelta(minutes=5)) == "for 5 minutter siden"
 
 
-def test_nearness_is_counted_in_hours_lived_when_clocks_change() -> None:
+def test_relative_time_uses_elapsed_hours_across_dst() -> None:
     before = datetime(2023, 3, 26, 0, 30, tzinfo=UTC).astimezone(clock.OSLO)
     after = datetime(2023, 3, 26, 1, 30, tzinfo=UTC).astimezone(clock.OSLO)
     assert show_relative(after, "nb", now=before) == "om 1 time"

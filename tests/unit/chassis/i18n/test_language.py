@@ -1,4 +1,4 @@
-"""Which language a reader gets."""
+"""Language negotiation."""
 
 import pytest
 from hypothesis import given
@@ -27,18 +27,18 @@ from services.chassis.i18n import LANGUAGES, as_language, is_language, negotiate
         ("en;v=1", "nb"),
     ],
 )
-def test_the_browsers_first_known_wish_is_followed(header: str, language: str) -> None:
+def test_first_supported_accept_language_wins(header: str, language: str) -> None:
     assert negotiate(header) == language
 
 
 @pytest.mark.parametrize("header", [None, "", "*", "de-DE", ",,;", "de, " * 100_000 + "en"])
-def test_a_reader_without_a_known_wish_gets_the_default(header: str | None) -> None:
+def test_default_is_used_without_a_supported_language(header: str | None) -> None:
     assert negotiate(header) == "nb"
     assert negotiate(header, default="nn") == "nn"
 
 
 @given(st.text())
-def test_no_header_can_upset_it(header: str) -> None:
+def test_any_header_yields_a_supported_language(header: str) -> None:
     assert negotiate(header) in LANGUAGES
 
 

@@ -1,1 +1,1 @@
-"""Norwegian numbers, properties and days."""
+"""Tests of Norwegian identifiers, properties and working days."""

@@ -1,4 +1,4 @@
-"""Properties as the land register numbers them."""
+"""Cadastral numbers of properties."""
 
 from typing import Any
 
@@ -19,9 +19,7 @@ BRYGGEN: dict[str, Any] = {"kommunenr": "4601", "gnr": 164, "bnr": 123}
         ({"fnr": 2, "snr": 7}, "gnr. 164 bnr. 123 (fnr. 2 snr. 7)"),
     ],
 )
-def test_a_property_is_written_as_the_archive_writes_it(
-    finer: dict[str, int], written: str
-) -> None:
+def test_property_is_formatted_in_the_archive_notation(finer: dict[str, int], written: str) -> None:
     assert str(Property(**BRYGGEN, **finer)) == written
 
 
@@ -32,7 +30,7 @@ def test_the_same_property_has_the_same_key_whatever_its_address() -> None:
     assert other.address == "bryggen 1 B"
 
 
-def test_numbers_from_a_form_are_texts() -> None:
+def test_numbers_are_parsed_from_form_strings() -> None:
     written = {"kommunenr": " 0301 ", "gnr": "164", "bnr": "123"}
     assert Property.model_validate(written).key == "0301-164/123/0/0"
 
@@ -56,7 +54,7 @@ def test_numbers_from_a_form_are_texts() -> None:
         ("address", "x" * 201),
     ],
 )
-def test_what_the_register_cannot_hold_is_refused(field: str, value: object) -> None:
+def test_invalid_cadastral_value_is_refused(field: str, value: object) -> None:
     with pytest.raises(ValidationError) as refused:
         Property(**{**BRYGGEN, field: value})
     assert [error["loc"] for error in refused.value.errors()] == [(field,)]
@@ -68,17 +66,17 @@ def test_the_three_numbers_are_all_needed(field: str) -> None:
         Property.model_validate({key: value for key, value in BRYGGEN.items() if key != field})
 
 
-def test_the_error_does_not_repeat_what_was_written() -> None:
+def test_error_does_not_echo_the_input() -> None:
     with pytest.raises(ValidationError) as refused:
         Property(**{**BRYGGEN, "kommunenr": "hemmelig"})
     assert "hemmelig" not in str(refused.value)
 
 
-def test_a_property_does_not_change() -> None:
+def test_property_is_immutable() -> None:
     fixed = Property(**BRYGGEN)
     with pytest.raises(ValidationError):
-        fixed.gnr = 1  # type: ignore[misc]  # that it is frozen
+        fixed.gnr = 1  # type: ignore[misc] # the model is frozen
 
 
-def test_a_newer_teller_may_add_a_field() -> None:
+def test_unknown_field_from_a_newer_publisher_is_accepted() -> None:
     assert Property.model_validate({**BRYGGEN, "bygningsnr": 1}).gnr == 164

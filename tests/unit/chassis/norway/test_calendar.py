@@ -1,4 +1,4 @@
-"""Working days and the ends of days, against oracles worked out another way."""
+"""Working days and day boundaries, checked against independent calculations."""
 
 from datetime import UTC, date, datetime, time, timedelta
 
@@ -23,7 +23,7 @@ days = st.dates(date(2023, 1, 1), date(2030, 12, 31))
 
 
 def easter(year: int) -> date:
-    """Gauss's reckoning, in the form of Meeus."""
+    """Compute Easter Sunday with Meeus's form of Gauss's algorithm."""
     a, b, c = year % 19, year // 100, year % 100
     d, e = divmod(b, 4)
     g = (8 * b + 13) // 25
@@ -36,33 +36,33 @@ def easter(year: int) -> date:
 
 
 def free_days(year: int) -> set[date]:
-    """Five fixed days and seven that follow Easter Sunday."""
+    """Return the public holidays: five fixed, and seven relative to Easter Sunday."""
     moving = {easter(year) + timedelta(days=after) for after in (-3, -2, 0, 1, 39, 49, 50)}
     fixed = {(1, 1), (5, 1), (5, 17), (12, 25), (12, 26)}
     return moving | {date(year, month, day) for month, day in fixed}
 
 
 def last_sunday(year: int, month: int) -> date:
-    """Both months in which clocks change have 31 days."""
+    """Return the last Sunday of a 31-day month (March or October)."""
     last = date(year, month, 31)
     return last - timedelta(days=(last.weekday() + 1) % 7)
 
 
 def hours_ahead_at_midnight(day: date) -> int:
-    """Clocks go forward after midnight in March and back after midnight in October."""
+    """Return Oslo's UTC offset in hours at the start of the day, before any DST change."""
     summer = last_sunday(day.year, 3) < day <= last_sunday(day.year, 10)
     return 2 if summer else 1
 
 
 @pytest.mark.parametrize("year", range(2023, 2031))
-def test_free_days_are_those_the_law_names(year: int) -> None:
+def test_public_holidays_match_the_law(year: int) -> None:
     first = date(year, 1, 1)
     whole_year = [first + DAY * n for n in range(366) if (first + DAY * n).year == year]
     assert {day for day in whole_year if is_public_holiday(day)} == free_days(year)
 
 
 @given(days)
-def test_a_working_day_is_a_weekday_that_is_not_free(day: date) -> None:
+def test_working_day_is_a_weekday_that_is_not_a_holiday(day: date) -> None:
     expected = day.isoweekday() <= 5 and day not in free_days(day.year)
     assert is_working_day(day) is expected
 
@@ -77,13 +77,13 @@ def test_a_working_day_is_a_weekday_that_is_not_free(day: date) -> None:
         (date(2023, 2, 24), date(2023, 2, 27)),  # an ordinary Friday
     ],
 )
-def test_the_next_working_day_leaps_over_free_days(day: date, following: date) -> None:
+def test_next_working_day_skips_holidays(day: date, following: date) -> None:
     assert next_working_day(day) == following
     assert add_working_days(following, -1) == day
 
 
 @given(days, st.integers(-30, 30))
-def test_counting_working_days_is_counting_them_one_by_one(day: date, count: int) -> None:
+def test_add_working_days_matches_a_day_by_day_count(day: date, count: int) -> None:
     reached = add_working_days(day, count)
     low, high = sorted((day, reached))
     span = {low + DAY * n for n in range((high - low).days + 1)} - {day}
@@ -92,7 +92,7 @@ def test_counting_working_days_is_counting_them_one_by_one(day: date, count: int
     assert (reached >= day) is (count >= 0)
 
 
-def test_no_days_later_is_the_day_itself_even_on_a_sunday() -> None:
+def test_adding_zero_working_days_returns_the_same_day() -> None:
     assert add_working_days(date(2023, 3, 12), 0) == date(2023, 3, 12)
 
 
@@ -105,7 +105,7 @@ def test_no_days_later_is_the_day_itself_even_on_a_sunday() -> None:
         (date(2024, 5, 17), date(2024, 5, 21)),  # Friday 17 May, then Whitsun
     ],
 )
-def test_a_limit_on_a_free_day_moves_to_the_next_working_day(day: date, pushed: date) -> None:
+def test_deadline_on_a_holiday_moves_to_the_next_working_day(day: date, pushed: date) -> None:
     assert push_to_working_day(day) == pushed
 
 
@@ -124,7 +124,7 @@ def test_weeks_later_it_is_the_same_weekday(day: date, weeks: int) -> None:
     assert (later - day).days == 7 * weeks
 
 
-def test_three_weeks_from_the_letter_is_a_deficiency_letters_limit() -> None:
+def test_add_weeks_gives_the_three_week_deficiency_deadline() -> None:
     assert add_weeks(date(2023, 2, 20), 3) == date(2023, 3, 13)
 
 
@@ -153,12 +153,12 @@ def test_the_days_on_which_clocks_change_are_shorter_and_longer(day: date, hours
     assert end_of_day(day) - start_of_day(day) == timedelta(hours=hours)
 
 
-def test_the_freeze_of_2023_is_two_midnights() -> None:
+def test_freeze_of_2023_starts_and_ends_at_oslo_midnight() -> None:
     assert start_of_day(date(2023, 2, 24)) == datetime(2023, 2, 23, 23, tzinfo=UTC)
     assert start_of_day(date(2023, 3, 13)) == datetime(2023, 3, 12, 23, tzinfo=UTC)
 
 
-def test_the_hour_that_comes_twice_means_its_first_coming() -> None:
+def test_ambiguous_local_time_means_its_first_occurrence() -> None:
     assert at_local_time(date(2023, 10, 29), time(2, 30)) == datetime(
         2023, 10, 29, 0, 30, tzinfo=UTC
     )

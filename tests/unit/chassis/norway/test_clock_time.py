@@ -1,4 +1,4 @@
-"""Times on the wall."""
+"""Wall-clock times without a time zone."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pydantic import ValidationError
 from services.cases.contract.types.orders import Hours
 
 
-def test_hours_are_said_as_one_writes_them() -> None:
+def test_hours_round_trip_as_hh_mm() -> None:
     said = {"from": "08:00", "to": "09:30"}
     assert Hours.model_validate(said).model_dump(mode="json") == said
 

@@ -1,4 +1,4 @@
-"""Contract fields: normalised when right, a stable code and no value when wrong."""
+"""Contract field types: valid input is normalised; errors have a stable code and omit the input."""
 
 import pytest
 from pydantic import ValidationError
@@ -8,14 +8,14 @@ from services.chassis.norway import Mobile, Orgnr, Phone
 
 
 class Firm(Message):
-    """A contract like those that use the fields."""
+    """A sample message that uses the field types."""
 
     orgnr: Orgnr = "123456785"
     phone: Phone = "+4755567815"
     mobile: Mobile = "+4799999999"
 
 
-def test_what_is_written_is_normalised() -> None:
+def test_valid_input_is_normalised() -> None:
     firm = Firm(orgnr="123 456 785 ", phone="55 56 78 15", mobile="0047 999 99 999")
     assert (firm.orgnr, firm.phone, firm.mobile) == ("123456785", "+4755567815", "+4799999999")
 
@@ -30,7 +30,7 @@ def test_what_is_written_is_normalised() -> None:
         ("mobile", "+46701234567", "mobile_invalid"),
     ],
 )
-def test_what_is_wrong_has_a_code_and_is_not_repeated(field: str, value: str, code: str) -> None:
+def test_error_has_a_code_and_omits_the_input(field: str, value: str, code: str) -> None:
     with pytest.raises(ValidationError) as refused:
         Firm.model_validate({field: value})
     (error,) = refused.value.errors(include_input=False)
@@ -40,7 +40,7 @@ def test_what_is_wrong_has_a_code_and_is_not_repeated(field: str, value: str, co
 
 
 @pytest.mark.parametrize("field", ["orgnr", "phone", "mobile"])
-def test_a_number_is_a_text(field: str) -> None:
+def test_numbers_must_be_strings(field: str) -> None:
     with pytest.raises(ValidationError) as refused:
         Firm.model_validate({field: 123456785})
     assert refused.value.errors(include_input=False)[0]["type"] == "string_type"

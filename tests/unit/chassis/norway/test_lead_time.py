@@ -1,4 +1,4 @@
-"""How long before the wanted day an order must have arrived."""
+"""The lead time required between an order and its requested day."""
 
 from datetime import UTC, date, datetime, time, timedelta
 
@@ -45,7 +45,7 @@ def test_a_second_before_ten_is_in_time_and_ten_is_too_late() -> None:
     assert not rule.is_in_time(FRIDAY, ten)
 
 
-def test_another_utility_has_another_rule() -> None:
+def test_lead_time_and_cutoff_are_configurable() -> None:
     told = order_deadline(FRIDAY, working_days=2, cutoff=time(14, 30))
     assert told.astimezone(OSLO) == datetime(2023, 3, 22, 14, 30, tzinfo=OSLO)
 
@@ -73,7 +73,7 @@ def test_the_earliest_day_follows_from_when_the_order_arrives(
     st.integers(0, 8 * 365 * 24 * 60).map(lambda n: START + n * timedelta(minutes=1)),
     st.integers(0, 10),
 )
-def test_no_working_day_before_the_earliest_could_still_be_had(
+def test_no_working_day_before_the_earliest_is_in_time(
     ordered_at: datetime, working_days: int
 ) -> None:
     rule = LeadTime(working_days=working_days)
@@ -94,6 +94,6 @@ def test_there_are_always_three_working_days_from_deadline_to_wanted_day(wanted:
 
 
 @pytest.mark.parametrize("working_days", [-1, 61])
-def test_a_rule_nobody_could_meet_is_refused(working_days: int) -> None:
+def test_out_of_range_lead_time_is_refused(working_days: int) -> None:
     with pytest.raises(ValidationError):
         LeadTime(working_days=working_days)

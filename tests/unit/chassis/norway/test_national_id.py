@@ -1,4 +1,4 @@
-"""A national identity number is found in a text; ordinary numbers are left alone."""
+"""Detection of national identity numbers in text, without flagging other numbers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from services.chassis.norway import NoNationalId, holds_national_id
         "018190-00391",
     ],
 )
-def test_it_is_found(text: str) -> None:
+def test_national_id_is_detected(text: str) -> None:
     assert holds_national_id(text)
 
 
@@ -43,7 +43,7 @@ def test_other_numbers_pass(text: str) -> None:
     assert not holds_national_id(text)
 
 
-def test_a_field_names_what_is_wrong_and_never_the_number() -> None:
+def test_field_error_does_not_echo_the_number() -> None:
     class Note(Message):
         text: Annotated[str, NoNationalId]
 

@@ -1,4 +1,4 @@
-"""Organisation numbers against an oracle that knows only the register's own words."""
+"""Organisation numbers, checked against an independent implementation of the published rule."""
 
 import pytest
 from hypothesis import given
@@ -8,7 +8,7 @@ from services.chassis.norway import format_orgnr, parse_orgnr
 
 
 def check_digit(eight: str) -> int | None:
-    """The published rule: 3,2,7,6,5,4,3,2; 11 minus the rest; 11 is 0, 10 is not issued."""
+    """Compute the mod 11 check digit (weights 3,2,7,6,5,4,3,2), or None if none is issued."""
     total = (
         int(eight[0]) * 3
         + int(eight[1]) * 2
@@ -63,7 +63,7 @@ def test_one_wrong_digit_never_passes(eight: str, data: st.DataObject) -> None:
         "１２３４５６７８５",
     ],
 )
-def test_people_write_it_in_many_ways(written: str) -> None:
+def test_common_notations_are_accepted(written: str) -> None:
     assert parse_orgnr(written) == "123456785"
 
 
@@ -80,12 +80,12 @@ def test_people_write_it_in_many_ways(written: str) -> None:
         " " * 5000 + "123456785",
     ],
 )
-def test_what_is_no_organisation_number_is_refused(text: str) -> None:
+def test_invalid_organisation_number_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"^not an organisation number$"):
         parse_orgnr(text)
 
 
-def test_the_refusal_does_not_repeat_what_was_written() -> None:
+def test_error_does_not_echo_the_input() -> None:
     with pytest.raises(ValueError, match="not an") as refused:
         parse_orgnr("31129912345")
     assert "31129912345" not in repr(refused.value)
@@ -93,10 +93,10 @@ def test_the_refusal_does_not_repeat_what_was_written() -> None:
     assert refused.value.__suppress_context__
 
 
-def test_it_is_shown_in_groups_of_three_that_stay_together() -> None:
+def test_formatting_uses_groups_of_three_with_no_break_spaces() -> None:
     assert format_orgnr("123456785") == "123\u00a0456\u00a0785"
 
 
-def test_only_a_real_one_is_shown() -> None:
+def test_formatting_refuses_an_invalid_number() -> None:
     with pytest.raises(ValueError, match="not an organisation number"):
         format_orgnr("123456789")

@@ -1,4 +1,4 @@
-"""Telephone numbers as people write them, as they are kept and as they are shown."""
+"""Parsing, normalisation and formatting of phone numbers."""
 
 import pytest
 from hypothesis import given
@@ -25,11 +25,11 @@ from services.chassis.norway import (
         "55\u00a056\u00a078\u00a015",
     ],
 )
-def test_a_norwegian_number_is_kept_as_e164_however_it_is_written(written: str) -> None:
+def test_norwegian_number_is_normalised_to_e164(written: str) -> None:
     assert parse_phone(written) == "+4755567815"
 
 
-def test_a_firm_across_the_border_may_have_its_own_number() -> None:
+def test_foreign_number_is_accepted() -> None:
     assert parse_phone("+46 8 508 290 00") == "+46850829000"
 
 
@@ -51,7 +51,7 @@ def test_a_firm_across_the_border_may_have_its_own_number() -> None:
         "5" * 41,
     ],
 )
-def test_what_cannot_be_called_is_refused(text: str) -> None:
+def test_invalid_number_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"^not a telephone number$"):
         parse_phone(text)
 
@@ -63,12 +63,12 @@ def test_every_norwegian_number_that_starts_with_4_or_9_is_a_mobile(first: str, 
 
 
 @given(st.sampled_from("01235678"), st.integers(0, 9_999_999))
-def test_no_other_norwegian_number_takes_a_code(first: str, rest: int) -> None:
+def test_other_norwegian_numbers_are_not_mobiles(first: str, rest: int) -> None:
     with pytest.raises(ValueError, match=r"^not a "):
         parse_mobile(f"+47{first}{rest:07d}")
 
 
-def test_a_landline_takes_no_code() -> None:
+def test_landline_is_not_a_mobile() -> None:
     with pytest.raises(ValueError, match=r"^not a mobile number that may be used here$"):
         parse_mobile("55 56 78 15")
 
@@ -99,18 +99,18 @@ def test_an_allow_list_without_norway_refuses_norwegian_mobiles() -> None:
         ("+46850829000", "+46 8 508 290 00"),
     ],
 )
-def test_it_is_shown_in_pairs_and_abroad_with_its_country(kept: str, shown: str) -> None:
+def test_formatting_uses_pairs_and_a_foreign_country_code(kept: str, shown: str) -> None:
     assert show_phone(kept) == shown
     assert parse_phone(shown) == kept
 
 
 @pytest.mark.parametrize(("kept", "shown"), [("+4712345678", "12 34 56 78"), ("110", "110")])
-def test_a_number_nobody_was_given_and_a_short_one_are_shown_too(kept: str, shown: str) -> None:
+def test_unassigned_and_short_numbers_are_formatted(kept: str, shown: str) -> None:
     assert show_phone(kept) == shown
     assert parse_shown_phone(shown) == kept
 
 
-def test_what_is_no_number_is_not_shown() -> None:
+def test_formatting_refuses_an_invalid_number() -> None:
     with pytest.raises(ValueError, match="not a telephone number"):
         show_phone("ring meg")
 
@@ -128,7 +128,7 @@ def test_a_mask_shows_three_digits_at_most(kept: str, masked: str) -> None:
     assert mask_phone(kept) == masked
 
 
-def test_the_refusal_does_not_repeat_the_number() -> None:
+def test_error_does_not_echo_the_number() -> None:
     with pytest.raises(ValueError, match="not a") as refused:
         parse_mobile("+4755567815")
     assert "555" not in repr(refused.value)
@@ -146,14 +146,12 @@ def test_the_refusal_does_not_repeat_the_number() -> None:
         ("+46 8 508 290 00", "+46850829000"),
     ],
 )
-def test_a_number_people_dial_themselves_may_be_short_or_not_given_out(
-    written: str, kept: str
-) -> None:
+def test_display_number_may_be_short_or_unassigned(written: str, kept: str) -> None:
     assert parse_shown_phone(written) == kept
     assert parse_shown_phone(kept) == kept
 
 
 @pytest.mark.parametrize("text", ["", "11", "1234", "210", "+47110", "012345", "ring", "5" * 9])
-def test_what_nobody_could_dial_is_refused(text: str) -> None:
+def test_undialable_display_number_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"^not a telephone number$"):
         parse_shown_phone(text)

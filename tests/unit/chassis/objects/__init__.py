@@ -1,1 +1,1 @@
-"""The object store port."""
+"""Tests of the object store interface and its backends."""

@@ -1,4 +1,4 @@
-"""Every store there is: a folder, a real S3 server, and a store that is moved to another."""
+"""Fixtures for each store backend: folder, real S3 server, and a store in migration."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.s3_server import S3Server
 
 @pytest.fixture(params=["folder", pytest.param("s3", marks=pytest.mark.system), "moving"])
 def store(request: pytest.FixtureRequest, tmp_path: Path) -> ObjectStore:
-    """A store that is empty under `prefix`."""
+    """Provide each backend, empty under `prefix`."""
     if request.param == "s3":
         server: S3Server = request.getfixturevalue("s3_server")
         return store_from(server.bucket("conformance"))
@@ -24,5 +24,5 @@ def store(request: pytest.FixtureRequest, tmp_path: Path) -> ObjectStore:
 
 @pytest.fixture
 def prefix() -> str:
-    """A part of the key space no other test uses."""
+    """Provide a key prefix unique to the test."""
     return f"test/{seeded.word(12)}"

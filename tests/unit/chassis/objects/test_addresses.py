@@ -1,4 +1,4 @@
-"""Addresses of stores, content keys, and what the folder leaves behind."""
+"""Store URLs, content keys, and cleanup in the folder store."""
 
 from __future__ import annotations
 
@@ -29,32 +29,32 @@ SECRET = "s3cr3t-of-a-store"
         f"folder:/objects then s3://access:{SECRET}@127.0.0.1:9000/",
     ],
 )
-def test_an_address_of_no_store_is_refused_without_being_repeated(address: str) -> None:
+def test_invalid_store_url_is_refused_without_echoing_it(address: str) -> None:
     with pytest.raises(ValueError, match="object store") as refused:
         store_from(address)
 
     assert SECRET not in str(refused.value)
 
 
-def test_a_server_that_is_away_stops_nobody_from_starting() -> None:
-    """The gateway takes emergencies in without it."""
+def test_unavailable_server_does_not_block_startup() -> None:
+    """The gateway must accept emergencies without the object store."""
     store = store_from(f"s3://access:{SECRET}@127.0.0.1:1/bucket?secure=0")
 
     with pytest.raises(StoreFailed, match="unavailable"):
         store.ensure_reachable()
 
 
-def test_content_lives_under_its_hash() -> None:
+def test_content_key_is_derived_from_the_hash() -> None:
     assert content_key("ab" * 32) == f"sha256/ab/{'ab' * 32}"
 
 
 @pytest.mark.parametrize("digest", ["", "AB" * 32, "ab" * 31, "../" * 21 + "x", "ab" * 32 + "\n"])
-def test_only_a_hash_names_content(digest: str) -> None:
+def test_content_key_requires_a_valid_hash(digest: str) -> None:
     with pytest.raises(UnsafeKey):
         content_key(digest)
 
 
-def test_nothing_half_written_stays_in_the_folder(tmp_path: Path) -> None:
+def test_failed_write_leaves_no_partial_file(tmp_path: Path) -> None:
     def breaking() -> Iterator[bytes]:
         yield b"half"
         raise ConnectionError
@@ -66,7 +66,7 @@ def test_nothing_half_written_stays_in_the_folder(tmp_path: Path) -> None:
     assert [path for path in tmp_path.rglob("*") if path.is_file()] == []
 
 
-def test_what_a_killed_process_left_is_dropped_after_two_days(
+def test_abandoned_partial_files_are_deleted_after_two_days(
     tmp_path: Path,
 ) -> None:
     incoming = tmp_path / ".incoming"
@@ -81,7 +81,7 @@ def test_what_a_killed_process_left_is_dropped_after_two_days(
     assert [path.name for path in incoming.iterdir()] == ["new"]
 
 
-def test_empty_folders_go_with_their_last_object(tmp_path: Path) -> None:
+def test_empty_folders_are_removed_with_their_last_object(tmp_path: Path) -> None:
     store = store_from(f"folder:{tmp_path}")
     store.put("staging/upload/1", [b"x"])
     store.delete("staging/upload/1")

@@ -1,4 +1,4 @@
-"""What every store promises, asked of each of them."""
+"""Conformance tests that run against every object store backend."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def read(store: ObjectStore, key: str, start: int = 0, length: int | None = None
     return b"".join(store.get(key, start, length))
 
 
-def test_what_is_put_is_got(store: ObjectStore, prefix: str) -> None:
+def test_put_then_get_round_trips(store: ObjectStore, prefix: str) -> None:
     stored = store.put(f"{prefix}/one", [b"vann ", b"og ", b"", b"avl\xc3\xb8p"])
 
     assert read(store, f"{prefix}/one") == "vann og avløp".encode()
@@ -40,7 +40,7 @@ def test_putting_again_replaces(store: ObjectStore, prefix: str) -> None:
     assert read(store, f"{prefix}/one") == b"after"
 
 
-def test_head_tells_the_size_and_misses_quietly(store: ObjectStore, prefix: str) -> None:
+def test_head_returns_the_size_or_none(store: ObjectStore, prefix: str) -> None:
     store.put(f"{prefix}/one", [b"12345"])
 
     found = store.head(f"{prefix}/one")
@@ -71,14 +71,14 @@ def test_a_range_is_cut_at_the_end(
 
 
 @pytest.mark.parametrize("length", [None, 0, 5])
-def test_a_missing_object_is_told_when_asked_for(
+def test_get_of_a_missing_object_raises_immediately(
     store: ObjectStore, prefix: str, length: int | None
 ) -> None:
     with pytest.raises(NoSuchObject):
         store.get(f"{prefix}/missing", 0, length)
 
 
-def test_deleting_twice_is_deleting_once(store: ObjectStore, prefix: str) -> None:
+def test_delete_is_idempotent(store: ObjectStore, prefix: str) -> None:
     store.put(f"{prefix}/one", [b"x"])
     store.delete(f"{prefix}/one")
     store.delete(f"{prefix}/one")
@@ -94,7 +94,7 @@ def test_deleting_leaves_the_neighbours(store: ObjectStore, prefix: str) -> None
     assert read(store, f"{prefix}/a/b") == b"y"
 
 
-def test_a_key_may_be_the_beginning_of_another(store: ObjectStore, prefix: str) -> None:
+def test_key_may_be_a_prefix_of_another(store: ObjectStore, prefix: str) -> None:
     store.put(f"{prefix}/a/b", [b"long"])
     store.put(f"{prefix}/a", [b"short"])
 
@@ -102,18 +102,14 @@ def test_a_key_may_be_the_beginning_of_another(store: ObjectStore, prefix: str) 
 
 
 @pytest.mark.parametrize("announced", [3, 7])
-def test_another_size_than_announced_stores_nothing(
-    store: ObjectStore, prefix: str, announced: int
-) -> None:
+def test_size_mismatch_stores_nothing(store: ObjectStore, prefix: str, announced: int) -> None:
     with pytest.raises(WrongSize):
         store.put(f"{prefix}/one", [b"12", b"345"], announced)
 
     assert store.head(f"{prefix}/one") is None
 
 
-def test_a_source_that_breaks_stores_nothing_and_keeps_what_was(
-    store: ObjectStore, prefix: str
-) -> None:
+def test_failed_write_preserves_the_previous_object(store: ObjectStore, prefix: str) -> None:
     def breaking() -> Iterator[bytes]:
         yield b"half"
         raise ConnectionError
@@ -125,7 +121,7 @@ def test_a_source_that_breaks_stores_nothing_and_keeps_what_was(
     assert read(store, f"{prefix}/one") == b"whole"
 
 
-def test_a_walk_shows_what_lies_below_in_the_order_of_keys(store: ObjectStore, prefix: str) -> None:
+def test_walk_lists_keys_under_a_prefix_in_order(store: ObjectStore, prefix: str) -> None:
     names = ["a", "a-b", "a/b", "a/b/c", "a/c", "a0", "b/a"]
     for size, name in enumerate(reversed(names)):
         store.put(f"{prefix}/{name}", [b"x" * size], size)
@@ -142,11 +138,11 @@ def test_a_walk_shows_what_lies_below_in_the_order_of_keys(store: ObjectStore, p
     assert abs(first.written_at - clock.now()) < timedelta(minutes=1)
 
 
-def test_nothing_lies_below_an_unknown_key(store: ObjectStore, prefix: str) -> None:
+def test_walk_of_an_unknown_prefix_is_empty(store: ObjectStore, prefix: str) -> None:
     assert list(store.walk(f"{prefix}/nothing")) == []
 
 
-def test_much_is_streamed_without_a_size(store: ObjectStore, prefix: str) -> None:
+def test_large_object_is_streamed_without_a_size(store: ObjectStore, prefix: str) -> None:
     chunk = bytes(range(256)) * 1024
     stored = store.put(f"{prefix}/much", (chunk for _ in range(80)))
 
@@ -170,7 +166,7 @@ def test_much_is_streamed_without_a_size(store: ObjectStore, prefix: str) -> Non
         "a\n",
     ],
 )
-def test_strange_keys_are_refused_by_every_method(store: ObjectStore, key: str) -> None:
+def test_unsafe_keys_are_refused_by_every_method(store: ObjectStore, key: str) -> None:
     for ask in (
         lambda: store.put(key, [b"x"]),
         lambda: store.get(key),
@@ -191,5 +187,5 @@ def test_reading_may_end_early(store: ObjectStore, prefix: str) -> None:
     store.delete(f"{prefix}/much")
 
 
-def test_it_says_that_it_is_reachable(store: ObjectStore) -> None:
+def test_ensure_reachable_succeeds(store: ObjectStore) -> None:
     store.ensure_reachable()

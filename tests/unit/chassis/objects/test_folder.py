@@ -1,4 +1,4 @@
-"""What only the store in a folder has to do: folders come and go with the files in them."""
+"""Creation and removal of directories in the folder store."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 from services.chassis.objects.folder import FolderStore
 
 
-def test_a_folder_that_others_empty_and_remove_takes_every_file(tmp_path: Path) -> None:
+def test_put_survives_concurrent_directory_removal(tmp_path: Path) -> None:
     store = FolderStore(tmp_path / "objects")
 
     def come_and_go(person: int) -> None:
@@ -24,7 +24,7 @@ def test_a_folder_that_others_empty_and_remove_takes_every_file(tmp_path: Path) 
         list(people.map(come_and_go, range(8)))
 
 
-def test_a_file_that_finds_no_place_is_not_said_to_be_stored(tmp_path: Path) -> None:
+def test_put_raises_when_the_directory_cannot_be_created(tmp_path: Path) -> None:
     store = FolderStore(tmp_path)
     (tmp_path / "uploads").write_text("no folder")
 

@@ -1,4 +1,4 @@
-"""Two stores as one: what every store promises is asked in test_conformance.py."""
+"""`MovingStore`, which combines two stores. test_conformance.py covers the common behaviour."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from services.chassis.objects import MovingStore, NoSuchObject, store_from
 
 @pytest.fixture
 def store(tmp_path: Path) -> MovingStore:
-    """Both are folders."""
+    """Provide a `MovingStore` over two folders."""
     opened = store_from(f"folder:{tmp_path / 'present'} then folder:{tmp_path / 'former'}")
     assert isinstance(opened, MovingStore)
     return opened
 
 
-def test_what_is_moved_between_two_looks_is_found(
+def test_object_moved_between_two_lookups_is_found(
     store: MovingStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def just_moved(key: str, *_: object) -> Iterator[bytes]:
@@ -30,7 +30,7 @@ def test_what_is_moved_between_two_looks_is_found(
     assert b"".join(store.get("a")) == b"plan"
 
 
-def test_the_former_store_is_read_and_erased_from_and_never_written_to(store: MovingStore) -> None:
+def test_former_store_gets_reads_and_deletes_but_no_writes(store: MovingStore) -> None:
     store.former.put("old", [b"old"])
     store.put("new", [b"new"])
 
@@ -41,7 +41,9 @@ def test_the_former_store_is_read_and_erased_from_and_never_written_to(store: Mo
 
 
 @pytest.mark.parametrize("away", ["present", "former"])
-def test_it_is_reachable_only_while_both_are(store: MovingStore, tmp_path: Path, away: str) -> None:
+def test_reachable_only_while_both_stores_are(
+    store: MovingStore, tmp_path: Path, away: str
+) -> None:
     shutil.rmtree(tmp_path / away)
 
     with pytest.raises(FileNotFoundError):

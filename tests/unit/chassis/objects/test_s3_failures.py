@@ -1,4 +1,4 @@
-"""What an S3 server refuses is never taken for an answer."""
+"""S3 errors are raised, never mistaken for a result."""
 
 from __future__ import annotations
 
@@ -21,19 +21,19 @@ def answering(*answers: tuple[int, str]) -> Iterator[ObjectStore]:
         yield store_from(address)
 
 
-def test_a_bucket_that_has_gone_is_not_reachable() -> None:
+def test_deleted_bucket_is_not_reachable() -> None:
     with answering(THERE, THERE, MISSING) as store:
         store.ensure_reachable()
         with pytest.raises(StoreFailed, match="no_bucket"):
             store.ensure_reachable()
 
 
-def test_a_file_that_may_not_be_read_is_not_an_empty_one() -> None:
+def test_denied_read_raises_instead_of_returning_nothing() -> None:
     with answering(THERE, DENIED) as store, pytest.raises(StoreFailed, match="AccessDenied"):
         store.get("plan")
 
 
-def test_a_bucket_that_may_not_be_made_is_said_to_be_so() -> None:
+def test_denied_bucket_creation_raises() -> None:
     with answering(MISSING, DENIED) as store, pytest.raises(StoreFailed, match="AccessDenied"):
         store.ensure_reachable()
 

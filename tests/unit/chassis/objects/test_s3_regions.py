@@ -108,7 +108,7 @@ def test_a_bucket_that_an_earlier_release_created_in_the_usa_still_opens(network
     )
 
 
-def test_an_explicit_region_is_never_left(network: Network) -> None:
+def test_explicit_region_is_never_redirected(network: Network) -> None:
     network.answers = [(301, {"x-amz-bucket-region": "us-east-1"})]
 
     with pytest.raises(StoreFailed, match="wrong_region"):

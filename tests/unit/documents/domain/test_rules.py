@@ -1,4 +1,4 @@
-"""Names of files, kinds, parts, and who may send files when."""
+"""Rules for file names, document kinds, upload parts and upload permissions."""
 
 from __future__ import annotations
 
@@ -45,13 +45,13 @@ MEBIBYTE = 1024 * 1024
         ("x" * 300 + ".pdf", "x" * (MAX_LENGTH - 4) + ".pdf"),
     ],
 )
-def test_a_name_is_made_harmless(given_name: str, kept: str) -> None:
+def test_file_name_is_sanitised(given_name: str, kept: str) -> None:
     assert clean(given_name) == kept
 
 
 @settings(max_examples=400)
 @given(st.text(max_size=300))
-def test_any_name_becomes_one_that_can_be_kept(name: str) -> None:
+def test_any_file_name_becomes_storable(name: str) -> None:
     kept = clean(name)
 
     assert 0 < len(kept) <= MAX_LENGTH
@@ -91,11 +91,11 @@ def test_no_file_is_larger_than_the_scanner_takes() -> None:
 
 
 @pytest.mark.parametrize("filename", ["a.exe", "a.svg", "a.html", "a.zip", "a", "a.", "pdf"])
-def test_what_is_not_on_the_list_has_no_format(filename: str) -> None:
+def test_unlisted_extension_has_no_format(filename: str) -> None:
     assert kinds.format_of(filename) is None
 
 
-def test_an_unknown_kind_takes_what_any_document_does() -> None:
+def test_unknown_kind_allows_every_format() -> None:
     assert kinds.allowed_formats("HELT_NYTT") == kinds.allowed_formats("ANNET")
     assert set(kinds.allowed_formats("ANNET")) == kinds.table().formats.keys()
     assert "mp4" not in kinds.allowed_formats("FOTO")
@@ -116,7 +116,7 @@ def test_an_unknown_kind_takes_what_any_document_does() -> None:
         },
     ],
 )
-def test_a_table_that_does_not_hang_together_is_refused(change: dict[str, object]) -> None:
+def test_inconsistent_kinds_table_is_refused(change: dict[str, object]) -> None:
     whole = {
         "formats": {"pdf": {"extensions": ["pdf"], "media_type": "application/pdf", "limit": 1}},
         "groups": {"paper": ["pdf"]},
@@ -143,11 +143,11 @@ def test_there_is_no_part_outside_the_file(number: int) -> None:
         size_of_part(number, 9 * MEBIBYTE)
 
 
-def test_each_part_has_its_own_place() -> None:
+def test_each_part_has_its_own_key() -> None:
     assert part_key("ab", 1) != part_key("ab", 2) != part_key("abc", 2)
 
 
-def test_every_open_stage_takes_files() -> None:
+def test_every_open_status_accepts_files() -> None:
     every: set[Status] = set(get_args(Status))
 
     assert {status for status in every if not takes_files(status, "nobody")} == CLOSED
@@ -167,7 +167,7 @@ def someone(audience: str, *roles: str) -> Actor:
 
 
 @pytest.mark.parametrize("role", ["firm_admin", "applicant", "field_worker"])
-def test_people_who_act_for_the_firm_may_send(role: str) -> None:
+def test_firm_roles_may_upload(role: str) -> None:
     ensure_may_upload(someone("contractor", role), "draft", "firm")
 
 
@@ -183,12 +183,12 @@ def test_people_who_act_for_the_firm_may_send(role: str) -> None:
         someone("public"),
     ],
 )
-def test_others_may_not(actor: Actor) -> None:
+def test_other_actors_may_not_upload(actor: Actor) -> None:
     with pytest.raises(RoleMissing):
         ensure_may_upload(actor, "in_progress", "utility")
 
 
 @pytest.mark.parametrize(("status", "waiting_on"), [("closed", "nobody"), ("withdrawn", "utility")])
-def test_a_closed_case_takes_nothing(status: Status, waiting_on: WaitingOn) -> None:
+def test_closed_case_refuses_uploads(status: Status, waiting_on: WaitingOn) -> None:
     with pytest.raises(UploadNotOpen):
         ensure_may_upload(someone("contractor", "applicant"), status, waiting_on)

@@ -1,4 +1,4 @@
-"""Grounds in law as data, and the days a shielding lasts."""
+"""The legal bases for shielding a document, and the duration of a shielding."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from services.documents.domain.shielding import (
 )
 
 
-def test_every_ground_gives_a_restriction_and_says_where_it_stands() -> None:
+def test_every_legal_basis_has_a_restriction_and_a_reference() -> None:
     for basis in legal_bases.offered():
         assert legal_bases.restriction(basis.code) in legal_bases.table().restrictions
         assert basis.reference.startswith(("fvl. §", "offl. §", "sikkerhetsloven §"))
 
 
 def changed(how: Callable[[dict[str, Any]], None]) -> dict[str, Any]:
-    """The table with something wrong in it."""
+    """Return the legal bases table as modified by `how`."""
     data = legal_bases.table().model_dump()
     how(data)
     return data
@@ -45,12 +45,12 @@ def changed(how: Callable[[dict[str, Any]], None]) -> dict[str, Any]:
         lambda data: data.update(bases=[]),
     ],
 )
-def test_a_table_that_makes_no_sense_is_refused(how: Callable[[dict[str, Any]], None]) -> None:
+def test_inconsistent_table_is_refused(how: Callable[[dict[str, Any]], None]) -> None:
     with pytest.raises(ValidationError):
         Bases.model_validate(changed(how))
 
 
-def test_a_retired_ground_is_not_offered_and_still_understood(
+def test_retired_basis_is_not_offered_but_still_resolves(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     code = legal_bases.offered()[0].code
@@ -75,7 +75,7 @@ def test_the_last_day_ends_at_midnight_in_oslo(last: date, ends: datetime) -> No
     assert ends_at(last) == ends
 
 
-def test_without_a_last_day_it_lasts() -> None:
+def test_shielding_without_a_last_day_never_ends() -> None:
     assert ends_at(None) is None
 
 

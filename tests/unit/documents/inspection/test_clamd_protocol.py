@@ -1,4 +1,4 @@
-"""Corners of clamd's protocol, against the real daemon."""
+"""Edge cases of the clamd protocol, against the real daemon."""
 
 from __future__ import annotations
 

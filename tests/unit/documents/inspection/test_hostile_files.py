@@ -1,6 +1,6 @@
-"""Every hostile file gets a verdict, and none of them ends its reader.
+"""Every malformed file gets a verdict without crashing the inspection process.
 
-`HOSTILE_FILES` says how many (default 300 in the suite; 10,000 in `make proofs`), `SEED` which.
+`HOSTILE_FILES` sets the count (default 300; 10,000 in `make proofs`) and `SEED` the random seed.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ AT_ONCE = 3
 
 
 def timed(file: tuple[str, bytes]) -> tuple[str, float]:
-    """The verdict and the seconds it took."""
+    """Return the file's verdict and the seconds it took."""
     began = clock.monotonic()
     return verdict(*file), clock.monotonic() - began
 

@@ -1,4 +1,4 @@
-"""What passes the inspection, and what each step stops."""
+"""File inspection: valid files pass, and each step rejects what it should."""
 
 from __future__ import annotations
 
@@ -43,18 +43,18 @@ def reason_of(it: Subject) -> str:
 
 
 @pytest.mark.parametrize("filename", GOOD)
-def test_an_honest_file_passes(filename: str) -> None:
+def test_valid_file_passes(filename: str) -> None:
     inspect(subject(filename, GOOD[filename]))
 
 
-def test_every_format_has_an_honest_file_and_its_witnesses() -> None:
+def test_every_format_has_a_valid_sample_and_format_checks() -> None:
     assert (
         {subject(name, b"").format for name in GOOD} == table().formats.keys() == set(FORMAT_CHECKS)
     )
 
 
 @pytest.mark.parametrize("case", TYPE_CONFUSION)
-def test_a_pretender_is_stopped(case: str) -> None:
+def test_disguised_file_is_rejected(case: str) -> None:
     filename, content, reason = TYPE_CONFUSION[case]
 
     assert reason_of(subject(filename, content)) == reason
@@ -62,28 +62,28 @@ def test_a_pretender_is_stopped(case: str) -> None:
 
 @pytest.mark.parametrize("line", [b"\n", b" \n", b" !\n", b"! \n \n", b"999\n\n", b" \t"])
 @pytest.mark.parametrize("filename", ["a.kof", "a.sos", "a.dxf"])
-def test_a_long_head_of_almost_nothing_is_read_once(filename: str, line: bytes) -> None:
-    """Patterns that try every way to divide such lines need years for a hundred of them."""
+def test_near_empty_header_causes_no_regex_backtracking(filename: str, line: bytes) -> None:
+    """A backtracking pattern would take years on a hundred such lines."""
     assert reason_of(subject(filename, line * (HEAD // len(line)) + b"x")) == "type_mismatch"
 
 
-def test_a_kind_takes_its_own_formats_only() -> None:
+def test_kind_accepts_only_its_own_formats() -> None:
     assert reason_of(subject("a.mp4", GOOD["rør.mp4"], kind="FOTO")) == "type_not_allowed"
     inspect(subject("a.jpg", GOOD["foto.jpeg"], kind="FOTO"))
 
 
-def test_another_checksum_than_promised_is_stopped() -> None:
+def test_checksum_mismatch_is_rejected() -> None:
     assert reason_of(subject("a.pdf", GOOD["PLAN.PDF"], promised_sha256="0" * 64)) == "checksum"
     promised = hashlib.sha256(GOOD["PLAN.PDF"]).hexdigest()
     inspect(subject("a.pdf", GOOD["PLAN.PDF"], promised_sha256=promised))
 
 
-def test_another_size_than_announced_is_stopped() -> None:
+def test_size_mismatch_is_rejected() -> None:
     assert reason_of(subject("a.pdf", GOOD["PLAN.PDF"], announced_size=7)) == "size"
 
 
 def test_a_picture_is_measured_before_it_is_decoded() -> None:
-    """A few bytes that would unpack to 30 gigabytes."""
+    """The sample is a few bytes that would decompress to 30 GB."""
     header = struct.pack(">IIBBBBB", 100_000, 100_000, 8, 2, 0, 0, 0)
     chunk = b"IHDR" + header
     bomb = b"\x89PNG\r\n\x1a\n" + struct.pack(">I", 13) + chunk
@@ -110,13 +110,13 @@ def test_the_pixel_limit_is_doubled_for_grey(mode: str, width: int, passes: bool
         inspect(it)
 
 
-def test_a_word_about_encryption_does_not_lock_a_paper() -> None:
+def test_mention_of_encryption_does_not_mark_a_pdf_as_locked() -> None:
     content = oversized(4096).replace(b"%PDF-1.4\n", b"%PDF-1.4\n%/EncryptMetadata true\n")
 
     inspect(subject("a.pdf", content))
 
 
-def test_the_lock_is_found_across_the_border_of_two_reads() -> None:
+def test_encryption_marker_is_found_across_a_read_boundary() -> None:
     megabyte = 1024 * 1024
     locked = locked_pdf()
     padding = b" " * (megabyte - 4 - locked.index(b"/Encrypt "))
@@ -127,7 +127,7 @@ def test_the_lock_is_found_across_the_border_of_two_reads() -> None:
 
 @pytest.mark.parametrize("step", STEPS)
 def test_each_step_is_needed(step: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """With the step removed, something gets through that must not."""
+    """With the step removed, a bad file is accepted."""
     stopped_by: dict[str, Callable[[], Subject]] = {
         "checksum": lambda: subject("a.pdf", GOOD["PLAN.PDF"], promised_sha256="0" * 64),
         "size": lambda: subject("a.pdf", GOOD["PLAN.PDF"], announced_size=7),
@@ -146,10 +146,10 @@ def test_each_step_is_needed(step: str, monkeypatch: pytest.MonkeyPatch) -> None
     ("filename", "content"),
     [("a.gmi", b"<?ukjent her?>\nTekst\n"), ("a.geojson", b"Dette er ikke JSON.\n")],
 )
-def test_markup_is_no_text_and_text_no_json(filename: str, content: bytes) -> None:
+def test_markup_is_not_text_and_text_is_not_json(filename: str, content: bytes) -> None:
     assert reason_of(subject(filename, content)) == "type_mismatch"
 
 
-def test_a_heic_that_ends_where_its_size_should_stand_is_unreadable() -> None:
+def test_heic_truncated_at_its_size_box_is_unreadable() -> None:
     whole = heic_phone_photo()
     assert reason_of(subject("a.heic", whole[: whole.index(b"ispe") + 12])) == "unreadable"

@@ -1,4 +1,4 @@
-"""Strangers' files are read in a process that can be thrown away and reaches little until then."""
+"""Untrusted files are parsed in a disposable, confined process."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def _servers() -> Iterator[None]:
     end_servers()
 
 
-def test_the_verdicts_are_those_of_the_steps() -> None:
+def test_isolated_verdicts_match_the_inspection_steps() -> None:
     assert {verdict(name, content) for name, content in GOOD.items()} == {"accepted"}
     for filename, content, reason in TYPE_CONFUSION.values():
         assert verdict(filename, content) == reason
@@ -37,12 +37,12 @@ def test_a_file_that_takes_too_much_time_is_refused_and_the_next_is_read() -> No
 
 
 @pytest.mark.parametrize(("scans", "said"), [(32, "accepted"), (33, "too_complex")])
-def test_a_photo_drawn_too_often_is_refused_before_it_is_decoded(scans: int, said: str) -> None:
+def test_jpeg_with_too_many_scans_is_refused_before_decoding(scans: int, said: str) -> None:
     assert verdict("a.jpg", jpeg_of_scans(scans, width=64)) == said
 
 
-def test_scans_behind_the_end_of_a_photo_are_not_its_own() -> None:
-    """Phones put a film there, and a film holds every pair of bytes."""
+def test_scan_markers_after_the_end_of_a_jpeg_are_ignored() -> None:
+    """Phones append a video there, which can contain any byte pair."""
     assert verdict("a.jpg", GOOD["foto.jpg"] + b"\xff\xda" * 100) == "accepted"
 
 
@@ -57,7 +57,7 @@ def test_a_process_that_ends_without_a_verdict_is_replaced() -> None:
     assert verdict("a.pdf", GOOD["PLAN.PDF"]) == "accepted"
 
 
-def test_one_that_neither_works_nor_ends_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hung_process_is_killed_at_the_deadline(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(isolation, "DEADLINE_SECONDS", 0.1)
     isolation.start_idle_server()
     server = isolation.idle.get()
@@ -69,8 +69,8 @@ def test_one_that_neither_works_nor_ends_is_given_up(monkeypatch: pytest.MonkeyP
     assert server.process.returncode == -signal.SIGKILL
 
 
-def test_it_has_no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Python itself sets the one that is passed over."""
+def test_process_inherits_no_environment_variables(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The one ignored variable is set by Python itself."""
     monkeypatch.setenv("DATABASE_URL", "postgresql://secret")
     program = (
         "import os, socket, sys\n"
@@ -82,7 +82,7 @@ def test_it_has_no_settings(monkeypatch: pytest.MonkeyPatch) -> None:
     ForkServer().close()
 
 
-def test_machines_without_the_readers_say_so_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_server_that_cannot_start_raises_immediately(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(isolation, "SERVER", (sys.executable, "-c", "raise SystemExit"))
     with pytest.raises(RuntimeError, match="failed to start"):
         isolation.start_idle_server()
@@ -97,9 +97,7 @@ def test_machines_without_the_readers_say_so_at_once(monkeypatch: pytest.MonkeyP
         ("bytearray(2**30)", "MemoryError"),
     ],
 )
-def test_a_reader_that_is_taken_over_reaches_little(
-    attempt: str, problem: str, tmp_path: Path
-) -> None:
+def test_compromised_parser_is_confined(attempt: str, problem: str, tmp_path: Path) -> None:
     program = f"""
 import os, signal, socket
 from services.documents.inspection.fork_server import confine
@@ -117,8 +115,8 @@ os._exit(0)
     assert done.stdout.decode() == problem
 
 
-def test_it_cannot_look_into_the_processes_that_started_it() -> None:
-    """Both are of one user, who may otherwise read the memory of all processes of his."""
+def test_parser_cannot_read_its_parents_memory() -> None:
+    """Both run as the same user, which would otherwise allow it."""
     program = """
 import ctypes, os, sys
 from services.documents.inspection.private_memory import SET_DUMPABLE, keep_memory_private

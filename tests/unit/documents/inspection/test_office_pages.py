@@ -1,4 +1,4 @@
-"""Office files and drawings become PDFs where nothing of the machine, nor beyond it, is reached."""
+"""Office files and drawings are converted to PDF without access to local files or the network."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def _servers() -> Iterator[None]:
 
 
 def pdf_of(content: bytes, format: str) -> bytes:
-    """Empty when it was too much."""
+    """Convert to PDF. The result is empty if a limit was exceeded."""
     with tempfile.TemporaryFile() as file, tempfile.TemporaryFile() as pdf:
         file.write(content)
         file.flush()
@@ -52,14 +52,14 @@ def words(pdf: bytes) -> str:
     return " ".join(page.extract_text() for page in PdfReader(io.BytesIO(pdf)).pages)
 
 
-def test_a_text_and_a_sheet_are_seen_as_they_are_read_here() -> None:
+def test_document_and_spreadsheet_convert_with_norwegian_locale() -> None:
     method, loss = pdf_of(docx_method(), "docx"), pdf_of(xlsx_pressure_loss(), "xlsx")
     assert "Ledningen legges frostfritt" in words(method)
     assert "/StructTreeRoot" in PdfReader(io.BytesIO(method)).trailer["/Root"]
     assert "1,3" in words(loss), "worked out, with a comma"
 
 
-def test_a_drawing_is_seen_on_one_sheet_however_far_north_it_is() -> None:
+def test_drawing_with_large_coordinates_fits_one_page() -> None:
     (page,) = PdfReader(io.BytesIO(pdf_of(dxf_pipe(), "dxf"))).pages
     assert (round(page.mediabox.width), round(page.mediabox.height)) == (2441, 1249)
     drawn = page.get_contents()
@@ -83,8 +83,8 @@ def test_a_drawing_is_not_white_on_white(entity: str) -> None:
     assert json.loads(about.partition(b"\n")[0])["is_blank"] is False
 
 
-def test_links_lead_nowhere(tmp_path: Path) -> None:
-    """A picture or a section may stand elsewhere: on the machine that shows it, or behind it."""
+def test_external_links_are_not_followed(tmp_path: Path) -> None:
+    """A picture or section can link to a local file or to a host on the internal network."""
     secret = tmp_path / "secret.txt"
     secret.write_text("hemmelig")
     with socket.create_server(("127.0.0.1", 0)) as beside:
@@ -106,7 +106,7 @@ def test_links_lead_nowhere(tmp_path: Path) -> None:
 
 @pytest.mark.timeout(120 + 10 * FILES)
 def test_hostile_office_files_end_within_their_limits(capsys: pytest.CaptureFixture[str]) -> None:
-    """`HOSTILE_OFFICE` says how many; from ten on the bombs are among them."""
+    """`HOSTILE_OFFICE` sets the count. Ten or more include the decompression bombs."""
     originals = {"a.docx": docx_method(), "a.xlsx": xlsx_pressure_loss(), "a.odt": office.odt("x")}
     hostile = HostileFiles(originals, Random("20261224"))
     files = [hostile.next() for _ in range(FILES)]

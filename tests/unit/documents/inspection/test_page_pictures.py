@@ -1,4 +1,4 @@
-"""Pages are painted where a stranger's file can do no harm, and carry nothing but what is seen."""
+"""Pages are rendered in a confined process to images without metadata."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ FILES = int(os.environ.get("HOSTILE_PAGES", "50"))
 INPUTS = Path(inputs.__file__).parent
 POSITION = 0x8825
 SIDEWAYS = 6
-"""Of EXIF's orientation: the camera was held upright, and the picture lies."""
+"""The EXIF orientation of a portrait photo whose pixels are stored sideways."""
 DRAWN = {
     "pdf": pdf_fdv_separator(),
     "jpeg": jpeg_trench_photo(),
@@ -57,13 +57,13 @@ def answer(content: bytes, format: str, page: int = 1, *sizes: str) -> bytes:
 
 
 def drawn(content: bytes, format: str, page: int = 1) -> tuple[dict[str, int], Image.Image]:
-    """What was said of the page, and its picture."""
+    """Render a page and return its metadata and image."""
     said, _, picture = answer(content, format, page).partition(b"\n")
     return json.loads(said), Image.open(io.BytesIO(picture), formats=["WEBP"])
 
 
 @pytest.mark.parametrize("format", DRAWN)
-def test_a_page_is_seen_and_nothing_else_of_the_file(format: str) -> None:
+def test_page_image_contains_no_metadata(format: str) -> None:
     about, picture = drawn(DRAWN[format], format)
     ratio = about["width"] / about["height"]
     assert picture.width / picture.height == pytest.approx(ratio, rel=0.01)
@@ -79,12 +79,12 @@ def saved(picture: Image.Image, format: str, **options: object) -> bytes:
 
 
 def grey_at(picture: Image.Image, x: float, y: float) -> int:
-    """At a share of its width and height."""
+    """Return the grey level at a position given as fractions of the width and height."""
     return picture.convert("L").getpixel((int(x * picture.width), int(y * picture.height)))
 
 
 @pytest.mark.parametrize("revision", [2, 3, 4, 6])
-def test_an_edit_locked_pdf_is_drawn_and_bound(revision: int) -> None:
+def test_edit_locked_pdf_is_rendered_and_merged(revision: int) -> None:
     locked = edit_locked(DRAWN["pdf"], revision)
     assert answer(locked, "pdf") == answer(DRAWN["pdf"], "pdf")
     with tempfile.TemporaryFile() as file:
@@ -130,7 +130,7 @@ def test_the_main_picture_of_a_spatial_photo_is_drawn() -> None:
 def test_a_heic_is_rotated_exactly_once(rotated_by: str) -> None:
     """The file's pixels are landscape with a black left half; upright, the top is black."""
     content = (INPUTS / "upright.heic").read_bytes()
-    if rotated_by == "exif":  # what remains is a box that libheif ignores, and EXIF's orientation
+    if rotated_by == "exif":  # only the EXIF orientation remains; libheif ignores the box
         content = content.replace(b"irot", b"free")
 
     _, picture = drawn(content, "heic")
@@ -147,7 +147,7 @@ def test_a_blank_page_is_flagged_and_a_page_with_one_word_is_not() -> None:
     assert (blank["is_blank"], drawn(saved(page, "PDF"), "pdf")[0]["is_blank"]) == (True, False)
 
 
-def test_the_position_is_in_the_original_alone() -> None:
+def test_gps_position_is_stripped() -> None:
     assert Image.open(io.BytesIO(jpeg_trench_photo())).getexif().get_ifd(POSITION)
     assert b"GPS" not in answer(jpeg_trench_photo(), "jpeg")
 
@@ -165,7 +165,7 @@ def test_each_page_has_its_own_picture_and_no_more_than_there_are() -> None:
     assert picture.convert("L").getextrema() == (255, 255)
 
 
-def test_a_picture_has_no_second_page_though_it_moves() -> None:
+def test_animated_image_has_only_one_page() -> None:
     frames, out = [Image.new("L", (8, 8), shade) for shade in (0, 255)], io.BytesIO()
     frames[0].save(out, "PNG", save_all=True, append_images=frames[1:])
     with pytest.raises(IndexError):
@@ -179,7 +179,7 @@ def test_a_page_is_read_as_text() -> None:
     assert answer(DRAWN["png"], "png", 1, "text").endswith(b"\n\n"), "a picture has no words"
 
 
-def test_a_photo_stands_as_it_was_taken_and_glass_is_white() -> None:
+def test_exif_orientation_is_applied_and_transparency_is_white() -> None:
     out, exif = io.BytesIO(), Image.Exif()
     exif[0x0112] = SIDEWAYS
     Image.new("RGB", (80, 60)).save(out, "JPEG", exif=exif)
@@ -191,7 +191,7 @@ def test_a_photo_stands_as_it_was_taken_and_glass_is_white() -> None:
     assert drawn(out.getvalue(), "png")[1].convert("RGB").getpixel((4, 4)) == (255, 255, 255)
 
 
-def test_a_picture_keeps_within_its_bytes(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_image_stays_within_the_byte_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(page_pictures, "MAX_BYTES", 20_000)
     out = io.BytesIO()
     Image.effect_noise((900, 900), 90).save(out, "PNG")
@@ -202,8 +202,8 @@ def test_a_picture_keeps_within_its_bytes(monkeypatch: pytest.MonkeyPatch) -> No
     assert len(picture) <= 20_000
 
 
-def test_a_page_that_would_need_more_than_its_process_has_is_not_drawn() -> None:
-    """A PDF of a few hundred bytes may ask for a picture of any size, or be drawn for ever."""
+def test_rendering_stays_within_the_process_limits() -> None:
+    """A PDF of a few hundred bytes can demand an image of any size, or render forever."""
     writer = PdfWriter()
     writer.add_blank_page(14_400, 0.01)
     out = io.BytesIO()
@@ -216,8 +216,8 @@ def test_a_page_that_would_need_more_than_its_process_has_is_not_drawn() -> None
 
 
 @pytest.mark.timeout(120 + 2 * FILES)
-def test_hostile_files_end_no_reader_but_their_own(capsys: pytest.CaptureFixture[str]) -> None:
-    """`HOSTILE_PAGES` says how many."""
+def test_hostile_files_crash_only_their_own_process(capsys: pytest.CaptureFixture[str]) -> None:
+    """`HOSTILE_PAGES` sets the number of files."""
     originals = {f"fil.{format}": content for format, content in DRAWN.items()}
     hostile = HostileFiles({**originals, "progressiv.jpeg": progressive_jpeg()}, Random("20261223"))
     said = Counter[str]()

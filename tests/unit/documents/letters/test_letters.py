@@ -1,4 +1,4 @@
-"""Letters say the right things in each language, to eyes and to screen readers."""
+"""Content and accessibility of letters in each language."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ def written(kind: LetterKind, language: Language = "nb", **changed: Any) -> Lett
 
 
 def text_of(letter: Letter) -> str:
-    """The words as extracted, line breaks as spaces."""
+    """Extract the letter's text, with line breaks as spaces."""
     pages = PdfReader(io.BytesIO(letter.pdf)).pages
     return " ".join(" ".join(page.extract_text() for page in pages).split())
 
 
-def test_the_three_languages_say_the_same() -> None:
+def test_translations_are_consistent() -> None:
     assert catalogue().problems() == []
 
 
@@ -63,7 +63,7 @@ def test_every_letter_names_sender_recipient_and_case(kind: LetterKind, language
 
 
 @pytest.mark.parametrize(("kind", "language"), EVERY_LETTER)
-def test_every_letter_can_be_listened_to_and_kept(kind: LetterKind, language: Language) -> None:
+def test_every_letter_is_accessible_and_archivable(kind: LetterKind, language: Language) -> None:
     letter = written(kind, language)
     reader = PdfReader(io.BytesIO(letter.pdf))
     root: Any = reader.trailer["/Root"]
@@ -77,13 +77,13 @@ def test_every_letter_can_be_listened_to_and_kept(kind: LetterKind, language: La
     assert reader.metadata.title == letter.title
 
 
-def test_a_file_that_is_asked_about_is_named_with_its_number() -> None:
+def test_referenced_file_is_named_with_its_number() -> None:
     name = dict.fromkeys(LANGUAGES, "plan.pdf")
     point = {"number": 1, "code": "other", "text": "Uleselig", "about": name, "file_number": 7}
     assert "Gjelder: plan.pdf (dokument 7 i saken)" in text_of(written("deficiency", items=[point]))
 
 
-def test_the_date_inside_is_the_letters_own() -> None:
+def test_pdf_creation_date_is_the_letters_date() -> None:
     reader = PdfReader(io.BytesIO(written("decision").pdf))
 
     assert reader.metadata is not None
@@ -92,13 +92,13 @@ def test_the_date_inside_is_the_letters_own() -> None:
 
 
 @pytest.mark.parametrize("kind", LETTERS)
-def test_writing_it_again_gives_the_same_bytes(kind: LetterKind) -> None:
+def test_rendering_is_deterministic(kind: LetterKind) -> None:
     stored = json.dumps(written(kind).sheet, sort_keys=True)
     assert written(kind).pdf == typeset(json.loads(stored))
 
 
-def test_a_layout_that_letters_may_wait_for_is_not_changed() -> None:
-    """Copy it to the next number instead, and let `LAYOUT` name that."""
+def test_released_layouts_are_unchanged() -> None:
+    """Queued letters may use them. Copy a layout to the next number and update `LAYOUT`."""
     digests = {
         file.stem: hashlib.sha256(file.read_bytes()).hexdigest()[:16]
         for file in [*LAYOUTS.glob("[0-9]*.typ"), LAYOUTS / "wrapping.typ"]
@@ -122,7 +122,7 @@ def test_the_receipt() -> None:
     assert "Dimensjon 32 mm PE" in text
 
 
-def test_the_receipt_says_answers_in_its_readers_language() -> None:
+def test_receipt_translates_the_answers() -> None:
     said = {"nb": "1. desember 2026", "nn": "1. desember 2026", "en": "1 December 2026"}
     start = [{"nb": "Oppstart", "nn": "Oppstart", "en": "Start"}, said["nb"]]
     facts = {"summary": [*LETTERS["receipt"]["summary"], start], "translations": {1: said}}
@@ -153,7 +153,7 @@ def test_the_deficiency_letter() -> None:
     assert "løper videre når vi har fått svar" in text
 
 
-def test_a_place_that_is_marked_is_told_of() -> None:
+def test_letter_mentions_the_marked_page() -> None:
     plan = {"nb": "plan.pdf", "nn": "plan.pdf", "en": "plan.pdf"}
     item = {"number": 1, "code": "clarify", "text": "Hvor dypt?", "about": plan, "marked_page": 2}
 
@@ -174,8 +174,8 @@ def test_a_second_deficiency_letter_has_a_name_of_its_own() -> None:
 
 @pytest.mark.parametrize("outcome", OUTCOMES)
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_outcome_tells_how_to_appeal(outcome: str, language: Language) -> None:
-    """Forvaltningsloven § 27: the right to appeal, the limit, the body, the procedure."""
+def test_every_outcome_explains_how_to_appeal(outcome: str, language: Language) -> None:
+    """Forvaltningsloven § 27: the right to appeal, deadline, appeal body and procedure."""
     letter = written("decision", language, outcome=outcome)
     text = text_of(letter)
 
@@ -207,11 +207,11 @@ def test_a_decision_without_conditions_or_date_of_appeal_leaves_them_out() -> No
     assert "3 uker" in text
 
 
-def test_a_utility_that_gives_longer_says_so() -> None:
+def test_longer_appeal_period_is_stated() -> None:
     assert "Klagefristen er 6 uker" in text_of(written("decision", appeal_weeks=6))
 
 
-def test_the_statement_is_no_decision() -> None:
+def test_statement_says_that_it_is_not_a_decision() -> None:
     letter = written("statement")
 
     assert letter.filename == "Forhåndsuttalelse VA-2023-000123.pdf"
@@ -248,8 +248,8 @@ def test_the_decision_names_the_appeal_body() -> None:
     assert "Klageinstans: Statsforvalteren." in text_of(written("decision", appeal_body=body))
 
 
-def test_the_decision_names_whom_it_is_for_with_its_number() -> None:
-    """The virksomhet is the party; the letter goes to the firm that applied for it."""
+def test_decision_names_the_client_and_its_org_number() -> None:
+    """The client business is the party; the letter goes to the firm that applied for it."""
     client = {"kind": "business", "name": "Fisk og Frityr AS", "orgnr": "312124718"}
     for language, words in (
         ("nb", "Fjell & Fjord Rør AS har søkt på vegne av Fisk og Frityr AS."),
@@ -271,7 +271,7 @@ HOSTILE = (
 
 
 @pytest.mark.parametrize("kind", LETTERS)
-def test_what_people_write_is_shown_and_never_run(kind: LetterKind) -> None:
+def test_user_text_is_printed_and_never_executed(kind: LetterKind) -> None:
     own: dict[LetterKind, dict[str, Any]] = {
         "receipt": {"summary": [[{"nb": HOSTILE, "nn": HOSTILE, "en": HOSTILE}, HOSTILE]]},
         "deficiency": {"items": [{"number": 1, "code": "clarify", "text": HOSTILE}]},
@@ -303,11 +303,11 @@ def test_what_people_write_is_shown_and_never_run(kind: LetterKind) -> None:
         ("to\vtre", "to tre"),
     ],
 )
-def test_no_sign_stops_a_letter(wrote: str, shown: str) -> None:
+def test_no_character_breaks_rendering(wrote: str, shown: str) -> None:
     assert shown in text_of(written("decision", text=wrote))
 
 
-def test_line_breaks_of_a_writer_stay() -> None:
+def test_line_breaks_are_preserved() -> None:
     letter = written("decision", text="Første linje\nandre linje\r\n\r\nNytt avsnitt")
     lines = PdfReader(io.BytesIO(letter.pdf)).pages[0].extract_text().splitlines()
 

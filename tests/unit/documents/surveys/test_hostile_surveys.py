@@ -1,8 +1,7 @@
-"""Every hostile survey file ends in a clear answer, within the limits of the process that reads it:
-`inspect_isolated` raises when there is none in time.
+"""Every malformed survey file gets a result within the inspection process's limits.
 
-`HOSTILE_SURVEYS` says how many (in the suite each format is spoilt in each way twice; `make proofs`
-tries 1,000), `SEED` which.
+`inspect_isolated` raises on a timeout. `HOSTILE_SURVEYS` sets the count (by default each format is
+corrupted twice in each way; `make proofs` uses 1,000) and `SEED` the random seed.
 """
 
 from __future__ import annotations
@@ -42,7 +41,7 @@ def _servers() -> Iterator[None]:
 
 
 def read(format: str, file: BinaryIO, size: int) -> SurveyReport | None:
-    """As the inspector has it read. Raises Rejected, and InspectionFailed when nobody answers."""
+    """Inspect a survey in isolation. Raises Rejected, or InspectionFailed without a reply."""
     return inspect_isolated(Subject(file, format, size, None, size, "", EXPECTED))
 
 
@@ -74,7 +73,7 @@ def test_every_hostile_survey_gets_a_clear_answer(capsys: pytest.CaptureFixture[
 
 
 @pytest.mark.parametrize("format", WRITERS)
-def test_half_a_gigabyte_is_told_to_be_too_large(format: str) -> None:
+def test_half_a_gigabyte_is_reported_as_too_large(format: str) -> None:
     with tempfile.TemporaryFile() as file:
         file.write(WRITERS[format]([MANHOLE] * 5000).encode())
         file.truncate(HALF_A_GIGABYTE)

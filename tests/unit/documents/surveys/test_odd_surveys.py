@@ -1,4 +1,4 @@
-"""Survey files that are nearly right: what is passed over, and what is told."""
+"""Slightly irregular survey files: which deviations are ignored and which are reported."""
 
 from __future__ import annotations
 
@@ -21,22 +21,22 @@ MANHOLE = "297750.0 6700950.0 12.345"
     ],
     ids=["a remark", "an empty line", "a property last", "another section", "an empty section"],
 )
-def test_what_says_nothing_of_the_survey_is_passed_over(format: str, plain: str, odd: str) -> None:
+def test_irrelevant_content_is_ignored(format: str, plain: str, odd: str) -> None:
     assert odd != plain
     assert report(odd, format).survey == report(plain, format).survey
 
 
 @pytest.mark.parametrize("row", ["05 7 KUM 6700950 nord 12.5", "05 7 KUM 300 200 12.5"])
-def test_a_row_of_kof_without_both_coordinates_is_told(row: str) -> None:
+def test_kof_row_without_both_coordinates_is_reported(row: str) -> None:
     assert (1, "bad_number") in faults(f"{row}\n{kof()}", "kof")
 
 
-def test_kof_that_keeps_to_its_columns_needs_no_names_of_points() -> None:
+def test_fixed_column_kof_needs_no_point_names() -> None:
     nameless = kof().replace(" 05 1 ", " 05   ")
     assert report(nameless, "kof") == report(kof(), "kof")
 
 
-def test_kof_whose_height_fills_more_than_its_column_is_read_word_by_word() -> None:
+def test_kof_with_an_overflowing_height_is_split_on_whitespace() -> None:
     remarked = kof().replace("  297750.000   12.345", "  297750.000 12.5 ok ")
     assert [[EAST, NORTH, 12.5]] in [shape.at for shape in report(remarked, "kof").shapes]
 
@@ -60,5 +60,5 @@ def test_geojson_beyond_the_pole_is_not_in_degrees() -> None:
     )
 
 
-def test_sosi_without_norwegian_letters_is_in_any_character_set() -> None:
+def test_ascii_sosi_matches_any_character_set() -> None:
     assert "wrong_charset" not in str(faults(sosi().encode("ascii", "ignore"), "sosi"))

@@ -26,7 +26,7 @@ def _servers() -> Iterator[None]:
 
 
 def passed(content: str | bytes, format: str) -> SurveyReport:
-    """The report on a file that must be accepted without a fault."""
+    """Assert that the file has no faults and return its report."""
     report = inspect_survey(content, format)
     assert report.survey.faults == []
     return report
@@ -162,7 +162,7 @@ def test_the_first_known_code_names_the_object(attributes: str, kind: str) -> No
 
 
 def kof_lines(*rows: str) -> list[list[float]]:
-    """The height of each vertex of each shape. A row is a program block or `height [suffix]`."""
+    """Return the vertex heights of each shape. A row is a program block or `height [suffix]`."""
     records = [
         row
         if row.startswith(" 09")

@@ -1,4 +1,4 @@
-"""Survey files are read, whatever program wrote them, and what is wrong is told by line."""
+"""Parsing and validation of survey files, with faults reported by line."""
 
 from __future__ import annotations
 
@@ -26,23 +26,23 @@ from tests.support.surveys import EAST, GOOD, NORTH, PIPE, PLACE, WRITERS, geojs
 
 UTM_32 = Expected(25832, [[EAST, NORTH]], metres=100, objects=["kum", "ledning"])
 MANHOLE_STANDS_ON = {"sosi": 12, "kof": 3, "gmi": 19, "geojson": 4}
-"""The line of its coordinates."""
+"""The line number of the manhole's coordinates in each format."""
 every_format = pytest.mark.parametrize("format", WRITERS)
 
 
 def report(text: str | bytes, format: str, expected: Expected = UTM_32) -> SurveyReport:
-    """What is told of the file."""
+    """Parse the file and return its report."""
     content = text if isinstance(text, bytes) else text.encode()
     return SurveyReport.model_validate(read_survey(content, format, expected))
 
 
 def faults(text: str | bytes, format: str, expected: Expected = UTM_32) -> list[tuple[Any, str]]:
-    """Line and code of each."""
+    """Return the line and code of each fault."""
     return [(fault.line, fault.code) for fault in report(text, format, expected).survey.faults]
 
 
 @every_format
-def test_the_same_survey_says_the_same_in_every_format(format: str) -> None:
+def test_same_survey_gives_the_same_report_in_every_format(format: str) -> None:
     told = report(GOOD[format], format)
 
     assert told.survey.ok, told.survey.faults
@@ -56,7 +56,7 @@ def test_the_same_survey_says_the_same_in_every_format(format: str) -> None:
 
 
 @every_format
-def test_a_file_of_windows_has_the_same_lines(format: str) -> None:
+def test_crlf_gives_the_same_line_numbers(format: str) -> None:
     broken = WRITERS[format]([("KUM", 1.0, 1.0, 5.0)])
     assert faults(broken.replace("\n", "\r\n"), format) == faults(broken, format) != []
 
@@ -80,7 +80,7 @@ def test_sosi_is_read_in_the_character_set_it_names(charset: str, encoding: str)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "cp865", "cp850"])
-def test_other_formats_name_none_and_are_read_all_the_same(encoding: str) -> None:
+def test_encoding_is_detected_in_formats_that_declare_none(encoding: str) -> None:
     told = report(kof([("utløp", EAST, NORTH, 1.0)]).encode(encoding), "kof")
     assert told.survey.objects == {"utlop": 1, "ledning": 1}
 
@@ -88,8 +88,8 @@ def test_other_formats_name_none_and_are_read_all_the_same(encoding: str) -> Non
 @pytest.mark.parametrize(
     ("declared", "encoding"), [("ISO8859-1", "utf-8"), ("UTF-8", "iso8859-1"), ("ANSI", "cp865")]
 )
-def test_another_character_set_than_it_names_is_told(declared: str, encoding: str) -> None:
-    """What reads the file next finds no `..NØ` in it."""
+def test_wrong_declared_character_set_is_reported(declared: str, encoding: str) -> None:
+    """Downstream software would not find `..NØ` in such a file."""
     assert faults(sosi(charset=declared).encode(encoding), "sosi") == [(2, "wrong_charset")]
 
 
@@ -99,16 +99,16 @@ def test_coordinates_are_counted_in_the_unit_of_the_file(unit: str) -> None:
     assert manhole.at == [[EAST, NORTH, 7.0]]
 
 
-def test_without_a_unit_nobody_knows_where_the_points_are() -> None:
+def test_missing_unit_is_reported() -> None:
     assert (None, "no_unit") in faults(sosi(unit=""), "sosi")
 
 
-def test_a_height_may_stand_apart() -> None:
+def test_height_may_be_a_separate_element() -> None:
     text = sosi([("Kum", EAST, NORTH, None)], []).replace("..NØ\n", "..HØYDE 3.5\n..NØ\n")
     assert [shape.at for shape in report(text, "sosi").shapes] == [[[EAST, NORTH, 3.5]]]
 
 
-def test_kof_with_east_first_lies_in_the_same_place() -> None:
+def test_kof_with_easting_first_gives_the_same_position() -> None:
     assert report(kof(units="$21100000000"), "kof") == report(kof(), "kof")
 
 
@@ -120,12 +120,12 @@ def test_kof_with_east_first_lies_in_the_same_place() -> None:
         " 05 7 2000 6700950 297750 12.5",
     ],
 )
-def test_kof_written_by_hand_is_read_word_by_word(row: str) -> None:
+def test_free_format_kof_is_split_on_whitespace(row: str) -> None:
     told = report(f" 00 Projeksjon: NORWAY-EUREF89 UTM 32\n{row}\n", "kof")
     assert [shape.at for shape in told.shapes] == [[[EAST, NORTH, 12.5]]]
 
 
-def test_lines_of_kof_that_are_out_of_use_are_passed_over() -> None:
+def test_disabled_kof_lines_are_ignored() -> None:
     unused = "-05 P1         KUM        6700950.000  297750.000   12.500\n"
     assert report(unused + kof(), "kof").survey.points == 4
 
@@ -140,13 +140,13 @@ def test_lines_of_kof_that_are_out_of_use_are_passed_over() -> None:
         ("gmi", gmi(system="9" * 5000), "9" * 40),
     ],
 )
-def test_a_system_nobody_knows(format: str, text: str, named: str) -> None:
+def test_unknown_coordinate_system_is_reported(format: str, text: str, named: str) -> None:
     (fault,) = report(text, format).survey.faults
     assert (fault.code, fault.facts["named"]) == ("system_unknown", named)
 
 
 @every_format
-def test_heights_that_are_missing(format: str) -> None:
+def test_missing_heights_are_reported(format: str) -> None:
     write = WRITERS[format]
     none = write([("KUM", EAST, NORTH, None)], [("VL", EAST, NORTH, None)] * 2)
     one = write([("KUM", EAST, NORTH, None)])
@@ -155,7 +155,7 @@ def test_heights_that_are_missing(format: str) -> None:
 
 
 @every_format
-def test_a_height_that_cannot_be(format: str) -> None:
+def test_impossible_height_is_reported(format: str) -> None:
     assert [c for _, c in faults(WRITERS[format]([("KUM", EAST, NORTH, 9999.0)]), format)] == [
         "height_absurd"
     ]
@@ -171,13 +171,13 @@ def test_points_in_the_wrong_place(format: str, east: float, north: float, code:
     assert faults(text, format) == [(MANHOLE_STANDS_ON[format], code)]
 
 
-def test_where_no_property_is_known_any_place_will_do() -> None:
+def test_distance_is_not_checked_without_a_known_property() -> None:
     away = kof([("KUM", EAST + 90_000, NORTH, 1.0)])
     assert faults(away, "kof", replace(UTM_32, places=[])) == []
     assert faults(kof([("KUM", EAST + 90, NORTH, 1.0)]), "kof") == [], "within a hundred metres"
 
 
-def test_what_must_be_measured_and_is_not() -> None:
+def test_missing_required_object_is_reported() -> None:
     (fault,) = report(kof([]), "kof").survey.faults
     assert (fault.code, fault.facts) == ("object_missing", {"kind": "kum"})
 
@@ -196,7 +196,7 @@ def test_a_file_without_points(format: str) -> None:
         ("geojson", geojson()[:-20]),
     ],
 )
-def test_a_file_that_was_cut_off(format: str, cut: str) -> None:
+def test_truncated_file_is_reported(format: str, cut: str) -> None:
     assert "cut_off" in [code for _, code in faults(cut, format)]
 
 
@@ -209,22 +209,22 @@ def test_a_file_that_was_cut_off(format: str, cut: str) -> None:
         ("geojson", geojson().replace("[297750.0, 6700950.0, 12.345]", '["x", "y"]'), 4),
     ],
 )
-def test_coordinates_that_are_no_numbers(format: str, text: str, line: int) -> None:
+def test_non_numeric_coordinates_are_reported(format: str, text: str, line: int) -> None:
     assert (line, "bad_number") in faults(text, format)
 
 
-def test_numbers_without_end_are_no_coordinates() -> None:
+def test_very_long_number_is_reported_as_bad() -> None:
     """Python refuses to read a whole number of more than 4,300 digits."""
     endless = geojson().replace("[297750.0, 6700950.0, 12.345]", f"[{'9' * 5000}, 1, 1]")
     assert (4, "bad_number") in faults(endless, "geojson")
 
 
-def test_geojson_that_is_none_says_from_which_line() -> None:
+def test_invalid_json_is_reported_with_its_line() -> None:
     assert faults(geojson().replace('"Point"', "Point"), "geojson") == [(4, "not_json")]
     assert faults(geojson().replace("]}},\n", "]}}\n"), "geojson") == [(5, "not_json")]
 
 
-def test_of_many_lines_with_one_fault_some_are_named_and_the_rest_counted() -> None:
+def test_repeated_faults_are_capped_and_the_rest_counted() -> None:
     many = kof([("KUM", EAST, NORTH, None)] * 25)
     told = report(many, "kof").survey.faults
     assert [fault.code for fault in told] == ["height_missing"] * MAX_FAULTS_PER_CODE
@@ -233,7 +233,7 @@ def test_of_many_lines_with_one_fault_some_are_named_and_the_rest_counted() -> N
     ]
 
 
-def test_a_file_that_is_too_large_is_not_begun() -> None:
+def test_oversized_file_is_not_parsed() -> None:
     assert faults(b" " * (MAX_BYTES + 1), "kof") == [(None, "too_large")]
 
 
@@ -260,7 +260,7 @@ def test_a_file_that_is_too_large_is_not_begun() -> None:
         ("", "annet"),
     ],
 )
-def test_what_surveyors_call_things(code: str, kind: str) -> None:
+def test_object_codes_map_to_kinds(code: str, kind: str) -> None:
     assert objects.kind_of(code) == kind
 
 
@@ -268,7 +268,7 @@ def test_a_code_in_both_lists_is_classified_by_its_geometry() -> None:
     assert (objects.kind_of("I2P"), objects.kind_of("I2P", is_line=True)) == ("stasjon", "ledning")
 
 
-def test_on_the_map_a_survey_lies_where_it_was_measured() -> None:
+def test_map_shows_the_survey_at_its_measured_position() -> None:
     told = report(sosi(), "sosi")
     (pipe, manhole) = survey_map("EPSG:25832", told.shapes).features
     assert (pipe.geometry.type, len(pipe.geometry.coordinates)) == ("LineString", 3)
@@ -284,7 +284,7 @@ def test_degrees_stay_degrees_on_the_map() -> None:
     assert feature.geometry.coordinates == [5.3, 60.4]
 
 
-def test_the_contract_and_the_reader_know_the_same_words() -> None:
+def test_contract_and_parser_use_the_same_codes() -> None:
     assert {*objects.table(), objects.OTHER} == {*get_args(SurveyObject)}
     assert {ending[1:] for ending in SURVEY_ENDINGS} == {
         ending for format in READERS for ending in kinds.table().formats[format].extensions
@@ -293,6 +293,6 @@ def test_the_contract_and_the_reader_know_the_same_words() -> None:
     assert len(get_args(SurveyFaultCode)) == len({*get_args(SurveyFaultCode)})
 
 
-def test_rules_stand_for_types_of_cases_there_are() -> None:
+def test_rules_refer_to_existing_case_types() -> None:
     assert {*survey_rules.table()} - {survey_rules.ANY_TYPE} <= {*codes()}
     assert survey_rules.rule_for("unknown") == survey_rules.table()[survey_rules.ANY_TYPE]

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.mark.parametrize("path", ["/healthz", "/akutt", "/logg-inn", "/api/v1/nothing"])
-async def test_it_has_the_status_and_headers_of_get(client: AsyncClient, path: str) -> None:
+async def test_head_has_the_status_and_headers_of_get(client: AsyncClient, path: str) -> None:
     head, get = await client.head(path), await client.get(path)
     assert head.status_code == get.status_code
     for name in ("content-type", "content-length"):
@@ -22,12 +22,12 @@ async def test_it_has_the_status_and_headers_of_get(client: AsyncClient, path: s
     assert head.content == b""
 
 
-async def test_it_opens_no_way_that_get_has_not(client: AsyncClient) -> None:
+async def test_head_is_refused_where_get_is_refused(client: AsyncClient) -> None:
     for path in ("/api/v1/sessions", "/api/v1/cases"):
         assert (await client.head(path)).status_code == (await client.get(path)).status_code >= 400
 
 
-async def test_a_stream_that_never_ends_is_left_where_it_begins() -> None:
+async def test_head_on_an_endless_stream_stops_after_the_headers() -> None:
     sent: list[Message] = []
 
     async def endless(_scope: Scope, _receive: Receive, send: Send) -> None:

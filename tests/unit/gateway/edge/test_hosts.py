@@ -1,4 +1,4 @@
-"""The host name decides the portal, and what exists on it."""
+"""The host name selects the portal and its routes."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.mark.parametrize("host", ["example.org", "localhost", "localhost:8001", "127.0.0.1:8000"])
-async def test_a_strangers_host_is_misdirected(client: AsyncClient, host: str) -> None:
+async def test_unknown_host_is_answered_with_421(client: AsyncClient, host: str) -> None:
     answer = await client.get("/api/v1/catalogue", headers={"Host": host})
     assert answer.status_code == 421
     assert answer.json()["code"] == "UnknownHost"
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1:8000", "127.8.9.10:8000", "[::1]:8000"])
-async def test_the_machines_own_address_leads_to_the_portal(client: AsyncClient, host: str) -> None:
+async def test_loopback_address_redirects_to_the_portal(client: AsyncClient, host: str) -> None:
     answer = await client.get("/nyheter?side=2", headers={"Host": host})
     assert answer.status_code == 307
     assert answer.headers["location"] == "http://localhost:8000/nyheter?side=2"
@@ -38,11 +38,13 @@ async def test_the_machines_own_address_leads_to_the_portal(client: AsyncClient,
 @pytest.mark.parametrize(
     "host", ["127.0.0.1:8001", "10.0.0.7:8000", "127.0.0.1.example.org:8000", "[::1"]
 )
-async def test_no_other_address_leads_anywhere(client: AsyncClient, host: str) -> None:
+async def test_other_addresses_do_not_redirect(client: AsyncClient, host: str) -> None:
     assert (await client.get("/nyheter", headers={"Host": host})).status_code == 421
 
 
-async def test_no_address_leads_anywhere_in_production(settings: GatewaySettings, bus: Bus) -> None:
+async def test_loopback_address_does_not_redirect_in_production(
+    settings: GatewaySettings, bus: Bus
+) -> None:
     real = {"environment": "production", "trusted_proxies": "127.0.0.1"}
     there = GatewaySettings.model_validate(settings.model_dump() | real)
     app = build_app(there, lambda: build_gateway(there, bus))  # type: ignore[arg-type]  # a bus in memory
@@ -53,7 +55,7 @@ async def test_no_address_leads_anywhere_in_production(settings: GatewaySettings
 
 
 @pytest.mark.parametrize("path", ["/healthz", "/readyz"])
-async def test_probes_ask_under_any_name(client: AsyncClient, path: str) -> None:
+async def test_health_probes_accept_any_host(client: AsyncClient, path: str) -> None:
     answer = await client.get(path, headers={"Host": "10.0.0.7:8000"})
     assert answer.status_code in (200, 503)
 
@@ -69,7 +71,7 @@ async def test_a_gateway_without_its_broker_is_not_ready(client: AsyncClient, bu
     ("domain", "status"),
     [("localhost:8000", 200), ("OPERATOR.localhost:8000", 200), ("stranger.example", 404)],
 )
-async def test_a_certificate_is_fetched_for_portals_alone(
+async def test_certificates_are_allowed_only_for_portal_domains(
     client: AsyncClient, domain: str, status: int
 ) -> None:
     answer = await client.get("/healthz", params={"domain": domain}, headers={"Host": "gateway"})
@@ -92,7 +94,7 @@ async def test_firms_routes_do_not_exist_on_the_operator_portal(
     assert answer.status_code == 404
 
 
-async def test_a_session_of_one_portal_is_nobody_on_the_other(
+async def test_session_of_one_portal_is_invalid_on_the_other(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -116,7 +118,7 @@ async def test_the_host_decides_the_utility(client: AsyncClient, bus: Bus) -> No
     assert [asked.request.utility for asked in bus.of(FindFirms)] == ["fjordby", "vestvik"]
 
 
-async def test_a_utility_set_up_meanwhile_is_reached_and_remembered(
+async def test_new_utility_is_served_at_once_and_after_a_restart(
     client: AsyncClient, bus: Bus, settings: GatewaySettings
 ) -> None:
     new = {"Host": "sorvik.localhost:8000"}
@@ -141,7 +143,7 @@ def test_the_deprecated_utility_hosts_setting_gives_a_utility_its_address(
     assert addresses.url_of("contractor", "vestvik") == VESTVIK.contractor_url
 
 
-async def test_another_utility_s_page_is_another_site(client: AsyncClient, bus: Bus) -> None:
+async def test_another_utilitys_origin_counts_as_cross_site(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     for host, origin, status in (
         ("vestvik.localhost:8000", "http://vestvik.localhost:8000", 503),

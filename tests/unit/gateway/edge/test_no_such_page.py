@@ -1,4 +1,4 @@
-"""An address that names no move, chapter or person leads to "not found", not to a failure."""
+"""A URL with an unknown action, chapter or person returns 404 instead of a server error."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def _known(bus: Bus) -> None:
     bus.answer(ListFreezes, FreezeWindows(items=[]))
 
 
-async def test_staff_find_nothing_there(staff_client: AsyncClient) -> None:
+async def test_unknown_operator_urls_return_404(staff_client: AsyncClient) -> None:
     for method, address in (
         ("POST", "/saker/case-1/ukjent"),
         ("POST", "/foretak/muffe/ukjent"),
@@ -59,7 +59,7 @@ async def test_staff_find_nothing_there(staff_client: AsyncClient) -> None:
         assert answer.status_code == 404, address
 
 
-async def test_a_firm_finds_nothing_there(client: AsyncClient) -> None:
+async def test_unknown_contractor_urls_return_404(client: AsyncClient) -> None:
     for method, address in (
         ("POST", "/bestillinger/order-1/ukjent"),
         ("GET", "/hjelp/ukjent"),
@@ -70,7 +70,7 @@ async def test_a_firm_finds_nothing_there(client: AsyncClient) -> None:
         assert answer.status_code == 404, address
 
 
-async def test_a_document_is_shown_under_its_own_case_alone(
+async def test_document_is_shown_only_under_its_own_case(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     show_case(bus)
@@ -85,7 +85,7 @@ async def test_a_document_is_shown_under_its_own_case_alone(
         assert answer.status_code == 404, address
 
 
-async def test_the_ways_of_a_practice_do_not_exist_at_a_real_utility(client: AsyncClient) -> None:
+async def test_practice_routes_do_not_exist_at_a_real_utility(client: AsyncClient) -> None:
     for method, address in (
         ("GET", "/oving/inn?billett=x"),
         ("GET", "/oving/bytt"),

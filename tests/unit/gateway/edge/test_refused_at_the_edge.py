@@ -1,4 +1,4 @@
-"""What the gateway refuses itself, before any service is asked."""
+"""Error responses that the gateway produces itself."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ pytestmark = pytest.mark.anyio
 
 
 async def code(client: AsyncClient, path: str, **headers: str) -> tuple[int, str]:
-    """Status and code of what is answered."""
+    """Return the HTTP status and error code of a GET request."""
     answer = await client.get(path, headers=headers)
     return answer.status_code, answer.json()["code"]
 
 
-async def test_a_stranger_is_asked_to_sign_in(client: AsyncClient) -> None:
+async def test_anonymous_client_must_sign_in(client: AsyncClient) -> None:
     assert await code(client, "/api/v1/cases") == (401, "SignInNeeded")
 
 
-async def test_a_caseworker_is_told_which_role_is_missing(
+async def test_forbidden_response_names_the_missing_role(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("sigrid", SIGRID, "operator")
@@ -32,7 +32,9 @@ async def test_a_caseworker_is_told_which_role_is_missing(
     assert answer.json()["facts"]["needs"] == ["administrator"]
 
 
-async def test_a_key_that_cannot_be_one_is_malformed(client: AsyncClient, bus: Bus) -> None:
+async def test_invalid_idempotency_key_is_a_malformed_request(
+    client: AsyncClient, bus: Bus
+) -> None:
     bus.open_session("kari", KARI)
     headers = by_token("kari") | {"Idempotency-Key": "with space"}
     assert await code(client, "/api/v1/me", **headers) == (400, "MalformedRequest")
@@ -43,25 +45,25 @@ async def test_a_key_that_cannot_be_one_is_malformed(client: AsyncClient, bus: B
     [ServiceUnavailable("cases", retry_after=3), RemoteRefusal("NoSuchOperation", "not_found")],
     ids=["nobody there", "an older service"],
 )
-async def test_a_part_away_is_out_of_service(
+async def test_unavailable_service_returns_out_of_service(
     client: AsyncClient, bus: Bus, failure: Exception
 ) -> None:
     bus.answer(ListCaseTypes, failure)
     assert await code(client, "/api/v1/catalogue") == (503, "OutOfService")
 
 
-async def test_an_address_that_names_another_site_is_not_linked_to(client: AsyncClient) -> None:
+async def test_error_page_does_not_link_to_a_host_named_in_the_path(client: AsyncClient) -> None:
     answer = await client.get("http://localhost:8000//evil.example/x")
     assert answer.status_code == 404
     assert "evil.example" not in answer.text
 
 
-async def test_a_method_an_address_does_not_take_is_answered_with_those_it_does(
+async def test_405_lists_the_allowed_methods(
     client: AsyncClient,
 ) -> None:
     answer = await client.request("TRACE", "/api/v1/me")
     assert (answer.status_code, answer.headers["allow"]) == (405, "DELETE, GET, PATCH")
 
 
-async def test_the_portals_tell_nobody_their_numbers(client: AsyncClient) -> None:
+async def test_portals_do_not_expose_metrics(client: AsyncClient) -> None:
     assert (await client.get("/metrics")).status_code == 404

@@ -1,4 +1,4 @@
-"""An emergency is kept before it is answered, and handed on until notify has it."""
+"""An emergency report is spooled before the response and forwarded until notify accepts it."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def spool(tmp_path: Path) -> Spool:
 
 
 def kept(settings: GatewaySettings) -> EmergencyReport:
-    """The only report in the gateway's spool."""
+    """Return the only report in the gateway's spool."""
     spool = Spool(Path(settings.spool_dir))
     (report,) = [spool.report(each) for each in spool.references()]
     assert report is not None
@@ -71,7 +71,7 @@ def kept(settings: GatewaySettings) -> EmergencyReport:
 
 
 def lane_for(spool: Spool, bus: Bus) -> EmergencyLane:
-    """One that answers everybody at once."""
+    """Build an emergency lane whose rate limit never delays a response."""
     late = Tarpit(Rate(at_once=1000, a_minute=1000))
     return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1))  # type: ignore[arg-type]  # a bus in memory
 
@@ -81,14 +81,14 @@ def lane(spool: Spool, bus: Bus) -> EmergencyLane:
     return lane_for(spool, bus)
 
 
-async def test_it_is_taken_in_with_every_service_away(client: AsyncClient) -> None:
+async def test_report_is_accepted_while_all_services_are_down(client: AsyncClient) -> None:
     answer = await client.post("/api/v1/emergencies", json=REPORT)
     assert answer.status_code == 201
     assert is_reference(answer.json()["reference"])
     assert answer.json()["duty_phone"] == "+4712345678"
 
 
-async def test_another_sites_page_may_report_one(client: AsyncClient) -> None:
+async def test_cross_site_report_is_accepted(client: AsyncClient) -> None:
     headers = {"Origin": "https://kommunen.example", "Sec-Fetch-Site": "cross-site"}
     answer = await client.post("/api/v1/emergencies", json=REPORT, headers=headers)
     assert answer.status_code == 201
@@ -101,7 +101,7 @@ def utility(code: str) -> UtilityView:
 @pytest.mark.parametrize(
     ("stated", "rings"), [("vestvik", "vestvik"), ("finnes-ikke", "fjordby"), (None, "fjordby")]
 )
-async def test_a_utility_that_does_not_exist_has_nobody_on_call(
+async def test_unknown_utility_falls_back_to_the_default(
     client: AsyncClient, bus: Bus, settings: GatewaySettings, stated: str | None, rings: str
 ) -> None:
     bus.answer(ListUtilities, Utilities(items=[utility("fjordby"), utility("vestvik")]))
@@ -109,14 +109,14 @@ async def test_a_utility_that_does_not_exist_has_nobody_on_call(
     assert kept(settings).utility == rings
 
 
-async def test_with_identity_away_the_stated_utility_counts(
+async def test_stated_utility_is_used_while_identity_is_down(
     client: AsyncClient, settings: GatewaySettings
 ) -> None:
     await client.post("/api/v1/emergencies", json=REPORT | {"utility": "vestvik"})
     assert kept(settings).utility == "vestvik"
 
 
-async def test_what_no_database_keeps_holds_up_no_emergency(
+async def test_unstorable_characters_do_not_block_a_report(
     client: AsyncClient, settings: GatewaySettings
 ) -> None:
     form = {
@@ -140,7 +140,7 @@ async def test_what_no_database_keeps_holds_up_no_emergency(
         ("600, 5", (None, None, "600, 5")),
     ],
 )
-async def test_a_report_does_not_wait_for_better_coordinates(
+async def test_invalid_coordinates_do_not_block_a_report(
     client: AsyncClient,
     settings: GatewaySettings,
     written: str,
@@ -168,7 +168,7 @@ async def test_a_report_does_not_wait_for_better_coordinates(
         ("Kari Forbi", "naboens, jeg har ingen", "naboens, jeg har ingen"),
     ],
 )
-async def test_no_emergency_is_refused_over_a_name_or_a_number(
+async def test_invalid_name_or_phone_does_not_block_a_report(
     client: AsyncClient, settings: GatewaySettings, name: str, written: str, kept_as: str
 ) -> None:
     form = {
@@ -183,7 +183,7 @@ async def test_no_emergency_is_refused_over_a_name_or_a_number(
 
 
 @pytest.mark.parametrize(("waited", "is_late"), [("3600", True), ("30", False), ("lenge", False)])
-async def test_one_that_lay_without_a_line_says_when_it_was_written(
+async def test_report_queued_offline_says_when_it_was_written(
     client: AsyncClient, settings: GatewaySettings, waited: str, is_late: bool
 ) -> None:
     form = {
@@ -201,7 +201,7 @@ async def test_one_that_lay_without_a_line_says_when_it_was_written(
     assert ("uten dekning til nå. Vannet spruter." in told) == is_late
 
 
-async def test_a_full_disk_is_no_silence(
+async def test_full_disk_shows_an_error_and_preserves_the_form(
     client: AsyncClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Spool, "keep", Mock(side_effect=OSError(28, "No space left on device")))
@@ -220,7 +220,7 @@ async def test_a_full_disk_is_no_silence(
     assert "Vannet spruter</textarea>" in page.text
 
 
-async def test_somebody_has_to_find_the_place(client: AsyncClient) -> None:
+async def test_report_requires_a_place(client: AsyncClient) -> None:
     answer = await client.post("/api/v1/emergencies", json=REPORT | {"place": {"bnr": 2}})
     (error,) = answer.json()["errors"]
     assert (error["field"], error["code"]) == ("place", "place_missing")
@@ -231,14 +231,14 @@ async def test_a_repeated_report_has_one_reference(lane: EmergencyLane) -> None:
     assert await lane.take_in(FACTS, "key", ADDRESS) == first
 
 
-async def test_another_report_with_the_same_key_is_taken_in_too(lane: EmergencyLane) -> None:
+async def test_different_report_with_the_same_key_is_also_accepted(lane: EmergencyLane) -> None:
     first = await lane.take_in(FACTS, "key", ADDRESS)
     other = await lane.take_in(FACTS | {"severity": 2}, "key", ADDRESS)
     assert other.reference != first.reference
     assert set(lane.spool.references()) == {first.reference, other.reference}
 
 
-async def test_it_is_handed_on_once_notify_is_back(lane: EmergencyLane, bus: Bus) -> None:
+async def test_report_is_forwarded_when_notify_recovers(lane: EmergencyLane, bus: Bus) -> None:
     kept = await lane.take_in(FACTS, "key", ADDRESS)
     for failure in (ServiceUnavailable("notify"), CallTimedOut("notify")):
         bus.answer(ReportEmergency, failure)
@@ -254,7 +254,7 @@ async def test_it_is_handed_on_once_notify_is_back(lane: EmergencyLane, bus: Bus
     assert calls[-1].request.report == kept
 
 
-async def test_notify_is_told_that_the_lifeline_has_rung(lane: EmergencyLane, bus: Bus) -> None:
+async def test_lifeline_call_is_reported_to_notify(lane: EmergencyLane, bus: Bus) -> None:
     kept = await lane.take_in(FACTS, "key", ADDRESS)
     rung_at = clock.now()
     lane.spool.mark(kept.reference, "rung", at=rung_at.isoformat())
@@ -282,7 +282,7 @@ async def test_an_acknowledgement_reaches_notify_after_the_report(
     assert lane.spool.is_settled(kept.reference)
 
 
-async def test_a_colleague_takes_over_with_a_key_what_was_taken_before(
+async def test_colleague_can_take_over_an_accepted_report_by_keypress(
     lane: EmergencyLane, bus: Bus
 ) -> None:
     kept = await lane.take_in(FACTS, "key", ADDRESS)
@@ -297,7 +297,9 @@ async def test_a_colleague_takes_over_with_a_key_what_was_taken_before(
     ]
 
 
-async def test_one_bad_file_stops_no_other(lane: EmergencyLane, bus: Bus, tmp_path: Path) -> None:
+async def test_corrupt_spool_file_does_not_block_other_reports(
+    lane: EmergencyLane, bus: Bus, tmp_path: Path
+) -> None:
     (tmp_path / "spool" / "A-222222.json").write_text("{")
     kept = await lane.take_in(FACTS, "key", ADDRESS)
     bus.answer(ReportEmergency, incident(kept.reference))
@@ -305,7 +307,7 @@ async def test_one_bad_file_stops_no_other(lane: EmergencyLane, bus: Bus, tmp_pa
     assert lane.spool.marked(kept.reference, "handed") is not None
 
 
-async def test_a_settled_report_is_forgotten_after_a_week(
+async def test_settled_report_is_purged_after_a_week(
     lane: EmergencyLane, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     kept = await lane.take_in(FACTS, "key", ADDRESS)
@@ -319,7 +321,7 @@ async def test_a_settled_report_is_forgotten_after_a_week(
         assert list(lane.spool.references()) == left
 
 
-async def test_the_background_task_hands_on_at_once(lane: EmergencyLane, bus: Bus) -> None:
+async def test_background_task_forwards_immediately(lane: EmergencyLane, bus: Bus) -> None:
     handed = asyncio.Event()
 
     def take(request: ReportEmergency) -> IncidentRow:
@@ -333,7 +335,7 @@ async def test_the_background_task_hands_on_at_once(lane: EmergencyLane, bus: Bu
     await lane.stop()
 
 
-def test_references_are_said_easily_and_name_no_file_of_others() -> None:
+def test_references_are_easy_to_say_and_safe_as_file_names() -> None:
     assert is_reference(new_reference())
     assert reference_for("a") == reference_for("a") != reference_for("b")
     for text in ("", "A-12345", "A-1234567", "../../etc", "A-O00000", "a-222222", "A-22222\n"):

@@ -1,4 +1,4 @@
-"""No report is one too many, and a flood from one source holds up no other's."""
+"""Reports are never rate-limited away, and a flood from one source does not delay others."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def lane(tmp_path: Path, bus: Bus) -> EmergencyLane:
     return lane_for(Spool(tmp_path / "spool"), bus)
 
 
-async def test_the_hundredth_report_of_an_address_is_taken_in_like_the_first(
+async def test_hundredth_report_from_one_address_is_accepted(
     client: AsyncClient, settings: GatewaySettings
 ) -> None:
     answers = [await client.post("/api/v1/emergencies", json=REPORT) for _ in range(100)]
@@ -42,7 +42,7 @@ async def test_the_hundredth_report_of_an_address_is_taken_in_like_the_first(
     assert len(references) == 100
 
 
-async def test_a_report_names_its_source_without_the_address(lane: EmergencyLane) -> None:
+async def test_report_identifies_its_source_without_the_ip_address(lane: EmergencyLane) -> None:
     first = await lane.take_in(FACTS, "1", ATTACKER)
     second = await lane.take_in(FACTS, "2", ATTACKER)
     other = await lane.take_in(FACTS, "3", NEIGHBOUR)
@@ -51,7 +51,7 @@ async def test_a_report_names_its_source_without_the_address(lane: EmergencyLane
     assert ATTACKER not in first.model_dump_json()
 
 
-def test_what_was_sent_long_ago_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_source_count_expires(monkeypatch: pytest.MonkeyPatch) -> None:
     sources = Sources()
     monkeypatch.setattr(clock, "monotonic", lambda: 1000.0)
     assert [sources.count("a") for _ in range(12)] == [*range(1, 11), MAX_COUNT, MAX_COUNT]
@@ -75,7 +75,7 @@ async def test_another_sources_report_overtakes_a_flood(lane: EmergencyLane, bus
     assert len(handed) == 31
 
 
-async def test_with_notify_away_a_few_are_tried_and_none_is_lost(
+async def test_few_reports_are_tried_and_none_lost_while_notify_is_down(
     lane: EmergencyLane, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for number in range(40):
@@ -92,7 +92,7 @@ async def test_with_notify_away_a_few_are_tried_and_none_is_lost(
     assert lane.spool.unsettled() == []
 
 
-async def test_a_key_press_counts_for_all_the_lifelines_call_told_of(
+async def test_keypress_acknowledges_every_report_in_the_lifeline_call(
     lane: EmergencyLane, bus: Bus
 ) -> None:
     told = [await lane.take_in(FACTS, str(number), ATTACKER) for number in range(3)]
@@ -118,12 +118,12 @@ async def test_a_key_press_counts_for_all_the_lifelines_call_told_of(
         (500, "Det er kommet mer enn tolv meldinger til."),
     ],
 )
-def test_a_call_says_what_it_tells_of_and_what_a_1_takes(more: int, said: str) -> None:
+def test_call_says_which_reports_pressing_1_accepts(more: int, said: str) -> None:
     report = EmergencyReport(reference="A-222222", reported_at=clock.now(), **FACTS)
     assert said in alarm(report, more)
 
 
-def test_a_call_names_dangers_before_anything_else_that_happened() -> None:
+def test_call_names_hazards_first() -> None:
     facts = {**FACTS, "hazards": ["electricity", "ice"]}
     report = EmergencyReport(reference="A-222222", reported_at=clock.now(), **facts)
     words = alarm(report)

@@ -1,4 +1,4 @@
-"""The reporter, and nobody else, sees how far the report has come; and need not type who it is."""
+"""The reporter's private status page, and prefilled contact details for logged-in users."""
 
 from __future__ import annotations
 
@@ -28,18 +28,18 @@ DUTY_PHONE = 'href="tel:+4712345678"'
 
 @pytest.fixture
 async def own_page(client: AsyncClient) -> str:
-    """The address of a reporter's own page."""
+    """Submit a report and return the secret URL of its status page."""
     taken = (await client.post("/api/v1/emergencies", json=REPORT)).json()
     return f"/akutt/{taken['reference']}/{taken['secret']}"
 
 
 def progress(**own: object) -> ReportProgress:
-    """As notify tells it."""
+    """Build notify's reply about a report's progress."""
     facts = {"reported_at": clock.now(), "acknowledged_at": None, "resolved_at": None}
     return ReportProgress.model_validate({**facts, **own})
 
 
-async def test_with_notify_away_the_page_says_what_the_gateway_knows(
+async def test_status_page_uses_the_spool_while_notify_is_down(
     client: AsyncClient, app: FastAPI, own_page: str
 ) -> None:
     page = await client.get(own_page)
@@ -52,7 +52,7 @@ async def test_with_notify_away_the_page_says_what_the_gateway_knows(
     assert "Vakten har tatt meldingen" in (await client.get(own_page)).text
 
 
-async def test_the_page_follows_what_notify_tells_and_is_sent_nothing_it_shows_already(
+async def test_status_page_polls_notify_and_skips_unchanged_updates(
     client: AsyncClient, bus: Bus, own_page: str
 ) -> None:
     asks = {"HX-Request": "true"}
@@ -74,7 +74,7 @@ async def test_the_page_follows_what_notify_tells_and_is_sent_nothing_it_shows_a
     assert f'hx-get="{own_page}' not in closed
 
 
-async def test_nobody_works_out_the_address_from_a_reference(
+async def test_status_url_cannot_be_derived_from_the_reference(
     client: AsyncClient, bus: Bus, own_page: str
 ) -> None:
     other = (await client.post("/api/v1/emergencies", json=REPORT)).json()["reference"]
@@ -85,7 +85,7 @@ async def test_nobody_works_out_the_address_from_a_reference(
     assert bus.of(FollowReport) == []
 
 
-async def test_whoever_is_logged_in_types_neither_name_nor_number(
+async def test_name_and_phone_are_prefilled_for_a_logged_in_user(
     client: AsyncClient, bus: Bus, settings: GatewaySettings
 ) -> None:
     bus.open_session("s", KARI)

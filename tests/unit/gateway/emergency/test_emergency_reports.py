@@ -1,4 +1,4 @@
-"""What a report says beyond what was typed, and that all tries at sending it are one report."""
+"""Details that the gateway adds to a report, and deduplication of retries."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ async def no_answer(*_: object) -> None:
     await asyncio.Event().wait()
 
 
-async def test_a_try_that_has_waited_longer_is_the_same_report(
+async def test_retry_with_a_longer_wait_is_the_same_report(
     client: AsyncClient, settings: GatewaySettings
 ) -> None:
     tries = [await client.post("/akutt", data={**FORM, "waited": each}) for each in ("0", "15")]
@@ -50,7 +50,7 @@ async def test_a_try_that_has_waited_longer_is_the_same_report(
     assert kept(settings).reference in tries[0].headers["location"]
 
 
-async def test_a_position_alone_is_told_by_the_nearest_address(
+async def test_bare_position_gets_the_nearest_address(
     client: AsyncClient, settings: GatewaySettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Kartverket, "find", two_houses)
@@ -61,7 +61,7 @@ async def test_a_position_alone_is_told_by_the_nearest_address(
     assert (report.place.lat, report.place.lon) == (60.3931, 5.3277)
 
 
-async def test_a_silent_address_register_neither_stops_nor_doubles_a_report(
+async def test_address_lookup_timeout_does_not_block_or_duplicate_a_report(
     client: AsyncClient, settings: GatewaySettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for register in (no_answer, two_houses):
@@ -70,7 +70,7 @@ async def test_a_silent_address_register_neither_stops_nor_doubles_a_report(
     assert page_values(kept(settings), "")["place"] == "Posisjon 60.39310, 5.32770"
 
 
-async def test_the_firm_of_whoever_is_logged_in_goes_with_the_report(
+async def test_report_includes_the_logged_in_users_firm(
     client: AsyncClient, bus: Bus, settings: GatewaySettings
 ) -> None:
     firm = {"firm_name": "Muffe Rør AS", "firm_orgnr": "311153056"}

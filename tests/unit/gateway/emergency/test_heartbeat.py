@@ -1,4 +1,4 @@
-"""The outside watcher hears from us only while every part of an emergency's way is in time."""
+"""The external monitor is pinged only while every stage of emergency handling is on time."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ WATCHER = "https://hc-ping.example/made-up"
 
 @pytest.fixture
 def told(monkeypatch: pytest.MonkeyPatch) -> Mock:
-    """What the watcher hears."""
+    """Mock the HTTP request to the external monitor."""
     ask = Mock(return_value=Mock(ok=True))
     monkeypatch.setattr(heartbeat.requests, "get", ask)
     return ask
 
 
-async def test_it_stops_while_any_step_is_a_minute_late(
+async def test_heartbeat_stops_while_any_stage_is_a_minute_late(
     bus: Bus, told: Mock, tmp_path: Path
 ) -> None:
     lane, vouched = lane_for(Spool(tmp_path / "spool"), bus), tmp_path / VOUCHED
@@ -57,7 +57,7 @@ async def test_it_stops_while_any_step_is_a_minute_late(
     assert await beating.late() == ["spool", "lifeline"]
 
 
-async def test_a_watcher_that_is_away_breaks_nothing(bus: Bus, told: Mock, tmp_path: Path) -> None:
+async def test_unreachable_monitor_raises_no_error(bus: Bus, told: Mock, tmp_path: Path) -> None:
     told.side_effect = requests.ConnectionError
     (tmp_path / VOUCHED).touch()
     bus.answer(CheckWatch, WatchState(late=[]))
@@ -65,7 +65,7 @@ async def test_a_watcher_that_is_away_breaks_nothing(bus: Bus, told: Mock, tmp_p
     await Heartbeat(WATCHER, drain, bus, tmp_path).beat()  # type: ignore[arg-type]  # a bus in memory
 
 
-async def test_without_an_address_nobody_is_asked(bus: Bus, told: Mock, tmp_path: Path) -> None:
+async def test_heartbeat_is_disabled_without_a_url(bus: Bus, told: Mock, tmp_path: Path) -> None:
     drain = lane_for(Spool(tmp_path / "spool"), bus).drain
     await Heartbeat("", drain, bus, tmp_path).run()  # type: ignore[arg-type]  # a bus in memory
     assert bus.asked == []

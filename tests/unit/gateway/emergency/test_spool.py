@@ -1,4 +1,4 @@
-"""The spool forgets a report when it is old and notify has all of it."""
+"""The spool purges a report once it is old and fully forwarded to notify."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from tests.unit.gateway.emergency.test_emergencies import FACTS
 
 
-def test_what_is_new_or_not_told_yet_is_kept(tmp_path: Path) -> None:
+def test_recent_and_unforwarded_reports_are_retained(tmp_path: Path) -> None:
     spool, now = Spool(tmp_path), clock.now()
     handed, taken, waiting = "A-222222", "A-333333", "A-444444"
     for reference in (handed, taken, waiting):

@@ -1,4 +1,4 @@
-"""The telephone provider's webhooks: its signature is the key."""
+"""Twilio webhooks, authenticated by their signature."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ HOME = "http://localhost:8000"
 async def provider(
     client: AsyncClient, path: str, parameters: dict[str, str], key: str = "twilio-token"
 ) -> Response:
-    """A request as the provider signs it; it arrives under another host name, as behind a proxy."""
+    """Post a signed Twilio request under a different host name, as behind a proxy."""
     signature = RequestValidator(key).compute_signature(HOME + path, parameters)
     return await client.post(
         path,
@@ -66,14 +66,14 @@ async def test_a_status_is_recorded(client: AsyncClient, bus: Bus) -> None:
     assert (silent.status_code, len(bus.of(RecordDeliveryStatus))) == (204, 1)
 
 
-async def test_the_provider_tries_again_while_notify_is_away(client: AsyncClient) -> None:
+async def test_status_returns_503_while_notify_is_down(client: AsyncClient) -> None:
     told = {"MessageSid": "SM1", "MessageStatus": "delivered"}
     answer = await provider(client, "/hooks/twilio/status", told)
     assert answer.status_code == 503
 
 
 @pytest.mark.parametrize("path", ["status", "sms", "voice/announce?ref=A-222222", "voice/ack"])
-async def test_a_wrong_signature(client: AsyncClient, path: str, bus: Bus) -> None:
+async def test_wrong_signature_is_refused(client: AsyncClient, path: str, bus: Bus) -> None:
     answer = await provider(client, f"/hooks/twilio/{path}", {"Digits": "1"}, key="another")
     assert (answer.status_code, answer.json()["code"]) == (403, "SignatureInvalid")
     assert bus.asked == []
@@ -103,13 +103,15 @@ async def test_the_alarm_is_read_from_the_spool(client: AsyncClient, gateway: Ga
 
 
 @pytest.mark.parametrize("reference", ["A-222222", "../../secret", ""])
-async def test_an_unknown_alarm_is_still_an_alarm(client: AsyncClient, reference: str) -> None:
+async def test_unknown_reference_plays_a_generic_alarm(client: AsyncClient, reference: str) -> None:
     query = urlencode({"ref": reference})
     answer = await provider(client, f"/hooks/twilio/voice/announce?{query}", {"CallSid": "CA1"})
     assert "Akutt hendelse" in answer.text
 
 
-async def test_a_1_acknowledges_with_notify_away(client: AsyncClient, gateway: Gateway) -> None:
+async def test_pressing_1_acknowledges_while_notify_is_down(
+    client: AsyncClient, gateway: Gateway
+) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     address = f"/hooks/twilio/voice/ack?ref={kept.reference}"
     answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
@@ -118,7 +120,9 @@ async def test_a_1_acknowledges_with_notify_away(client: AsyncClient, gateway: G
     assert marked["phone"] == "+4799900001"
 
 
-async def test_a_1_takes_what_only_notify_knows_of(client: AsyncClient, bus: Bus) -> None:
+async def test_pressing_1_acknowledges_an_incident_not_in_the_spool(
+    client: AsyncClient, bus: Bus
+) -> None:
     bus.answer(AcknowledgeIncident, incident("A-222222"))
     address = "/hooks/twilio/voice/ack?ref=A-222222"
     answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
@@ -127,7 +131,7 @@ async def test_a_1_takes_what_only_notify_knows_of(client: AsyncClient, bus: Bus
     assert (call.request.reference, call.request.phone) == ("A-222222", "+4799900001")
 
 
-async def test_a_1_that_cannot_be_recorded_is_asked_for_again(client: AsyncClient) -> None:
+async def test_unrecorded_keypress_is_requested_again(client: AsyncClient) -> None:
     address = "/hooks/twilio/voice/ack?ref=A-222222"
     answer = await provider(client, address, {"Digits": "1", "To": "+4799900001"})
     assert answer.status_code == 200
@@ -136,12 +140,12 @@ async def test_a_1_that_cannot_be_recorded_is_asked_for_again(client: AsyncClien
 
 
 async def press(client: AsyncClient, reference: str, digit: str, to: str = "+4799900001") -> str:
-    """What whoever was called hears then."""
+    """Simulate a keypress and return the TwiML response."""
     address = f"/hooks/twilio/voice/ack?ref={reference}"
     return (await provider(client, address, {"Digits": digit, "To": to})).text
 
 
-async def test_who_comes_second_hears_who_has_it(
+async def test_second_officer_is_informed_who_accepted_first(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
@@ -158,7 +162,7 @@ async def test_who_comes_second_hears_who_has_it(
     assert "Du har tatt hendelsen" in await press(client, kept.reference, "1")
 
 
-async def test_a_text_that_was_first_is_known_to_whoever_presses_a_key(
+async def test_keypress_after_an_sms_acceptance_names_who_accepted(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
@@ -169,7 +173,7 @@ async def test_a_text_that_was_first_is_known_to_whoever_presses_a_key(
     assert "Dagfinn Vakt har allerede tatt" in await press(client, kept.reference, "1")
 
 
-async def test_keys_to_hear_more_and_to_pass_on(
+async def test_keys_for_details_and_for_escalation(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
@@ -183,7 +187,7 @@ async def test_keys_to_hear_more_and_to_pass_on(
     assert gateway.part(EmergencyLane).spool.marked(kept.reference, "acked") is None
 
 
-async def test_what_only_notify_has_is_read_out_with_danger_water_and_who_says_so(
+async def test_incident_from_notify_is_read_with_hazards_water_and_reporter(
     client: AsyncClient, bus: Bus
 ) -> None:
     said = {
@@ -208,7 +212,7 @@ async def test_what_only_notify_has_is_read_out_with_danger_water_and_who_says_s
 
 
 @pytest.mark.parametrize("digits", ["5", "", "11"])
-async def test_after_another_key_one_hears_it_again(
+async def test_other_key_repeats_the_alarm(
     client: AsyncClient, gateway: Gateway, digits: str
 ) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
@@ -227,7 +231,7 @@ async def test_after_another_key_one_hears_it_again(
         ("not_on_call", ""),
     ],
 )
-async def test_a_1_to_a_text_is_answered(
+async def test_sms_reply_1_is_answered(
     client: AsyncClient, bus: Bus, outcome: Any, said: str
 ) -> None:
     bus.answer(AcknowledgeByText, TextAnswer(outcome=outcome, said=said))
@@ -238,13 +242,13 @@ async def test_a_1_to_a_text_is_answered(
     assert [call.request.phone for call in bus.of(AcknowledgeByText)] == ["+4799900001"]
 
 
-async def test_a_1_that_cannot_be_recorded_says_so(client: AsyncClient) -> None:
+async def test_unrecorded_sms_reply_1_gets_an_error_reply(client: AsyncClient) -> None:
     told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "1"}
     answer = await provider(client, "/hooks/twilio/sms", told)
     assert "Trykk 1 når vi ringer" in answer.text
 
 
-async def test_other_texts_are_answered_by_notify_alone(client: AsyncClient, bus: Bus) -> None:
+async def test_other_sms_replies_are_answered_only_by_notify(client: AsyncClient, bus: Bus) -> None:
     told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "Ja"}
     assert "<Message>" not in (await provider(client, "/hooks/twilio/sms", told)).text
     bus.answer(AcknowledgeByText, TextAnswer(outcome="not_understood", said="Svar bare 1."))
@@ -256,7 +260,7 @@ async def test_other_texts_are_answered_by_notify_alone(client: AsyncClient, bus
     ("reference", "digit"),
     [("notice", "1"), ("notice", "2"), ("notice", "3"), ("T-222222", "3")],
 )
-async def test_only_an_incident_is_taken_and_only_a_real_one_passed_on(
+async def test_accept_needs_an_incident_and_escalate_needs_a_real_one(
     client: AsyncClient, bus: Bus, reference: str, digit: str
 ) -> None:
     assert "Den tasten virker ikke her." in await press(client, reference, digit)

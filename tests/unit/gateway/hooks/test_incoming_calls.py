@@ -1,4 +1,6 @@
-"""Somebody rings the duty centre: put through with every service away, and an incident at last."""
+"""Incoming calls to the duty number: connected while services are down, and recorded as
+incidents.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +35,7 @@ TOLD = {"CallSid": CALL, "From": CALLER, "To": "+4712345678"}
 
 @pytest.fixture
 def settings(settings: GatewaySettings, tmp_path: Path) -> GatewaySettings:
-    """Ada is on call, and was relieved by nobody yet."""
+    """Provide settings with a roster in which Ada is currently on call."""
     now = clock.now()
     shifts = [
         {"starts_at": (now + timedelta(hours=away)).isoformat(), "phones": phones}
@@ -51,18 +53,18 @@ def gateway(app: FastAPI) -> Gateway:
 
 
 def kept(gateway: Gateway) -> EmergencyReport | None:
-    """The call's report, once there is one."""
+    """Return the call's spooled report, or None."""
     return gateway.part(EmergencyLane).spool.report(reference_for(CALL))
 
 
 async def ring(client: AsyncClient, step: int = 0, **told: str) -> str:
-    """What the provider is to do."""
+    """Post a step of an incoming call and return the TwiML response."""
     answer = await provider(client, f"{VOICE}?utility=fjordby&step={step}", {**TOLD, **told})
     assert answer.status_code == 200, answer.text
     return answer.text
 
 
-async def test_the_caller_is_put_through_step_by_step(client: AsyncClient) -> None:
+async def test_caller_is_connected_along_the_escalation_steps(client: AsyncClient) -> None:
     dialled = [
         [phone for phone in (ADA, BIRK, RESERVE) if phone in await ring(client, step)]
         for step in range(3)
@@ -72,7 +74,7 @@ async def test_the_caller_is_put_through_step_by_step(client: AsyncClient) -> No
     assert "<Hangup" in await ring(client, 1, DialBridged="true", DialCallStatus="completed")
 
 
-async def test_who_answers_has_the_incident_and_nobody_is_rung(
+async def test_officer_who_answers_accepts_the_incident_without_paging(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
     about = urlencode({"utility": "fjordby", "call": CALL})
@@ -96,7 +98,7 @@ async def test_who_answers_has_the_incident_and_nobody_is_rung(
     assert {asked.request.taken for asked in bus.of(ReportEmergency)} == {True}
 
 
-async def test_a_call_nobody_answers_is_critical_and_recorded(
+async def test_unanswered_call_is_critical_and_recorded(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
     said = await ring(client, 4)
@@ -120,7 +122,7 @@ async def test_a_call_nobody_answers_is_critical_and_recorded(
     assert told.request.recording == recording["RecordingUrl"]
 
 
-async def test_one_who_hangs_up_or_hides_their_number_is_not_forgotten(
+async def test_hang_up_or_withheld_number_still_creates_a_report(
     client: AsyncClient, gateway: Gateway
 ) -> None:
     hidden = {**TOLD, "From": "anonymous", "To": "+4755567815"}
@@ -134,7 +136,7 @@ async def test_one_who_hangs_up_or_hides_their_number_is_not_forgotten(
     )
 
 
-async def test_a_call_is_not_lost_in_another_utilitys_report_of_the_same_name(
+async def test_reference_collision_with_another_utility_loses_no_call(
     client: AsyncClient, gateway: Gateway
 ) -> None:
     for utility in ("vestvik", "fjordby"):
@@ -145,7 +147,9 @@ async def test_a_call_is_not_lost_in_another_utilitys_report_of_the_same_name(
 
 
 @pytest.mark.parametrize("path", ["", "/screen", "/answered", "/ended", "/recorded", "/thanks"])
-async def test_only_the_provider_rings(client: AsyncClient, gateway: Gateway, path: str) -> None:
+async def test_incoming_call_hooks_require_a_signature(
+    client: AsyncClient, gateway: Gateway, path: str
+) -> None:
     address = f"{VOICE}{path}?utility=fjordby&call={CALL}&ref=A-222222"
     forged = await provider(client, address, {**TOLD, "Digits": "1"}, key="another")
     assert (forged.status_code, forged.json()["code"]) == (403, "SignatureInvalid")
@@ -170,7 +174,7 @@ async def test_each_recording_of_a_call_reaches_notify_under_its_own_key(
     assert sorted(sent.values()) == urls
 
 
-async def test_the_reserves_are_rung_without_the_phones_that_may_go_to_voicemail(
+async def test_reserves_are_dialled_without_phones_that_may_go_to_voicemail(
     client: AsyncClient,
 ) -> None:
     document = await ring(client, 3)

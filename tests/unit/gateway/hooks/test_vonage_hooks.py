@@ -1,4 +1,4 @@
-"""The second telephone provider's webhooks: forged, altered and repeated ones change nothing."""
+"""Vonage webhooks. Forged, altered and replayed requests have no effect."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ PRESSED: dict[str, Any] = {
 
 @pytest.fixture
 def settings(settings: GatewaySettings) -> GatewaySettings:
-    """With a second provider."""
+    """Provide settings with Vonage configured."""
     return settings.model_copy(update={"vonage": VonageSignature(signature_secret=SECRET)})
 
 
 def address(step: str, secret: str = SECRET, **about: object) -> str:
-    """A call's step, as the provider was given it."""
+    """Return the signed path and query of a call step."""
     url = urlsplit(call_address("http://localhost:8000", step, secret, **about))
     return f"{url.path}?{url.query}"
 
@@ -56,7 +56,7 @@ async def provider(
     signed: dict[str, Any] | None = None,
     age: int = 0,
 ) -> Response:
-    """A request as the provider signs it; `signed`: the signature is that of another body."""
+    """Post a signed Vonage request. If given, `signed` is signed instead of the actual body."""
     body = json.dumps(signed or told).encode()
     claims = {
         "iat": int(clock.now().timestamp()) - age,
@@ -66,7 +66,9 @@ async def provider(
     return await client.post(path, content=json.dumps(told), headers=headers)
 
 
-async def test_the_alarm_is_heard_and_a_1_takes_it(client: AsyncClient, gateway: Gateway) -> None:
+async def test_alarm_is_played_and_pressing_1_acknowledges(
+    client: AsyncClient, gateway: Gateway
+) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
     heard = await provider(client, address("announce", ref=kept.reference, more=2), PRESSED)
     talk, listen = heard.json()
@@ -87,13 +89,13 @@ async def test_the_alarm_is_heard_and_a_1_takes_it(client: AsyncClient, gateway:
     assert marked["phone"] == "+4799900001"
 
 
-async def test_who_presses_nothing_is_left_in_peace(client: AsyncClient) -> None:
+async def test_no_keypress_ends_the_call_silently(client: AsyncClient) -> None:
     silent = {**PRESSED, "dtmf": {"digits": "", "timed_out": True}}
     answer = await provider(client, address("ack", ref="A-222222"), silent)
     assert answer.status_code == 204
 
 
-async def test_no_forged_altered_or_old_key_press_takes_it(
+async def test_forged_altered_or_expired_keypress_is_refused(
     client: AsyncClient, gateway: Gateway
 ) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
@@ -137,7 +139,7 @@ async def test_a_status_is_recorded(
     assert bus.of(RecordDeliveryStatus)[-1].request == expected
 
 
-async def test_a_1_to_a_text_is_answered_by_notify(client: AsyncClient, bus: Bus) -> None:
+async def test_sms_reply_1_is_answered_by_notify(client: AsyncClient, bus: Bus) -> None:
     told = {"message_uuid": "u1", "from": "4799900001", "text": "1"}
     assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 503
     bus.answer(AcknowledgeByText, TextAnswer(outcome="taken", said="Takk."))
@@ -148,7 +150,7 @@ async def test_a_1_to_a_text_is_answered_by_notify(client: AsyncClient, bus: Bus
     assert [each.is_one for each in asked] == [True, True, False]
 
 
-async def test_without_a_second_provider_nobody_speaks_for_it(
+async def test_webhooks_are_refused_when_vonage_is_not_configured(
     client: AsyncClient, gateway: Gateway
 ) -> None:
     gateway.settings = gateway.settings.model_copy(update={"vonage": VonageSignature()})
@@ -182,7 +184,7 @@ async def test_a_status_is_accepted_for_as_long_as_it_is_retried(
         assert answer.status_code == expected
 
 
-async def test_a_1_that_is_retried_hours_later_takes_no_incident(
+async def test_sms_reply_1_retried_hours_later_accepts_no_incident(
     client: AsyncClient, bus: Bus
 ) -> None:
     sent_at = clock.now() - timedelta(hours=2)

@@ -1,4 +1,4 @@
-"""Addresses are looked up at Kartverket, and nobody waits long for it."""
+"""Address lookup at Kartverket, with a short timeout."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ async def test_a_client_finds_the_property_of_an_address(
     "query",
     [{}, {"q": " *"}, {"gnr": 1, "bnr": 2}, {"lat": 60}, {"kommunenr": "46", "gnr": 1, "bnr": 1}],
 )
-async def test_half_a_question_is_refused(
+async def test_incomplete_query_is_refused(
     client: AsyncClient, bus: Bus, query: dict[str, Any]
 ) -> None:
     bus.open_session("kari", KARI)
@@ -89,7 +89,7 @@ async def test_half_a_question_is_refused(
     assert (answer.status_code, answer.json()["code"]) == (422, "InvalidRequest")
 
 
-async def test_whoever_goes_on_without_choosing_a_hit_finds_it_beside_the_problem(
+async def test_continuing_without_a_choice_shows_the_hits_beside_the_error(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -112,11 +112,11 @@ async def test_whoever_goes_on_without_choosing_a_hit_finds_it_beside_the_proble
     assert re.findall(r'value="pick:properties:(\d):4601/164/123/', page) == ["1"]
 
 
-async def test_a_stranger_gets_no_free_look_ups(client: AsyncClient) -> None:
+async def test_anonymous_lookup_is_refused(client: AsyncClient) -> None:
     assert (await client.get("/api/v1/addresses", params={"q": "x"})).status_code == 401
 
 
-async def test_what_is_half_written_is_found_by_its_beginning(register: Kartverket) -> None:
+async def test_partial_address_matches_by_prefix(register: Kartverket) -> None:
     assert (await register.find(AddressQuery(q="Grøftebr"))).total == 4
     by_number = await register.find(AddressQuery(kommunenr="4601", gnr=164, bnr=500))
     assert [hit.address for hit in by_number.items] == ["Stikkledningen 1", "Stikkledningen 3"]
@@ -125,7 +125,7 @@ async def test_what_is_half_written_is_found_by_its_beginning(register: Kartverk
 
 
 @pytest.mark.parametrize("mode", ["429", "500", "hang"])
-async def test_when_it_is_away_that_is_said_soon_and_it_is_left_alone(
+async def test_outage_fails_fast_and_pauses_further_lookups(
     register: Kartverket, sandbox: Sandbox, mode: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sandbox.fault("addresses", mode, count=1)
@@ -137,7 +137,7 @@ async def test_when_it_is_away_that_is_said_soon_and_it_is_left_alone(
     assert (await register.find(AddressQuery(q="Eksempelveien 14"))).source == "kartverket"
 
 
-async def test_an_answer_that_makes_no_sense_is_no_answer() -> None:
+async def test_unreachable_register_is_reported_as_unavailable() -> None:
     nowhere = Kartverket("http://127.0.0.1:1/adresser/v1", 0.5)
     assert (await nowhere.find(AddressQuery(q="Eksempelveien"))).source == "unavailable"
 

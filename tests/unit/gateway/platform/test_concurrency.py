@@ -1,4 +1,4 @@
-"""Heavy calls pass a few at a time, fifty wait, and the rest hear at once when to come back."""
+"""The limiter for expensive calls: a few run, 50 wait, and the rest are refused at once."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.anyio
 
 
 class Crowd:
-    """Comes all at once, and stays inside until let go."""
+    """Concurrent callers that hold their limiter slots until released."""
 
     def __init__(self) -> None:
         self.limiter = ConcurrencyLimiter("identity")
@@ -38,12 +38,12 @@ class Crowd:
 
 
 async def settled() -> None:
-    """Everybody has got as far as they can."""
+    """Yield to the event loop until every task is blocked or done."""
     for _ in range(10):
         await asyncio.sleep(0)
 
 
-async def test_two_hundred_at_once_are_let_in_or_sent_away_and_none_is_lost() -> None:
+async def test_200_concurrent_calls_are_all_admitted_or_refused() -> None:
     crowd = Crowd()
     people = [asyncio.create_task(crowd.one()) for _ in range(200)]
     await settled()
@@ -58,7 +58,7 @@ async def test_two_hundred_at_once_are_let_in_or_sent_away_and_none_is_lost() ->
     assert await crowd.one() == "in"
 
 
-async def test_one_who_waits_too_long_is_sent_away_and_the_next_finds_room(
+async def test_waiter_times_out_and_frees_its_queue_slot(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("gateway.platform.rpc.concurrency.LONGEST_WAIT_SECONDS", 0.01)
@@ -71,7 +71,7 @@ async def test_one_who_waits_too_long_is_sent_away_and_the_next_finds_room(
     assert await crowd.one() == "in"
 
 
-async def test_one_who_leaves_the_queue_takes_no_place_along() -> None:
+async def test_cancelled_waiter_leaks_no_slot() -> None:
     crowd = Crowd()
     inside = [asyncio.create_task(crowd.one()) for _ in range(MAX_CONCURRENT)]
     waiting = [asyncio.create_task(crowd.one()) for _ in range(MAX_WAITING)]

@@ -1,4 +1,4 @@
-"""An unsafe request with a cookie proves that it comes from the portal's own page."""
+"""CSRF protection of unsafe requests that are authenticated by cookie."""
 
 from __future__ import annotations
 
@@ -26,27 +26,27 @@ def _signed_in(bus: Bus) -> None:
     )
 
 
-async def test_a_cookie_alone_changes_nothing(client: AsyncClient, bus: Bus) -> None:
+async def test_cookie_without_a_token_is_refused(client: AsyncClient, bus: Bus) -> None:
     answer = await client.delete(OTHER, headers=by_cookie("kari", csrf=False))
     assert (answer.status_code, answer.json()["code"]) == (403, "CsrfFailed")
     assert bus.of(EndSession) == []
 
 
-async def test_the_token_of_another_session_is_worth_nothing(client: AsyncClient) -> None:
+async def test_token_of_another_session_is_refused(client: AsyncClient) -> None:
     headers = by_cookie("kari", csrf=False) | {"X-CSRF-Token": csrf_token("another")}
     assert (await client.delete(OTHER, headers=headers)).status_code == 403
 
 
-async def test_the_own_token_opens(client: AsyncClient) -> None:
+async def test_own_token_is_accepted(client: AsyncClient) -> None:
     assert (await client.delete(OTHER, headers=by_cookie("kari"))).status_code == 204
 
 
 async def test_reading_needs_no_token(client: AsyncClient) -> None:
     answer = await client.get("/api/v1/sessions", headers=by_cookie("kari", csrf=False))
-    assert answer.status_code == 503  # past the door; identity has no answer in this test
+    assert answer.status_code == 503  # passed the CSRF check; identity is not stubbed
 
 
-async def test_an_api_client_needs_none(client: AsyncClient) -> None:
+async def test_api_client_needs_no_token(client: AsyncClient) -> None:
     assert (await client.delete(OTHER, headers=by_token("kari"))).status_code == 204
 
 
@@ -59,15 +59,13 @@ async def test_an_api_client_needs_none(client: AsyncClient) -> None:
         {"Sec-Fetch-Site": "cross-site"},
     ],
 )
-async def test_another_sites_page_cannot_log_anybody_in(
-    client: AsyncClient, headers: dict[str, str]
-) -> None:
+async def test_cross_site_login_is_refused(client: AsyncClient, headers: dict[str, str]) -> None:
     body = {"email": "kari@rorlegger.example", "password": "x"}
     answer = await client.post("/api/v1/sessions", json=body, headers=headers)
     assert (answer.status_code, answer.json()["code"]) == (403, "CsrfFailed")
 
 
-async def test_our_own_page_can(client: AsyncClient) -> None:
+async def test_same_origin_login_is_accepted(client: AsyncClient) -> None:
     body = {"email": "kari@rorlegger.example", "password": "x"}
     headers = {"Origin": "http://localhost:8000", "Sec-Fetch-Site": "same-origin"}
     answer = await client.post("/api/v1/sessions", json=body, headers=headers)
@@ -80,6 +78,6 @@ async def test_our_own_page_can(client: AsyncClient) -> None:
 
 
 async def test_an_api_client_may_come_from_any_site(client: AsyncClient) -> None:
-    """No browser sends its token along unasked."""
+    """Browsers never attach a bearer token automatically."""
     headers = by_token("kari") | {"Origin": "https://example.org"}
     assert (await client.delete(OTHER, headers=headers)).status_code == 204

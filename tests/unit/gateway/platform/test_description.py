@@ -1,4 +1,4 @@
-"""The description of the API is whole and true: a client made from it works."""
+"""The OpenAPI document is complete and accurate enough to generate a client from."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ pytestmark = pytest.mark.anyio
 
 
 def parts(node: Any) -> Iterator[dict[str, Any]]:
-    """Every object of the document, from the outside in."""
+    """Yield every JSON object in the document, parents first."""
     if isinstance(node, dict):
         yield node
     for inner in (
@@ -35,7 +35,7 @@ def parts(node: Any) -> Iterator[dict[str, Any]]:
 
 
 def responses(app: FastAPI) -> Iterator[tuple[str, dict[str, Any]]]:
-    """Every answer that is no problem, by operation and status."""
+    """Yield every non-error response, named by operation and status."""
     for operations in openapi(app)["paths"].values():
         for operation in operations.values():
             for status, response in operation["responses"].items():
@@ -43,7 +43,7 @@ def responses(app: FastAPI) -> Iterator[tuple[str, dict[str, Any]]]:
                     yield f"{operation['operationId']} {status}", response
 
 
-async def test_whatever_is_referred_to_is_there(app: FastAPI) -> None:
+async def test_every_schema_reference_resolves(app: FastAPI) -> None:
     document = openapi(app)
     schemas = {f"#/components/schemas/{name}" for name in document["components"]["schemas"]}
     asked = {part["$ref"] for part in parts(document) if isinstance(part.get("$ref"), str)}
@@ -51,7 +51,7 @@ async def test_whatever_is_referred_to_is_there(app: FastAPI) -> None:
 
 
 async def test_no_two_schemas_have_the_same_name(app: FastAPI) -> None:
-    """Else FastAPI puts the module before the name, and client generators leave both out."""
+    """FastAPI prefixes duplicates with their module, and client generators then skip both."""
     assert [name for name in openapi(app)["components"]["schemas"] if "__" in name] == []
 
 
@@ -64,12 +64,12 @@ async def test_an_answer_without_a_body_is_described_as_empty(app: FastAPI) -> N
     assert vague == []
 
 
-async def test_a_document_has_the_type_of_its_own_file(app: FastAPI) -> None:
+async def test_document_download_allows_any_media_type(app: FastAPI) -> None:
     said = {name: list(answer.get("content", {})) for name, answer in responses(app)}
     assert said["read_document 200"] == said["read_document 206"] == ["*/*"]
 
 
-async def test_a_number_is_a_number_and_a_boolean_a_boolean(client: AsyncClient, bus: Bus) -> None:
+async def test_numbers_and_booleans_are_not_coerced(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     place = {"lat": 59.9, "lon": False}
     sent = {
@@ -92,7 +92,7 @@ async def test_a_body_of_another_type_is_refused(client: AsyncClient) -> None:
     assert answer.status_code == 422, answer.text
 
 
-async def test_every_body_is_read_with_the_types_of_json(app: FastAPI) -> None:
+async def test_every_body_is_validated_with_strict_json_types(app: FastAPI) -> None:
     lax = [
         f"{name} {field.name}"
         for name, route in api_routes(app)
@@ -103,13 +103,13 @@ async def test_every_body_is_read_with_the_types_of_json(app: FastAPI) -> None:
 
 
 def bodies(dependant: Dependant) -> Iterator[Any]:
-    """What a route reads of its body, its dependencies' included."""
+    """Yield the body parameters of a route and of its dependencies."""
     yield from dependant.body_params
     for inner in dependant.dependencies:
         yield from bodies(inner)
 
 
-async def test_an_answer_other_than_described_is_found(client: AsyncClient, bus: Bus) -> None:
+async def test_response_that_violates_the_schema_is_detected(client: AsyncClient, bus: Bus) -> None:
     described = Described((await client.get(ADDRESS)).json())
     bus.answer(ListCaseTypes, Catalogue(items=[]))
     answer = await client.get("/api/v1/catalogue")

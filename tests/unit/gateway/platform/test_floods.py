@@ -1,4 +1,4 @@
-"""Who asks too often gets a small page: no service is asked, and it is made once."""
+"""A rate-limited client gets a small cached page that needs no service call."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ WORDS = {"nb": "Vent litt", "nn": "Vent litt", "en": "Wait"}
 def portals(
     app: FastAPI, client: AsyncClient, staff_client: AsyncClient, settings: GatewaySettings
 ) -> tuple[AsyncClient, AsyncClient]:
-    """A stranger at both portals, who may read one page a minute."""
+    """Provide anonymous clients of both portals, limited to one page a minute."""
     few = settings.model_copy(update={"strangers_reads_at_once": 1, "strangers_reads_a_minute": 1})
     app.state.gateway.rates = CallerRates(few)
     return client, staff_client

@@ -1,4 +1,4 @@
-"""How much is read of what comes in."""
+"""Request size limits and rejection of NUL characters."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PIECE = b" " * 65536
 
 
 class Endless:
-    """A body that never ends; remembers how much of it was asked for."""
+    """An endless request body that counts the bytes read from it."""
 
     def __init__(self) -> None:
         self.read = 0
@@ -33,7 +33,7 @@ class Endless:
             yield PIECE
 
 
-async def test_a_stated_50_megabytes_are_refused_unread(client: AsyncClient) -> None:
+async def test_declared_50_mb_body_is_refused_unread(client: AsyncClient) -> None:
     body = Endless()
     headers = {"Content-Type": "application/json", "Content-Length": "50000000"}
     answer = await client.post("/api/v1/sessions", content=body, headers=headers)
@@ -41,7 +41,7 @@ async def test_a_stated_50_megabytes_are_refused_unread(client: AsyncClient) -> 
     assert body.read == 0
 
 
-async def test_unstated_bytes_are_counted_as_they_come(client: AsyncClient) -> None:
+async def test_chunked_body_is_cut_off_at_the_limit(client: AsyncClient) -> None:
     body = Endless()
     headers = {"Content-Type": "application/json"}
     answer = await client.post("/api/v1/sessions", content=body, headers=headers)
@@ -49,7 +49,7 @@ async def test_unstated_bytes_are_counted_as_they_come(client: AsyncClient) -> N
     assert body.read <= JSON_LIMIT + 2 * len(PIECE)
 
 
-async def test_a_stranger_is_turned_away_before_the_body(client: AsyncClient) -> None:
+async def test_anonymous_request_is_refused_before_the_body_is_read(client: AsyncClient) -> None:
     body = Endless()
     answer = await client.post("/api/v1/cases", content=body)
     assert answer.status_code == 401
@@ -57,7 +57,7 @@ async def test_a_stranger_is_turned_away_before_the_body(client: AsyncClient) ->
 
 
 @pytest.mark.parametrize("address", ["/api/v1/cases/a%00b", "/api/v1/firms?q=a%00b"])
-async def test_a_nul_in_the_address(client: AsyncClient, address: str) -> None:
+async def test_nul_in_the_url_is_refused(client: AsyncClient, address: str) -> None:
     assert (await client.get(address)).status_code == 400
 
 
@@ -74,7 +74,7 @@ async def test_a_nul_in_the_address(client: AsyncClient, address: str) -> None:
         ("POST", "/hooks/twilio/status", b"multipart/form-data; boundary=x", ANONYMOUS_LIMIT),
     ],
 )
-def test_each_address_has_its_limit(
+def test_each_route_has_its_body_limit(
     method: str, path: str, content_type: bytes, limit: int
 ) -> None:
     scope = {"method": method, "path": path, "headers": [(b"content-type", content_type)]}
@@ -88,7 +88,7 @@ def test_each_address_has_its_limit(
 @pytest.mark.parametrize(
     "content", [b'{"email": "a\\u0000b"}', '{"email": "a\\u0000b"}'.encode("utf-16-le"), b"\xff"]
 )
-async def test_a_nul_in_json_by_any_name(
+async def test_nul_in_json_is_refused_for_any_content_type(
     client: AsyncClient, content_type: str, content: bytes
 ) -> None:
     headers = {"Content-Type": content_type}
@@ -96,7 +96,7 @@ async def test_a_nul_in_json_by_any_name(
     assert (answer.status_code, answer.json()["code"]) == (400, "BodyNotJson")
 
 
-async def test_a_stranger_s_body_is_small(client: AsyncClient, bus: Bus) -> None:
+async def test_anonymous_body_has_a_smaller_limit(client: AsyncClient, bus: Bus) -> None:
     body = b'{"email": "' + b"a" * ANONYMOUS_LIMIT + b'"}'
     headers = {"Content-Type": "application/json"}
     answer = await client.post("/api/v1/sessions", content=body, headers=headers)
@@ -115,10 +115,10 @@ async def test_a_stranger_s_body_is_small(client: AsyncClient, bus: Bus) -> None
 
 
 @pytest.mark.parametrize(("signed_in", "most"), [(False, 200), (True, 5000)])
-async def test_unknown_fields_do_not_hold_the_gateway(
+async def test_many_unknown_fields_do_not_block_the_gateway(
     client: AsyncClient, bus: Bus, *, signed_in: bool, most: int
 ) -> None:
-    """Each costs an error that is looked up, translated and told: 100 000 took three seconds."""
+    """Each field produces a translated error; 100,000 of them take three seconds."""
     bus.open_session("kari", KARI)
     headers = by_token("kari") if signed_in else {}
     address = "/api/v1/cases" if signed_in else "/api/v1/emergencies"

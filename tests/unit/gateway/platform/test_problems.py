@@ -1,4 +1,4 @@
-"""Every failure becomes a problem: stable code, the reader's words, never the rejected value."""
+"""Problem responses: a stable code and a translated message, without the rejected value."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def test_a_kind_has_its_status(kind: str, status: int) -> None:
     assert problem_of(RemoteRefusal("CaseNotFound", kind), "nb", "").status == status
 
 
-async def test_a_refusal_speaks_the_callers_language(client: AsyncClient, bus: Bus) -> None:
+async def test_error_is_in_the_callers_language(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI.model_copy(update={"language": "nn"}))
     bus.answer(GetCase, RemoteRefusal("CaseNotFound", "not_found"))
     answer = await client.get(
@@ -46,20 +46,20 @@ async def test_a_refusal_speaks_the_callers_language(client: AsyncClient, bus: B
         ({"why": "of another time"}, ""),
     ],
 )
-def test_a_weak_password_is_told_why(facts: dict[str, object], says: str) -> None:
+def test_weak_password_error_gives_the_reason(facts: dict[str, object], says: str) -> None:
     problem = problem_of(RemoteRefusal("WeakPassword", "invalid", facts), "nb", "")
     assert problem.title == "Passordet er for svakt."
     assert says in problem.detail
     assert bool(problem.detail) == bool(says)
 
 
-def test_a_detail_tells_the_facts() -> None:
+def test_detail_includes_the_error_parameters() -> None:
     refusal = RemoteRefusal("IntakeFrozen", "conflict", {"ends_at": "2023-03-13T07:00:00+00:00"})
     problem = problem_of(refusal, "nb", "")
     assert problem.detail == "Innsending åpner igjen 13. mars 2023 kl. 08:00. Utkastet er lagret."
 
 
-def test_a_limit_is_told_in_megabytes() -> None:
+def test_size_limit_is_given_in_megabytes() -> None:
     problem = problem_of(RemoteRefusal("FileTooLarge", "too_large", {"limit": 36700160}), "nb", "")
     assert (problem.status, problem.detail) == (413, "Den kan være på høyst 35 MB.")
 
@@ -74,7 +74,9 @@ def test_a_field_error_says_what_to_do() -> None:
     }
 
 
-async def test_a_service_away_says_when_to_come_back(client: AsyncClient, bus: Bus) -> None:
+async def test_unavailable_service_returns_503_with_retry_after(
+    client: AsyncClient, bus: Bus
+) -> None:
     bus.answer(ListCaseTypes, ServiceUnavailable("cases", retry_after=7))
     answer = await client.get("/api/v1/catalogue")
     assert (answer.status_code, answer.headers["retry-after"]) == (503, "7")
@@ -89,7 +91,9 @@ async def test_a_failing_file_store_is_a_503_that_may_be_retried(
     assert answer.headers["retry-after"] == "10"
 
 
-async def test_a_late_answer_may_have_happened(client: AsyncClient, bus: Bus) -> None:
+async def test_timeout_returns_504_and_says_that_retrying_is_safe(
+    client: AsyncClient, bus: Bus
+) -> None:
     bus.answer(ListCaseTypes, CallTimedOut("cases"))
     answer = await client.get("/api/v1/catalogue")
     assert (answer.status_code, answer.json()["code"]) == (504, "AnswerLate")
@@ -110,7 +114,7 @@ async def test_a_rejected_value_is_never_repeated(client: AsyncClient) -> None:
     assert "4711" not in answer.text
 
 
-async def test_a_fault_of_ours_tells_nothing_of_itself(client: AsyncClient, bus: Bus) -> None:
+async def test_internal_error_leaks_no_details(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ListCaseTypes, ZeroDivisionError("secret"))
     answer = await client.get("/api/v1/catalogue")
     assert (answer.status_code, answer.json()["code"]) == (500, "InternalFault")
@@ -133,7 +137,7 @@ async def test_a_fault_of_ours_tells_nothing_of_itself(client: AsyncClient, bus:
         ("text", "missing", "Dette må fylles ut."),
     ],
 )
-def test_a_field_that_is_often_wrong_has_words_of_its_own(field: str, code: str, says: str) -> None:
+def test_common_field_errors_have_specific_messages(field: str, code: str, says: str) -> None:
     assert field_message(FieldError(field=field, code=code), "nb") == says
 
 
@@ -152,9 +156,7 @@ async def test_an_unknown_address_and_method(client: AsyncClient) -> None:
     assert (wrong.status_code, wrong.json()["code"]) == (405, "MethodNotAllowed")
 
 
-async def test_who_is_logged_in_keeps_the_menu_where_there_is_no_page(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_404_page_shows_the_menu_of_a_logged_in_user(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     for path in ("/finnes-ikke", "/hendelser"):
         answer = await client.get(path, headers=by_cookie("kari"))
@@ -170,7 +172,7 @@ async def test_a_bad_idempotency_key(client: AsyncClient) -> None:
     assert (answer.status_code, answer.json()["facts"]) == (400, {"header": "Idempotency-Key"})
 
 
-async def test_a_problems_type_leads_to_its_meaning(client: AsyncClient) -> None:
+async def test_problem_type_url_documents_the_code(client: AsyncClient) -> None:
     answer = await client.get("/api/v1/problems/IntakeFrozen", headers={"Accept-Language": "en"})
     assert answer.json() == {
         "code": "IntakeFrozen",
@@ -182,7 +184,7 @@ async def test_a_problems_type_leads_to_its_meaning(client: AsyncClient) -> None
     ("minimum", "says"),
     [(10.0, "Tallet må være minst 10."), (0.5, "Tallet må være minst 0,5."), (1200, "1\u00a0200")],
 )
-def test_a_limit_is_written_as_people_write_numbers(minimum: float, says: str) -> None:
+def test_limit_is_formatted_for_the_locale(minimum: float, says: str) -> None:
     error = FieldError(field="depth", code="too_low", facts={"minimum": minimum})
     problem = problem_of(RemoteRefusal("InvalidForm", "invalid", errors=[error]), "nb", "")
     assert says in problem.errors[0].message
@@ -195,6 +197,6 @@ def test_a_file_that_cannot_be_sent_says_what_to_do(code: str) -> None:
     assert "legg" in problem.errors[0].message.lower()
 
 
-def test_after_many_tries_one_reads_how_to_get_in_again() -> None:
+def test_wrong_login_error_points_to_password_reset() -> None:
     problem = problem_of(RemoteRefusal("WrongLogin", "denied"), "nb", "")
     assert "Glemt passord?" in problem.detail

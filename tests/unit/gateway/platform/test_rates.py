@@ -1,4 +1,4 @@
-"""How often one may ask: closed for what costs, open for emergencies, each caller for itself."""
+"""Per-caller rate limits. Expensive routes fail closed, and emergencies are exempt."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ pytestmark = pytest.mark.anyio
 
 @pytest.fixture
 def wait(monkeypatch: pytest.MonkeyPatch) -> Callable[[float], None]:
-    """The clock stands still until told."""
+    """Freeze the clock and provide a function that advances it."""
     moment = [1000.0]
     monkeypatch.setattr(clock, "monotonic", lambda: moment[0])
 
@@ -36,7 +36,7 @@ def wait(monkeypatch: pytest.MonkeyPatch) -> Callable[[float], None]:
 
 
 def refused(rate: Rate, who: str) -> int:
-    """How long to wait, as told."""
+    """Assert that the request is rate-limited and return its Retry-After."""
     with pytest.raises(TooManyRequests) as said:
         rate.count(who)
     return said.value.retry_after or 0
@@ -56,7 +56,7 @@ def test_a_bucket_empties_and_refills_by_the_clock(wait: Callable[[float], None]
         rate.count("a")
 
 
-def test_what_costs_fails_closed_when_there_are_too_many_to_remember(
+def test_limiter_fails_closed_when_its_table_is_full(
     wait: Callable[[float], None],
 ) -> None:
     rate = Rate(at_once=2, a_minute=1, most=3)
@@ -70,7 +70,7 @@ def test_what_costs_fails_closed_when_there_are_too_many_to_remember(
     rate.count("f")
 
 
-def test_asking_whether_there_is_room_takes_none(wait: Callable[[float], None]) -> None:
+def test_ensure_room_consumes_no_token(wait: Callable[[float], None]) -> None:
     rate = Rate(at_once=1, a_minute=1)
     for _ in range(5):
         rate.ensure_room("a")
@@ -79,7 +79,7 @@ def test_asking_whether_there_is_room_takes_none(wait: Callable[[float], None]) 
         rate.ensure_room("a")
 
 
-async def test_a_stranger_who_writes_too_often_waits_and_can_still_read(
+async def test_anonymous_write_limit_does_not_block_reads(
     client: AsyncClient, wait: Callable[[float], None]
 ) -> None:
     said = [(await client.post("/api/v1/sessions", json={})).status_code for _ in range(61)]
@@ -91,7 +91,7 @@ async def test_a_stranger_who_writes_too_often_waits_and_can_still_read(
     assert (await client.post("/api/v1/sessions", json={})).status_code == 422
 
 
-async def test_an_emergency_is_taken_although_the_address_has_asked_for_too_much(
+async def test_emergency_is_accepted_from_a_rate_limited_address(
     client: AsyncClient, wait: Callable[[float], None]
 ) -> None:
     for _ in range(61):
@@ -105,7 +105,7 @@ async def test_an_emergency_is_taken_although_the_address_has_asked_for_too_much
     assert (await client.post("/api/v1/emergencies", json=report)).status_code == 201
 
 
-async def test_guessed_secrets_stop_being_asked_about_and_the_signed_in_go_on(
+async def test_token_guessing_is_limited_without_affecting_valid_sessions(
     client: AsyncClient, bus: Bus, wait: Callable[[float], None]
 ) -> None:
     bus.open_session("kari", KARI)
@@ -119,7 +119,7 @@ async def test_guessed_secrets_stop_being_asked_about_and_the_signed_in_go_on(
     assert (await client.get("/api/v1/me", headers=by_token("kari"))).status_code == 503
 
 
-def test_what_is_spent_elsewhere_counts_here_and_little_is_not_told(
+def test_usage_is_shared_between_gateways_unless_it_is_small(
     wait: Callable[[float], None],
 ) -> None:
     here, there = (Rate(at_once=60, a_minute=60) for _ in range(2))
@@ -138,7 +138,7 @@ def test_what_is_spent_elsewhere_counts_here_and_little_is_not_told(
     assert here.take_unshared() == {"seldom": 3}
 
 
-async def test_only_refusals_come_late_to_an_address_that_gets_many(
+async def test_tarpit_delays_only_error_responses(
     app: FastAPI, client: AsyncClient, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     waited: list[float] = []
@@ -158,7 +158,7 @@ async def test_only_refusals_come_late_to_an_address_that_gets_many(
     assert waited == [tarpit.DELAY_SECONDS] * 2
 
 
-async def test_an_address_holds_few_connections_with_answers_that_are_late(
+async def test_tarpit_limits_the_delayed_connections_per_address(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(tarpit, "MAX_WAITING", 2)
@@ -172,7 +172,7 @@ async def test_an_address_holds_few_connections_with_answers_that_are_late(
         task.cancel()
 
 
-async def test_a_person_and_a_firm_have_their_share(
+async def test_users_and_firms_have_their_own_limits(
     app: FastAPI,
     client: AsyncClient,
     bus: Bus,

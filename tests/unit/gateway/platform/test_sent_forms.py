@@ -1,4 +1,4 @@
-"""A form that was sent: known again after a new login, told to the browser, readable by address."""
+"""Posted forms: idempotency across logins, the cookie of accepted forms, and GET on form URLs."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def _kari(bus: Bus) -> None:
 
 
 async def send(client: AsyncClient, session: str = "first", **more: str) -> Response:
-    """A page's form, with its key and the session's own proof in it."""
+    """Post a form with its idempotency key and the session's CSRF token."""
     headers = by_cookie(session)
     values = {"key": FORM, "csrf": headers["X-CSRF-Token"], "back": "/saker", **more}
     return await client.post("/visninger/view-1/slett", data=values, headers=headers)
@@ -41,7 +41,7 @@ async def test_the_same_form_in_a_new_session_is_the_same_request(
     assert keys[0] == keys[1] != keys[2]
 
 
-async def test_the_browser_is_told_which_forms_were_taken_in(client: AsyncClient, bus: Bus) -> None:
+async def test_cookie_lists_the_accepted_forms(client: AsyncClient, bus: Bus) -> None:
     taken = (await send(client)).headers["set-cookie"]
     assert taken.startswith(f"__Host-taken={FORM};")
     assert "Secure" in taken
@@ -52,7 +52,7 @@ async def test_the_browser_is_told_which_forms_were_taken_in(client: AsyncClient
     assert "elsewhere" not in (await send(client, key="x; Domain=elsewhere")).headers["set-cookie"]
 
 
-async def test_a_form_is_taken_in_when_the_next_step_is_shown_at_once(
+async def test_form_counts_as_accepted_when_the_next_step_renders_directly(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(BeginJoining, JoiningStep(hint="*** ** 837", resend_after=60, warnings=[]))
@@ -62,7 +62,7 @@ async def test_a_form_is_taken_in_when_the_next_step_is_shown_at_once(
     assert f"__Host-taken={FORM};" in code_page.headers["set-cookie"]
 
 
-async def test_a_browser_that_never_had_the_answer_is_told_by_its_next_page(
+async def test_cookie_is_set_on_the_next_page_after_a_lost_response(
     client: AsyncClient,
 ) -> None:
     await send(client)
@@ -77,7 +77,7 @@ async def test_a_browser_that_never_had_the_answer_is_told_by_its_next_page(
     assert "set-cookie" not in once.headers
 
 
-async def test_only_the_last_few_are_named(client: AsyncClient) -> None:
+async def test_cookie_lists_only_the_latest_forms(client: AsyncClient) -> None:
     client.cookies.clear()
     headers = by_cookie("first")
     headers["Cookie"] += "; __Host-taken=a.b.c.<d>.e.f"
@@ -96,12 +96,12 @@ async def test_only_the_last_few_are_named(client: AsyncClient) -> None:
         ("/visninger/view-1/slett", "/"),
     ],
 )
-async def test_an_address_that_only_takes_forms_leads_to_their_page(
+async def test_get_on_a_form_url_redirects_to_its_page(
     client: AsyncClient, sent_to: str, page: str
 ) -> None:
     answer = await client.get(sent_to, headers=by_cookie("first"))
     assert (answer.status_code, answer.headers["location"]) == (303, page)
 
 
-async def test_a_form_sent_to_an_address_that_takes_none_is_refused(client: AsyncClient) -> None:
+async def test_post_to_a_page_without_a_form_is_refused(client: AsyncClient) -> None:
     assert (await client.post("/kalender", headers=by_cookie("first"))).status_code == 405

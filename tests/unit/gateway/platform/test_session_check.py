@@ -1,4 +1,4 @@
-"""A living session is asked for rarely, an ended one is believed at once."""
+"""Session lookups are cached, and ending a session evicts it immediately."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ def check(bus: Bus) -> SessionCheck:
     return check
 
 
-async def test_many_requests_ask_once(check: SessionCheck, bus: Bus) -> None:
+async def test_many_requests_share_one_lookup(check: SessionCheck, bus: Bus) -> None:
     await asyncio.gather(*(check.check("kari", "contractor") for _ in range(20)))
     await check.check("kari", "contractor")
     assert len(bus.of(CheckSession)) == 1
 
 
-async def test_an_answer_grows_stale(
+async def test_cached_session_expires(
     check: SessionCheck, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await check.check("kari", "contractor")
@@ -55,9 +55,7 @@ async def test_an_ended_session_is_refused_at_once(check: SessionCheck, bus: Bus
         await check.check("kari", "contractor")
 
 
-async def test_whoever_works_for_a_merged_firm_acts_for_the_other_at_once(
-    check: SessionCheck, bus: Bus
-) -> None:
+async def test_firm_merge_updates_cached_sessions_at_once(check: SessionCheck, bus: Bus) -> None:
     await check.check("kari", "contractor")
     bus.open_session("kari", KARI.model_copy(update={"firm_id": "larger"}))
     for merged, acts_for in (("another", KARI.firm_id), (KARI.firm_id, "larger")):
@@ -72,9 +70,7 @@ async def test_an_open_stream_keeps_no_idle_session_alive(check: SessionCheck, b
     assert [asked.request.passive for asked in bus.of(CheckSession)] == [True, False]
 
 
-async def test_what_a_page_fetches_by_itself_keeps_no_session_alive(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_background_fetch_does_not_extend_the_session(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     headers = by_cookie("kari", csrf=False)
     await client.get("/saker", headers={**headers, "X-Unattended": "1"})

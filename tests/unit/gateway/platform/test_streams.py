@@ -1,4 +1,4 @@
-"""Who is told of what, thinly; and when a stream ends."""
+"""Server-sent event streams: recipients, coalescing and termination."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def uploaded() -> DocumentUploaded:
     )
 
 
-async def test_a_draft_is_told_to_its_firm_alone(gateway: Gateway, bus: Bus) -> None:
+async def test_draft_event_reaches_only_its_firm(gateway: Gateway, bus: Bus) -> None:
     kari, ola, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
     bus.tell(created(), sequence=4)
     assert kari.taken() == [case_note("case-1", 4)]
@@ -90,14 +90,14 @@ async def test_a_draft_is_told_to_its_firm_alone(gateway: Gateway, bus: Bus) -> 
     assert sigrid.taken() == []
 
 
-async def test_a_submitted_case_is_told_to_the_utility_too(gateway: Gateway, bus: Bus) -> None:
+async def test_submitted_case_event_also_reaches_staff(gateway: Gateway, bus: Bus) -> None:
     kari, ola, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
     bus.tell(created("received"))
     assert [len(stream.taken()) for stream in (kari, ola, sigrid)] == [1, 0, 1]
 
 
 @pytest.mark.parametrize("actor", [SIGRID, KARI], ids=["staff", "the same firm"])
-async def test_another_utility_hears_nothing(gateway: Gateway, bus: Bus, actor: Actor) -> None:
+async def test_another_utility_receives_nothing(gateway: Gateway, bus: Bus, actor: Actor) -> None:
     elsewhere = actor.model_copy(update={"utility": "ovingsvann"})
     stream = await stream_of(gateway, bus, elsewhere)
     bus.tell(created("received"))
@@ -106,21 +106,23 @@ async def test_another_utility_hears_nothing(gateway: Gateway, bus: Bus, actor: 
     assert (stream.taken(), dict(stream.unresolved)) == ([], {})
 
 
-async def test_a_burst_about_one_case_is_one_note(gateway: Gateway, bus: Bus) -> None:
+async def test_burst_of_events_for_one_case_is_coalesced(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
     for sequence in range(1, 6):
         bus.tell(created(), sequence=sequence)
     assert stream.taken() == [case_note("case-1", 5)]
 
 
-async def test_a_reader_too_slow_is_told_to_fetch_anew(gateway: Gateway, bus: Bus) -> None:
+async def test_slow_reader_gets_a_resync(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
     for number in range(MAX_PENDING + 1):
         stream.push(case_note(f"case-{number}", 1))
     assert [note.name for note in stream.taken()] == ["resync"]
 
 
-async def test_a_freeze_is_told_to_all_an_incident_to_staff(gateway: Gateway, bus: Bus) -> None:
+async def test_freeze_reaches_everyone_and_an_incident_only_staff(
+    gateway: Gateway, bus: Bus
+) -> None:
     kari, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, SIGRID)]
     now = clock.now()
     bus.tell(
@@ -135,7 +137,7 @@ async def test_a_freeze_is_told_to_all_an_incident_to_staff(gateway: Gateway, bu
 
 
 async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway, bus: Bus) -> None:
-    """A gateway that has just started has heard nothing of older cases."""
+    """A newly started gateway has received no events about older cases."""
     ola = await stream_of(gateway, bus, OLA)
     bus.answer(GetCase, RemoteRefusal("CaseNotFound", "not_found"))
     bus.tell(uploaded())
@@ -149,9 +151,7 @@ async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway
     await texts.aclose()
 
 
-async def test_a_case_that_cannot_be_asked_about_now_is_asked_about_later(
-    gateway: Gateway, bus: Bus
-) -> None:
+async def test_failed_case_lookup_is_retried(gateway: Gateway, bus: Bus) -> None:
     kari = await stream_of(gateway, bus, KARI)
     bus.answer(GetCase, ServiceUnavailable("cases"))
     bus.tell(uploaded())
@@ -164,7 +164,7 @@ async def test_a_case_that_cannot_be_asked_about_now_is_asked_about_later(
 
 
 async def opening(texts: AsyncIterator[bytes]) -> None:
-    """What every stream begins with."""
+    """Consume and check the preamble of a stream."""
     assert (await anext(texts)).startswith(b"retry: ")
     assert (await anext(texts)).startswith(b"event: version\ndata: ")
 
@@ -182,7 +182,7 @@ async def test_a_stream_says_why_it_ends(gateway: Gateway, bus: Bus) -> None:
     assert [text async for text in texts] == []
 
 
-async def test_a_stream_ends_when_the_session_is_found_dead(gateway: Gateway, bus: Bus) -> None:
+async def test_stream_ends_when_its_session_is_invalid(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
     texts = feed(gateway, stream)
     await opening(texts)
@@ -193,7 +193,7 @@ async def test_a_stream_ends_when_the_session_is_found_dead(gateway: Gateway, bu
     await texts.aclose()
 
 
-async def test_acting_for_another_firm_ends_the_old_view(gateway: Gateway, bus: Bus) -> None:
+async def test_switching_firm_ends_the_stream(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
     texts = feed(gateway, stream)
     await opening(texts)
@@ -204,7 +204,7 @@ async def test_acting_for_another_firm_ends_the_old_view(gateway: Gateway, bus: 
     await texts.aclose()
 
 
-async def test_with_identity_away_the_browser_is_sent_to_come_back(
+async def test_browser_is_asked_to_reconnect_while_identity_is_down(
     gateway: Gateway, bus: Bus
 ) -> None:
     stream = await stream_of(gateway, bus, KARI)
@@ -217,7 +217,7 @@ async def test_with_identity_away_the_browser_is_sent_to_come_back(
     await texts.aclose()
 
 
-async def test_a_new_stream_takes_the_old_ones_place(gateway: Gateway, bus: Bus) -> None:
+async def test_new_stream_replaces_the_old_one(gateway: Gateway, bus: Bus) -> None:
     old = await stream_of(gateway, bus, KARI)
     new = await stream_of(gateway, bus, KARI)
     assert (old.ended, new.ended) == ("replaced", "")
@@ -226,7 +226,7 @@ async def test_a_new_stream_takes_the_old_ones_place(gateway: Gateway, bus: Bus)
     assert new.taken()
 
 
-async def test_draining_ends_them_all(gateway: Gateway, bus: Bus) -> None:
+async def test_draining_ends_all_streams(gateway: Gateway, bus: Bus) -> None:
     streams = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
     gateway.part(Streams).end_all("draining")
     assert {stream.ended for stream in streams} == {"draining"}

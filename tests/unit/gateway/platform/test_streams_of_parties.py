@@ -1,4 +1,4 @@
-"""Open streams follow who is on a case: a firm that loses it hears so once, and nothing after."""
+"""Streams follow a case's parties: a removed firm gets one last event."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def accepted() -> PartyAnswered:
     return PartyAnswered(**said)
 
 
-async def test_a_firm_hears_of_a_case_while_it_is_on_it(gateway: Gateway, bus: Bus) -> None:
+async def test_firm_receives_events_while_it_is_a_party(gateway: Gateway, bus: Bus) -> None:
     kari, ola = [await stream_of(gateway, bus, who) for who in (KARI, OLA)]
     bus.tell(created("in_progress"), sequence=1)
     assert ola.taken() == []
@@ -59,9 +59,7 @@ async def test_a_firm_hears_of_a_case_while_it_is_on_it(gateway: Gateway, bus: B
     assert kari.taken() == [case_note("case-1", 5)]
 
 
-async def test_the_former_firm_hears_that_it_lost_the_case_and_no_more(
-    gateway: Gateway, bus: Bus
-) -> None:
+async def test_former_firm_receives_only_its_removal(gateway: Gateway, bus: Bus) -> None:
     kari, ola = [await stream_of(gateway, bus, who) for who in (KARI, OLA)]
     bus.tell(created("in_progress"), sequence=1)
     bus.tell(FirmChangedOnCase(**about(firm=RIVAL, former=OWN, reason="Byttet")), sequence=2)
@@ -73,10 +71,10 @@ async def test_the_former_firm_hears_that_it_lost_the_case_and_no_more(
     assert ola.taken() == [case_note("case-1", 4)]
 
 
-async def test_a_former_firms_page_teaches_nobody_whose_case_it_is(
+async def test_former_firms_view_is_not_cached_as_the_case_owner(
     gateway: Gateway, bus: Bus
 ) -> None:
-    """What a former firm is shown bears its own name; the case is another's."""
+    """A former firm's view of the case names that firm, although another now owns it."""
     kari = await stream_of(gateway, bus, KARI)
     seen = {"standing": "former", "firm": OWN, "utility": "fjordby", "status": "in_progress"}
     bus.answer(GetCase, CaseView.model_construct(**seen))
@@ -90,7 +88,7 @@ async def test_a_former_firms_page_teaches_nobody_whose_case_it_is(
     await texts.aclose()
 
 
-async def test_an_internal_note_reaches_staff_alone(gateway: Gateway, bus: Bus) -> None:
+async def test_internal_note_reaches_only_staff(gateway: Gateway, bus: Bus) -> None:
     kari, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, SIGRID)]
     bus.tell(created("in_progress"), sequence=1)
     kari.taken(), sigrid.taken()
@@ -99,9 +97,7 @@ async def test_an_internal_note_reaches_staff_alone(gateway: Gateway, bus: Bus) 
     assert sigrid.taken() == [case_note("case-1", 2)]
 
 
-async def test_what_no_firm_sees_of_a_journal_reaches_staff_alone(
-    gateway: Gateway, bus: Bus
-) -> None:
+async def test_internal_journal_event_reaches_only_staff(gateway: Gateway, bus: Bus) -> None:
     kari, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, SIGRID)]
     bus.tell(created("in_progress"), sequence=1)
     kari.taken(), sigrid.taken()
@@ -111,7 +107,7 @@ async def test_what_no_firm_sees_of_a_journal_reaches_staff_alone(
     assert sigrid.taken() == [case_note("case-1", 2)]
 
 
-async def test_a_firm_hears_that_a_document_was_shielded_to_fetch_its_page_anew(
+async def test_firm_is_notified_to_reload_when_a_document_is_shielded(
     gateway: Gateway, bus: Bus
 ) -> None:
     kari = await stream_of(gateway, bus, KARI)
@@ -123,11 +119,11 @@ async def test_a_firm_hears_that_a_document_was_shielded_to_fetch_its_page_anew(
     assert kari.taken() == [case_note("case-1", 2)], "thin: no name, no ground"
 
 
-async def test_a_firm_that_never_was_on_the_case_hears_of_nobody_leaving_it(
+async def test_unrelated_firm_is_not_notified_when_a_party_leaves(
     gateway: Gateway, bus: Bus
 ) -> None:
     third = OLA.model_copy(update={"firm_id": "firm-3"})
     stream = await stream_of(gateway, bus, third)
-    for sequence in (1, 2):  # the first time nothing is known of the case yet
+    for sequence in (1, 2):  # the case is not cached on the first pass
         bus.tell(PartyEnded(**about(party=RIVAL, role="PRO")), sequence=sequence)
     assert stream.taken() == []

@@ -1,4 +1,4 @@
-"""Whatever can go wrong has its words in all three languages."""
+"""Every error has a message in all three languages."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ NONSENSE: tuple[Any, ...] = (
 
 
 def refusals() -> Iterator[str]:
-    """The name of every refusal there is."""
-    for name in CONTRACTS:  # importing a contract's modules is enough, wherever it defines them
+    """Yield the name of every domain error class."""
+    for name in CONTRACTS:  # importing the modules registers their error classes
         list(modules_of(f"services.{name}.contract"))
     for module in (
         "gateway.platform.refusals",
@@ -40,17 +40,17 @@ def refusals() -> Iterator[str]:
                 yield refusal.__name__
 
 
-def test_the_languages_say_the_same() -> None:
+def test_error_translations_are_consistent() -> None:
     assert [line for line in texts().problems() if "refusal" in line or "field" in line] == []
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_refusal_has_its_words(language: Language) -> None:
+def test_every_domain_error_has_a_message(language: Language) -> None:
     missing = [code for code in refusals() if not texts().has(f"refusal.{code}", language)]
     assert missing == []
 
 
-def test_no_words_are_left_over() -> None:
+def test_no_error_message_is_unused() -> None:
     known = set(refusals())
     prefix = "refusal."
     keys = texts().keys("nb")
@@ -58,12 +58,12 @@ def test_no_words_are_left_over() -> None:
     assert left == set()
 
 
-def test_every_kind_has_its_words() -> None:
+def test_every_error_kind_has_a_message() -> None:
     for kind in get_args(Kind):
         assert texts().has(f"refusal_kind.{kind}")
 
 
-def test_whatever_a_contract_finds_wrong_with_a_field_has_its_words() -> None:
+def test_every_contract_field_error_has_a_message() -> None:
     found: set[str] = set()
     for request in requests():
         for nonsense in NONSENSE:
@@ -77,6 +77,6 @@ def test_whatever_a_contract_finds_wrong_with_a_field_has_its_words() -> None:
 
 
 def requests() -> Iterator[type[Request[Any]]]:
-    """Every request of the four contracts."""
+    """Yield every request class of the four service contracts."""
     for service in CONTRACTS:
         yield from declared_in(f"services.{service}.contract.operations", Request)

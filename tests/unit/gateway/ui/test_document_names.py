@@ -1,4 +1,4 @@
-"""Documents are called by what they are, in lists and in the archive of a case."""
+"""Document names in lists and in a case's ZIP archive."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.anyio
 
 
 def document(number: int, filename: str, kind: str, content: bytes, **more: Any) -> DocumentView:
-    """One that was accepted."""
+    """Build an accepted document."""
     facts = {"direction": "incoming", "journal_type": "I", "title": filename, **more}
     return DocumentView(
         document_id=f"document-{number}",
@@ -49,7 +49,7 @@ def document(number: int, filename: str, kind: str, content: bytes, **more: Any)
     )
 
 
-async def test_one_pdf_of_all_is_removed_when_it_is_sent(
+async def test_combined_pdf_is_deleted_after_download(
     client: AsyncClient, app: FastAPI, bus: Bus
 ) -> None:
     store: ObjectStore = app.state.gateway.objects
@@ -64,7 +64,7 @@ async def test_one_pdf_of_all_is_removed_when_it_is_sent(
     assert store.head("bound/one") is None
 
 
-async def test_all_documents_come_in_one_archive_named_by_what_they_are(
+async def test_archive_contains_all_documents_with_descriptive_names(
     client: AsyncClient, app: FastAPI, bus: Bus
 ) -> None:
     store: ObjectStore = app.state.gateway.objects
@@ -94,7 +94,7 @@ async def test_all_documents_come_in_one_archive_named_by_what_they_are(
         }
 
 
-async def test_the_same_file_twice_in_one_field_is_told(client: AsyncClient, bus: Bus) -> None:
+async def test_duplicate_file_in_one_field_is_flagged(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     plan, other, again = (document(at, f"{at}.pdf", "ANNET", b"") for at in (1, 2, 3))
     again = again.model_copy(update={"sha256": plan.sha256})
@@ -105,7 +105,7 @@ async def test_the_same_file_twice_in_one_field_is_told(client: AsyncClient, bus
     assert re.findall("Dette er den samme filen som (.*?pdf)", page) == ["1.pdf"]
 
 
-async def test_a_file_that_was_removed_leaves_the_page_and_none_is_compared_unread(
+async def test_removed_file_is_hidden_and_unscanned_files_are_not_compared(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -120,7 +120,7 @@ async def test_a_file_that_was_removed_leaves_the_page_and_none_is_compared_unre
     assert "den samme filen" not in page
 
 
-async def test_a_file_that_cases_says_was_sent_is_listed_before_documents_has_heard(
+async def test_submitted_file_is_listed_before_documents_gets_the_event(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)

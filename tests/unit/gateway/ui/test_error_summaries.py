@@ -1,4 +1,4 @@
-"""A form that is sent back says which fields are wrong, by the names they have on the page."""
+"""The error summary of a rejected form names each invalid field by its label."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ async def test_an_emergency_says_that_its_severity_is_missing(client: AsyncClien
     assert said["f-severity"].endswith(": Dette må fylles ut.")
 
 
-def test_what_is_optional_and_marked_up_is_left_out() -> None:
+def test_labels_omit_markup_and_the_optional_marker() -> None:
     page = (
         '<a href="#f-a" data-nameless>Feil.</a><a href="#f-b" data-nameless>Feil.</a>'
         '<label for="f-a"><b>Navn &amp; sted</b> <span class="optional">(valgfritt)</span></label>'

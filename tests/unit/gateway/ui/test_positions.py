@@ -32,5 +32,5 @@ def test_west_is_negative() -> None:
 
 
 @pytest.mark.parametrize("typed", ["ved kummen", "60.39° N, 5.32° N", "60°75'N 5°19'E", "60.39"])
-def test_other_text_is_no_position(typed: str) -> None:
+def test_other_text_is_not_a_position(typed: str) -> None:
     assert read_position(typed) is None

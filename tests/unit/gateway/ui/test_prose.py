@@ -1,4 +1,4 @@
-"""What editors paste becomes what they meant."""
+"""Rendering of text that editors type or paste."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def test_a_list_pasted_from_word_is_a_list(bullet: str) -> None:
     assert "<li>kart</li>" in shown
 
 
-def test_pictures_and_closures_stand_where_they_were_put() -> None:
+def test_pictures_and_freeze_placeholders_retain_their_position() -> None:
     text = "Før\n\n![Grøft](bilde:0190ab)\n\n{{freeze}}\n\nEtter `![x](bilde:y)`"
     seen = [(piece.kind, piece.value.strip()) for piece in pieces_of(text)]
     assert [each for each in seen if each != ("text", "")] == [
@@ -26,7 +26,7 @@ def test_pictures_and_closures_stand_where_they_were_put() -> None:
     ]
 
 
-def test_a_screen_reader_says_the_words_and_not_the_emoji() -> None:
+def test_emoji_are_hidden_from_screen_readers() -> None:
     quiet = '<span aria-hidden="true">👉🏼</span>Takk &lt;3'
     assert with_hidden_emoji("👉🏼Takk <3") == quiet
     assert as_html("# 👉🏼Takk <3") == f"<h2>{quiet}</h2>\n"

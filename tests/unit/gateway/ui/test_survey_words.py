@@ -1,4 +1,4 @@
-"""What is wrong with a survey is said in whole sentences, in every language."""
+"""Survey validation errors are full sentences in every language."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ FACTS = {
     "named": "99",
     "wanted": "EPSG:5110",
 }
-"""Every fact a fault may have."""
+"""Every parameter that a survey error can have."""
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -39,7 +39,7 @@ def test_numbers_names_and_further_lines() -> None:
     )
 
 
-def test_a_sentence_is_said_once_for_all_its_lines() -> None:
+def test_repeated_error_is_shown_once_for_all_its_lines() -> None:
     found = [
         SurveyFault(line=None, code="object_missing", facts={"kind": "kum"}),
         SurveyFault(line=None, code="object_missing", facts={"kind": "sluk"}),

@@ -1,4 +1,4 @@
-"""Every template can be read, also those of pages that no other test opens."""
+"""Every template compiles, including those that no other test renders."""
 
 from __future__ import annotations
 
@@ -8,5 +8,5 @@ from gateway.ui.rendering import environment
 
 
 @pytest.mark.parametrize("name", environment().list_templates(extensions=["html"]))
-def test_a_template_can_be_read(name: str) -> None:
+def test_template_compiles(name: str) -> None:
     environment().get_template(name)

@@ -1,4 +1,4 @@
-"""Who is signed in goes on from the login to the page they wanted, and never to another site."""
+"""The redirect after login goes to the requested page and never to another site."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ pytestmark = pytest.mark.anyio
         "",
     ],
 )
-def test_an_address_that_a_browser_may_read_as_anothers_is_not_followed(wanted: str) -> None:
+def test_possible_open_redirect_is_not_followed(wanted: str) -> None:
     assert local_path(wanted, "/saker") == "/saker"
 
 
-async def test_the_login_leads_on_whoever_is_in_already(client: AsyncClient, bus: Bus) -> None:
+async def test_login_page_redirects_a_logged_in_user(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     for wanted, there in (("/kalender?uke=1", "/kalender?uke=1"), ("//evil.example", "/saker")):
         answer = await client.get("/logg-inn", params={"til": wanted}, headers=by_cookie("kari"))

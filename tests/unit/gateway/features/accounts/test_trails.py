@@ -1,4 +1,4 @@
-"""Several services' trails as one page, and what their tags are called."""
+"""Merging the services' audit logs into one page, and the labels of audit tags."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def minutes(page: list[TrailEntry]) -> list[int]:
     return [(each.at - NOON) // timedelta(minutes=1) for each in page]
 
 
-def test_the_newest_of_all_come_first_and_the_cursor_stands_after_the_last_shown() -> None:
+def test_merge_is_newest_first_with_the_cursor_after_the_last_entry() -> None:
     both = merge({"identity": trail(9, 4, 1), "cases": trail(8, 7, 2, more=True)}, 4)
     assert minutes(list(both.items)) == [9, 8, 7, 4]
     assert [each.service for each in both.items] == ["identity", "cases", "cases", "identity"]
@@ -67,13 +67,13 @@ def test_chains_of_entries_not_shown_are_left_out() -> None:
     assert [chain.service for chain in only.chains] == ["identity"]
 
 
-def test_who_is_away_is_named_and_hides_nobody_else() -> None:
+def test_unavailable_service_is_named_and_the_others_are_shown() -> None:
     rest = merge({"identity": trail(3), "cases": None, "notify": trail(2)}, 25)
     assert rest.missing == ["cases"]
     assert minutes(list(rest.items)) == [3, 2]
 
 
-def test_a_tag_is_said_in_words_and_an_unknown_one_as_it_is() -> None:
+def test_known_tags_are_translated_and_unknown_tags_are_unchanged() -> None:
     assert tag_label("session_opened.v1", "nb") == "Logget inn"
     assert tag_label("session_opened.v2", "nn") == "Logga inn"
     assert tag_label("login_refused.unknown", "en") == "Login refused, unknown address"
@@ -81,7 +81,7 @@ def test_a_tag_is_said_in_words_and_an_unknown_one_as_it_is() -> None:
     assert key_of("document_read") == "document_read"
 
 
-def test_every_tag_can_be_chosen_in_the_order_of_its_words() -> None:
+def test_tag_choices_are_sorted_by_label() -> None:
     for language in LANGUAGES:
         words = [name.casefold() for _key, name in choices(language)]
         assert words == sorted(words)
@@ -89,9 +89,7 @@ def test_every_tag_can_be_chosen_in_the_order_of_its_words() -> None:
 
 
 @pytest.mark.anyio
-async def test_the_last_day_that_is_asked_for_is_read_to_its_end(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_date_filter_includes_the_whole_last_day(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session(
         "rita", SIGRID.model_copy(update={"roles": frozenset({"auditor"})}), "operator"
     )

@@ -1,4 +1,4 @@
-"""What stands behind one entry of the operators' menu."""
+"""The administration menu of the operator portal."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from tests.unit.gateway.people import SIGRID
         (["administrator"], [place.href for place in MENU if place.roles != ("editor",)]),
     ],
 )
-def test_everybody_finds_what_they_may_open(roles: list[str], places: list[str]) -> None:
+def test_menu_lists_the_pages_that_the_roles_may_open(roles: list[str], places: list[str]) -> None:
     somebody = SIGRID.model_copy(update={"roles": frozenset(roles)})
     assert [place.href for place in menu_for(somebody)] == places
 
 
-def test_the_menu_marks_administration_while_one_is_there() -> None:
+def test_header_highlights_administration_on_its_pages() -> None:
     made = rendering.environment()
     assert made.loader is not None
     written, _, _ = made.loader.get_source(made, "operator/header.html")

@@ -1,4 +1,4 @@
-"""Contact points stand where they belong, change at once, and stay while a service is away."""
+"""Contact points on pages: placement, immediate updates, and caching during an outage."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ PLACES: list[tuple[str, ContactPurpose]] = [
 
 
 def number(bus: Bus, phone: str, utility: str = "fjordby") -> None:
-    """The utility's duty number, as identity has it."""
+    """Stub identity's reply with this duty number."""
     view = UtilityView(utility=utility, name=utility, short_name=utility, duty_phone=phone)
     bus.answer(ListUtilities, Utilities(items=[view]))
 
 
 def named(bus: Bus, name: str) -> None:
-    """Somebody of that name for every purpose."""
+    """Stub a contact point with this name for every purpose."""
     points = [
         ContactPoint(purpose=purpose, name=f"{name} {purpose}", phone="+4755500021")
         for purpose in {purpose for _, purpose in PLACES}
@@ -46,7 +46,7 @@ def named(bus: Bus, name: str) -> None:
 
 
 @pytest.mark.parametrize(("path", "purpose"), PLACES)
-async def test_each_stands_where_it_belongs(
+async def test_each_contact_point_is_shown_on_its_page(
     client: AsyncClient, bus: Bus, path: str, purpose: ContactPurpose
 ) -> None:
     named(bus, "Kari")
@@ -57,7 +57,7 @@ async def test_each_stands_where_it_belongs(
     assert f"Kari {purpose}" in inside
 
 
-async def test_a_change_is_read_at_once_and_the_last_known_stays(
+async def test_change_shows_at_once_and_is_cached_during_an_outage(
     client: AsyncClient, bus: Bus
 ) -> None:
     named(bus, "Kari")
@@ -76,7 +76,7 @@ async def test_a_change_is_read_at_once_and_the_last_known_stays(
     assert "Ola project" in (await client.get("/kontakt")).text
 
 
-async def test_another_duty_number_is_on_the_next_page_and_in_the_answer_to_a_report(
+async def test_new_duty_number_reaches_pages_and_report_responses(
     client: AsyncClient, bus: Bus
 ) -> None:
     async def answered() -> str:
@@ -93,7 +93,7 @@ async def test_another_duty_number_is_on_the_next_page_and_in_the_answer_to_a_re
     assert "tel:+4755500090" in (await client.get("/kontakt")).text, "the last known, not none"
 
 
-async def test_an_address_that_names_nothing_is_a_clear_refusal(
+async def test_unknown_contact_point_in_the_url_is_refused(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("s", SIGRID.model_copy(update={"roles": frozenset({"editor"})}), "operator")

@@ -1,4 +1,4 @@
-"""Operations are told in words, in the reader's language, never by the names of the code."""
+"""The operations page shows translated labels instead of internal identifiers."""
 
 from __future__ import annotations
 
@@ -38,32 +38,32 @@ SAID = (
 
 
 @pytest.mark.parametrize("key", messages())
-def test_every_message_has_a_name_of_its_own_in_each_language(key: str) -> None:
+def test_every_message_has_a_label_in_each_language(key: str) -> None:
     names = {language: sent_message(key, language) for language in LANGUAGES}
     assert key not in names.values()
     assert not any("_" in name for name in names.values())
 
 
-def test_every_reason_is_told_in_words() -> None:
+def test_every_failure_reason_is_translated() -> None:
     for said in SAID:
         told = {problem(said, language) for language in LANGUAGES}
         assert said not in told
         assert len(told) > 1, said
 
 
-def test_the_answer_of_a_provider_keeps_its_number() -> None:
+def test_provider_error_label_includes_the_code() -> None:
     assert problem("smtp 550", "nb") == "E-posttjeneren svarte 550"
     assert problem("twilio 21211", "en") == "The SMS provider answered 21211"
     assert problem("provider 30003", "nn") == "SMS-leverandøren melde 30003"
 
 
-def test_what_nobody_here_knows_stays_as_it_came() -> None:
+def test_unknown_identifiers_are_shown_unchanged() -> None:
     assert problem("OperationalError", "nb") == "OperationalError"
     assert sent_message("of_a_later_version", "nb") == "of_a_later_version"
 
 
 @pytest.mark.anyio
-async def test_an_administrator_finds_what_did_not_arrive_and_sends_it_again(
+async def test_administrator_can_list_and_resend_failed_deliveries(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     administrator = SIGRID.model_copy(update={"roles": frozenset({"administrator"})})

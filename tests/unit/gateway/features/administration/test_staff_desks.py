@@ -1,4 +1,4 @@
-"""The pages of whoever keeps the archive, and of approvers who are away."""
+"""Staff pages for the journal, the next case in a list, and approver absences."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ SIGNED = by_cookie("staff")
 
 
 def entry() -> JournalEntry:
-    """A shielded letter."""
+    """Build a journal entry for a shielded letter."""
     held = ShieldingView(
         basis="B", reason="Navn", restriction="UO", shielded_at=clock.now(), shielded_by="Siri",
         ends_at=datetime(2027, 1, 1, tzinfo=OSLO),
@@ -40,7 +40,7 @@ def entry() -> JournalEntry:
     return JournalEntry(case_number="VA-2026-000001", document=letter)
 
 
-async def test_a_tab_of_the_journal_leads_to_its_documents_and_its_next_page(
+async def test_journal_tab_links_to_its_documents_and_next_page(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -51,7 +51,7 @@ async def test_a_tab_of_the_journal_leads_to_its_documents_and_its_next_page(
     assert [each.request.view for each in bus.of(ListJournal)] == ["week"]
 
 
-async def test_the_chosen_days_of_the_journal_are_downloaded_whole(
+async def test_journal_download_includes_every_page_of_the_period(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -74,7 +74,7 @@ async def test_the_chosen_days_of_the_journal_are_downloaded_whole(
     assert said == [("period", "2026-12-01", "2026-12-07", cursor) for cursor in ("", "two")]
 
 
-async def test_the_next_case_is_the_one_that_followed_and_still_waits(
+async def test_next_case_is_the_following_one_that_is_still_waiting(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -98,7 +98,7 @@ async def test_the_next_case_is_the_one_that_followed_and_still_waits(
     assert answer.headers["location"] == "/?vis=mine"
 
 
-async def test_it_is_said_who_is_away_and_who_stands_in(
+async def test_absences_are_shown_with_their_substitutes(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     approver = SIGRID.model_copy(update={"roles": frozenset({"approver"})})

@@ -1,4 +1,4 @@
-"""The administrator reads which files must be restored, and how far a move is."""
+"""The administrator's view of files to restore and of storage migration progress."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ async def section(staff_client: AsyncClient) -> str:
     return " ".join(page.partition('id="filer"')[2].partition('id="meldinger"')[0].split())
 
 
-async def test_what_must_be_restored_is_named_with_its_case(
+async def test_files_to_restore_are_listed_with_their_case(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     administrator = SIGRID.model_copy(update={"roles": frozenset({"administrator"})})

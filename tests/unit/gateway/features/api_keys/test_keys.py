@@ -1,4 +1,4 @@
-"""A firm's own software at the edge: what a key reaches, and how often it may ask."""
+"""API keys at the gateway: scopes and rate limits."""
 
 from __future__ import annotations
 
@@ -38,12 +38,12 @@ def _the_erp(bus: Bus) -> None:
     bus.make_key("epk_erp", ERP, *get_args(ApiScope))
 
 
-def test_every_scope_opens_something_and_no_route_asks_for_two() -> None:
+def test_every_scope_has_routes_and_no_route_has_two_scopes() -> None:
     assert set(ROUTES) == set(get_args(ApiScope))
     assert len(SCOPE_OF) == sum(len(routes) for routes in ROUTES.values())
 
 
-async def test_the_table_names_only_routes_of_the_firms_that_exist(app: FastAPI) -> None:
+async def test_scope_table_lists_only_existing_firm_routes(app: FastAPI) -> None:
     open_to_firms = {
         name
         for name, route in api_routes(app)
@@ -52,18 +52,18 @@ async def test_the_table_names_only_routes_of_the_firms_that_exist(app: FastAPI)
     assert set(SCOPE_OF) - open_to_firms == set()
 
 
-async def test_no_scope_reaches_people_factors_or_keys() -> None:
-    """A machine that could do these could make itself more than it is."""
+async def test_no_scope_covers_users_second_factors_or_api_keys() -> None:
+    """These routes would let a key escalate its own privileges."""
     forbidden = ("/me/", "/sessions", "/users", "/invitations", "/api-keys", "/operator")
     assert [name for name in SCOPE_OF if any(part in f"{name}/" for part in forbidden)] == []
 
 
-async def test_a_route_outside_the_table_is_closed_to_a_key_with_every_scope(
+async def test_route_without_a_scope_is_closed_to_every_key(
     app: FastAPI, client: AsyncClient, bus: Bus
 ) -> None:
     another = ERP.model_copy(update={"user_id": "key-2", "session_id": "key-2"})
     bus.make_key("epk_other", another, *get_args(ApiScope))
-    keys = cycle((KEY, by_token("epk_other")))  # there are more routes than one may ask for at once
+    keys = cycle((KEY, by_token("epk_other")))  # the routes outnumber one key's burst limit
     for name, route in api_routes(app):
         access = access_of(route.dependant)[0]
         if name in SCOPE_OF or access.audience == "public" or access.portal == "operator":
@@ -79,7 +79,7 @@ async def test_a_route_outside_the_table_is_closed_to_a_key_with_every_scope(
         ) == (name, 403, True)
 
 
-async def test_a_route_of_the_table_wants_its_scope(bus: Bus, client: AsyncClient) -> None:
+async def test_route_requires_its_scope(bus: Bus, client: AsyncClient) -> None:
     for name, needed in SCOPE_OF.items():
         held = [scope for scope in get_args(ApiScope) if scope != needed]
         secret = f"epk_{name}"
@@ -101,7 +101,7 @@ async def test_a_key_is_unknown_on_the_operator_portal(
     assert (await client.get("/api/v1/operator/firms", headers=KEY)).status_code == 404
 
 
-async def test_a_key_in_a_cookie_is_nothing(client: AsyncClient, bus: Bus) -> None:
+async def test_key_in_a_cookie_is_ignored(client: AsyncClient, bus: Bus) -> None:
     headers = {"Cookie": "__Host-session=epk_erp"}
     assert (await client.get("/api/v1/cases", headers=headers)).status_code == 401
     assert bus.of(CheckApiKey) == []
@@ -112,7 +112,7 @@ async def test_pages_are_closed_to_keys(client: AsyncClient) -> None:
         assert (await client.get(path, headers=KEY)).status_code == 403
 
 
-async def test_a_key_that_asks_too_often_is_told_when_to_come_back(
+async def test_rate_limited_key_gets_retry_after(
     client: AsyncClient, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     moment = [clock.monotonic()]
@@ -128,9 +128,7 @@ async def test_a_key_that_asks_too_often_is_told_when_to_come_back(
     assert (await client.get("/api/v1/me", headers=KEY)).status_code == 403
 
 
-async def test_a_key_ended_is_forgotten_the_moment_it_is_told(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_revocation_event_evicts_the_cached_key(client: AsyncClient, bus: Bus) -> None:
     assert (await client.get("/api/v1/me", headers=KEY)).status_code == 403
     bus.answer(CheckApiKey, RemoteRefusal("SessionEnded", "unauthenticated"))
     bus.tell(
@@ -139,7 +137,7 @@ async def test_a_key_ended_is_forgotten_the_moment_it_is_told(
     assert (await client.get("/api/v1/me", headers=KEY)).status_code == 401
 
 
-async def test_the_description_tells_which_scope_an_operation_wants(client: AsyncClient) -> None:
+async def test_openapi_documents_the_scope_of_each_operation(client: AsyncClient) -> None:
     document = (await client.get("/api/v1/openapi.json")).json()
     assert document["components"]["securitySchemes"]["key"]["bearerFormat"] == "epk_..."
     told = {

@@ -1,4 +1,4 @@
-"""The calendar that programs read: who gets it, and what stands in it."""
+"""The iCalendar feed: access and contents."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ PATH = "/api/v1/calendar.ics?key=hemmelig"
 
 
 def entry(**changes: Any) -> CalendarEntry:
-    """A shut-off on the first day of summer time."""
+    """Build a shut-off entry on the first day of summer time."""
     facts: dict[str, Any] = {
         "kind": "order",
         "entry_id": "o1",
@@ -52,14 +52,14 @@ def entry(**changes: Any) -> CalendarEntry:
 
 @pytest.fixture
 def feed(bus: Bus) -> Bus:
-    """Kari's calendar has one order."""
+    """Stub a calendar with one order for Kari."""
     bus.answer(CheckCalendarAddress, CalendarReader(token="karis", actor=KARI, zone=""))
     bus.answer(GetCalendar, Calendar(items=[entry()]))
     bus.answer(ListOwnSeminars, OwnSeminars(items=[]))
     return bus
 
 
-async def test_a_program_reads_orders_and_deadlines(client: AsyncClient, feed: Bus) -> None:
+async def test_feed_contains_orders_and_deadlines(client: AsyncClient, feed: Bus) -> None:
     answer_by = entry(
         kind="answer", entry_id="c1", hours=None, status=None, title={"nb": "Melding"}
     )
@@ -85,7 +85,7 @@ async def test_a_program_reads_orders_and_deadlines(client: AsyncClient, feed: B
     ]
 
 
-async def test_it_reaches_two_weeks_back_and_a_hundred_days_ahead(
+async def test_feed_covers_two_weeks_back_and_100_days_ahead(
     client: AsyncClient, feed: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(clock, "now", lambda: AT)
@@ -94,7 +94,7 @@ async def test_it_reaches_two_weeks_back_and_a_hundred_days_ahead(
     assert (asked.request.from_, asked.request.to) == (date(2026, 2, 16), date(2026, 6, 10))
 
 
-async def test_what_has_not_changed_is_not_sent_again(client: AsyncClient, feed: Bus) -> None:
+async def test_unchanged_feed_returns_304(client: AsyncClient, feed: Bus) -> None:
     first = await client.get(PATH)
     known = {"If-None-Match": first.headers["etag"]}
     again = await client.get(PATH, headers=known)
@@ -104,7 +104,7 @@ async def test_what_has_not_changed_is_not_sent_again(client: AsyncClient, feed:
     assert (await client.get(PATH, headers=known)).status_code == 200
 
 
-async def test_an_address_that_has_ended_is_not_found_and_guesses_are_counted(
+async def test_revoked_url_returns_404_and_guesses_are_rate_limited(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(CheckCalendarAddress, RemoteRefusal("CalendarAddressNotFound", "not_found"))
@@ -115,7 +115,7 @@ async def test_an_address_that_has_ended_is_not_found_and_guesses_are_counted(
     assert len([asked for asked in bus.asked if isinstance(asked.request, GetCalendar)]) == 0
 
 
-def test_long_lines_are_folded_between_letters() -> None:
+def test_long_lines_are_folded_at_character_boundaries() -> None:
     said = "Grøft, kum; og \\ rør\npå " + "åæø" * 60
     event = CalendarEvent("u1", said, "", "", "http://x", date(2026, 1, 1), "CONFIRMED", 1, AT)
     written = write("Rør", [event])
@@ -123,11 +123,11 @@ def test_long_lines_are_folded_between_letters() -> None:
     assert read_calendar(written)["events"][0]["summary"] == said
 
 
-def test_a_calendar_without_events_is_still_one() -> None:
+def test_empty_calendar_is_valid() -> None:
     assert read_calendar(write("Tom", [])) == {"name": "Tom", "zones": 1, "events": []}
 
 
-async def test_a_duty_officer_reads_their_own_shifts_too(client: AsyncClient, feed: Bus) -> None:
+async def test_duty_officers_feed_includes_their_shifts(client: AsyncClient, feed: Bus) -> None:
     officer = KARI.model_copy(update={"roles": frozenset({"duty_officer"}), "firm_name": ""})
     feed.answer(CheckCalendarAddress, CalendarReader(token="karis", actor=officer, zone=""))
     shift = Watch(line="second", starts_at=AT, ends_at=AT + timedelta(days=7), person=None)
@@ -142,7 +142,9 @@ async def test_a_duty_officer_reads_their_own_shifts_too(client: AsyncClient, fe
     )
 
 
-async def test_a_firm_reads_the_seminars_it_has_seats_at(client: AsyncClient, feed: Bus) -> None:
+async def test_firms_feed_includes_seminars_with_confirmed_seats(
+    client: AsyncClient, feed: Bus
+) -> None:
     seats, waits = (
         OwnSignUp(slot=slot, headcount=2, names=[], needs="", questions="", waits_as=place)
         for slot, place in ((2, None), (1, 1))

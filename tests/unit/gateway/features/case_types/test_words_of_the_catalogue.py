@@ -1,4 +1,4 @@
-"""What can be wrong with a case type, and how two differ, is said in three languages."""
+"""Case type validation messages exist in all three languages."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ FACTS = {
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_fault_has_words_that_its_facts_fill(language: Language) -> None:
+def test_every_fault_message_renders_with_its_parameters(language: Language) -> None:
     for code in get_args(FaultCode):
         assert texts().text(f"field.fault_{code}", language, **FACTS)
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_reference_that_does_not_fit_has_words(language: Language) -> None:
+def test_every_invalid_case_reference_has_a_message(language: Language) -> None:
     assert texts().has("field.case_unknown", language)
     assert all(texts().has(f"field.case_not_{state}", language) for state in get_args(Referable))
     assert get_args(RuleKind), "rules bring their own words"

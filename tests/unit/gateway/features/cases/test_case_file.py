@@ -1,4 +1,4 @@
-"""A list as a file: streamed page by page, and nothing in it runs in a spreadsheet."""
+"""CSV export of the case list: streamed page by page, with formulas escaped."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def _signed_in(bus: Bus) -> None:
     bus.open_session("kari", KARI)
 
 
-async def test_every_page_is_in_it_and_excel_reads_it(client: AsyncClient, bus: Bus) -> None:
+async def test_export_contains_every_page_in_excel_format(client: AsyncClient, bus: Bus) -> None:
     pages = {
         "": CasePage(
             items=[row("Første", zone_name="Sone nord", expected_by=MIDNIGHT, due_at=AT)],
@@ -96,7 +96,7 @@ async def test_every_page_is_in_it_and_excel_reads_it(client: AsyncClient, bus: 
     ]
 
 
-async def test_staff_read_whose_turn_it_is_from_their_side(
+async def test_staff_export_words_the_waiting_party_for_staff(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("sigrid", SIGRID, "operator")
@@ -106,7 +106,7 @@ async def test_staff_read_whose_turn_it_is_from_their_side(
     assert "Dere må svare" not in answer.text
 
 
-async def test_a_file_that_breaks_off_is_not_taken_for_whole() -> None:
+async def test_failure_during_export_aborts_the_stream() -> None:
     """An error inside the stream ends the connection before the last chunk."""
     bus = Bus()
     bus.answer(ExportCases, ServiceUnavailable("cases"))
@@ -127,7 +127,7 @@ async def test_a_file_that_breaks_off_is_not_taken_for_whole() -> None:
         await anext(lines)
 
 
-async def test_a_refusal_is_an_answer(client: AsyncClient, bus: Bus) -> None:
+async def test_refused_export_returns_an_error_response(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ExportCases, RemoteRefusal("InvalidRequest", "invalid"))
     answer = await client.get("/api/v1/cases.csv", headers=by_token("kari"))
     assert answer.status_code == 422
@@ -135,6 +135,6 @@ async def test_a_refusal_is_an_answer(client: AsyncClient, bus: Bus) -> None:
 
 
 @pytest.mark.parametrize("start", ["=", "+", "-", "@", "\t", "\r", "＝", "  ="])
-def test_nothing_runs(start: str) -> None:
+def test_formulas_are_escaped(start: str) -> None:
     assert escape_formula(f"{start}1+1") == f"'{start}1+1"
     assert escape_formula("Storgata 1") == "Storgata 1"

@@ -1,4 +1,4 @@
-"""What a firm reads of a case that the utility has closed."""
+"""The firm's view of a case that the utility has closed."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def _step(action: str, status: Status, **facts: str) -> TimelineEntry:
     return TimelineEntry(at=clock.now(), action=action, status=status, by="Siri", facts=facts)
 
 
-async def test_nothing_is_claimed_of_a_case_that_was_closed_in_the_system_before(
+async def test_imported_closed_case_is_not_labelled_unapproved(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -51,7 +51,7 @@ async def test_nothing_is_claimed_of_a_case_that_was_closed_in_the_system_before
         ),
     ],
 )
-async def test_only_what_has_happened_is_marked_as_done(
+async def test_only_completed_steps_are_marked_as_done(
     client: AsyncClient, bus: Bus, before: list[TimelineEntry], approved: bool, built: bool
 ) -> None:
     bus.open_session("kari", KARI)
@@ -72,9 +72,7 @@ async def test_only_what_has_happened_is_marked_as_done(
     assert ('<ol class="way"' in page) is built
 
 
-async def test_what_a_closed_case_takes_no_more_of_is_not_asked_for(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_closed_case_requests_no_further_input(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     part = {"item": "trench_photos", "label": WORDS, "status": "approved"}
     closed: dict[str, Any] = {"status": "closed", "waiting_on": "nobody", "case_class": "notice"}
@@ -91,7 +89,7 @@ async def test_what_a_closed_case_takes_no_more_of_is_not_asked_for(
     [{"case_class": "application", "order_kinds": ["shut_off"]}, {"case_class": "notice"}],
     ids=["an application", "a notice without work"],
 )
-async def test_only_a_notice_of_work_waits_to_be_accepted(
+async def test_only_a_notice_of_work_is_shown_as_awaiting_acceptance(
     client: AsyncClient, bus: Bus, kind: dict[str, Any]
 ) -> None:
     bus.open_session("kari", KARI)

@@ -1,4 +1,4 @@
-"""What a deficiency letter asks to have put right is answered in the form's own field."""
+"""Corrections requested by a deficiency letter are entered in the form's own field types."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def _item(number: int, target: str) -> dict[str, Any]:
 
 @pytest.fixture
 def asked(bus: Bus) -> Bus:
-    """A letter about each field, and about none."""
+    """Stub a deficiency letter with one item per field and one general item."""
     bus.open_session("kari", KARI)
     items = [_item(1, "where"), _item(2, "services"), _item(3, "plan"), _item(4, "")]
     letter = {"number": 1, "severity": "minor", "sent_at": clock.now(), "due_at": clock.now()}
@@ -52,7 +52,7 @@ def asked(bus: Bus) -> Bus:
     return bus
 
 
-async def test_properties_and_several_choices_have_their_own_fields(
+async def test_property_and_multiple_choice_items_use_their_own_fields(
     client: AsyncClient, asked: Bus
 ) -> None:
     headers = by_cookie("kari")
@@ -72,18 +72,14 @@ async def test_properties_and_several_choices_have_their_own_fields(
     assert [answer.value for answer in sent.request.answers] == [[RIGHT], ["foul"]]
 
 
-async def test_an_answer_to_nothing_leads_to_the_first_item(
-    client: AsyncClient, asked: Bus
-) -> None:
+async def test_empty_answer_links_to_the_first_item(client: AsyncClient, asked: Bus) -> None:
     empty = await client.post("/saker/case-1/svar", data={}, headers=by_cookie("kari"))
     assert (empty.status_code, asked.of(SupplementCase)) == (422, [])
     assert "Legg ved en fil, eller skriv hvorfor dere ikke kan." in empty.text
     assert 'href="#f-answers-i1-text"' in empty.text
 
 
-async def test_no_answer_is_sent_without_a_file_that_was_refused(
-    client: AsyncClient, asked: Bus
-) -> None:
+async def test_answer_is_not_sent_if_an_upload_is_refused(client: AsyncClient, asked: Bus) -> None:
     asked.answer(StartUpload, RemoteRefusal("FileTypeNotAllowed", "invalid"))
     files = [("answers.i1.files", (name, b"MZ")) for name in ("kart.exe", "plan.exe")]
     typed = {"answers.i1.text": "Se vedleggene."}

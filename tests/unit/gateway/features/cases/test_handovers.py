@@ -1,4 +1,4 @@
-"""Many cases are given to a colleague from one page."""
+"""Bulk reassignment of cases to a colleague."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.anyio
 SIGNED = by_cookie("staff")
 
 
-async def test_all_of_a_list_are_ticked_and_it_is_said_what_became_of_them(
+async def test_bulk_handover_selects_all_cases_and_reports_the_result(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")

@@ -1,4 +1,4 @@
-"""A deficiency letter gives the time of the case type, unless the caseworker names a day."""
+"""A deficiency letter's deadline defaults to the case type's unless the caseworker sets a date."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ _DUE_ON = re.compile(r'<input[^>]* name="due_on"[^>]* value="([^"]*)"')
 
 @pytest.fixture
 def case(bus: Bus) -> str:
-    """The id of a case that a letter can be written on."""
+    """Stub a case that allows a deficiency letter and return its id."""
     view = show_case(bus, actions=[ActionView(name="request_information", enabled=True)])
     bus.answer(RequestInformation, view)
     bus.open_session("sigrid", SIGRID, "operator")
     return view.case_id
 
 
-async def test_the_field_holds_the_last_day_that_the_case_type_gives(
+async def test_due_date_defaults_to_the_case_types_deadline(
     staff_client: AsyncClient, case: str
 ) -> None:
     page = (await staff_client.get(f"/saker/{case}", headers=by_cookie("sigrid"))).text
@@ -37,7 +37,7 @@ async def test_the_field_holds_the_last_day_that_the_case_type_gives(
 
 
 @pytest.mark.parametrize("chosen", ["", "2030-05-01"])
-async def test_the_day_that_was_written_is_sent(
+async def test_entered_due_date_is_sent(
     staff_client: AsyncClient, bus: Bus, case: str, chosen: str
 ) -> None:
     letter = {"missing.0.text": "Mangler kart", "due_on": chosen}
@@ -48,7 +48,7 @@ async def test_the_day_that_was_written_is_sent(
     assert (sent.request.due_on.isoformat() if sent.request.due_on else "") == chosen
 
 
-async def test_a_letter_that_was_begun_without_a_day_has_that_one_too(
+async def test_draft_letter_without_a_due_date_gets_the_default(
     staff_client: AsyncClient, bus: Bus, case: str
 ) -> None:
     by = {"person_id": "sigrid", "name": "Sigrid Sak"}

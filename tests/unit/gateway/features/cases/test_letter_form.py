@@ -1,4 +1,4 @@
-"""How the form of a deficiency letter is read."""
+"""Parsing of the deficiency letter form."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def _written(**changes: str) -> PostedForm:
     return PostedForm(FormData({**fields, "missing.1.text": "Kum mangler", "severity": "minor"}))
 
 
-def test_an_item_nobody_touched_is_not_asked_for_and_a_begun_one_wants_its_words() -> None:
+def test_untouched_item_is_skipped_and_partial_item_requires_text() -> None:
     letter, read = FORMS["mangelbrev"]
     asked = validate(letter, {"case_id": "c", **read(_written())})
     assert [each["text"] for each in asked.model_dump()["missing"]] == ["Kum mangler"]

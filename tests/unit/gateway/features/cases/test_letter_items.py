@@ -1,4 +1,4 @@
-"""What a firm sees of the items of a deficiency letter."""
+"""The firm's view of the items in a deficiency letter."""
 
 from __future__ import annotations
 
@@ -47,18 +47,18 @@ def _shown(status: str, state: str, *, may_answer: bool = False, target: Any = N
     )
 
 
-def test_a_case_closed_for_want_of_an_answer_still_says_what_was_asked() -> None:
+def test_case_closed_unanswered_still_shows_the_items() -> None:
     page = _shown("closed_unanswered", "cancelled")
     assert "Hvilken dybde?" in page
     assert "Ikke besvart" in page
 
 
-def test_two_files_of_one_name_are_told_apart_by_their_numbers() -> None:
+def test_files_with_the_same_name_are_distinguished_by_number() -> None:
     page = " ".join(_shown("information_requested", "open", target="second").split())
     assert "Gjelder: image.jpg · Dok. 4" in page
 
 
-def test_what_the_utility_does_without_is_said_so() -> None:
+def test_waived_item_is_labelled() -> None:
     page = _shown("in_progress", "cancelled")
     assert "Hvilken dybde?" in page
     assert "Frafalt" in page
@@ -68,7 +68,7 @@ def test_what_the_utility_does_without_is_said_so() -> None:
     ("status", "state", "offered"),
     [("information_requested", "open", True), ("supplemented", "answered", False)],
 )
-def test_an_answer_is_sent_only_while_one_is_asked_for(
+def test_answer_form_is_shown_only_while_an_answer_is_requested(
     status: str, state: str, offered: bool
 ) -> None:
     assert ("Send svar" in _shown(status, state, may_answer=True)) is offered

@@ -59,7 +59,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("status", ["closed_unanswered", "lapsed"])
-def test_one_press_copies_it_into_a_draft(status: str, language: Language) -> None:
+def test_button_copies_the_case_into_a_draft(status: str, language: Language) -> None:
     page = _shown(status, language)
     assert AGAIN[language] in page
     assert 'action="/saker/ny"' in page
@@ -68,10 +68,10 @@ def test_one_press_copies_it_into_a_draft(status: str, language: Language) -> No
     assert "gjenapne" not in page.lower(), "it is not opened again by the firm"
 
 
-def test_who_only_reads_is_offered_nothing() -> None:
+def test_reader_is_not_offered_a_new_application() -> None:
     reader = KARI.model_copy(update={"roles": frozenset({"reader"})})
     assert "<form" not in _shown("closed_unanswered", actor=reader)
 
 
-def test_a_case_that_was_answered_offers_no_second_one_there() -> None:
+def test_normally_closed_case_offers_no_new_application() -> None:
     assert "copy_of" not in _shown("closed")

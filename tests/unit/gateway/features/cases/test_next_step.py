@@ -1,4 +1,4 @@
-"""What a caseworker is told to do now with a case."""
+"""The next step suggested to a caseworker."""
 
 from __future__ import annotations
 
@@ -44,5 +44,5 @@ def _appealed(state: str, **more: Any) -> dict[str, Any]:
         (TO_TAKE | {"caseworker": {"person_id": "sara", "name": "S"}}, "next.operator.received"),
     ],
 )
-def test_it_follows_from_how_the_case_stands(bus: Bus, case: dict[str, Any], said: str) -> None:
+def test_next_step_follows_from_the_case_state(bus: Bus, case: dict[str, Any], said: str) -> None:
     assert next_step(show_case(bus, **case), SIGRID) == said

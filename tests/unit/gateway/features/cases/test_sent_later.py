@@ -1,4 +1,4 @@
-"""What a firm sends after its case came in is read on the case, by both sides."""
+"""Messages and files sent after submission are shown on the case to the firm and staff."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ ANSWER = _entry("supplement", letter=1, document_ids=[])
 ABOUT_IT = _entry("refer", case_id="case-2", number="2026/2", type_title=WORDS)
 
 
-async def test_both_sides_read_it_on_the_case(
+async def test_firm_and_staff_see_later_submissions(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -78,7 +78,7 @@ def _said(*messages: tuple[str, str]) -> Dialogue:
         ([], False),
     ],
 )
-async def test_a_firm_that_was_asked_something_is_not_told_to_lean_back(
+async def test_open_question_replaces_the_nothing_to_do_notice(
     client: AsyncClient, bus: Bus, messages: Sequence[tuple[str, str]], waits: bool
 ) -> None:
     bus.open_session("kari", KARI)
@@ -89,9 +89,7 @@ async def test_a_firm_that_was_asked_something_is_not_told_to_lean_back(
     assert ("Vi har spurt dere om noe" in page) is waits
 
 
-async def test_a_firm_that_only_reads_the_case_is_offered_no_message(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_read_only_firm_gets_no_message_form(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     bus.answer(ListMessages, _said())
     for standing, writes in (("contribute", True), ("read", False)):
@@ -100,7 +98,7 @@ async def test_a_firm_that_only_reads_the_case_is_offered_no_message(
         assert ('action="/saker/case-1/melding"' in page) is writes
 
 
-async def test_what_was_sent_before_a_question_does_not_answer_it(
+async def test_earlier_message_does_not_answer_a_later_question(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -113,7 +111,7 @@ async def test_what_was_sent_before_a_question_does_not_answer_it(
         assert ("Vi har spurt dere om noe" in page) is waits
 
 
-async def test_an_answer_to_a_letter_and_the_appeal_are_not_listed_as_sent_unasked(
+async def test_letter_answers_and_appeals_are_not_listed_as_unsolicited(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)

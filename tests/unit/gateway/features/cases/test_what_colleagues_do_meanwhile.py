@@ -1,4 +1,4 @@
-"""What staff see of what a colleague has done, or must do, while they look at a page."""
+"""Staff pages when a colleague edits concurrently or has an action pending."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ from tests.unit.gateway.people import SIGRID, by_cookie
 pytestmark = pytest.mark.anyio
 
 
-async def test_what_a_colleague_saved_meanwhile_stands_beside_what_was_typed(
+async def test_edit_conflict_shows_the_saved_and_typed_values(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -71,7 +71,7 @@ async def test_what_a_colleague_saved_meanwhile_stands_beside_what_was_typed(
     assert unsaid.status_code == 422, "no form forgets to say what it was filled in from"
 
 
-async def test_a_report_is_corrected_with_the_severity_it_has_by_now(
+async def test_report_correction_uses_the_current_severity(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -89,7 +89,7 @@ async def test_a_report_is_corrected_with_the_severity_it_has_by_now(
     assert "Vakten svarte." not in unwritten, "nobody has written the report yet"
 
 
-async def test_a_number_a_colleague_saved_meanwhile_stands_beside_what_was_typed(
+async def test_phone_number_conflict_shows_the_saved_and_typed_values(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session(
@@ -117,7 +117,7 @@ async def test_a_number_a_colleague_saved_meanwhile_stands_beside_what_was_typed
     assert "Nå er dette lagret: Møterommet" in page.text
 
 
-async def test_the_list_says_what_waits_to_be_released_and_what_is_told_though_it_is_over(
+async def test_list_marks_pending_releases_and_resolved_incidents_still_shown(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -177,7 +177,7 @@ async def test_the_list_says_what_waits_to_be_released_and_what_is_told_though_i
         ("editor", "Vigdis Vakt står som vakt nå, men kan ikke lenger ringes."),
     ],
 )
-async def test_an_administrator_sees_that_somebody_is_on_call(
+async def test_administrator_sees_that_a_user_is_on_call(
     staff_client: AsyncClient, bus: Bus, role: StaffRole, said: str
 ) -> None:
     roles = frozenset({"administrator"})

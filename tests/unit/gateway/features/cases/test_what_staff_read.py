@@ -1,4 +1,4 @@
-"""Pages of the operator portal say what is there, and ask before what is soon regretted."""
+"""Contents and confirmation steps of operator portal pages."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ async def test_a_search_from_any_tab_looks_in_all_cases(
     assert searched == ListCases(q="300", sort=searched.sort, limit=searched.limit)
 
 
-async def test_a_whole_case_number_is_looked_for_in_all_cases(
+async def test_full_case_number_is_searched_in_all_cases(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -62,7 +62,7 @@ async def test_a_whole_case_number_is_looked_for_in_all_cases(
     assert [each.request.waiting_on for each in bus.of(ListCases)] == [None, None, "utility"]
 
 
-async def test_a_case_tells_whom_to_ring(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_case_page_shows_the_firms_contact(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("staff", SIGRID, "operator")
     show_case(bus, contact=PersonRef(person_id="kari", name="Kari Rør"))
     contact = FirmContact(name="Kari Rør", phone="+4799999999", email="kari@ror.example")
@@ -74,9 +74,7 @@ async def test_a_case_tells_whom_to_ring(staff_client: AsyncClient, bus: Bus) ->
     assert (asked.request.firm_id, asked.request.person_id) == ("firm-1", "kari")
 
 
-async def test_a_later_page_of_a_list_leads_back_to_the_first(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_later_page_links_to_the_first_page(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("staff", SIGRID, "operator")
     bus.answer(ListCases, CasePage(items=[show_case(bus)], next="later"))
     first = (await staff_client.get("/?vis=alle", headers=SIGNED)).text
@@ -86,7 +84,7 @@ async def test_a_later_page_of_a_list_leads_back_to_the_first(
     assert 'href="?vis=alle">Første side' in later
 
 
-async def test_a_case_that_lacks_something_is_not_said_to_be_complete(
+async def test_incomplete_case_is_not_shown_as_complete(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -97,7 +95,9 @@ async def test_a_case_that_lacks_something_is_not_said_to_be_complete(
     assert "Ikke ennå" in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
 
 
-async def test_changes_are_offered_when_there_are_any(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_changes_link_is_shown_only_when_there_are_changes(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
     bus.open_session("staff", SIGRID, "operator")
     letter = {"number": 1, "sent_at": clock.now(), "due_at": clock.now(), "items": []}
     asked = {"deficiencies": [{**letter, "severity": "minor"}]}
@@ -108,9 +108,7 @@ async def test_changes_are_offered_when_there_are_any(staff_client: AsyncClient,
     assert CHANGED in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
 
 
-async def test_a_letter_that_was_begun_is_seen_on_its_case(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_draft_letter_is_shown_on_its_case(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("staff", SIGRID, "operator")
     begun = PreparedLetter(
         missing=[MissingItem(code="clarify", text="Hvor dypt?")],
@@ -122,9 +120,7 @@ async def test_a_letter_that_was_begun_is_seen_on_its_case(
     assert " – utkast lagret " in page
 
 
-async def test_a_date_far_ahead_is_sent_when_it_is_said_to_be_right(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_distant_date_is_sent_after_confirmation(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("staff", SIGRID, "operator")
     show_case(bus, actions=[ActionView(name="extend", enabled=True)])
     wrong = InvalidRequest(errors=[FieldError(field="until", code="far_ahead")])
@@ -138,7 +134,7 @@ async def test_a_date_far_ahead_is_sent_when_it_is_said_to_be_right(
 
 
 def firm(**own: Any) -> FirmView:
-    """Rør AS, as its registrar sees it."""
+    """Build the registrar's view of the firm Rør AS."""
     known: dict[str, Any] = {
         "firm_id": "firm-1",
         "name": "Rør AS",
@@ -155,7 +151,7 @@ def firm(**own: Any) -> FirmView:
     return FirmView(**{**known, **own})
 
 
-async def test_new_professions_are_accepted_as_they_stand_on_the_page(
+async def test_new_professions_are_accepted_as_shown_on_the_page(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", REGISTRAR, "operator")
@@ -172,7 +168,7 @@ async def test_new_professions_are_accepted_as_they_stand_on_the_page(
 
 
 @pytest.mark.parametrize("warned", [True, False])
-async def test_a_firm_the_register_warns_of_is_not_let_in_by_one_press(
+async def test_approving_a_firm_with_a_register_warning_needs_confirmation(
     staff_client: AsyncClient, bus: Bus, warned: bool
 ) -> None:
     bus.open_session("staff", REGISTRAR, "operator")
@@ -191,7 +187,7 @@ async def test_a_firm_the_register_warns_of_is_not_let_in_by_one_press(
     assert ("Navnet er et annet enn i søknaden" in page) is not warned
 
 
-async def test_the_trail_names_who_logged_in(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_audit_log_names_the_user_who_logged_in(staff_client: AsyncClient, bus: Bus) -> None:
     auditor = SIGRID.model_copy(update={"roles": frozenset({"auditor"})})
     bus.open_session("staff", auditor, "operator")
     nobody = dict.fromkeys(
@@ -209,7 +205,7 @@ async def test_the_trail_names_who_logged_in(staff_client: AsyncClient, bus: Bus
     assert who == ["Rita Revisor", "Ukjent"]
 
 
-async def test_the_trail_of_a_case_is_found_by_its_number_and_read_as_words(
+async def test_audit_log_is_searchable_by_case_number_and_shows_labels(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     auditor = SIGRID.model_copy(update={"roles": frozenset({"auditor"})})
@@ -241,7 +237,7 @@ async def test_the_trail_of_a_case_is_found_by_its_number_and_read_as_words(
         ("awaiting_approval", [], "Forslaget venter på en godkjenner."),
     ],
 )
-async def test_what_to_do_now_is_what_the_reader_may_do(
+async def test_next_step_depends_on_the_users_allowed_actions(
     staff_client: AsyncClient, bus: Bus, status: str, open_moves: list[str], said: str
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -250,7 +246,7 @@ async def test_what_to_do_now_is_what_the_reader_may_do(
     assert said in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
 
 
-async def test_an_appeal_that_was_sent_on_waits_for_its_body(
+async def test_forwarded_appeal_waits_for_the_appeal_body(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -263,7 +259,7 @@ async def test_an_appeal_that_was_sent_on_waits_for_its_body(
     assert "Behandle klagen" in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
 
 
-async def test_nothing_is_offered_on_a_case_where_nothing_can_be_done(
+async def test_actions_section_is_hidden_when_no_action_is_allowed(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -273,7 +269,7 @@ async def test_nothing_is_offered_on_a_case_where_nothing_can_be_done(
     assert "Handlinger" not in page
 
 
-async def test_conditions_pasted_from_a_list_are_sentences(
+async def test_pasted_conditions_lose_their_list_markers(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -286,7 +282,7 @@ async def test_conditions_pasted_from_a_list_are_sentences(
     assert asked.request.undocumented == ["Vi stenger vannet"]
 
 
-async def test_what_a_firm_delivers_is_checked_whatever_its_approval_says(
+async def test_firms_delivery_can_be_reviewed_regardless_of_its_approval(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -301,7 +297,7 @@ async def test_what_a_firm_delivers_is_checked_whatever_its_approval_says(
         assert ('value="return"' in page) is delivered
 
 
-async def test_both_sides_read_that_the_utility_is_to_look_at_what_was_mended(
+async def test_firm_and_staff_see_that_a_fix_awaits_inspection(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
@@ -313,7 +309,7 @@ async def test_both_sides_read_that_the_utility_is_to_look_at_what_was_mended(
     assert "Er grøften åpen, så vent med å fylle igjen" in page
 
 
-async def test_another_date_to_answer_begins_with_the_one_that_holds(
+async def test_deadline_extension_form_starts_with_the_current_deadline(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")

@@ -1,4 +1,4 @@
-"""The utility sees which firm has not done what, and since when."""
+"""The staff list of overdue permit obligations."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ LATE = DutyView.model_validate(
 )
 
 
-async def test_an_overdue_duty_leads_to_its_case(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_overdue_obligation_links_to_its_case(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("staff", SIGRID, "operator")
     bus.answer(ListDuties, Duties(items=[LATE], next="more"))
     page = (await staff_client.get("/plikter", headers=by_cookie("staff"))).text
@@ -44,7 +44,7 @@ async def test_an_overdue_duty_leads_to_its_case(staff_client: AsyncClient, bus:
         assert words in page
 
 
-async def test_a_duty_leads_to_the_municipalitys_form(client: AsyncClient, bus: Bus) -> None:
+async def test_obligation_links_to_the_municipalitys_form(client: AsyncClient, bus: Bus) -> None:
     address = "https://kommunen.example/graving"
     show_case(bus, duties=[LATE.model_copy(update={"form_url": address}).model_dump()])
     bus.open_session("kari", KARI)

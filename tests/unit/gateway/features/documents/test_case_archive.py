@@ -99,7 +99,7 @@ async def test_a_shielded_document_is_marked_in_its_name(
     ]
 
 
-async def test_what_was_left_out_is_listed_with_its_legal_basis(
+async def test_omitted_documents_are_listed_with_their_legal_basis(
     staff_client: AsyncClient, app: FastAPI, bus: Bus
 ) -> None:
     omitted = {"journal_number": 2, "dated_on": date(2026, 12, 23), "legal_basis": "fvl. § 19"}
@@ -111,7 +111,7 @@ async def test_what_was_left_out_is_listed_with_its_legal_basis(
     assert "002 2026-12-23 Skjermet dokument: fvl. § 19" in listing
 
 
-async def test_the_case_page_leaves_them_out_by_default(
+async def test_case_page_omits_shielded_documents_by_default(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     documents = [each.model_copy(update={"sent_at": clock.now()}) for each in (PLAN, shielded(2))]

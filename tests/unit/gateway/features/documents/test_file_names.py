@@ -1,4 +1,4 @@
-"""Whatever a file is called, its name stays in its header and arrives as it is."""
+"""Any file name survives Content-Disposition intact and cannot inject headers."""
 
 from __future__ import annotations
 
@@ -40,11 +40,11 @@ PIECES = (
 
 
 def hostile(random: Random) -> str:
-    """A name as nobody honest gives one."""
+    """Generate a malicious file name."""
     return "".join(random.choices(PIECES, k=random.randint(1, 9)))
 
 
-def test_two_readers_find_the_same_name_in_every_header() -> None:
+def test_two_parsers_read_the_same_name_from_every_header() -> None:
     random = Random("20261223")
     for _ in range(NAMES):
         given = hostile(random)

@@ -1,4 +1,4 @@
-"""Parts on their way in, and documents on their way out."""
+"""Multipart uploads and document downloads."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def ticket(size: int = 10, minutes: int = 5, number: int = 1) -> PartTicket:
     return PartTicket("upload-1", number, size, expires)
 
 
-async def test_a_file_over_a_part_gets_a_link_for_each(client: AsyncClient, bus: Bus) -> None:
+async def test_large_file_gets_an_upload_url_per_part(client: AsyncClient, bus: Bus) -> None:
     upload = UploadView(
         upload_id="upload-1",
         case_id="case-1",
@@ -64,10 +64,10 @@ async def test_a_file_over_a_part_gets_a_link_for_each(client: AsyncClient, bus:
     assert [(part["number"], part["size"]) for part in parts] == [(1, 10), (3, 5)]
     assert urlsplit(parts[0]["url"]).netloc == "localhost:8000"
     keys = {asked.key for asked in bus.of(StartUpload)}
-    assert len(keys) == 1  # a case documents has not heard of yet is asked for again, as one call
+    assert len(keys) == 1  # retries for a case unknown to documents share one key
 
 
-async def test_a_survey_is_checked_against_the_properties_that_have_a_place(
+async def test_survey_is_checked_against_properties_with_coordinates(
     client: AsyncClient, bus: Bus
 ) -> None:
     plot = {"kommunenr": "4601", "gnr": 164}
@@ -86,10 +86,10 @@ async def test_a_part_is_stored_whole(client: AsyncClient, objects: ObjectStore)
     assert b"".join(objects.get(part_key("upload-1", 1))) == b"0123456789"
 
 
-async def test_a_part_may_be_larger_than_what_strangers_send(
+async def test_part_may_exceed_the_anonymous_body_limit(
     client: AsyncClient, objects: ObjectStore
 ) -> None:
-    """Its signed address is the permission, so no session is looked up."""
+    """The signed URL authorises the upload, so no session is looked up."""
     content = bytes(ANONYMOUS_LIMIT + 1)
     answer = await client.put(ticket(len(content)).path("upload-key"), content=content)
     assert answer.status_code == 204
@@ -97,7 +97,7 @@ async def test_a_part_may_be_larger_than_what_strangers_send(
 
 
 @pytest.mark.parametrize("content", [b"012345678", b"0123456789x", b""])
-async def test_a_part_of_another_size_is_not_stored(
+async def test_part_of_the_wrong_size_is_not_stored(
     client: AsyncClient, objects: ObjectStore, content: bytes
 ) -> None:
     answer = await client.put(ticket().path("upload-key"), content=content)
@@ -105,7 +105,7 @@ async def test_a_part_of_another_size_is_not_stored(
     assert objects.head(part_key("upload-1", 1)) is None
 
 
-async def test_an_altered_or_old_address_stores_nothing(
+async def test_tampered_or_expired_url_stores_nothing(
     client: AsyncClient, objects: ObjectStore
 ) -> None:
     good = ticket().path("upload-key")
@@ -157,7 +157,7 @@ async def test_a_document_is_a_sandboxed_attachment(client: AsyncClient) -> None
 
 
 @pytest.mark.usefixtures("opened")
-async def test_a_range_and_its_condition(client: AsyncClient) -> None:
+async def test_range_and_if_range_requests(client: AsyncClient) -> None:
     wanted = by_token("kari") | {"Range": "bytes=9-18"}
     part = await client.get("/api/v1/documents/d/content", headers=wanted)
     assert (part.status_code, part.content) == (206, b"0123456789")
@@ -189,7 +189,7 @@ async def test_a_range_and_its_condition(client: AsyncClient) -> None:
         ("lines=1-2", None),
     ],
 )
-def test_ranges_as_rfc_9110_has_them(wanted: str | None, span: ByteRange | None) -> None:
+def test_ranges_are_parsed_per_rfc_9110(wanted: str | None, span: ByteRange | None) -> None:
     assert parse_range(wanted, 100) == span
 
 

@@ -1,4 +1,4 @@
-"""The gateway as it is served: who a caller is behind a proxy, and how long one may dawdle."""
+"""The gateway on a real socket: client addresses behind a proxy, and slow-client timeouts."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from tests.unit.gateway.bus import Bus
 
 pytestmark = pytest.mark.anyio
 FEW = 5
-"""Writes a minute: the next one is due long after the test."""
+"""Writes allowed per minute; low enough that no token is refilled during a test."""
 HOST = "localhost:8000"
 LONGEST_WAIT = 10.0
 
 
 @asynccontextmanager
 async def served(settings: GatewaySettings) -> AsyncIterator[int]:
-    """The gateway on a free port of the loopback."""
+    """Serve the gateway on a free loopback port and yield the port."""
     here = settings.model_copy(
         update={"port": 0, "strangers_writes_at_once": FEW, "strangers_writes_a_minute": FEW}
     )
@@ -42,13 +42,13 @@ async def served(settings: GatewaySettings) -> AsyncIterator[int]:
 
 
 async def logins(port: int, forwarded_for: str, times: int) -> set[int]:
-    """Tries from one caller, as the proxy passes them on."""
+    """Send login attempts as one proxied client and return the status codes."""
     headers = {"Host": HOST, "X-Forwarded-For": forwarded_for}
     async with AsyncClient(base_url=f"http://127.0.0.1:{port}", headers=headers) as client:
         return {(await client.post("/api/v1/sessions", json={})).status_code for _ in range(times)}
 
 
-async def test_behind_the_proxy_each_caller_has_a_limit_of_its_own(
+async def test_each_client_behind_the_proxy_has_its_own_limit(
     settings: GatewaySettings,
 ) -> None:
     behind = settings.model_copy(update={"trusted_proxies": "127.0.0.1"})
@@ -66,7 +66,7 @@ async def test_an_ipv6_network_is_one_caller(settings: GatewaySettings) -> None:
         assert await logins(port, "2001:db8:1:3::1", 1) == {422}
 
 
-async def test_what_a_caller_states_of_itself_counts_for_nothing(settings: GatewaySettings) -> None:
+async def test_spoofed_x_forwarded_for_is_ignored(settings: GatewaySettings) -> None:
     async with served(settings) as port:
         for host in range(FEW):
             await logins(port, f"198.51.100.{host}", 1)
@@ -81,7 +81,7 @@ async def test_what_a_caller_states_of_itself_counts_for_nothing(settings: Gatew
 @pytest.mark.parametrize(
     "half", [b"", b"POST /api/v1/emergencies HTTP/1.1\r\nHost: localhost:8000\r\nX-Long"]
 )
-async def test_a_connection_that_does_not_say_what_it_wants_is_closed(
+async def test_connection_with_incomplete_headers_times_out(
     settings: GatewaySettings, monkeypatch: pytest.MonkeyPatch, half: bytes
 ) -> None:
     monkeypatch.setattr(timed_connection, "HEADER_SECONDS", 0.05)
@@ -93,7 +93,7 @@ async def test_a_connection_that_does_not_say_what_it_wants_is_closed(
         writer.close()
 
 
-async def test_a_body_that_does_not_come_is_given_up_and_the_connection_with_it(
+async def test_stalled_body_times_out_and_closes_the_connection(
     settings: GatewaySettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(body_allowance, "CHUNK_SECONDS", 0.05)

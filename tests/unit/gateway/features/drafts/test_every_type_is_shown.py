@@ -1,4 +1,4 @@
-"""The wizard has a way to show every field of every type, in each language."""
+"""The wizard renders every field of every case type in each language."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def _shown(kind: CaseType, language: Language, values: dict[str, object]) -> str
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("kind", TYPES, ids=lambda kind: kind.definition.code)
-def test_each_field_is_on_the_page_with_its_words(kind: CaseType, language: Language) -> None:
+def test_each_field_is_rendered_with_its_label(kind: CaseType, language: Language) -> None:
     page = _shown(kind, language, {})
     filled = _shown(kind, language, complete(kind))
     for name, field in kind.fields.items():
@@ -76,7 +76,7 @@ def test_a_step_gives_its_script_enough_to_agree_with_the_server(
                 ), field.name
 
 
-def test_the_kind_of_work_decides_what_is_asked_of_the_parties() -> None:
+def test_kind_of_work_decides_the_questions_about_parties() -> None:
     rorm = next(kind for kind in TYPES if kind.definition.code == "RORM")
     parties = next(step for step in rorm.view(clock.now()).steps if step.key == "parties")
     said = {"work_kind": "repair", "closes_public_line": False, "owner_kind": "person"}

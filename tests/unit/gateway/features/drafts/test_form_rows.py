@@ -1,4 +1,4 @@
-"""Repeating groups as browsers post them: rows typed, rows empty, a row more, a row less."""
+"""Repeating groups in posted forms: filled, empty, added and removed rows."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def _posted(**values: str) -> PostedForm:
     return PostedForm(FormData({name.replace("__", "."): value for name, value in values.items()}))
 
 
-def test_rows_are_read_without_what_was_left_empty() -> None:
+def test_empty_rows_and_cells_are_dropped() -> None:
     form = _posted(
         pipes__0__service="water",
         pipes__0__length="",
@@ -45,7 +45,7 @@ def test_rows_are_read_without_what_was_left_empty() -> None:
     assert len(group_rows(form, PIPES)) == 3, "one over the most is read, so that it is refused"
 
 
-def test_a_page_shows_every_row_as_it_was_saved_or_one_to_begin_with() -> None:
+def test_page_shows_the_saved_rows_or_one_empty_row() -> None:
     saved = {"pipes": [{"service": "water", "length": 3.5, "is_new": False}]}
     shown = shown_fields(STEP, saved, {}, None)[0]
     assert shown.value == [{"service": "water", "length": "3,5", "is_new": "no"}]
@@ -54,7 +54,7 @@ def test_a_page_shows_every_row_as_it_was_saved_or_one_to_begin_with() -> None:
     ]
 
 
-def test_what_is_wrong_is_said_in_its_cell_in_the_words_of_the_type() -> None:
+def test_error_is_shown_in_its_cell_with_the_case_types_message() -> None:
     refusal = RemoteRefusal(
         "FormIncomplete",
         "invalid",

@@ -1,4 +1,4 @@
-"""A draft shows what was typed in it, also what is no answer yet."""
+"""A draft retains typed input, including incomplete answers."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ STEP = "/saker/case-1/skjema/form"
 WHERE = FieldView(name="properties", type="properties", label=WORDS, required=True)
 
 
-async def test_half_a_property_is_found_again_and_asked_for_when_one_goes_on(
+async def test_partial_property_is_saved_and_flagged_on_continuing(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -42,7 +42,7 @@ async def test_half_a_property_is_found_again_and_asked_for_when_one_goes_on(
     assert "Noen felt må rettes" in told.json()["words"]
 
 
-async def test_a_property_in_another_municipality_is_asked_about_once(
+async def test_property_in_another_municipality_is_confirmed_once(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -59,7 +59,7 @@ async def test_a_property_in_another_municipality_is_asked_about_once(
     assert (meant.status_code, meant.headers["location"]) == (303, "/saker/case-1/oppsummering")
 
 
-async def test_an_address_that_is_picked_is_saved_and_an_empty_row_is_only_shown(
+async def test_picked_address_is_saved_but_an_empty_row_is_not(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -76,13 +76,13 @@ async def test_an_address_that_is_picked_is_saved_and_an_empty_row_is_only_shown
     assert 'name="properties.1.gnr"' in longer.text
 
 
-def test_an_answer_is_marked_as_needed_only_when_another_makes_it_so() -> None:
+def test_conditional_field_is_required_only_when_its_condition_holds() -> None:
     why = FieldView(name="why", type="text", label=WORDS, required_when={"kind": ["other"]})
     needed = [show_field(why, {"kind": kind}, {}, None).needed for kind in ("other", "new")]
     assert needed == [True, False]
 
 
-async def test_a_case_like_this_one_is_told_of_where_the_place_is_written(
+async def test_similar_case_warning_is_shown_on_the_property_step(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)

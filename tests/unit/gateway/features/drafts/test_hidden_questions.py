@@ -1,4 +1,4 @@
-"""The case pages and questions that the firm's other answers hide."""
+"""Case pages and conditional questions that other answers hide."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ITEM = {"code": "correct_field", "text": "Hvilken måler?", "target": "meter"}
 
 
 async def offered(client: AsyncClient, bus: Bus, **case: Any) -> list[str]:
-    """The fields that the deficiency form offers as targets."""
+    """Return the fields that the deficiency form offers as targets."""
     bus.open_session("staff", SIGRID, "operator")
     actions = [{"name": "request_information", "enabled": True}]
     show_case(bus, fields=FIELDS, type="HIDDEN", actions=actions, **case)

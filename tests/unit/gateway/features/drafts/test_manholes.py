@@ -1,4 +1,4 @@
-"""How many manhole cards are wanted follows from the survey that was delivered."""
+"""The number of manhole cards required follows from the delivered surveys."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A property keeps the point it was looked up at, for as long as its numbers are those."""
+"""A property retains its looked-up coordinates while its cadastral numbers are unchanged."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ SHOWN = {"point": POINT, "position": POSITION, "found": ""}
 STREET = "Vannverksgata 17"
 
 
-def test_what_was_saved_is_shown_and_sent_and_is_the_same_again() -> None:
+def test_saved_point_survives_a_form_round_trip() -> None:
     assert shown_point(SAVED) == SHOWN
     sent = with_point({**PLOT, "fnr": "", **SHOWN})
     again = Property.model_validate({part: value for part, value in sent.items() if value})
     assert (again.lat, again.lon) == (SAVED["lat"], SAVED["lon"])
 
 
-def test_a_property_nobody_has_placed_has_no_point() -> None:
+def test_property_without_coordinates_has_no_point() -> None:
     assert shown_point(PLOT) == {"point": "", "position": "", "found": ""}
     assert with_point({**PLOT, "point": "", "position": ""}) == PLOT
     typed = {"point": "as sent", "position": "as typed", "found": "as found"}
@@ -34,7 +34,7 @@ def test_a_property_nobody_has_placed_has_no_point() -> None:
 
 
 @pytest.mark.parametrize("part", PLOT)
-def test_another_number_written_afterwards_is_another_place(part: str) -> None:
+def test_changing_a_cadastral_number_drops_the_point(part: str) -> None:
     assert with_point({**PLOT, part: "4602", **SHOWN}) == {**PLOT, part: "4602"}
 
 
@@ -47,7 +47,7 @@ def test_another_number_written_afterwards_is_another_place(part: str) -> None:
         ({"address": "Storgata 5", "gnr": "35", "bnr": "71"}, True),
     ],
 )
-def test_another_address_does_not_keep_the_numbers_that_were_looked_up(
+def test_changing_the_address_drops_the_looked_up_numbers(
     changes: dict[str, str], *, stays: bool
 ) -> None:
     saved = {**SAVED, "address": STREET}
@@ -57,14 +57,14 @@ def test_another_address_does_not_keep_the_numbers_that_were_looked_up(
     assert ("lat" in row) is (stays and "gnr" not in changes)
 
 
-def test_a_point_somebody_has_moved_is_theirs_whatever_was_found() -> None:
+def test_manually_moved_point_overrides_the_lookup() -> None:
     moved = {**PLOT, "bnr": "3", "point": POINT, "position": "60,39500 5,33000"}
     assert with_point(moved) == {**PLOT, "bnr": "3", "lat": "60.39500", "lon": "5.33000"}
     assert with_point({**PLOT, "point": POINT, "position": ""}) == PLOT, "taken away"
 
 
 @pytest.mark.parametrize("written", ["her", "60.39", "60.39, øst", "1, 2"])
-def test_a_position_that_is_none_goes_on_to_be_refused_and_is_shown_again(written: str) -> None:
+def test_invalid_position_is_refused_and_redisplayed(written: str) -> None:
     row = with_point({**PLOT, "point": "", "position": written})
     with pytest.raises(ValueError, match=r"lat|lon"):
         Property.model_validate(row)
@@ -84,22 +84,20 @@ def test_a_position_that_is_none_goes_on_to_be_refused_and_is_shown_again(writte
         ("", None),
     ],
 )
-def test_a_position_is_read_as_people_write_and_copy_it(
-    written: str, read: tuple[str, str] | None
-) -> None:
+def test_position_is_parsed_in_common_formats(written: str, read: tuple[str, str] | None) -> None:
     assert read_position(written) == read
 
 
 @pytest.mark.parametrize("point", ["60.39", "x,y", "1,1", "60.39,5.33,7", "nan,nan", ",", "<,>"])
-def test_a_hidden_point_that_is_none_is_left_out(point: str) -> None:
+def test_invalid_hidden_point_is_dropped(point: str) -> None:
     assert with_point({**PLOT, "point": f"{point}@4601/166/2"}) == PLOT
 
 
-def test_a_found_point_alone_is_no_property() -> None:
+def test_point_alone_is_not_a_property() -> None:
     assert filled_rows([{"point": POINT}]) == []
 
 
-def test_the_button_of_a_hit_says_where_it_lies() -> None:
+def test_address_hit_button_includes_the_coordinates() -> None:
     place = Property(kommunenr="4601", gnr=166, bnr=2, fnr=31)
     hit = AddressHit(address=STREET, postcode="5003", town="FJORDBY",
                      municipality="FJORDBY", property=place, lat=60.3941, lon=5.3291)  # fmt: skip

@@ -1,4 +1,4 @@
-"""From a name to the login of that firm at that utility, and robots are slowed down."""
+"""Public firm search: links to the right login page, and rate limiting."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ HIT = FirmHit(
 
 @pytest.fixture(autouse=True)
 def known(bus: Bus) -> None:
-    """One firm is found everywhere, and the utilities have names."""
+    """Stub one firm that every search finds, and two named utilities."""
     bus.answer(FindFirms, FirmHits(items=[HIT]))
     bus.answer(NameFirm, HIT)
     fjordby = UtilityView(utility="fjordby", name="Fjordby", short_name="F", duty_phone="110")
@@ -36,7 +36,7 @@ def known(bus: Bus) -> None:
     bus.answer(ListUtilities, Utilities(items=[fjordby, vestvik]))
 
 
-async def test_a_hit_says_what_it_may_and_where_its_people_log_in(client: AsyncClient) -> None:
+async def test_hit_has_only_public_fields_and_the_login_url(client: AsyncClient) -> None:
     answer = await client.get("/api/v1/firms?q=muffe&utility=vestvik")
     [hit] = answer.json()["items"]
     assert hit == {
@@ -45,7 +45,7 @@ async def test_a_hit_says_what_it_may_and_where_its_people_log_in(client: AsyncC
     }
 
 
-async def test_the_login_names_the_firm_and_carries_it_on(client: AsyncClient, bus: Bus) -> None:
+async def test_login_page_names_the_firm_and_passes_it_on(client: AsyncClient, bus: Bus) -> None:
     host = {"Host": "vestvik.localhost:8000"}
     page = await client.get("/logg-inn?firm=f1&utility=vestvik", headers=host)
     assert "Du logger inn for Muffe AS hos Vestvik." in page.text
@@ -58,7 +58,7 @@ async def test_the_login_names_the_firm_and_carries_it_on(client: AsyncClient, b
     assert (asked.request.firm_id, asked.request.utility) == ("f1", "vestvik")
 
 
-async def test_an_address_searches_so_often_and_no_more(client: AsyncClient, bus: Bus) -> None:
+async def test_searches_are_rate_limited_per_address(client: AsyncClient, bus: Bus) -> None:
     for _ in range(SEARCHES):
         assert (await client.get("/api/v1/firms?q=muffe")).status_code == 200
     stopped = await client.get("/api/v1/firms?q=muffe")
@@ -69,13 +69,13 @@ async def test_an_address_searches_so_often_and_no_more(client: AsyncClient, bus
     assert page.status_code == 429, "the page counts against the same limit"
 
 
-async def test_without_the_limit_a_robot_reads_on(client: AsyncClient, app: FastAPI) -> None:
+async def test_searches_succeed_when_the_limit_is_raised(client: AsyncClient, app: FastAPI) -> None:
     app.state.gateway.rates.searches = Rate(at_once=10**6, a_minute=10**6)
     answers = [await client.get("/api/v1/firms?q=muffe") for _ in range(SEARCHES + 1)]
     assert {answer.status_code for answer in answers} == {200}
 
 
-async def test_enrolment_explains_itself_in_the_utility_s_own_words(
+async def test_enrolment_page_shows_the_utilitys_own_explanation(
     client: AsyncClient, bus: Bus
 ) -> None:
     why = {"nb": "Fordi vann er viktig.", "nn": "Fordi vatn er viktig."}
@@ -94,9 +94,7 @@ async def test_enrolment_explains_itself_in_the_utility_s_own_words(
     )
 
 
-async def test_a_persons_number_is_not_searched_for_but_a_firms_is(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_org_number_is_searched_but_national_id_is_not(client: AsyncClient, bus: Bus) -> None:
     page = await client.get("/finn-firma?q=018190 00049")
     assert 'value="018190' not in page.text
     await client.get("/finn-firma?q=311153056")

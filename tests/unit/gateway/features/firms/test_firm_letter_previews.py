@@ -1,4 +1,4 @@
-"""The letter of a decision about a firm is read before the decision is made."""
+"""Previewing the letter for a decision about a firm."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ FIRM = FirmView.model_validate(
 )
 
 
-async def test_it_opens_in_a_window_of_its_own_and_nothing_is_decided(
+async def test_preview_opens_in_a_new_window_and_decides_nothing(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", REGISTRAR, "operator")

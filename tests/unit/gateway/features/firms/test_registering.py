@@ -1,4 +1,4 @@
-"""How far a registration has come, whichever device it was proven on."""
+"""The firm registration form and its verification progress across devices."""
 
 from __future__ import annotations
 
@@ -30,7 +30,9 @@ def proven(*, email: bool) -> RegistrationReceipt:
     )
 
 
-async def test_a_link_opened_on_another_device_counts_here(client: AsyncClient, bus: Bus) -> None:
+async def test_email_confirmed_on_another_device_is_shown_as_confirmed(
+    client: AsyncClient, bus: Bus
+) -> None:
     bus.answer(GetRegistration, proven(email=False))
     page = (await client.get("/registrer/r1")).text
     assert "Begge må bekreftes" in page
@@ -42,14 +44,14 @@ async def test_a_link_opened_on_another_device_counts_here(client: AsyncClient, 
 @pytest.mark.parametrize(
     "away", [ServiceUnavailable("identity"), RemoteRefusal("RegistrationNotFound", "not_found")]
 )
-async def test_the_code_can_be_typed_although_nothing_is_known(
+async def test_code_field_is_shown_when_the_status_cannot_be_loaded(
     client: AsyncClient, bus: Bus, away: Exception
 ) -> None:
     bus.answer(GetRegistration, away)
     assert 'name="code"' in (await client.get("/registrer/r1")).text
 
 
-async def test_the_look_up_has_words_for_a_number_that_is_none(
+async def test_lookup_explains_an_invalid_organisation_number(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
@@ -59,7 +61,7 @@ async def test_the_look_up_has_words_for_a_number_that_is_none(
     assert "Under avvikling" in page
 
 
-async def test_the_email_can_be_asked_for_again(client: AsyncClient, bus: Bus) -> None:
+async def test_confirmation_email_can_be_resent(client: AsyncClient, bus: Bus) -> None:
     bus.answer(GetRegistration, proven(email=False))
     bus.answer(ResendRegistrationCode, Nothing())
     page = (await client.post("/registrer/r1", data={"go": "resend-email"})).text
@@ -67,7 +69,7 @@ async def test_the_email_can_be_asked_for_again(client: AsyncClient, bus: Bus) -
     assert "En ny e-post er sendt" in page
 
 
-async def test_all_that_is_wrong_in_the_form_is_said_at_once(client: AsyncClient, bus: Bus) -> None:
+async def test_all_form_errors_are_shown_at_once(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
     said = {"orgnr": "311153057", "firm.name": "Rør AS", "admin.mobile": "12"}
     page = (await client.post("/registrer", data=said)).text
@@ -76,9 +78,7 @@ async def test_all_that_is_wrong_in_the_form_is_said_at_once(client: AsyncClient
         assert f'id="f-{field}-wrong"' in page
 
 
-async def test_one_chooses_among_professions_the_utility_works_with(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_only_the_utilitys_professions_are_offered(client: AsyncClient, bus: Bus) -> None:
     known = [
         ListedProfession(code="rorlegger", title={"nb": "Rørlegger"}),
         ListedProfession(code="tomming", title={"nb": "Tømming"}, offered=False),
@@ -90,7 +90,7 @@ async def test_one_chooses_among_professions_the_utility_works_with(
     assert profession_options(known, ["tomming"]) == known, "a form must not drop what a firm has"
 
 
-async def test_a_firm_that_is_stopped_is_not_told_to_wait_until_it_is_approved(
+async def test_suspended_firm_is_not_shown_as_awaiting_approval(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI.model_copy(update={"firm_approved": False}))

@@ -1,4 +1,4 @@
-"""The banner follows the freeze: before with a countdown, during, and then gone."""
+"""The freeze banner: a countdown before the freeze, shown during it, and removed afterwards."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ ENDS = datetime(2023, 3, 13, tzinfo=OSLO)
 
 
 def freeze(state: Any) -> FreezeWindows:
-    """A freeze in February and March 2023."""
+    """Build a freeze in February and March 2023."""
     view = FreezeView(
         freeze_id="f",
         utility="fjordby",
@@ -40,7 +40,7 @@ def freeze(state: Any) -> FreezeWindows:
     [("announced", STARTS, "Stenger om"), ("active", ENDS, "Åpner om")],
     ids=lambda shown: shown[0],
 )
-async def test_anybody_reads_it_and_how_long_there_is_left(
+async def test_banner_is_public_and_shows_a_countdown(
     client: AsyncClient, bus: Bus, path: str, shown: tuple[str, datetime, str]
 ) -> None:
     state, counts_to, words = shown
@@ -56,7 +56,7 @@ async def test_anybody_reads_it_and_how_long_there_is_left(
 
 
 @pytest.mark.parametrize("state", ["planned", "ended", "cancelled"])
-async def test_what_is_not_announced_or_over_has_no_banner(
+async def test_unannounced_ended_or_cancelled_freeze_has_no_banner(
     client: AsyncClient, bus: Bus, state: str
 ) -> None:
     bus.answer(GetNotices, freeze(state))

@@ -1,4 +1,4 @@
-"""The front page is the same for everybody, and asks the services no more for many than for one."""
+"""The front page is cached, so more visitors cause no more service calls."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.anyio
 
 
 def post(title: str) -> NewsList:
-    """The newest post is called that."""
+    """Build a news list with one article of this title."""
     row = NewsRow(
         slug="nytt",
         title={"nb": title},
@@ -32,7 +32,7 @@ def post(title: str) -> NewsList:
     return NewsList(items=[row])
 
 
-async def test_many_visitors_cost_one_question_and_a_new_post_shows_at_once(
+async def test_front_page_is_cached_and_a_new_article_shows_at_once(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(ListCaseTypes, Catalogue(items=[]))
@@ -49,8 +49,8 @@ async def test_many_visitors_cost_one_question_and_a_new_post_shows_at_once(
     assert "Vannet er tilbake" in (await client.get("/")).text, "as last known"
 
 
-async def test_all_who_come_while_it_is_asked_get_what_is_new() -> None:
-    """Every open page fetches a boil-water notice in the same moment, and only once."""
+async def test_requests_during_a_refresh_all_get_the_new_value() -> None:
+    """All open pages request a boil-water notice at the same moment and do not retry."""
     answers = ["Alt i orden", "Kok vannet"]
 
     async def ask() -> str:

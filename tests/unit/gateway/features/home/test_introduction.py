@@ -1,4 +1,4 @@
-"""A firm's first page: the introduction for newcomers, and what waits."""
+"""A firm's start page: the introduction for new users, and pending tasks."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.anyio
     ("is_new", "address", "shown"),
     [(True, "/saker", True), (True, "/hjelp", False), (False, "/saker", False)],
 )
-async def test_newcomers_are_introduced_there_and_nowhere_else(
+async def test_introduction_is_shown_only_to_new_users_on_the_start_page(
     client: AsyncClient, bus: Bus, address: str, *, is_new: bool, shown: bool
 ) -> None:
     later = clock.now() + timedelta(hours=1)
@@ -43,7 +43,7 @@ async def test_newcomers_are_introduced_there_and_nowhere_else(
 
 
 @pytest.mark.parametrize(("query", "asked"), [("", 1), ("?q=storgata", 0), ("?cursor=next", 0)])
-async def test_only_the_first_page_of_all_cases_says_what_waits(
+async def test_pending_tasks_load_only_on_the_first_unfiltered_page(
     client: AsyncClient, bus: Bus, query: str, asked: int
 ) -> None:
     bus.open_session("kari", KARI)

@@ -56,7 +56,7 @@ async def test_a_refusal_names_the_missing_columns(staff_client: AsyncClient, bu
         ({"header_line": "1"}, True, {"header_line": 1}),
     ],
 )
-async def test_a_changed_choice_gets_a_new_dry_run(
+async def test_changed_import_option_triggers_a_new_dry_run(
     staff_client: AsyncClient,
     bus: Bus,
     changed: dict[str, str],

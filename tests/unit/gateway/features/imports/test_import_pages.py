@@ -1,4 +1,4 @@
-"""Files of people and firms are tried before they are brought in."""
+"""User and firm imports start with a dry run."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ PEOPLE = ImportReport(
         ("/foretak/import", REGISTRAR, (ImportFirms, FIRMS)),
     ],
 )
-async def test_a_file_is_tried_before_it_is_brought_in(
+async def test_import_starts_with_a_dry_run(
     staff_client: AsyncClient, bus: Bus, address: str, who: Actor, answer: tuple[Any, Any]
 ) -> None:
     bus.open_session("staff", who, "operator")
@@ -51,7 +51,7 @@ async def test_a_file_is_tried_before_it_is_brought_in(
     assert (empty.status_code, len(bus.of(answer[0]))) == (422, 1)
 
 
-async def test_a_file_that_is_too_large_is_refused_in_words(
+async def test_oversized_file_is_refused_with_a_message(
     staff_client: AsyncClient, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(file_import, "MEBIBYTE", 10)

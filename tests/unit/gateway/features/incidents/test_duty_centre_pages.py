@@ -1,4 +1,4 @@
-"""What the duty centre's pages say when a colleague was there meanwhile, or a form is odd."""
+"""Duty centre pages: concurrent edits, shifts and invalid forms."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ BIRGIT = VIGDIS.model_copy(update={"user_id": "birgit", "name": "Birgit Bakvakt"
 
 
 def incident(reference: str, place: str, part_of: str | None = None) -> IncidentView:
-    """One that somebody has taken."""
+    """Build an accepted incident."""
     report = EmergencyReport(
         reference=reference,
         utility="fjordby",
@@ -67,7 +67,7 @@ def incident(reference: str, place: str, part_of: str | None = None) -> Incident
     )
 
 
-async def test_a_page_that_stands_open_while_a_colleague_joins_its_incident_goes_on_with_the_whole(
+async def test_stale_page_of_a_merged_incident_continues_with_the_parent(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     known = {
@@ -89,7 +89,7 @@ async def test_a_page_that_stands_open_while_a_colleague_joins_its_incident_goes
     assert bus.of(WriteIncidentLog) == []
 
 
-async def test_whoever_is_asked_to_take_over_does_so_at_the_top_of_the_page(
+async def test_takeover_request_is_shown_at_the_top_of_the_page(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -110,7 +110,7 @@ async def test_whoever_is_asked_to_take_over_does_so_at_the_top_of_the_page(
     assert "Ring Vigdis Vakt" in pages["birgit"]
 
 
-async def test_a_flood_that_cannot_be_closed_yet_keeps_what_was_typed_of_it(
+async def test_refused_closing_of_a_flood_incident_preserves_the_form(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -133,7 +133,7 @@ async def test_a_flood_that_cannot_be_closed_yet_keeps_what_was_typed_of_it(
     assert '<a href="#f-note">Hva ble gjort?: ' in page
 
 
-async def test_what_somebody_says_on_the_phone_is_written_on_the_calls_incident(
+async def test_phone_report_is_recorded_on_the_calls_incident(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -177,9 +177,7 @@ async def test_what_somebody_says_on_the_phone_is_written_on_the_calls_incident(
     )
 
 
-async def test_statistics_of_a_year_that_is_none_say_so(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_statistics_reject_an_invalid_year(staff_client: AsyncClient, bus: Bus) -> None:
     today = clock.today()
     bus.open_session("vigdis", VIGDIS, "operator")
     bus.answer(CountIncidents, IncidentCounts(since=today, until=today, items=[]))
@@ -189,7 +187,7 @@ async def test_statistics_of_a_year_that_is_none_say_so(
     assert [asked.request.until for asked in bus.of(CountIncidents)] == [None]
 
 
-async def test_both_read_rightly_who_takes_which_shift_in_a_swap(
+async def test_both_officers_see_who_takes_which_shift_in_a_swap(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     asks, asked = (
@@ -219,10 +217,10 @@ async def test_both_read_rightly_who_takes_which_shift_in_a_swap(
 
 
 @pytest.mark.parametrize(("begins", "is_marked"), [(15, True), (13, False), (18, False)])
-async def test_a_shift_over_a_public_holiday_says_so(
+async def test_shift_over_a_public_holiday_is_marked(
     staff_client: AsyncClient, bus: Bus, begins: int, *, is_marked: bool
 ) -> None:
-    """Two days in May 2028, when the 17th is the only one for a week on either side."""
+    """17 May 2028 is the only public holiday within a week on either side."""
     starts_at = datetime(2028, 5, begins, 6, tzinfo=UTC)
     shift = Watch(
         line="first", starts_at=starts_at, ends_at=starts_at + timedelta(days=2), person=None
@@ -234,7 +232,7 @@ async def test_a_shift_over_a_public_holiday_says_so(
     assert ("Med helligdag" in page) == is_marked
 
 
-async def test_only_ones_own_shifts_can_be_swapped(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_only_own_shifts_can_be_swapped(staff_client: AsyncClient, bus: Bus) -> None:
     person = PersonOnCall(person_id="vigdis", name="Vigdis Vakt", phone=None)
     starts_at = datetime(2028, 5, 8, 6, tzinfo=UTC)
     shift = Watch(
@@ -248,7 +246,7 @@ async def test_only_ones_own_shifts_can_be_swapped(staff_client: AsyncClient, bu
         assert ('action="/vaktplan/bytte"' in page) is (reader is VIGDIS)
 
 
-async def test_a_rotation_is_saved_as_the_form_has_it(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_rotation_is_saved_as_entered(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
     begins_on = clock.today()
     rotation = RotationView(begins_on=begins_on, hand_over=time(8), days=7, people=[])
@@ -273,7 +271,7 @@ async def test_a_rotation_is_saved_as_the_form_has_it(staff_client: AsyncClient,
     assert "Nå er feltet tomt" not in page, "the form is of new turns"
 
 
-async def test_a_wrong_number_among_the_reserve_phones_is_said_beside_them(
+async def test_invalid_reserve_phone_shows_a_field_error(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
@@ -284,7 +282,7 @@ async def test_a_wrong_number_among_the_reserve_phones_is_said_beside_them(
     assert '<a href="#f-phones">Reservetelefoner: Skriv et gyldig telefonnummer.' in page
 
 
-async def test_a_long_plan_is_shown_whole_and_led_back_to_when_a_step_is_wrong(
+async def test_long_escalation_plan_is_shown_in_full_with_step_errors(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")

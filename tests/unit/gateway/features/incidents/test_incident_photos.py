@@ -1,4 +1,4 @@
-"""A photo is read when it is known that its sender may send it, and goes on as any file does."""
+"""Incident photos are read only after authorisation, then processed like any upload."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ FILES = {"photo": ("foto.jpg", PICTURE, "image/jpeg")}
 
 @pytest.fixture(autouse=True)
 def _documents(bus: Bus) -> None:
-    """Documents takes what is announced."""
+    """Stub the documents service to accept any upload."""
     bus.answer(StartPhoto, upload)
     bus.answer(CompleteUpload, document())
 
@@ -82,7 +82,7 @@ async def test_a_reporter_adds_a_photo_without_a_login(
     assert odd.status_code == 204, "a photo is not refused for where it was taken"
 
 
-async def test_without_scripts_it_is_a_form_of_the_receipt(
+async def test_photo_form_on_the_receipt_works_without_javascript(
     client: AsyncClient, bus: Bus, own_page: str
 ) -> None:
     bus.answer(FollowReport, progress(utility="fjordby"))
@@ -98,14 +98,14 @@ async def test_without_scripts_it_is_a_form_of_the_receipt(
     assert f'hx-get="{own_page}?vist=' in many.text
 
 
-async def test_nothing_is_read_of_a_strangers_photo_of_no_report_of_theirs(
+async def test_body_of_an_unauthorised_photo_upload_is_not_read(
     client: AsyncClient, bus: Bus, own_page: str
 ) -> None:
     headers = {"Content-Type": "multipart/form-data; boundary=x"}
     for address, status in (
         (f"{own_page[:-1]}/bilder", 404),
         (f"/api/v1{own_page.replace('akutt', 'emergencies')[:-1]}/photos", 404),
-        (f"/api/v1{own_page.replace('akutt', 'emergencies')}/photos", 503),  # notify is away
+        (f"/api/v1{own_page.replace('akutt', 'emergencies')}/photos", 503),  # notify is down
     ):
         body = Endless()
         answer = await client.post(address, content=body, headers=headers)
@@ -113,7 +113,7 @@ async def test_nothing_is_read_of_a_strangers_photo_of_no_report_of_theirs(
     assert bus.of(StartPhoto) == []
 
 
-async def test_a_duty_officer_sees_photos_and_adds_one_and_the_file_says_where_they_are(
+async def test_duty_officer_can_view_and_add_photos_and_export_their_links(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")

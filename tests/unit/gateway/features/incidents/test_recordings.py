@@ -1,4 +1,4 @@
-"""A caller's recording is fetched from the provider, for whoever may read its incident."""
+"""Call recordings are fetched from the provider for users who may read the incident."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ RECORDINGS = "/api/v1/operator/incidents/A-222222/recordings"
 
 @pytest.fixture(autouse=True)
 def recorded(bus: Bus) -> None:
-    """The log names an address that is not the provider's."""
+    """Stub an incident whose log has a recording URL on a host other than the provider's."""
     text = f"https://elsewhere.example/{NAME}"
     log = [LogEntry(at=clock.now(), kind="recording", by="", text=text)]
     bus.open_session("vigdis", VIGDIS, "operator")
     bus.answer(GetIncident, incident("A-222222", "Anrop").model_copy(update={"log": log}))
 
 
-async def test_the_account_is_asked_for_the_incidents_own_recording_alone(
+async def test_only_the_incidents_own_recording_is_fetched_from_the_account(
     staff_client: AsyncClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     provider = Mock(return_value=Mock(ok=True, content=b"RIFFsound"))
@@ -45,7 +45,7 @@ async def test_the_account_is_asked_for_the_incidents_own_recording_alone(
     assert asked.kwargs["auth"] == ("AC1", "twilio-token")
 
 
-async def test_a_provider_that_does_not_answer_is_said_to_be_out_of_service(
+async def test_unreachable_provider_returns_out_of_service(
     staff_client: AsyncClient,
 ) -> None:
     answer = await staff_client.get(f"{RECORDINGS}/{NAME}", headers=by_cookie("vigdis"))
@@ -55,7 +55,7 @@ async def test_a_provider_that_does_not_answer_is_said_to_be_out_of_service(
 @pytest.mark.parametrize(
     ("theirs", "ours"), [(404, (404, "PageNotFound")), (401, (503, "OutOfService"))]
 )
-async def test_a_refusal_of_the_provider_is_not_played_as_a_recording(
+async def test_provider_error_is_not_served_as_audio(
     staff_client: AsyncClient, monkeypatch: pytest.MonkeyPatch, theirs: int, ours: tuple[int, str]
 ) -> None:
     refusal = Mock(ok=False, status_code=theirs, content=b"<RestException/>")

@@ -1,4 +1,4 @@
-"""The address of a screen on a wall cannot be guessed at."""
+"""Secret URLs of wall screens are protected against guessing."""
 
 from __future__ import annotations
 
@@ -13,9 +13,7 @@ from tests.unit.gateway.bus import Bus
 pytestmark = pytest.mark.anyio
 
 
-async def test_after_many_wrong_addresses_no_more_are_tried(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_wrong_screen_urls_are_rate_limited(staff_client: AsyncClient, bus: Bus) -> None:
     bus.answer(CheckScreen, RemoteRefusal("ScreenNotFound", "not_found"))
     said = [(await staff_client.get(f"/tavle/gjettet{guess}")).status_code for guess in range(40)]
     assert (said[0], said[-1]) == (404, 429)

@@ -1,4 +1,4 @@
-"""A login left half-way, taken up in another browser, or gone round in circles."""
+"""Interrupted logins, expired sessions and redirect loops."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.anyio
 BACK = "/logg-inn/tilbyder/svar?state=a&code=b"
 
 
-async def test_an_answer_to_no_login_begins_anew_and_leads_in_no_circle(
+async def test_unsolicited_sso_callback_restarts_login_without_a_loop(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     answer = await staff_client.get(BACK)
@@ -32,7 +32,7 @@ async def test_an_answer_to_no_login_begins_anew_and_leads_in_no_circle(
 
 
 @pytest.mark.parametrize(("was_in", "said"), [(True, "&utlogget=1"), (False, "")])
-async def test_only_one_who_was_logged_in_is_told_to_be_logged_out(
+async def test_logged_out_notice_needs_a_previous_session(
     client: AsyncClient, bus: Bus, was_in: bool, said: str
 ) -> None:
     del bus
@@ -49,7 +49,7 @@ async def test_only_one_who_was_logged_in_is_told_to_be_logged_out(
         ("", "/"),
     ],
 )
-async def test_a_form_sent_after_the_session_ended_leads_back_to_its_page(
+async def test_form_posted_after_session_expiry_returns_to_its_page(
     client: AsyncClient, bus: Bus, came_from: str, leads_to: str
 ) -> None:
     del bus
@@ -66,7 +66,7 @@ async def test_a_form_sent_after_the_session_ended_leads_back_to_its_page(
         ("POST", "navigate", None),
     ],
 )
-async def test_a_practice_that_is_over_leads_only_a_followed_link_to_the_real_portal(
+async def test_ended_practice_redirects_only_navigation_to_the_real_portal(
     app: FastAPI, client: AsyncClient, method: str, mode: str, leads_to: str | None
 ) -> None:
     training = VESTVIK.model_copy(update={"training": True})
@@ -77,7 +77,7 @@ async def test_a_practice_that_is_over_leads_only_a_followed_link_to_the_real_po
     assert answer.status_code == (303 if leads_to else 401)
 
 
-async def test_a_proof_opened_in_another_browser_asks_for_no_number(client: AsyncClient) -> None:
+async def test_verification_link_in_another_browser_asks_for_no_number(client: AsyncClient) -> None:
     address = "/logg-inn/mobil?bevis=abc"
     page = (await client.get(address)).text
     assert "Åpne lenken der du logget inn" in page
@@ -89,7 +89,7 @@ async def test_a_proof_opened_in_another_browser_asks_for_no_number(client: Asyn
 @pytest.mark.parametrize(
     "failure", [CallTimedOut("identity"), RemoteRefusal("AlreadyDone", "conflict")]
 )
-async def test_a_login_whose_answer_is_lost_goes_on_to_the_code(
+async def test_login_with_a_lost_reply_continues_to_the_code_step(
     client: AsyncClient, bus: Bus, failure: Exception
 ) -> None:
     bus.answer(BeginLogin, failure)

@@ -15,7 +15,7 @@ PATH = "/min-side/sikkerhet/koder"
 
 
 @pytest.mark.parametrize(("refused", "status"), [("AlreadyDone", 303), ("KeyReused", 409)])
-async def test_codes_that_were_shown_before(
+async def test_reloading_the_page_does_not_show_the_codes_again(
     client: AsyncClient, bus: Bus, refused: str, status: int
 ) -> None:
     bus.open_session("kari", KARI)

@@ -1,4 +1,4 @@
-"""What one asked for happens after the step-up, and a valid code can always be typed."""
+"""Step-up authentication resumes the original request and always offers the code field."""
 
 from __future__ import annotations
 
@@ -34,14 +34,14 @@ INVITED: dict[str, Any] = {
 
 
 def fields(page: str, action: str) -> list[tuple[str, str]]:
-    """The hidden fields of the last form that is sent there."""
+    """Return the hidden fields of the last form with this action."""
     form = page.rpartition(f'action="{action}"')[2].partition("</form>")[0]
     found = re.findall(r'type="hidden" name="([^"]*)" value="([^"]*)"', form)
     return [(name, html.unescape(value)) for name, value in found]
 
 
 def posted(page: str) -> dict[str, list[str]]:
-    """What the step-up's own form sends, without what one types."""
+    """Return the step-up form's hidden values, grouped by name."""
     sent: dict[str, list[str]] = {}
     for name, value in fields(page, STEP_UP):
         sent.setdefault(name, []).append(value)
@@ -50,7 +50,7 @@ def posted(page: str) -> dict[str, list[str]]:
 
 @pytest.fixture
 def kari(bus: Bus) -> dict[str, str]:
-    """Her last proof is an hour old."""
+    """Open a session for Kari, who last authenticated an hour ago."""
     bus.open_session("kari", KARI)
     ways_in = FactorsView(
         methods=["sms"],
@@ -75,7 +75,7 @@ async def test_a_sensitive_form_is_not_shown_before_the_step_up(
     assert (shown.status_code, shown.headers["location"]) == (303, f"{STEP_UP}?til={form}")
 
 
-async def test_what_one_asked_for_is_sent_on_after_the_step_up(
+async def test_original_request_is_resubmitted_after_the_step_up(
     client: AsyncClient, bus: Bus, kari: dict[str, str]
 ) -> None:
     asked = await client.post("/brukere/inviter", data={**INVITED, "key": "k1"}, headers=kari)
@@ -95,7 +95,7 @@ async def test_what_one_asked_for_is_sent_on_after_the_step_up(
     assert [value for name, value in again if name == "roles"] == INVITED["roles"]
 
 
-async def test_a_password_is_written_into_no_page(
+async def test_password_is_never_written_into_a_page(
     client: AsyncClient, kari: dict[str, str]
 ) -> None:
     sent = {**INVITED, "password": "Hemmelig passord"}
@@ -103,7 +103,7 @@ async def test_a_password_is_written_into_no_page(
     assert (asked.status_code, asked.headers["location"].split("?")[0]) == (303, STEP_UP)
 
 
-async def test_a_code_can_still_be_typed_when_another_is_refused(
+async def test_code_field_remains_when_a_resend_is_refused(
     client: AsyncClient, bus: Bus, kari: dict[str, str]
 ) -> None:
     bus.answer(SendStepUpCode, RemoteRefusal("TooManySends", "too_many", retry_after=40))

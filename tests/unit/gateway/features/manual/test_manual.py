@@ -1,4 +1,4 @@
-"""The manual: a question leads to its answer, and each screen to what explains it."""
+"""The user manual: search, links and context-sensitive help."""
 
 from __future__ import annotations
 
@@ -76,11 +76,11 @@ ASKED: dict[tuple[Portal, Language], dict[str, str]] = {
         "hvem har lest dokumentet": "sporing",
     },
 }
-"""What people type, and the place that must come first."""
+"""Search queries and the section that must rank first for each."""
 
 
 def address(hit: Hit) -> str:
-    """As `chapter#heading`."""
+    """Return the hit as `chapter#heading`."""
     return f"{hit.chapter.slug}#{hit.place.anchor}".rstrip("#")
 
 
@@ -90,7 +90,7 @@ def chapters(portal: Portal) -> Iterator[Chapter]:
 
 
 def places(portal: Portal) -> set[str]:
-    """Every chapter and heading of a portal's manual."""
+    """Return every chapter and heading of a portal's manual."""
     return {
         f"{chapter.slug}#{place.anchor}".rstrip("#")
         for chapter in shipped_manual(portal, "nb").chapters.values()
@@ -99,9 +99,7 @@ def places(portal: Portal) -> set[str]:
 
 
 @pytest.mark.parametrize(("portal", "language"), ASKED)
-def test_a_question_in_ones_own_words_finds_its_answer_first(
-    portal: Portal, language: Language
-) -> None:
+def test_natural_question_ranks_its_answer_first(portal: Portal, language: Language) -> None:
     manual = shipped_manual(portal, language)
     found = {
         asked: [address(hit) for hit in manual.search(asked)] for asked in ASKED[portal, language]
@@ -115,12 +113,12 @@ def test_a_question_in_ones_own_words_finds_its_answer_first(
 
 
 @pytest.mark.parametrize("asked", ["", "hvordan", "parkeringskort", "???", "x" * 200])
-def test_what_the_manual_does_not_tell_of_finds_nothing(asked: str) -> None:
+def test_unrelated_query_finds_nothing(asked: str) -> None:
     assert shipped_manual("contractor", "nb").search(asked) == []
 
 
 @pytest.mark.parametrize("portal", PORTALS)
-def test_every_screen_leads_to_its_own_place(portal: Portal) -> None:
+def test_every_screen_links_to_an_existing_help_section(portal: Portal) -> None:
     known = places(portal)
     screens = served(portal) - NOT_PAGES.keys() - EXPLAIN_THEMSELVES
     assert len(screens) > 50
@@ -128,7 +126,7 @@ def test_every_screen_leads_to_its_own_place(portal: Portal) -> None:
     assert {route: place for route, place in lost.items() if place not in known} == {}
 
 
-def test_a_form_is_explained_where_its_page_is() -> None:
+def test_form_route_uses_the_help_section_of_its_page() -> None:
     assert (
         section_for_route("contractor", "/saker/{case_id}/bestill") == "bestille#slik-bestiller-du"
     )
@@ -139,7 +137,7 @@ def test_a_form_is_explained_where_its_page_is() -> None:
 
 
 @pytest.mark.parametrize("portal", PORTALS)
-def test_its_links_lead_somewhere(portal: Portal) -> None:
+def test_manual_has_no_broken_links(portal: Portal) -> None:
     routes = [re.compile(re.sub(r"\{\w+\}", "[^/]+", route)) for route in served(portal)]
     known = {f"/hjelp/{place}" for place in places(portal)}
     broken = {
@@ -155,7 +153,7 @@ def test_its_links_lead_somewhere(portal: Portal) -> None:
     assert broken == set()
 
 
-def test_headings_have_one_address_in_all_languages() -> None:
+def test_heading_anchors_are_the_same_in_all_languages() -> None:
     for portal in PORTALS:
         for slug, chapter in shipped_manual(portal, "nb").chapters.items():
             for language in LANGUAGES:
@@ -163,7 +161,7 @@ def test_headings_have_one_address_in_all_languages() -> None:
                 assert [*other.anchors.values()] == [*chapter.anchors.values()], (slug, language)
 
 
-def test_its_pictures_exist_are_used_and_are_small() -> None:
+def test_pictures_exist_are_used_and_are_small() -> None:
     files = {file.stem: file.stat().st_size for file in (FOLDER / "pictures").glob("*")}
     shown = {name for portal in PORTALS for each in chapters(portal) for name in each.pictures}
     assert shown == files.keys()
@@ -171,7 +169,7 @@ def test_its_pictures_exist_are_used_and_are_small() -> None:
 
 
 @pytest.mark.anyio
-async def test_it_is_read_searched_and_reached_from_a_page(client: AsyncClient) -> None:
+async def test_manual_can_be_read_searched_and_reached_from_a_page(client: AsyncClient) -> None:
     page = (await client.get("/katalog", headers={"Accept-Language": "en"})).text
     place = "/hjelp/sende-inn#finn-riktig-skjema"
     assert f'<a href="{place}">' in page
@@ -189,7 +187,7 @@ async def test_it_is_read_searched_and_reached_from_a_page(client: AsyncClient) 
     assert (await client.get("/api/v1/manual/saksbehandling")).status_code == 404, "staff's"
 
 
-def test_what_concerns_the_readers_own_work_stands_first() -> None:
+def test_parts_for_the_users_roles_come_first() -> None:
     manual = shipped_manual("operator", "nb")
     roles = frozenset({"editor"})
     with_roles = [part for part in manual.parts_for(roles) if part.roles]

@@ -1,4 +1,4 @@
-"""A utility's own words in the manual: read at once, compared with the portal's, and asked for."""
+"""A utility's own manual chapters: editing, comparison with the defaults, and questions."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ RAVN = by_cookie("ravn")
 
 
 def own(slug: str, title: str, text: str, **more: Any) -> ManualChapter:
-    """Written by the editor."""
+    """Build a chapter written by the utility's editor."""
     facts: dict[str, Any] = {
         "version": 3,
         "portal": "contractor",
@@ -62,9 +62,7 @@ def _known(bus: Bus) -> None:
     bus.answer(ListManualVersions, ManualVersions(items=[]))
 
 
-async def test_what_an_editor_writes_is_read_and_found_at_once_and_stays(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_edited_chapter_is_shown_searchable_and_cached(client: AsyncClient, bus: Bus) -> None:
     found = (await client.get("/hjelp?q=hva koster festeavgift")).text
     assert "Vi fant ikke noe" in found
     assert [each.request.words for each in bus.of(NoteManualQuestion)] == ["hva koster festeavgift"]
@@ -87,7 +85,7 @@ async def test_what_an_editor_writes_is_read_and_found_at_once_and_stays(
     assert (await client.get("/hjelp/sende-inn")).status_code == 200
 
 
-async def test_an_editor_sees_what_is_asked_and_what_has_changed(
+async def test_editor_sees_questions_and_changed_chapters(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     asked = ManualQuestion(
@@ -111,7 +109,7 @@ async def test_an_editor_sees_what_is_asked_and_what_has_changed(
     assert 'value="akutt hendelse, alarm' in shipped
 
 
-async def test_an_answer_is_a_page_that_the_question_finds(
+async def test_answering_a_question_creates_a_searchable_chapter(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     address = "/hjelpesider/ny?portal=contractor&sporsmal=hva koster det"
@@ -140,7 +138,7 @@ async def test_an_answer_is_a_page_that_the_question_finds(
     assert bus.of(WriteManualChapter)[-1].request.slug == "nedetid-2", "the portal's own stays"
 
 
-async def test_it_is_printed_once_for_each_text_with_what_concerns_the_reader(
+async def test_pdf_is_cached_by_content_and_filtered_by_role(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(PrintManual, PrintedManual(pdf=base64.b64encode(b"%PDF").decode()))

@@ -1,4 +1,4 @@
-"""The news feed speaks the reader's language."""
+"""The news RSS feed: language and escaping."""
 
 from __future__ import annotations
 

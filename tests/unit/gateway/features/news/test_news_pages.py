@@ -1,4 +1,4 @@
-"""The pages of news and of what one is told: each can be made, and says what the services say."""
+"""Rendering of the news, notification preference and message preview pages."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ async def test_a_preview_is_what_readers_will_see_in_each_language(
         assert (await staff_client.get(path, headers=RAVN)).status_code == 200
 
 
-async def test_what_another_editor_saved_meanwhile_stays_where_one_has_changed_nothing(
+async def test_edit_conflict_merges_the_other_editors_changes(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     saved = {"lead": {"nb": "Fra 1. mars"}, "version": "2"}
@@ -81,7 +81,7 @@ async def test_what_another_editor_saved_meanwhile_stays_where_one_has_changed_n
     assert 'name="seen" value="2"' in refused.text
 
 
-async def test_the_number_of_receivers_is_said_before_a_post_is_published(
+async def test_recipient_count_is_shown_before_publishing(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     draft = post().model_copy(update={"published_at": None})
@@ -112,7 +112,9 @@ async def test_the_number_of_receivers_is_said_before_a_post_is_published(
     assert (asked.professions, asked.published_at.hour) == (["rorlegger"], 8)
 
 
-async def test_news_by_mail_is_begun_and_ended_with_a_button(client: AsyncClient, bus: Bus) -> None:
+async def test_subscribing_and_unsubscribing_need_a_button_press(
+    client: AsyncClient, bus: Bus
+) -> None:
     for request in (AskForNews, ConfirmNews, EndNews):
         bus.answer(request, Nothing())
     assert 'action="/nyheter/abonner"' in (await client.get("/nyheter")).text
@@ -128,7 +130,7 @@ async def test_news_by_mail_is_begun_and_ended_with_a_button(client: AsyncClient
         assert (pressed.status_code, len(bus.of(done))) == (200, 1)
 
 
-async def test_one_chooses_how_one_is_told_and_reads_what_comes_anyway(
+async def test_preferences_page_saves_choices_and_lists_mandatory_messages(
     client: AsyncClient, bus: Bus
 ) -> None:
     own = Preferences(
@@ -155,9 +157,7 @@ async def test_one_chooses_how_one_is_told_and_reads_what_comes_anyway(
     assert [each.request.muted for each in bus.of(MuteCase)] == [False]
 
 
-async def test_staff_look_at_a_message_with_what_it_costs(
-    staff_client: AsyncClient, bus: Bus
-) -> None:
+async def test_message_preview_shows_its_cost(staff_client: AsyncClient, bus: Bus) -> None:
     bus.answer(ListMessages, MessageKeys(items=["case_received"]))
     text = PreviewedText(language="nb", channel="sms", body="Hei", parts=2, cost_ore=158)
     shown = MessagePreview(key="case_received", can_wait=False, texts=[text])

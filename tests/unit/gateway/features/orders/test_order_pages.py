@@ -1,4 +1,4 @@
-"""Pages of orders: the zone's week, another time for a firm's order, and the way on from a case."""
+"""Order pages: the zone's week view, rescheduling, and ordering from a case."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ TAPPING = order_kinds()["tapping"].label
 
 
 def order(number: str = "B-1", day: date = MONDAY, **own: Any) -> OrderView:
-    """A shut-off from eight to ten."""
+    """Build a shut-off order from 08:00 to 10:00."""
     facts: dict[str, Any] = {
         "order_id": number,
         "number": number,
@@ -75,7 +75,7 @@ def order(number: str = "B-1", day: date = MONDAY, **own: Any) -> OrderView:
 
 
 async def week_of(client: AsyncClient, bus: Bus, *orders: OrderView) -> dict[str, list[str]]:
-    """The numbers of the orders in each row of the zone's week, by what the row is called."""
+    """Return the order numbers in the zone's week view, by row label."""
     crews = [Crew(code="1", name="Lag 1", zone=zone) for zone in ("nord", "sor")]
     bus.open_session("zone", SIGRID, "operator")
     bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=crews))
@@ -90,7 +90,7 @@ async def week_of(client: AsyncClient, bus: Bus, *orders: OrderView) -> dict[str
     }
 
 
-async def test_each_order_stands_once_with_its_own_crew(
+async def test_each_order_is_listed_once_under_its_crew(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     orders = (
@@ -108,7 +108,7 @@ async def test_each_order_stands_once_with_its_own_crew(
 
 
 @pytest.mark.parametrize("day", ["9999-12-31", "0001-01-01"])
-async def test_a_week_outside_our_time_is_refused(
+async def test_week_outside_the_supported_range_is_refused(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus, day: str
 ) -> None:
     bus.open_session("kari", KARI)
@@ -119,7 +119,7 @@ async def test_a_week_outside_our_time_is_refused(
 
 
 def offered(*free: bool) -> OrderDays:
-    """A day with windows that are free or taken."""
+    """Build a day whose time windows are free or taken as given."""
     windows = [
         FreeWindow(from_=time(8 + 2 * at), to=time(10 + 2 * at), free=each)
         for at, each in enumerate(free)
@@ -128,10 +128,10 @@ def offered(*free: bool) -> OrderDays:
     return OrderDays(items=[day], earliest=SATURDAY)
 
 
-async def test_what_was_not_asked_in_a_hurry_is_asked_before_another_time(
+async def test_rescheduling_an_urgent_order_asks_for_the_skipped_details(
     client: AsyncClient, bus: Bus
 ) -> None:
-    """Nobody knew who loses their water when the duty centre sent the crew."""
+    """The affected customers were unknown when the duty centre dispatched the crew."""
     change = ActionView(name="change", enabled=True)
     hurried = order(urgent=True, status="postponed", window=None, actions=[change])
     bus.open_session("kari", KARI)
@@ -149,7 +149,7 @@ async def test_what_was_not_asked_in_a_hurry_is_asked_before_another_time(
     assert sent.request.details.affected.who == "Storgata 1 til 9"
 
 
-async def test_whoever_came_too_late_for_a_window_finds_the_next_one_chosen(
+async def test_next_window_is_preselected_when_the_chosen_one_is_taken(
     client: AsyncClient, bus: Bus
 ) -> None:
     show_case(bus, order_kinds=["inspection"])
@@ -171,7 +171,7 @@ async def test_whoever_came_too_late_for_a_window_finds_the_next_one_chosen(
         assert 'name="window_on"' not in form.text
 
 
-async def test_water_is_ordered_off_and_on_again_in_one_form(client: AsyncClient, bus: Bus) -> None:
+async def test_shut_off_and_turn_on_are_ordered_in_one_form(client: AsyncClient, bus: Bus) -> None:
     show_case(bus, order_kinds=["shut_off", "turn_on"])
     bus.open_session("kari", KARI)
     bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=[]))
@@ -191,8 +191,10 @@ async def test_water_is_ordered_off_and_on_again_in_one_form(client: AsyncClient
     assert chosen == said["window"], "its own time was free"
 
 
-async def test_work_begins_though_nothing_can_be_ordered(client: AsyncClient, bus: Bus) -> None:
-    """In a freeze of orders, and for a field worker, who orders nothing."""
+async def test_start_can_be_reported_when_ordering_is_disabled(
+    client: AsyncClient, bus: Bus
+) -> None:
+    """This applies during an order freeze, and to field workers, who cannot order."""
     order_work = ActionView(name="order_work", enabled=False, reason="role_missing")
     start = ActionView(name="report_start", enabled=True)
     approved = {"status": "approved", "waiting_on": "nobody", "order_kinds": ["inspection"]}
@@ -203,7 +205,7 @@ async def test_work_begins_though_nothing_can_be_ordered(client: AsyncClient, bu
     assert "Bestill arbeid" not in page
 
 
-async def test_water_that_stays_off_is_asked_about_and_heads_the_list(
+async def test_shut_off_without_a_turn_on_is_flagged_and_listed_first(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     zone = SIGRID.model_copy(update={"roles": frozenset({"zone_operator"})})
@@ -232,9 +234,7 @@ async def test_water_that_stays_off_is_asked_about_and_heads_the_list(
     assert week.count("Sted soon") == 1
 
 
-async def test_a_firm_is_asked_who_turns_the_water_on_and_may_mean_it(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_cancelling_a_turn_on_needs_confirmation(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     on = order(kind="turn_on", actions=[ActionView(name="cancel", enabled=True)])
     bus.answer(GetOrder, on)
@@ -250,7 +250,7 @@ async def test_a_firm_is_asked_who_turns_the_water_on_and_may_mean_it(
     assert [each.request.sure for each in bus.of(CancelOrder)] == [False, True]
 
 
-async def test_firm_and_crew_see_that_others_were_told_of_another_time(
+async def test_firm_and_crew_see_that_others_were_notified_of_the_old_time(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -265,9 +265,7 @@ async def test_firm_and_crew_see_that_others_were_told_of_another_time(
     assert '<a href="/saker/case-1/kart">Sted B-1</a>' in for_crew
 
 
-async def test_who_reports_the_work_done_is_asked_about_orders_that_were_for_it(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_completion_report_asks_about_open_orders(client: AsyncClient, bus: Bus) -> None:
     bus.open_session("kari", KARI)
     done = ActionView(name="deliver_completion", enabled=True)
     approved = {"status": "approved", "waiting_on": "nobody", "actions": [done]}
@@ -281,7 +279,7 @@ async def test_who_reports_the_work_done_is_asked_about_orders_that_were_for_it(
     assert [each.request.orders for each in bus.of(DeliverCompletion)] == ["cancel"]
 
 
-async def test_a_trench_that_was_not_in_order_stays_open_and_what_was_mended_is_asked_for(
+async def test_failed_trench_inspection_requires_a_report_of_the_fix(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -297,7 +295,7 @@ async def test_a_trench_that_was_not_in_order_stays_open_and_what_was_mended_is_
     assert 'id="f-built-wrong"' in page, "beside its own question, and not that of an appeal"
 
 
-async def test_whoever_meets_the_crew_is_rung_by_a_tap(staff_client: AsyncClient, bus: Bus) -> None:
+async def test_on_site_phone_number_is_a_tel_link(staff_client: AsyncClient, bus: Bus) -> None:
     bus.open_session("sone", SIGRID, "operator")
     bus.answer(GetOrder, order(details={"on_site": "Ola <Rør>, 999 99 999"}))
     bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=[]))
@@ -305,7 +303,7 @@ async def test_whoever_meets_the_crew_is_rung_by_a_tap(staff_client: AsyncClient
     assert 'Ola &lt;Rør&gt;, <a href="tel:99999999">999 99 999</a>' in page
 
 
-async def test_how_an_inspection_went_stands_on_the_order_and_the_case(
+async def test_inspection_result_is_shown_on_the_order_and_the_case(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)

@@ -1,4 +1,4 @@
-"""The duty officer names the firm that rings, and chooses when several are called so."""
+"""Urgent orders: the duty officer identifies the calling firm by name or number."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def hit(orgnr: str, name: str, *, approved: bool = True) -> FirmHit:
 
 @pytest.fixture
 async def send(staff_client: AsyncClient, bus: Bus) -> Any:
-    """Posts the form with what was said of the firm."""
+    """Provide a function that posts the form with the given firm fields."""
     duty = SIGRID.model_copy(update={"roles": frozenset({"duty_officer"})})
     bus.open_session("vigdis", duty, "operator")
     bus.answer(GetOrderRules, OrderRules(kinds=[], closed=[], crews=[]))
@@ -48,7 +48,7 @@ async def send(staff_client: AsyncClient, bus: Bus) -> Any:
     return post
 
 
-async def test_a_name_that_several_have_is_chosen_from_a_list(send: Any, bus: Bus) -> None:
+async def test_ambiguous_firm_name_offers_a_list(send: Any, bus: Bus) -> None:
     firms = [hit("311153056", "Fjordby Rør AS"), hit("314007913", "Fjordby Rørservice AS")]
     waiting = hit("312124718", "Fjordby Graving AS", approved=False)
     bus.answer(FindFirms, FirmHits(items=[*firms, waiting]))
@@ -62,7 +62,7 @@ async def test_a_name_that_several_have_is_chosen_from_a_list(send: Any, bus: Bu
     assert sent.request.orgnr == "314007913"
 
 
-async def test_a_name_only_one_has_or_a_number_is_enough(send: Any, bus: Bus) -> None:
+async def test_unique_firm_name_or_number_is_enough(send: Any, bus: Bus) -> None:
     bus.answer(FindFirms, FirmHits(items=[hit("311153056", "Fjordby Rør AS")]))
     await send(orgnr="fjordby rør")
     await send(orgnr="314 007 913")
@@ -72,13 +72,13 @@ async def test_a_name_only_one_has_or_a_number_is_enough(send: Any, bus: Bus) ->
     ]
 
 
-async def test_a_name_nobody_has_is_said_to_be_unknown(send: Any, bus: Bus) -> None:
+async def test_unknown_firm_name_is_reported(send: Any, bus: Bus) -> None:
     bus.answer(FindFirms, FirmHits(items=[]))
     assert "Vi har ikke et godkjent foretak" in await send(orgnr="ukjent")
     assert bus.of(RegisterUrgentOrder) == []
 
 
-async def test_a_crew_goes_though_the_firm_is_not_approved(send: Any, bus: Bus) -> None:
+async def test_crew_can_be_dispatched_for_an_unapproved_firm(send: Any, bus: Bus) -> None:
     bus.answer(RegisterUrgentOrder, not_approved())
     page = await send(orgnr="312124718")
     assert 'formaction="/bestillinger/haster/uten-foretak"' in page
@@ -97,12 +97,12 @@ async def test_a_crew_goes_though_the_firm_is_not_approved(send: Any, bus: Bus) 
 
 
 def not_approved() -> RemoteRefusal:
-    """As cases refuses it."""
+    """Build the cases service's error for an unapproved firm."""
     errors = [FieldError(field="orgnr", code="no_approved_firm")]
     return RemoteRefusal("InvalidRequest", "invalid", errors=errors)
 
 
-async def test_a_choice_left_over_from_another_name_does_not_count(send: Any, bus: Bus) -> None:
+async def test_choice_from_an_earlier_search_is_ignored(send: Any, bus: Bus) -> None:
     bus.answer(FindFirms, FirmHits(items=[hit("311153056", "Fjordby Rør AS")]))
     await send(orgnr="fjordby rør", chosen="314007913")
     [sent] = bus.of(RegisterUrgentOrder)

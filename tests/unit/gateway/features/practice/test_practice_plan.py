@@ -1,4 +1,4 @@
-"""What a new practice begins with."""
+"""Seed data of a new practice utility."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.chassis import clock
 NUMBER = re.compile(r"\+47\d{8}|\b\d\d(?: \d\d){3}\b")
 
 
-def test_nobody_has_any_of_its_telephone_numbers() -> None:
+def test_seed_phone_numbers_are_not_real() -> None:
     order = MOVES["order"].request(CaseView.model_construct(case_id="case-1"))
     numbers = NUMBER.findall(f"{plan()!r} {order!r}")
     assert len(numbers) == 3
@@ -26,7 +26,7 @@ def test_nobody_has_any_of_its_telephone_numbers() -> None:
     assert theirs == []
 
 
-def test_its_days_are_counted_from_today(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_seed_dates_are_relative_to_today(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clock, "today", lambda: date(2026, 3, 10))
     answers = [plan().values_of(case) for case in plan().cases]
     assert "2026-03-24" in [each.get("planned_start") for each in answers]

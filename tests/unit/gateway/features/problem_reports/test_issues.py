@@ -1,4 +1,4 @@
-"""How the portal is doing, and what is told of a fault: without a login, and with services away."""
+"""The status page and problem reports, without login and while services are down."""
 
 from __future__ import annotations
 
@@ -31,9 +31,7 @@ def progress() -> IssueProgress:
     )
 
 
-async def test_the_status_says_what_works_with_every_service_away(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_status_page_works_while_all_services_are_down(client: AsyncClient, bus: Bus) -> None:
     def working(tasks: list[dict[str, object]]) -> list[object]:
         return [each["name"] for each in tasks if each["works"]]
 
@@ -50,9 +48,7 @@ async def test_the_status_says_what_works_with_every_service_away(
     assert "Kartet er tomt" in (await client.get("/meld-feil")).text
 
 
-async def test_a_report_knows_the_page_but_nothing_that_opens_it(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_report_records_the_page_without_its_secrets(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ReportIssue, progress())
     page = (await client.get("/nyheter/avslutt/hemmelig-nokkel")).text
     [link] = re.findall(r'href="(/meld-feil\?[^"]+)"', page)
@@ -71,14 +67,12 @@ async def test_a_report_knows_the_page_but_nothing_that_opens_it(
     assert re.fullmatch("[0-9a-f]{32}", asked.seen.request_id)
 
 
-async def test_a_fault_can_be_reported_from_an_address_that_was_cut_off(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_report_form_opens_from_a_truncated_url(client: AsyncClient, bus: Bus) -> None:
     for damaged in ("spor=3f9a%E2%80%A6", f"side=/{'x' * 400}"):
         assert (await client.get(f"/meld-feil?{damaged}")).status_code == 200
 
 
-async def test_a_picture_follows_from_whoever_has_the_reports_address(
+async def test_adding_a_picture_requires_the_reports_secret_url(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -96,7 +90,7 @@ async def test_a_picture_follows_from_whoever_has_the_reports_address(
     assert (await client.get(OWN_PAGE)).status_code == 404
 
 
-async def test_what_is_new_is_marked_for_thirty_days_or_until_it_is_read(
+async def test_release_is_marked_new_for_30_days_or_until_read(
     client: AsyncClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     newest, came = releases()[0].title.nb, releases()[0].day

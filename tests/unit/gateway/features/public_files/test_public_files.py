@@ -1,4 +1,4 @@
-"""A picture is stored when its words are right, and stands on its page for everybody."""
+"""Public files: validated before they are stored, then shown on their page."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ WORDS = {"alt.nb": "To rør", "caption.nb": "Grøfta", "credit": "Ravn"}
 
 
 def file(kind: PublicFileKind, state: str = "accepted") -> PublicFile:
-    """Of the post about the seminar."""
+    """Build a file attached to the seminar article."""
     return PublicFile(
         document_id=f"{kind}-{state}",
         shown_on="news:fagdag",
@@ -41,7 +41,7 @@ def file(kind: PublicFileKind, state: str = "accepted") -> PublicFile:
 
 
 def post(*files: PublicFile) -> NewsView:
-    """A published one."""
+    """Build a published news article."""
     words, at = {"nb": "Fagdag"}, clock.now()
     return NewsView(
         slug="fagdag",
@@ -55,7 +55,7 @@ def post(*files: PublicFile) -> NewsView:
     )
 
 
-async def test_nothing_is_stored_before_the_words_are_right(
+async def test_nothing_is_stored_until_the_form_is_valid(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("ravn", EDITOR, "operator")
@@ -87,7 +87,7 @@ async def test_nothing_is_stored_before_the_words_are_right(
     assert (asked.shown_on, asked.document_id, asked.alt.nb) == ("news:fagdag", "d", "To rør")
 
 
-async def test_readers_and_editors_see_the_files_of_a_post(
+async def test_readers_and_editors_see_the_files_of_an_article(
     client: AsyncClient, staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("ravn", EDITOR, "operator")

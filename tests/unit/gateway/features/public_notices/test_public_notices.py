@@ -1,4 +1,4 @@
-"""The public reads what holds on the front page, on a page of its own and in its feed reader."""
+"""Public notices on the front page, on their own page and in the RSS feed."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ AT = datetime(2026, 3, 2, 8, 0, tzinfo=UTC)
 
 
 def notice(notice_id: str, title: str, *, correction: bool = False) -> PublicNoticeView:
-    """One that notify tells of."""
+    """Build a public notice as notify returns it."""
     return PublicNoticeView(
         notice_id=notice_id,
         matter="1",
@@ -37,7 +37,7 @@ def notice(notice_id: str, title: str, *, correction: bool = False) -> PublicNot
     )
 
 
-async def test_a_feed_reader_gets_all_that_is_said_in_its_language(
+async def test_feed_has_the_full_notice_in_the_requested_language(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(ListPublicNotices, PublicNotices(items=[notice("1", "Kok vannet")]))
@@ -50,7 +50,7 @@ async def test_a_feed_reader_gets_all_that_is_said_in_its_language(
     assert item.findtext("guid") == "http://localhost:8000/driftsmeldinger/1"
 
 
-async def test_the_front_page_shows_what_holds_and_stands_without_it(
+async def test_front_page_shows_active_notices_and_renders_without_them(
     client: AsyncClient, bus: Bus
 ) -> None:
     assert "driftsmeldinger/1" not in (await client.get("/")).text
@@ -62,7 +62,7 @@ async def test_the_front_page_shows_what_holds_and_stands_without_it(
     assert {call.request.which for call in bus.of(ListPublicNotices)} == {"holding"}
 
 
-async def test_a_corrected_notice_says_so_under_what_is_right(
+async def test_corrected_notice_is_marked_below_its_correction(
     client: AsyncClient, bus: Bus
 ) -> None:
     matter = [notice("2", "Kok vannet i nord", correction=True), notice("1", "Kok vannet i sør")]

@@ -1,4 +1,4 @@
-"""A seminar in calendar programs and spreadsheets, and its programme as it is pasted."""
+"""Seminars: calendar and CSV export, sign-up changes, and programme parsing."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ CLOSES = datetime(2027, 3, 5, 23, tzinfo=UTC)
 
 
 def slot(number: int, hour: int) -> SlotView:
-    """Three hours on 9 March."""
+    """Build a three-hour slot on 9 March."""
     return SlotView(
         number=number,
         starts_at=datetime(2027, 3, 9, hour, tzinfo=UTC),
@@ -63,9 +63,7 @@ SEMINAR = SeminarView(
 )
 
 
-async def test_a_calendar_program_hears_that_a_slot_is_called_off(
-    client: AsyncClient, bus: Bus
-) -> None:
+async def test_calendar_marks_a_cancelled_slot(client: AsyncClient, bus: Bus) -> None:
     bus.answer(GetSeminar, SEMINAR)
     answer = await client.get("/api/v1/seminars/fagdag/calendar.ics?slot=2")
     (event,) = read_calendar(answer.content)["events"]
@@ -79,7 +77,7 @@ async def test_a_calendar_program_hears_that_a_slot_is_called_off(
     assert event["description"] == "08:00 Velkommen; kaffe, te"
 
 
-async def test_a_firm_that_changes_its_sign_up_reads_that_it_keeps_its_place(
+async def test_changing_a_sign_up_says_that_the_seats_are_retained(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
@@ -99,7 +97,7 @@ async def test_a_firm_that_changes_its_sign_up_reads_that_it_keeps_its_place(
     assert no_slot.status_code == 404
 
 
-def test_a_firm_on_the_list_runs_nothing_in_a_spreadsheet() -> None:
+def test_sign_up_export_escapes_formulas() -> None:
     row = SignUpRow(
         slot=1,
         headcount=2,
@@ -120,7 +118,7 @@ def test_a_firm_on_the_list_runs_nothing_in_a_spreadsheet() -> None:
     assert line == "1;Rør AS;311153056;2;;;Ada, Liv;;'=1+1;Ada;ada@ror.example;90 00 00 01"
 
 
-def test_a_programme_is_pasted_as_it_stands_in_a_letter_or_a_spreadsheet() -> None:
+def test_programme_is_parsed_from_pasted_text_or_cells() -> None:
     pasted = "8.30; Velkommen; Kari Vann\n\n09:15\tPause"
     items = [ProgrammeItem.model_validate(item) for item in read_programme(pasted)]
     assert [(item.at, item.title, item.speaker) for item in items] == [
@@ -130,7 +128,7 @@ def test_a_programme_is_pasted_as_it_stands_in_a_letter_or_a_spreadsheet() -> No
     assert write_programme(items) == "08:30; Velkommen; Kari Vann\n09:15; Pause"
 
 
-def test_a_last_day_after_the_seminar_is_said_along_with_all_else_that_is_wrong() -> None:
+def test_deadline_after_the_seminar_is_reported_with_other_errors() -> None:
     with pytest.raises(InvalidRequest) as refused:
         validate(WriteSeminar, {"day": "2027-03-09", "answer_by": "2027-03-10"})
     codes = {each.field: each.code for each in refused.value.errors}

@@ -9,11 +9,11 @@ editor:
   numbers: Numbered list
   link: Link
   address: Address
-  set_link: Insert the link
+  set_link: Insert link
   picture: Picture
-  which_picture: Choose the picture to put into the text.
+  which_picture: Choose a picture to insert.
   no_pictures: Add pictures under “Pictures and attachments” first.
   freeze: Downtime
-  freeze_stands: The planned downtime stands here, always up to date.
+  freeze_stands: Planned downtime is shown here and updated automatically.
   undo: Undo
   redo: Redo

@@ -2,19 +2,19 @@ portal:
   contractor: Contractor portal
   operator: Operator portal
 frame:
-  browser: The browser
-  too_old: Your browser is too old for the portal, so some things may look wrong or not work. Use a new version of Chrome, Edge, Firefox or Safari.
-  skip: Skip to the content
+  browser: Browser
+  too_old: Your browser is out of date, so parts of the portal may not look or work as they should. Use a recent version of Chrome, Edge, Firefox or Safari.
+  skip: Skip to main content
   menu: Menu
   main_menu: Main menu
   about: About the portal
   back: Back
   language: Language
-  newer: A new version of the portal is ready. What you have written in a draft is saved.
+  newer: A new version of the portal is available. Your draft has been saved.
   reload: Reload
 contact:
   title: Contact us
-  none: The contact points are not available right now.
+  none: Contact details are not available right now.
   purpose:
     portal_help: Help with the portal
     case_help: Questions about a case
@@ -23,10 +23,10 @@ contact:
     invoice: Invoices and fees
     project: The project
 idle:
-  warning: You will be logged out in less than a minute, because nobody has used the page.
+  warning: You will be logged out in less than a minute due to inactivity.
   go_on: Continue
 list:
-  searched_for: "No case matches what you typed. These match “{found}”."
+  searched_for: No cases match your search. Showing results for “{found}”.
   found_in: "From the form:"
   search_all: "Search all cases"
   search: Search
@@ -43,20 +43,20 @@ form:
   optional: (optional)
   characters_left: 'Characters left: {number}'
   characters_over: 'Characters over the limit: {number}'
-  saved_now: 'Saved now: {text}'
-  empty_now: The field is empty now.
+  saved_now: "Currently saved: {text}"
+  empty_now: The field is now empty.
 error:
   status: Error {status}
   again: Try again
-  front: To the front page
+  front: Go to the home page
   emergency: 'In an emergency, call:'
-  reference: 'State this reference if you contact us: {id}'
+  reference: "Quote this reference if you contact us: {id}"
   advice:
-    '404': The address may be misspelt, or you do not have access to what is here.
-    '403': Log in as somebody with access, or contact us.
-    '413': Choose a smaller file, or split the content.
-    '429': Wait a little and try again.
-    '500': We have been alerted. What you have saved is safe.
-    '503': What you have saved is safe. Wait a few seconds and try again.
-    '504': It is safe to try again. Nothing is sent twice.
+    '404': The address may be incorrect, or you may not have access to this page.
+    '403': Log in with an account that has access, or contact us.
+    '413': Choose a smaller file, or split it into several files.
+    '429': Wait a moment and try again.
+    '500': We have been alerted. Your saved work is safe.
+    '503': Your saved work is safe. Wait a few seconds and try again.
+    '504': It is safe to try again. Nothing will be sent twice.
     other: Go back and try again. Contact us if that does not help.

@@ -1,36 +1,36 @@
 map:
   use_mine: Use my location
-  asking: Finding the location …
+  asking: Finding your location …
   found: Location found, within @ metres.
-  refused: The browser gave no location. Allow it, or press on the map.
+  refused: Your browser did not share your location. Allow location access, or select a point on the map.
   show: Show map
   label: Map
-  press: 'Press on the map to set or move the point. By keyboard: the arrow keys move the map, + and − zoom, and Enter sets the point in the middle of the map.'
+  press: Click or tap the map to set or move the point. With a keyboard, use the arrow keys to move the map, + and − to zoom, and Enter to set the point at the centre.
   moved: The point is set.
-  away: The map cannot be fetched now. Describe the place in words instead.
+  away: The map is not available right now. Describe the location instead.
   nearer: Zoom in
   farther: Zoom out
   credit: Map data
-  coordinates: Write coordinates instead
+  coordinates: Enter coordinates instead
   position: Coordinates
   position_help: Latitude and longitude, for example 60.39130, 5.32210.
-  position_wrong: 'Write the coordinates like this: 60.39130, 5.32210.'
-  choose: The case is red, and other open cases are blue. Press a point to see what it is.
-  not_fetched: The map cannot be fetched now.
-  around: Larger map, and other cases nearby
-  here: The case concerns
+  position_wrong: "Enter the coordinates like this: 60.39130, 5.32210."
+  choose: This case is red, and other open cases are blue. Select a point for details.
+  not_fetched: The map is not available right now.
+  around: Larger map with nearby cases
+  here: Case location
   nearby: Other open cases nearby
   nobody_near: No other open cases within 300 metres.
-  not_placed: Nobody has set a point on the map for the property of this case.
+  not_placed: The property in this case has not been marked on the map.
   draw: Draw on the map
   tool:
     draw: Draw
     move: Move
     cut: Delete
   draw_help:
-    area: 'Draw: press each corner, and the first one again at the end. Move: drag a corner, or an edge to make a new one. Delete: press a corner or an area. The corners also stand in the field, and are what is saved.'
-    line: 'Draw: press each bend, and the last one twice. Move: drag a point, or the line to make a new one. Delete: press a point or a line. The points also stand in the field, and are what is saved.'
-  shape_help: One point a line with latitude and longitude, for example 60.39130, 5.32210. An empty line between two drawings.
+    area: "Draw: select each corner, then the first one again to finish. Move: drag a corner, or drag an edge to add one. Delete: select a corner or an area. The corners are also listed in the field, which is what gets saved."
+    line: "Draw: select each bend, and select the last point twice to finish. Move: drag a point, or drag the line to add one. Delete: select a point or a line. The points are also listed in the field, which is what gets saved."
+  shape_help: Enter one point per line as latitude and longitude, for example 60.39130, 5.32210. Leave a blank line between drawings.
   drawn:
     one: Drawn on the map with {count} point
     other: Drawn on the map with {count} points

@@ -1,3 +1,3 @@
 # What is wrong with a name.
 field:
-  name_link: Write the name without a web address.
+  name_link: Enter the name without a web address.

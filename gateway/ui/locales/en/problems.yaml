@@ -1,13 +1,13 @@
 # What is wrong with a field: `field` always fits, `field_detail` when the rule's limit is known.
 field:
-  other: The value cannot be used.
-  missing: This must be filled in.
-  critical_waits: For critical incidents nobody may have more than 15 minutes to answer.
+  other: This value is not valid.
+  missing: Fill in this field.
+  critical_waits: For critical incidents, the time to respond must be 15 minutes or less.
   no_file: Choose a file.
-  required: This must be filled in.
+  required: Fill in this field.
   unknown_field: There is no such field.
   extra_forbidden: There is no such field.
-  wrong_type: The answer has the wrong form.
+  wrong_type: The answer is in the wrong format.
   too_low: The number is too low.
   too_high: The number is too high.
   too_long: The text is too long.
@@ -15,41 +15,41 @@ field:
   too_many: There are too many.
   too_few: There are too few.
   not_a_choice: Choose one of the options.
-  pattern: This is not written as it should be. See the example at the field.
-  number_invalid: Write a number.
-  number_ambiguous: Do you mean thousands or decimals? Write thousands without a point (1200) and decimals with a comma (1,2).
-  whole_number: Write a whole number.
-  drawing_invalid: 'Write one point a line, like this: 60.39130, 5.32210. A line has at least two points, an area at least three.'
-  date_invalid: Write a valid date.
-  year_out_of_range: The year cannot be right. Write it with four digits, for example 2027.
+  pattern: The format is not valid. See the example next to the field.
+  number_invalid: Enter a number.
+  number_ambiguous: Do you mean thousands or decimals? Enter thousands without a separator (1200) and decimals with a comma (1,2).
+  whole_number: Enter a whole number.
+  drawing_invalid: "Enter one point per line, like this: 60.39130, 5.32210. A line needs at least two points, and an area at least three."
+  date_invalid: Enter a valid date.
+  year_out_of_range: Check the year. Enter it with four digits, for example 2027.
   date_in_the_past: The date must be today or later.
-  ends_too_early: The end must come after the beginning, and lie ahead.
+  ends_too_early: The end must be after the start and in the future.
   over_a_year_ahead: That is more than a year ahead. Check the year.
-  instant_passed: Choose a time ahead, or leave the field empty.
-  answered_meanwhile: A colleague has answered the item. Read the answer, and send again if yours is to take its place.
-  email_invalid: 'Write the address like this: name@firm.no'
-  email_not_ascii: We cannot send e-mail to an address with æ, ø, å or similar letters before the @. Check the address.
-  orgnr_invalid: Write a valid organisation number, nine digits.
-  phone_invalid: Write a valid telephone number.
-  mobile_invalid: Write a Norwegian mobile number, eight digits.
+  instant_passed: Choose a time in the future, or leave the field empty.
+  answered_meanwhile: A colleague has already answered this item. Read their answer, and submit again if you want to replace it.
+  email_invalid: Enter an email address like name@firm.no
+  email_not_ascii: We cannot send email to an address with æ, ø, å or similar letters before the @. Check the address.
+  orgnr_invalid: Enter a valid nine-digit organisation number.
+  phone_invalid: Enter a valid phone number.
+  mobile_invalid: Enter an eight-digit Norwegian mobile number.
   picture_not_shown: Only pictures that belong to the page can be shown. Add the picture under “Pictures and attachments”.
-  differs_from_announced: The content is not what was announced.
+  differs_from_announced: The content does not match what was declared.
   document_rejected: The file was rejected. Remove it, and attach one that can be opened.
   not_taken: '{filename} was not added.'
-  media_type_not_allowed: This type of file cannot be used here. Put the file under another item, or save it as a PDF.
-  place_missing: Say where it is, by address, property or description.
+  media_type_not_allowed: This file type cannot be used here. Add the file under another item, or save it as a PDF.
+  place_missing: Enter the location as an address, property or description.
   string_too_short: The text is too short.
   string_too_long: The text is too long.
-  string_type: Write a text.
-  string_unicode: The text holds characters that cannot be used.
-  string_pattern_mismatch: This is not written as it should be. See the example at the field.
-  int_type: Write a whole number.
-  int_parsing: Write a whole number.
+  string_type: Enter some text.
+  string_unicode: The text contains characters that are not allowed.
+  string_pattern_mismatch: The format is not valid. See the example next to the field.
+  int_type: Enter a whole number.
+  int_parsing: Enter a whole number.
   int_parsing_size: The number is too large.
-  int_from_float: Write a whole number.
-  float_type: Write a number.
-  float_parsing: Write a number.
-  finite_number: Write a number.
+  int_from_float: Enter a whole number.
+  float_type: Enter a number.
+  float_parsing: Enter a number.
+  finite_number: Enter a number.
   bool_type: Answer yes or no.
   bool_parsing: Answer yes or no.
   greater_than: The number is too low.
@@ -62,59 +62,59 @@ field:
   dict_type: An object is required here.
   model_type: An object is required here.
   model_attributes_type: An object is required here.
-  date_type: Write a valid date.
-  date_parsing: Write a valid date. Check the year.
-  date_from_datetime_parsing: Write a valid date.
-  date_from_datetime_inexact: Write a date without a time.
-  time_parsing: 'Write the time like this: 08:00.'
-  time_type: 'Write the time like this: 08:00.'
-  datetime_type: Write a valid point in time.
-  datetime_parsing: Write a valid point in time.
-  datetime_from_date_parsing: Write a valid point in time.
-  timezone_aware: Write the time with its time zone.
+  date_type: Enter a valid date.
+  date_parsing: Enter a valid date. Check the year.
+  date_from_datetime_parsing: Enter a valid date.
+  date_from_datetime_inexact: Enter a date without a time.
+  time_parsing: "Enter the time like this: 08:00."
+  time_type: "Enter the time like this: 08:00."
+  datetime_type: Enter a valid date and time.
+  datetime_parsing: Enter a valid date and time.
+  datetime_from_date_parsing: Enter a valid date and time.
+  timezone_aware: Enter the time with a time zone.
   json_invalid: The content is not valid JSON.
-  none_required: 'You have written conditions. Choose "Approved with conditions", or remove them.'
-  value_error: The value cannot be used.
+  none_required: You have entered conditions. Choose "Approved with conditions", or remove them.
+  value_error: This value is not valid.
   union_tag_invalid: Choose one of the options.
 field_detail:
   document_rejected: 'Remove {filename}. {why}'
-  string_too_short: Write at least {min_length} characters.
-  string_too_long: Write at most {max_length} characters.
-  too_short: Give at least {min_length}.
-  too_long: At most {maximum} characters.
-  too_many: There is room for {maximum} at most. Remove the rest.
+  string_too_short: Enter at least {min_length} characters.
+  string_too_long: Enter no more than {max_length} characters.
+  too_short: Enter at least {min_length}.
+  too_long: Enter no more than {maximum} characters.
+  too_many: You can add up to {maximum}. Remove the rest.
   too_low: The number must be at least {minimum}.
-  too_high: The number can be at most {maximum}.
+  too_high: The number must be {maximum} or less.
   greater_than: The number must be greater than {gt}.
   greater_than_equal: The number must be at least {ge}.
   less_than: The number must be less than {lt}.
-  less_than_equal: The number can be at most {le}.
+  less_than_equal: The number must be {le} or less.
 # Where a field that is often wrong deserves better words: the field, then the code.
 field_of:
   picture:
-    string_too_long: The picture is too large. It can be 100 kB at most.
+    string_too_long: The picture must be 100 kB or smaller.
   email:
-    string_pattern_mismatch: 'Write the address like this: name@firm.no'
+    string_pattern_mismatch: Enter an email address like name@firm.no
   post:
-    string_pattern_mismatch: 'Write the address like this: name@firm.no'
+    string_pattern_mismatch: Enter an email address like name@firm.no
   invoice:
-    string_pattern_mismatch: 'Write the address like this: name@firm.no'
+    string_pattern_mismatch: Enter an email address like name@firm.no
   contact:
-    string_pattern_mismatch: 'Write the address like this: name@firm.no'
+    string_pattern_mismatch: Enter an email address like name@firm.no
   kommunenr:
-    pattern: Write the four digits of the municipality number, for example 0301.
-    string_pattern_mismatch: Write the four digits of the municipality number, for example 0301.
+    pattern: Enter the four-digit municipality number, for example 0301.
+    string_pattern_mismatch: Enter the four-digit municipality number, for example 0301.
   slug:
-    string_pattern_mismatch: Use small letters, digits and hyphens, for example seminar-8-march.
+    string_pattern_mismatch: Use lower-case letters, numbers and hyphens, for example seminar-8-march.
   professions:
     missing: Choose at least one profession.
     too_short: Choose at least one profession.
   blocks:
-    missing: Choose what is closed.
-    too_short: Choose what is closed.
+    missing: Choose what to close.
+    too_short: Choose what to close.
   items:
     text:
-      missing: Write what is missing.
+      missing: Describe what is missing.
 feed:
   title: News
   description: News about the portal for contractors and plumbers
@@ -124,12 +124,12 @@ voice:
     '1': Critical emergency
     '2': High severity
     '3': Emergency
-    '4': Emergency that can wait
+    '4': Non-urgent incident
   unknown: Emergency. See the portal.
-  press: Press 1 to take it, 2 to hear more, or 3 to pass it on.
+  press: Press 1 to acknowledge, 2 to hear more, or 3 to pass it on.
   press_for_all:
-    one: "There is {number} more report. See the portal. Press 1 to take both, 2 to hear more, or 3 to pass them on."
-    other: "There are {number} more reports. See the portal. Press 1 to take all of them, 2 to hear more, or 3 to pass them on."
+    one: There is {number} more report. See the portal. Press 1 to acknowledge both, 2 to hear more, or 3 to pass them on.
+    other: There are {number} more reports. See the portal. Press 1 to acknowledge all of them, 2 to hear more, or 3 to pass them on.
   number:
     '1': one
     '2': two
@@ -144,18 +144,18 @@ voice:
     '11': eleven
     '12': twelve
     many: more than twelve
-  acknowledged: Thank you. You have taken it.
-  taken_by: "{name} has already taken it."
-  closed: It is closed.
+  acknowledged: Thank you. You have acknowledged the incident.
+  taken_by: "{name} has already acknowledged the incident."
+  closed: The incident is closed.
   colleague: A colleague
-  passed_on: We are calling the next on call.
+  passed_on: We are calling the next person on call.
   reported_by: Reported by {role}.
   reporter: "Reported by {name}, phone {phone}."
-  test: This is a test of the alarm. Press 1.
-  test_heard: Thank you. The alarm works.
-  notice: A notice about the drinking water waits to be published. Read the text message, and publish the notice in the portal.
-  asked_by: "{name} asks you to take over an incident."
-  another_key: That key does nothing here.
+  test: This is a test alert. Press 1.
+  test_heard: Thank you. Alerts are working.
+  notice: A drinking water notice is waiting to be published. Read the SMS, and publish the notice in the portal.
+  asked_by: "{name} is asking you to take over an incident."
+  another_key: That is not a valid option.
   not_recorded: We could not record that.
   text_not_recorded: "We could not record your answer. Press 1 when we call, or log in to the portal."
   property: "Property number {gnr}, unit number {bnr}"

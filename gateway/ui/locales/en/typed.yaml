@@ -1,8 +1,8 @@
 typed:
-  back: What you last wrote is back.
-  left: You wrote this, but it was not sent. Copy it if you need it.
-  unsure: You sent this, but the network failed before we could answer. See whether it is on the page before you send it again.
+  back: We have restored what you last typed.
+  left: This text was not sent. Copy it if you need it.
+  unsure: The connection was lost before we could confirm that this was sent. Check whether it is on the page before you send it again.
   discard: Discard
-  offline: No connection. What you write is kept on this device.
-  waiting: The form is sent when the connection is back. Leave the page open.
-  signed_out: You are logged out.
+  offline: You are offline. What you type is saved on this device.
+  waiting: The form will be sent when you are back online. Keep this page open.
+  signed_out: You have been logged out.

@@ -1,9 +1,9 @@
 email:
-  subject: "New date to answer in case {number}"
+  subject: New reply deadline for case {number}
   body: |
     Hello,
 
-    You can answer the deficiency letter in case {number} ({type}, {place}) {due}. {reason}
+    You can reply to the deficiency letter in case {number} ({type}, {place}) {due}. {reason}
 
-    The case is waiting for your answer.
+    We are waiting for your reply.
   action: Answer the deficiency letter

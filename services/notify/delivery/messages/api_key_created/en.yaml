@@ -1,9 +1,9 @@
 email:
-  subject: New API key in the firm
+  subject: New API key for your firm
   body: |
     Hello,
 
-    {created_by} has made the API key “{name}” for the firm. The software that uses it can act for you at {utility} until {expires_at}.
+    {created_by} has created the API key “{name}” for your firm. Software that uses it can act on your behalf with {utility} until {expires_at}.
 
-    Don't you recognise it? Then remove it at once and contact {utility}.
+    If you do not recognise this key, remove it immediately and contact {utility}.
   action: See the firm's API keys

@@ -1,7 +1,7 @@
 email:
-  subject: An API key runs out soon
+  subject: An API key expires soon
   body: |
     Hello,
 
-    The API key “{name}” at {utility} can be used until {expires_at}. Make a new key and put it into the software before then, or the software will stop working with the portal.
-  action: Make a new key
+    The API key “{name}” for {utility} is valid until {expires_at}. Create a new key and add it to your software before then, or the software will stop working with the portal.
+  action: Create a new key

@@ -1,9 +1,9 @@
 email:
-  subject: '{type} after urgent work is waiting for you'
+  subject: "{type} required after emergency work"
   body: |
     Hello,
 
-    You have worked in an emergency: {place}.
+    You carried out emergency work at {place}.
 
-    We have made a draft for you. Complete and submit it, with documentation of what was built. If you dug in a road or a park, you must also apply to the municipality for a digging permit afterwards.
+    We have created a draft for you. Complete and submit it, with documentation of what was built. If you dug in a road or a park, you must also apply to the municipality for a retrospective excavation permit.
   action: Open the draft

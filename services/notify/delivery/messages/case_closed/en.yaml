@@ -5,5 +5,5 @@ email:
 
     {utility} has closed case {number} ({type}, {place}). {reason}
 
-    The case can still be read in the portal.
+    You can still view the case in the portal.
   action: Open the case

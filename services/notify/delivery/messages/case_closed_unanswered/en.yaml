@@ -1,6 +1,6 @@
 sms: "Case {number} has been closed because the deficiency letter was not answered. Read more: {link} {utility}"
 email:
-  subject: "Case {number} has been closed unanswered"
+  subject: "Case {number} has been closed: no reply received"
   body: |
     Hello,
 
@@ -8,5 +8,5 @@ email:
 
     Reason: {reason}
 
-    If the work is to be considered, you must send a new application. On the page of the case you can make a new one based on this.
+    If you still want us to consider the work, submit a new application. You can create one based on this case from the case page.
   action: Open the case

@@ -3,5 +3,5 @@ email:
   body: |
     Hello,
 
-    The work in case {number} ({type}, {place}) was not begun in time, and the approval no longer holds. If the work is to be done, you must apply again.
+    Work on case {number} ({type}, {place}) did not start in time, so the approval is no longer valid. If you still want to do the work, you must apply again.
   action: Open the case

@@ -3,14 +3,14 @@ email:
   body: |
     Hello,
 
-    {utility} has received the case.
+    {utility} has received your case.
 
     Case number: {number}
-    Concerns: {type}
-    Place: {place}
+    Case type: {type}
+    Location: {place}
     Received: {received}
 
     {expected}
 
-    The receipt as PDF is among the documents of the case. There you also see how far the case has come and who has to act.
+    A PDF receipt is in the case documents. The case page also shows the status and who needs to act next.
   action: Open the case

@@ -1,9 +1,9 @@
 email:
-  subject: "Case {number} has been opened again"
+  subject: Case {number} has been reopened
   body: |
     Hello,
 
-    {utility} has opened case {number} ({type}, {place}) again. {now}
+    {utility} has reopened case {number} ({type}, {place}). {now}
 
     Reason: {reason}
   action: Open the case

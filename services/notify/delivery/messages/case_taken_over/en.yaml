@@ -3,9 +3,9 @@ email:
   body: |
     Hello,
 
-    {utility} has moved case {number} ({type}, {place}) from {former} to you.
+    {utility} has transferred case {number} ({type}, {place}) from {former} to you.
 
     Reason: {reason}
 
-    Open the case and choose who is to be the contact person at your firm.
+    Open the case and choose a contact person at your firm.
   action: Open the case

@@ -3,5 +3,5 @@ email:
   body: |
     Hello,
 
-    {firm} has withdrawn case {number} ({type}, {place}). The case is closed but can still be read in the portal.
+    {firm} has withdrawn case {number} ({type}, {place}). The case is closed, but you can still view it in the portal.
   action: Open the case

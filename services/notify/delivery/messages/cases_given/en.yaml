@@ -1,9 +1,9 @@
 email:
-  subject: "You have been given more cases"
+  subject: More cases have been assigned to you
   body: |
     Hello,
 
-    {by} has given you cases to handle.
+    {by} has assigned cases to you.
 
     Number of cases: {count}
   action: See your cases

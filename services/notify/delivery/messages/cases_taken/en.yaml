@@ -1,9 +1,9 @@
 email:
-  subject: "Cases you had have been moved"
+  subject: Cases have been reassigned from you
   body: |
     Hello,
 
-    {by} has given cases you had to a colleague or back to the queue.
+    {by} has reassigned cases from you to a colleague or returned them to the queue.
 
     Number of cases: {count}
   action: See the cases

@@ -1,5 +1,5 @@
 email:
-  subject: Case {number} is yours
+  subject: Case {number} has been assigned to you
   body: |
     Hello,
 

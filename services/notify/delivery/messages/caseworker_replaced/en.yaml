@@ -1,5 +1,5 @@
 email:
-  subject: You no longer handle case {number}
+  subject: Case {number} is no longer assigned to you
   body: |
     Hello,
 

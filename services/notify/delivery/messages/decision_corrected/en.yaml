@@ -3,9 +3,9 @@ email:
   body: |
     Hello,
 
-    We have corrected a slip in the decision in case {number} ({type}, {place}).
+    We have corrected an error in the decision in case {number} ({type}, {place}).
 
     {reason}
 
-    The corrected letter is among the documents of the case, in place of the first. {appeal}
+    The corrected letter is in the case documents and replaces the original. {appeal}
   action: Read the decision

@@ -1,5 +1,5 @@
 email:
-  subject: Case {number} awaits approval
+  subject: Case {number} is awaiting approval
   body: |
     Hello,
 

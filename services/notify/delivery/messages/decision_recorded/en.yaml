@@ -6,7 +6,7 @@ email:
 
     {utility} has decided case {number} ({type}, {place}).
 
-    Result: {outcome}
+    Outcome: {outcome}
 
-    The decision letter is among the documents of the case. {appeal}
+    The decision letter is in the case documents. {appeal}
   action: Read the decision

@@ -3,6 +3,6 @@ email:
   body: |
     Hello,
 
-    Your user was logged in to on {at} from a device we have not seen before: {device}.
+    Someone logged in to your account on {at} from a new device: {device}.
 
-    If it was you, there is nothing to do. Was it not you? Change your password at once, and sign out everywhere under Security on My page.
+    If this was you, you do not need to do anything. If not, change your password immediately and log out everywhere under Security on My page.

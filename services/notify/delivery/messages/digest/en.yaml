@@ -1,8 +1,8 @@
 email:
-  subject: News of your cases
+  subject: Updates on your cases
   body: |
     Hello,
 
-    This has happened since last time:
+    Here is what has happened since your last update:
 
     {items}

@@ -3,5 +3,5 @@ email:
   body: |
     Hello,
 
-    {utility} has put a document in case {number} ({type}, {place}). You can read it in the portal.
+    {utility} has added a document to case {number} ({type}, {place}). You can read it in the portal.
   action: Read the document

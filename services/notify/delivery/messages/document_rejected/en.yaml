@@ -3,9 +3,9 @@ email:
   body: |
     Hello,
 
-    The file {filename} in {case} did not pass inspection.
+    The file {filename} in {case} did not pass our checks.
 
     Reason: {reason}
 
-    Please upload a new file in the case.
+    Please upload a new file to the case.
   action: Open the case

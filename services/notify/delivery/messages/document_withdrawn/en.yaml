@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    A virus has been found in a file in case {number} ({type}, {place}). The file was accepted when it arrived, but is now known to be harmful. Nobody can open it in the portal any more.
+    A virus has been found in a file in case {number} ({type}, {place}). The file passed our checks when it was uploaded, but is now known to be harmful. It can no longer be opened in the portal.
 
-    If you have downloaded it, delete it and tell those who look after the computers where you work.
+    If you have downloaded it, delete it and tell your IT support.
   action: Open the case

@@ -1,5 +1,5 @@
 email:
-  subject: 'Case {number} is finished'
+  subject: Case {number} is complete
   body: |
     Hello,
 

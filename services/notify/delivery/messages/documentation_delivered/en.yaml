@@ -1,7 +1,7 @@
 email:
-  subject: 'Case {number} is reported complete'
+  subject: Work reported complete in case {number}
   body: |
     Hello,
 
-    {firm} has reported the work done and delivered the documentation in case {number} ({type}, {place}).
+    {firm} has reported the work as complete and submitted the documentation for case {number} ({type}, {place}).
   action: Review the documentation

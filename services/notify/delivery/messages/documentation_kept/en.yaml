@@ -1,15 +1,15 @@
 email:
-  subject: Keep the documentation of the urgent work
+  subject: Keep your documentation of the emergency work
   body: |
     Hello,
 
-    You have worked in an emergency: {place}.
+    You carried out emergency work at {place}.
 
-    A notice of the work must follow, but not from you. {type} is sent in by others: {senders}
+    The work must be reported, but not by you. {type} is submitted by: {senders}
 
-    Keep this, and give it to the firm that did the plumbing:
+    Keep the following and give it to the firm that did the plumbing:
 
     {parts}
 
-    If you dug in a road or a park, you must also apply to the municipality for a digging permit afterwards.
+    If you dug in a road or a park, you must also apply to the municipality for a retrospective excavation permit.
   action: Read about the notice

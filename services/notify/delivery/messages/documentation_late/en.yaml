@@ -3,5 +3,5 @@ email:
   body: |
     Hello,
 
-    The deadline has passed in case {number} ({type}, {place}), and {missing}. {firm} has been told.
+    The deadline has passed in case {number} ({type}, {place}), and {missing}. {firm} has been notified.
   action: Open the case

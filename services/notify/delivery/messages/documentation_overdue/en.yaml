@@ -1,10 +1,10 @@
-sms: "The deadline has passed in case {number}, and {missing}. Deliver now: {link}"
+sms: "The deadline has passed in case {number}, and {missing}. Submit now: {link}"
 email:
   subject: 'The deadline has passed in case {number}'
   body: |
     Hello,
 
-    The work in case {number} ({type}, {place}) is reported done, but {missing}.
+    The work in case {number} ({type}, {place}) has been reported as complete, but {missing}.
 
-    It was due on {day}. Deliver as soon as you can.
-  action: Deliver the documentation
+    The deadline was {day}. Submit the documentation as soon as you can.
+  action: Submit the documentation

@@ -1,10 +1,10 @@
-sms: "Reminder: {missing} in case {number}. Deliver the rest {due}: {link}"
+sms: "Reminder: {missing} in case {number}. Submit the rest {due}: {link}"
 email:
   subject: 'Documentation is missing in case {number}'
   body: |
     Hello,
 
-    The work in case {number} ({type}, {place}) is reported done, but {missing}.
+    The work in case {number} ({type}, {place}) has been reported as complete, but {missing}.
 
-    Deliver the rest {due}.
-  action: Deliver the documentation
+    Submit the rest {due}.
+  action: Submit the documentation

@@ -1,12 +1,12 @@
-sms: "The documentation in case {number} must be corrected. Deliver it again {due}: {link}"
+sms: "The documentation in case {number} must be corrected. Resubmit it {due}: {link}"
 email:
   subject: 'The documentation in case {number} must be corrected'
   body: |
     Hello,
 
-    {utility} has reviewed the documentation in case {number} ({type}, {place}). This must be corrected:
+    {utility} has reviewed the documentation in case {number} ({type}, {place}). You need to correct the following:
 
     {parts}
 
-    Deliver it again {due}.
+    Resubmit it {due}.
   action: Correct the documentation

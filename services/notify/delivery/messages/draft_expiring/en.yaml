@@ -1,9 +1,9 @@
 email:
-  subject: "Your draft is deleted {day}"
+  subject: Your draft will be deleted on {day}
   body: |
     Hello,
 
-    Nobody has written in the draft ({type}, {place}) for more than two months. It is deleted {day}.
+    Your draft ({type}, {place}) has not been edited for more than two months. It will be deleted on {day}.
 
-    To keep it, open it and save something. It is then kept for another 90 days.
+    To keep it for another 90 days, open it and save a change.
   action: Open the draft

@@ -1,12 +1,12 @@
-sms: "The deadline has passed in case {number}: {duty}. Do it now, and answer here: {link}"
+sms: "The deadline has passed in case {number}: {duty}. Do it now and confirm here: {link}"
 email:
   subject: 'The deadline has passed in case {number}'
   body: |
     Hello,
 
-    This follows from the approval in case {number} ({type}, {place}):
+    The approval in case {number} ({type}, {place}) includes this obligation:
 
     {duty}
 
-    It was due on {day}. Do it as soon as you can, and answer in the portal when it is done. If it is done already, an answer is enough.
-  action: Open the case and answer
+    It was due on {day}. Complete it as soon as you can and confirm in the portal. If you have already done it, you only need to confirm.
+  action: Open the case and reply

@@ -1,12 +1,12 @@
 sms: "Reminder, case {number}: {duty}. Due {day}: {link}"
 email:
-  subject: 'Reminder: something is to be done in case {number}'
+  subject: "Reminder: an obligation is due in case {number}"
   body: |
     Hello,
 
-    This follows from the approval in case {number} ({type}, {place}):
+    The approval in case {number} ({type}, {place}) includes this obligation:
 
     {duty}
 
-    It is due on {day}. Answer in the portal when it is done.
-  action: Open the case and answer
+    It is due on {day}. Confirm in the portal when you have done it.
+  action: Open the case and reply

@@ -1,1 +1,1 @@
-sms: "{code} is the code that links this mobile number to your user in Entreprenørportalen. Valid until {until}. Do not share it."
+sms: "{code} is your code to link this mobile number to your Entreprenørportalen account. Valid until {until}. Do not share it."

@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    You have just logged in to Entreprenørportalen with your password. Before you are let in you must register the mobile number that will receive your login codes. Do so with the link below.
+    You have just logged in to Entreprenørportalen with your password. To continue, use the link below to register the mobile number that will receive your login codes.
 
-    The link works once and is valid until {until}. If it was not you who logged in, someone else knows your password: do not use the link, and change your password at once.
-  action: Register the mobile number
+    The link works once and is valid until {until}. If you did not log in, someone else knows your password. Do not use the link, and change your password immediately.
+  action: Register your mobile number

@@ -1,9 +1,9 @@
 email:
-  subject: You can submit although the portal is closed
+  subject: You can submit while the portal is closed
   body: |
     Hello,
 
-    {utility} has exempted you from the closing for {what}, until {until}.
+    {utility} has exempted you from the downtime for {what}, until {until}.
 
     Reason: {reason}
   action: Open the portal

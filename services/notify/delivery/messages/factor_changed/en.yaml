@@ -1,8 +1,8 @@
 email:
-  subject: The way you log in has been changed
+  subject: Your login methods have changed
   body: |
     Hello,
 
-    {at}: {what} Other places where you were logged in have been logged out.
+    {at}: {what} You have been logged out on all other devices.
 
-    Was it not you? Change your password at once, and contact {utility}.
+    If this was not you, change your password immediately and contact {utility}.

@@ -1,9 +1,9 @@
 email:
-  subject: Confirm the e-mail address of the firm
+  subject: Confirm your firm's email address
   body: |
     Hello,
 
-    {firm} has given this address in the contractor portal of {utility}. Confirm it with the link below and we will use it. Until then we write to the old one.
+    {firm} has added this address in the contractor portal for {utility}. Use the link below to confirm it. Until then, we will use the old address.
 
-    The link works once and is valid until {until}. If you do not know of this, you can ignore this e-mail.
+    The link works once and is valid until {until}. If you were not expecting this email, you can ignore it.
   action: Confirm the address

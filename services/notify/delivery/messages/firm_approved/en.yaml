@@ -1,6 +1,6 @@
 sms: "{utility} has approved your firm. You can now submit applications and notices: {link}"
 email:
-  subject: The firm has been approved
+  subject: Your firm has been approved
   body: |
     Hello,
 

@@ -1,9 +1,9 @@
 email:
-  subject: Is what we know of the firm still right?
+  subject: Are your firm's details still correct?
   body: |
     Hello,
 
-    Once a year we ask firms to look through what {utility} has registered about {firm}: name, phone, e-mail and professions. If all is right, pressing the button is enough. If not, log in and correct it under The firm.
+    Once a year, we ask you to check the details that {utility} holds about {firm}: name, phone number, email address and professions. If they are correct, use the button to confirm. If not, log in and update them under The firm.
 
     The link works once and is valid until {until}.
-  action: Look through and confirm
+  action: Review and confirm

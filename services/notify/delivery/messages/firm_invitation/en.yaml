@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {inviter} invites you to become a user for {place} in Entreprenørportalen. Open the link below to accept.
+    {inviter} has invited you to join {place} in Entreprenørportalen. Open the link below to accept.
 
-    The link is for you alone, works once and is valid until {until}. If you do not know {place}, you can ignore this e-mail.
+    The link is personal, works once and is valid until {until}. If you do not know {place}, you can ignore this email.
   action: See the invitation

@@ -1,8 +1,8 @@
 email:
-  subject: Two firms have become one
+  subject: Two firms have been merged
   body: |
     Hello,
 
-    {utility} has merged {gone} (organisation number {gone_orgnr}) with {firm} (organisation number {orgnr}). The users and the running cases come along.
+    {utility} has merged {gone} (organisation number {gone_orgnr}) with {firm} (organisation number {orgnr}). Users and open cases have been transferred.
 
     If you think this is wrong, please contact {utility}.

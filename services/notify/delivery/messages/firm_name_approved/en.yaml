@@ -3,4 +3,4 @@ email:
   body: |
     Hello,
 
-    You are called {firm} at {utility} from now on.
+    Your firm is now registered with {utility} as {firm}.

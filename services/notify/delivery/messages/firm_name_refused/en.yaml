@@ -3,6 +3,6 @@ email:
   body: |
     Hello,
 
-    {utility} has not approved the name {wanted}. You are still called {firm}.
+    {utility} has not approved the name {wanted}. Your firm is still registered as {firm}.
 
     Reason: {reason}

@@ -3,6 +3,6 @@ email:
   body: |
     Hello,
 
-    You asked to be registered with: {professions}. {utility} has not approved this. You keep the professions you had.
+    You asked to be registered with: {professions}. {utility} has not approved this. Your existing professions are unchanged.
 
     Reason: {reason}

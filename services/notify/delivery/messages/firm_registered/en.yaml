@@ -1,8 +1,8 @@
 email:
-  subject: We have received the registration of the firm
+  subject: We have received your firm's registration
   body: |
     Hello,
 
-    {firm} (organisation number {orgnr}) has been registered in Entreprenørportalen. {utility} is now checking the information. You will receive an e-mail when the firm has been approved.
+    {firm} (organisation number {orgnr}) has been registered in Entreprenørportalen. {utility} is now checking the details. We will email you when the firm has been approved.
 
-    There is nothing more for you to do now.
+    You do not need to do anything else now.

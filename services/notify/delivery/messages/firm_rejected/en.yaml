@@ -1,6 +1,6 @@
-sms: "{utility} has not approved the registration of your firm. The reason is in the e-mail."
+sms: "{utility} has not approved your firm's registration. We have emailed you the reason."
 email:
-  subject: The registration of the firm has not been approved
+  subject: Your firm's registration has not been approved
   body: |
     Hello,
 

@@ -1,9 +1,9 @@
 email:
-  subject: The firm may not send in for now
+  subject: Your firm is suspended from submitting cases
   body: |
     Hello,
 
-    {utility} has stopped {firm} (organisation number {orgnr}) from sending in. You can still log in and read your cases.
+    {utility} has suspended {firm} (organisation number {orgnr}) from submitting cases. You can still log in and view your cases.
 
     Reason: {reason}
 

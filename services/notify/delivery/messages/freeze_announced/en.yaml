@@ -1,11 +1,11 @@
 email:
-  subject: Entreprenørportalen closed for some tasks from {starts}
+  subject: Entreprenørportalen downtime from {starts}
   body: |
     Hello,
 
-    From {starts} to {ends} Entreprenørportalen does not accept {blocks}.
+    From {starts} to {ends}, Entreprenørportalen will not accept {blocks}.
 
     {reason}
 
-    If it is urgent, for example a water leak, call the duty centre (Vaktsentralen). It is always open.
+    In an emergency, such as a water leak, call the duty centre (Vaktsentralen). It is always open.
   action: See notices

@@ -1,7 +1,7 @@
 email:
-  subject: The closing of Entreprenørportalen is cancelled
+  subject: Entreprenørportalen downtime cancelled
   body: |
     Hello,
 
-    The closing we wrote about, from {starts} to {ends}, will not take place. Deadlines that had moved are back where they were.
+    The downtime planned from {starts} to {ends} has been cancelled. Any deadlines that were moved have returned to their original dates.
   action: Open the portal

@@ -1,10 +1,10 @@
-sms: "Case {number} waits for your answer. The portal takes no supplements from {starts}. Answer before that: {link}"
+sms: "We need your reply in case {number}. The portal is closed to supplements from {starts}. Reply before then: {link}"
 email:
-  subject: Answer in case {number} before the portal closes
+  subject: Reply in case {number} before the portal closes
   body: |
     Hello,
 
-    {utility} waits for your answer to a deficiency letter in case {number} ({type}, {place}). From {starts} to {ends} you cannot send in documents.
+    {utility} is waiting for your reply to a deficiency letter in case {number} ({type}, {place}). You will not be able to submit documents from {starts} to {ends}.
 
-    Please answer before that, so that the case is up to date. The deadline is {due}.
+    Please reply before then to keep the case up to date. The deadline is {due}.
   action: Answer the deficiency letter

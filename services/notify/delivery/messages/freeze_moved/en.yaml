@@ -1,13 +1,13 @@
 email:
-  subject: 'The closing of Entreprenørportalen has changed: {starts}'
+  subject: "Entreprenørportalen downtime has changed: {starts}"
   body: |
     Hello,
 
-    We have written to you about a closing before. It has changed. This now applies:
+    The downtime we told you about has changed.
 
-    From {starts} to {ends} Entreprenørportalen does not accept {blocks}.
+    From {starts} to {ends}, Entreprenørportalen will not accept {blocks}.
 
     {reason}
 
-    Deadlines that fall within it move along. If it is urgent, for example a water leak, call the duty centre (Vaktsentralen). It is always open.
+    Deadlines that fall in this period will be moved. In an emergency, such as a water leak, call the duty centre (Vaktsentralen). It is always open.
   action: See notices

@@ -1,9 +1,9 @@
 email:
-  subject: Your user in Entreprenørportalen will soon be locked
+  subject: Your Entreprenørportalen account will soon be locked
   body: |
     Hello,
 
-    You have not logged in to Entreprenørportalen for a long time. To protect your privacy we lock users that are not in use, and delete them in time.
+    You have not logged in to Entreprenørportalen for a long time. To protect your privacy, we lock unused accounts and later delete them.
 
-    Log in before {day} if you want to keep the user. Otherwise you need not do anything.
+    To keep your account, log in before {day}. Otherwise, you do not need to do anything.
   action: Log in

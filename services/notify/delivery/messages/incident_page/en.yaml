@@ -1,1 +1,1 @@
-sms: "{severity}. {place}. {description} Reported by {reporter}, tel. {phone}. Reply 1 to take it. {link}"
+sms: "{severity}. {place}. {description} From {reporter}, tel. {phone}. Reply 1 to acknowledge. {link}"

@@ -1,1 +1,1 @@
-sms: "{place}. {description} Tel. {phone}. Also received in a short time: {more}. See them all in the portal, or reply 1 to take them. {link}"
+sms: "{place}. {description} Tel. {phone}. Other recent reports: {more}. See them in the portal, or reply 1 to acknowledge all. {link}"

@@ -1,12 +1,12 @@
 sms: "{utility} needs more information in case {number}. Reply {due}: {link}"
 email:
-  subject: Case {number} lacks information
+  subject: More information needed for case {number}
   body: |
     Hello,
 
-    {utility} cannot finish case {number} ({type}, {place}) until we have received the following:
+    {utility} cannot finish processing case {number} ({type}, {place}) until we receive the following:
 
     {items}
 
-    Reply in the portal {due}. The case is waiting for you until then.
+    Reply in the portal {due}. The case is on hold until then.
   action: Answer the deficiency letter

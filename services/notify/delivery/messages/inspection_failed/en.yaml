@@ -1,14 +1,14 @@
-sms: "{kind}, {place}: NOT in order. Do not fill it in. Read what must be put right: {link}"
+sms: "{kind}, {place}: FAILED. Do not backfill. See what must be corrected: {link}"
 email:
-  subject: '{kind}: not in order'
+  subject: "{kind}: failed"
   body: |
     Hello,
 
-    {utility} has looked at the work. It is not in order. Do not fill in the trench before it is put right, and order a new inspection.
+    {utility} has inspected the work, and it did not pass. Do not backfill the trench until the work has been corrected. Order a new inspection.
 
     {kind}
     {place}
     Order {order} in case {number}
 
     {reason}
-  action: See what must be put right
+  action: See what must be corrected

@@ -1,10 +1,10 @@
-sms: "{kind}, {place}: in order. {link}"
+sms: "{kind}, {place}: passed. {link}"
 email:
-  subject: '{kind}: in order'
+  subject: "{kind}: passed"
   body: |
     Hello,
 
-    {utility} has looked at the work. It is in order.
+    {utility} has inspected the work, and it has passed.
 
     {kind}
     {place}

@@ -1,10 +1,10 @@
-sms: "{kind}, {place}: the result we reported does not count. Do not fill in the trench. See the order: {link}"
+sms: "{kind}, {place}: the result we sent is withdrawn. Do not backfill the trench. See the order: {link}"
 email:
-  subject: '{kind}: the result does not count'
+  subject: "{kind}: result withdrawn"
   body: |
     Hello,
 
-    {utility} has told you how it went. That was a mistake, and the result does not count. Do not fill in the trench before we have looked at it.
+    {utility} sent you an inspection result by mistake, and it has been withdrawn. Do not backfill the trench until we have inspected it.
 
     {kind}
     {place}

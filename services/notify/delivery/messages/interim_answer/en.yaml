@@ -3,9 +3,9 @@ email:
   body: |
     Hello,
 
-    Case {number} ({type}, {place}) has not been decided within a month. {utility} has several cases in hand.
+    Case {number} ({type}, {place}) has not been decided within a month because of the current caseload at {utility}.
 
     {expected}
 
-    The letter is in the case. There is nothing for you to do now.
+    The letter is in the case documents. You do not need to do anything now.
   action: Open the case

@@ -1,5 +1,5 @@
 email:
-  subject: Our answer to the fault you reported
+  subject: Reply to your problem report
   body: |
     Hello,
 
@@ -7,7 +7,7 @@ email:
 
     {note}
 
-    This is what you wrote to us:
+    You wrote:
 
     {question}
-  action: See how the portal is doing
+  action: See the portal status

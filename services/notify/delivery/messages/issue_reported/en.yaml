@@ -1,7 +1,7 @@
 email:
-  subject: Somebody has reported a fault in the portal
+  subject: New problem report about the portal
   body: |
     Hello,
 
-    There is a new report of a fault in the portal. More may come today; you get only one such e-mail a day.
+    Someone has reported a problem with the portal. We send this email only once a day, even if there are more reports.
   action: See the reports

@@ -1,10 +1,10 @@
-sms: "The approval in case {number} lapses unless work has begun {day}. Report the start: {link} {utility}"
+sms: "The approval in case {number} lapses unless work starts {day}. Report the start: {link} {utility}"
 email:
   subject: "The approval in case {number} is about to lapse"
   body: |
     Hello,
 
-    The approval in case {number} ({type}, {place}) lapses unless the work has begun {day}.
+    The approval in case {number} ({type}, {place}) will lapse unless work starts {day}.
 
-    Has it begun? Report the start on the page of the case. If it will not be done, there is nothing for you to do.
+    If work has started, report this on the case page. If the work is not going ahead, you do not need to do anything.
   action: Report the start

@@ -1,10 +1,10 @@
-sms: "The time to reply in case {number} is over. Without a reply {closes} {utility} may close it: {link}"
+sms: "Your reply in case {number} is overdue. Reply {closes} or {utility} may close the case: {link}"
 email:
-  subject: "Notice: case {number} may be closed"
+  subject: "Warning: case {number} may be closed"
   body: |
     Hello,
 
-    The time to reply to the deficiency letter in case {number} ({type}, {place}) was {due}, and we have not had a reply to everything.
+    Your reply to the deficiency letter in case {number} ({type}, {place}) was due {due}, and we have not received a full reply.
 
-    Reply {closes}. After that {utility} may close the case without deciding it. You will then have to send a new application.
+    Reply {closes}. After that, {utility} may close the case without a decision. You would then have to submit a new application.
   action: Answer the deficiency letter

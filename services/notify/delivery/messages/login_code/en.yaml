@@ -1,1 +1,1 @@
-sms: "{code} is your login code for Entreprenørportalen. Valid until {until}. We will never ask you to give it to anyone."
+sms: "{code} is your login code for Entreprenørportalen. Valid until {until}. We will never ask you to share it."

@@ -1,1 +1,1 @@
-sms: "The portal cannot send e-mail. Ask IT operations to check {setting}. {link}"
+sms: The portal cannot send email. Ask IT operations to check {setting}. {link}

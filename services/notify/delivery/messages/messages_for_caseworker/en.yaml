@@ -1,7 +1,7 @@
 email:
-  subject: The firm has written in case {number}
+  subject: New message from the firm in case {number}
   body: |
     Hello,
 
-    {firm} has written to you in case {number} ({type}, {place}).
+    {firm} has sent you a message about case {number} ({type}, {place}).
   action: Read the message

@@ -1,1 +1,1 @@
-sms: "{code} is the code that makes this your new mobile number in Entreprenørportalen. Valid until {until}. Do not share it."
+sms: "{code} is your code to confirm your new mobile number in Entreprenørportalen. Valid until {until}. Do not share it."

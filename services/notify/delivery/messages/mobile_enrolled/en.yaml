@@ -1,9 +1,9 @@
-sms: "The mobile number of your user in Entreprenørportalen was changed on {at}. Was it not you? Contact {utility} at once."
+sms: Your mobile number in Entreprenørportalen was changed on {at}. If this was not you, contact {utility} immediately.
 email:
-  subject: The mobile number of your user has been changed
+  subject: Your mobile number has been changed
   body: |
     Hello,
 
-    A new mobile number was linked to your user in Entreprenørportalen on {at}. Login codes will be sent there from now on, and other places where you were logged in have been logged out.
+    A new mobile number was linked to your Entreprenørportalen account on {at}. Login codes will now be sent to that number, and you have been logged out on all other devices.
 
-    Was it not you? Then contact {utility} at once.
+    If this was not you, contact {utility} immediately.

@@ -1,9 +1,9 @@
 email:
-  subject: A draft that follows case {number} is waiting for you
+  subject: A draft to replace case {number} is ready for you
   body: |
     Hello,
 
-    You are to take over the work in case {number} ({type}, {place}) from {former}. {utility} requires a new application for that. We have made a draft with the answers of the old case. Attach the files, look it over and submit it.
+    You are taking over the work in case {number} ({type}, {place}) from {former}. {utility} requires a new application, so we have created a draft with the answers from the old case. Attach your files, check the draft and submit it.
 
     Reason: {reason}
   action: Open the draft

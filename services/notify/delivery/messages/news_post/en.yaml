@@ -1,8 +1,8 @@
 email:
   subject: "{title}"
-  stop: Stop news by e-mail
+  stop: Unsubscribe from news emails
   body: |
     Hello,
 
     {lead}
-  action: Read the news
+  action: Read the article

@@ -1,7 +1,7 @@
 email:
-  subject: Do you want news by e-mail?
+  subject: Confirm your news subscription
   body: |
     Hello,
 
-    Somebody has asked for news from {utility} to this address. If it was you, confirm it with the button. If not, you need not do anything.
+    Someone has asked for news from {utility} to be sent to this address. If this was you, use the button to confirm. If not, you do not need to do anything.
   action: Confirm

@@ -1,12 +1,12 @@
-sms: "The notice in case {number} is in order. See on the case what to order of us before you start. {link}"
+sms: Your notice in case {number} is accepted. Check the case for what to order before you start. {link}
 email:
-  subject: 'The notice in case {number} is in order'
+  subject: Your notice in case {number} has been accepted
   body: |
     Hello,
 
-    {utility} has taken note of your notice: case {number} ({type}, {place}).
+    {utility} has accepted your notice in case {number} ({type}, {place}).
 
-    If you need us on the public network, order it on the page of the case before you start. Report there when you are done.
+    If you need us to work on the public network, place an order on the case page before you start. Report there when the work is complete.
 
     {reason}
   action: Open the case

@@ -1,8 +1,8 @@
-sms: "{title}. {by} has written the notice, and somebody else must publish it. {link}"
+sms: "{title}. {by} has written the notice, and someone else must publish it. {link}"
 email:
-  subject: "To be published by somebody else: {title}"
+  subject: "Needs a second person to publish: {title}"
   body: |
     Hello,
 
-    {by} has written "{title}". Somebody else must read and publish the notice before the public gets it.
+    {by} has written "{title}". Someone else must review and publish the notice before it goes out to the public.
   action: Read and publish

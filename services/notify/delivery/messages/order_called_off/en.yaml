@@ -1,10 +1,10 @@
-sms: "{kind}, {place}, {window}: we do not come, because {why}. {link}"
+sms: "{kind}, {place}, {window}: cancelled because {why}. {link}"
 email:
-  subject: 'Order {order} is called off'
+  subject: Order {order} has been cancelled
   body: |
     Hello,
 
-    {utility} does not come, because {why}.
+    {utility} will not be coming because {why}.
 
     {kind}
     {place}

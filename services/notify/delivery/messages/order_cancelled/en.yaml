@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    You need not come. Order {order} from {firm} is cancelled.
+    Order {order} from {firm} has been cancelled. You do not need to attend.
 
     {kind}
     {place}

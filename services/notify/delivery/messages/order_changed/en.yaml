@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {firm} has chosen another time. Confirm it, or give a new one.
+    {firm} has chosen a different time slot. Confirm it or set a new one.
 
     {kind}
     {place}

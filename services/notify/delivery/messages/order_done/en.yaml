@@ -1,10 +1,10 @@
 sms: "{kind}, {place}: done. Read our message: {link}"
 email:
-  subject: '{kind}: done'
+  subject: "{kind}: completed"
   body: |
     Hello,
 
-    {utility} has done the work, and has a message for you.
+    {utility} has completed the work and left you a message.
 
     {kind}
     {place}

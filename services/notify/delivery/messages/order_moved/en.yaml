@@ -4,7 +4,7 @@ email:
   body: |
     Hello,
 
-    {utility} cannot come {before}, and comes {window} instead.
+    {utility} cannot come {before} and will come {window} instead.
 
     {kind}
     {place}

@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {firm} has sent an order.
+    {firm} has placed an order.
 
     {kind}
     {place}

@@ -1,10 +1,10 @@
-sms: "{kind}, {place}: we come {window}. Order {order}. {link}"
+sms: "{kind}, {place}: booked {window}. Order {order}. {link}"
 email:
-  subject: '{kind}: we come {window}'
+  subject: "{kind}: booked for {window}"
   body: |
     Hello,
 
-    {utility} comes {window}.
+    {utility} will come {window}.
 
     {kind}
     {place}

@@ -1,10 +1,10 @@
 sms: "{kind}, {place}, {window} is postponed. Choose another time: {link}"
 email:
-  subject: 'Order {order} is postponed'
+  subject: Order {order} has been postponed
   body: |
     Hello,
 
-    Order {order} in case {number} is postponed. Choose another time in the portal.
+    Order {order} in case {number} has been postponed. Choose another time slot in the portal.
 
     {kind}
     {place}

@@ -1,6 +1,6 @@
 sms: "{kind}, {place}, {window}: we cannot come. Read why: {link}"
 email:
-  subject: 'Order {order} is rejected'
+  subject: Order {order} has been rejected
   body: |
     Hello,
 

@@ -1,14 +1,14 @@
-sms: "{kind}, {place}: not done after all. We marked it as done by mistake. See when we come: {link}"
+sms: "{kind}, {place}: not done yet. We marked it as done by mistake. See when we will come: {link}"
 email:
-  subject: '{kind}: not done after all'
+  subject: "{kind}: not yet completed"
   body: |
     Hello,
 
-    {utility} has said that order {order} in case {number} is done. That was a mistake: the work is still to be done.
+    {utility} marked order {order} in case {number} as completed by mistake. The work has not been done yet.
 
     {kind}
     {place}
     {window}
 
     {reason}
-  action: See when we come
+  action: See when we will come

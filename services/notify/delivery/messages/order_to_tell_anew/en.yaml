@@ -1,10 +1,10 @@
-sms: "{kind}, {place}: new time {window}. Those affected have been told the wrong time. Tell them again. {link}"
+sms: "{kind}, {place}: new time {window}. Those affected were given the wrong time. Notify them again. {link}"
 email:
-  subject: 'Tell those affected again: {kind}, {window}'
+  subject: "Notify those affected again: {kind}, {window}"
   body: |
     Hello,
 
-    {utility} comes {window}. Those affected have been told the wrong time. Tell them again, and say so in the portal when it is done.
+    {utility} will come {window}. Those affected were given the wrong time. Notify them again, then confirm this in the portal.
 
     {kind}
     {place}

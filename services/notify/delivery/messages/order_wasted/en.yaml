@@ -1,6 +1,6 @@
 sms: "{kind}, {place}: we came, but could not do the work. Choose a new time: {link}"
 email:
-  subject: '{kind}: we came in vain'
+  subject: "{kind}: we could not do the work"
   body: |
     Hello,
 

@@ -1,9 +1,9 @@
 email:
-  subject: 'Something was delivered again in case {number}'
+  subject: Documentation resubmitted in case {number}
   body: |
     Hello,
 
-    {firm} has delivered again something you had looked at in case {number} ({type}, {place}).
+    {firm} has resubmitted documentation that you had reviewed in case {number} ({type}, {place}).
 
-    The trench may stay open until you have looked at it again.
-  action: Look at the documentation
+    The trench may be left open until you have reviewed it again.
+  action: Review the documentation

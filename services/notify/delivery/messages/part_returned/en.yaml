@@ -1,12 +1,12 @@
-sms: "Something you delivered in case {number} must be corrected. Read what before you fill in the trench: {link}"
+sms: "Documentation in case {number} must be corrected. See the details before you backfill: {link}"
 email:
-  subject: 'Something must be corrected in case {number}'
+  subject: Corrections needed in case {number}
   body: |
     Hello,
 
-    {utility} has looked at something you delivered in case {number} ({type}, {place}). This must be corrected:
+    {utility} has reviewed documentation that you submitted in case {number} ({type}, {place}). You need to correct the following:
 
     {parts}
 
-    If the trench is open, wait before you fill it in.
+    If the trench is open, do not backfill it yet.
   action: Correct the documentation

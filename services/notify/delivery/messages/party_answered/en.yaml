@@ -1,5 +1,5 @@
 email:
-  subject: Answer to the invitation to case {number}
+  subject: Reply to your invitation to case {number}
   body: |
     Hello,
 

@@ -1,6 +1,6 @@
 email:
-  subject: You are no longer on case {number}
+  subject: You are no longer a party to case {number}
   body: |
     Hello,
 
-    You are no longer on case {number} ({type}, {place}), which {firm} has at {utility}. You do not see the case in the portal any more.
+    You are no longer a party to case {number} ({type}, {place}), which {firm} has with {utility}. You can no longer see it in the portal.

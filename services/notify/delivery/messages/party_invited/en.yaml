@@ -1,7 +1,7 @@
 email:
-  subject: You are invited into a case
+  subject: You have been invited to join a case
   body: |
     Hello,
 
-    {firm} wants you on case {number} ({type}, {place}) at {utility}. You see the case once you have accepted.
-  action: Answer the invitation
+    {firm} has invited you to join case {number} ({type}, {place}) with {utility}. You can see the case once you have accepted.
+  action: Reply to the invitation

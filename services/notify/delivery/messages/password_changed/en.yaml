@@ -1,9 +1,9 @@
-sms: "The password of your user in Entreprenørportalen was changed on {at}. Was it not you? Contact {utility} at once."
+sms: Your Entreprenørportalen password was changed on {at}. If this was not you, contact {utility} immediately.
 email:
   subject: Your password has been changed
   body: |
     Hello,
 
-    The password of your user in Entreprenørportalen was changed on {at}. Other places where you were logged in have been logged out.
+    Your Entreprenørportalen password was changed on {at}. You have been logged out on all other devices.
 
-    Was it not you? Then contact {utility} at once.
+    If this was not you, contact {utility} immediately.

@@ -1,9 +1,9 @@
 email:
-  subject: New password
+  subject: Reset your password
   body: |
     Hello,
 
-    Someone, hopefully you, has asked for a new password to Entreprenørportalen. Set it with the link below.
+    We received a request to reset your Entreprenørportalen password. Use the link below to set a new one.
 
-    The link works once and is valid until {until}. You still have to confirm the login with a code or a passkey. If you did not ask for it, you can disregard this e-mail.
+    The link works once and is valid until {until}. You will still need a code or a passkey to log in. If you did not ask for this, you can ignore this email.
   action: Set a new password

@@ -1,9 +1,9 @@
-sms: "The phone of your user in the operator portal was reported as lost ({at}). Is that wrong? Contact {utility} at once."
+sms: The phone for your operator portal account was reported lost ({at}). If this is wrong, contact {utility} at once.
 email:
-  subject: Somebody has reported your phone as lost
+  subject: Your phone has been reported lost
   body: |
     Hello,
 
-    On {at} the phone of your user in the operator portal was reported as lost. When one more administrator confirms it, the number no longer counts, and you register a new one at your next login.
+    On {at}, the phone linked to your operator portal account was reported lost. Once a second administrator confirms this, the number will no longer be valid, and you will need to register a new one when you next log in.
 
-    Was it not you? Then contact {utility} at once.
+    If you did not report this, contact {utility} immediately.

@@ -1,9 +1,9 @@
-sms: "The mobile number was removed from your user in Entreprenørportalen ({at}) because the phone was reported as lost. Is that wrong? Contact {utility} at once."
+sms: Your mobile number was removed from Entreprenørportalen ({at}) because the phone was reported lost. If this is wrong, contact {utility} immediately.
 email:
-  subject: The mobile number of your user has been removed
+  subject: Your mobile number has been removed
   body: |
     Hello,
 
-    On {at} the mobile number of your user in Entreprenørportalen was removed because the phone was reported as lost. You have been logged out everywhere. At your next login you get an e-mail that helps you to register a new number.
+    On {at}, the mobile number was removed from your Entreprenørportalen account because the phone was reported lost. You have been logged out on all devices. When you next log in, we will email you a link to register a new number.
 
-    Was it not you? Then contact {utility} at once.
+    If you did not report this, contact {utility} immediately.

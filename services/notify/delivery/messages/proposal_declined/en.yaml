@@ -7,5 +7,5 @@ email:
 
     {reason}
 
-    Your text is ready in the case, so you can correct it and propose again.
+    Your text is saved in the case, so you can edit it and propose it again.
   action: Open the case

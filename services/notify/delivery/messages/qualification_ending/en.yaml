@@ -1,7 +1,7 @@
 email:
-  subject: "{title} runs out on {day}"
+  subject: "{title} expires on {day}"
   body: |
     Hello,
 
-    {title} ({certificate}) of {firm} runs out on {day}. Please register a new one in good time. After that day you cannot send in cases that ask for it.
+    {title} ({certificate}) for {firm} expires on {day}. Please register a new one in good time. After that date, you cannot submit cases that require it.
   action: Register a new one

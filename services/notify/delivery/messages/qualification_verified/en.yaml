@@ -1,7 +1,7 @@
 email:
-  subject: "{title} is verified"
+  subject: "{title} has been verified"
   body: |
     Hello,
 
-    {utility} has verified {title} ({certificate}) for {firm}. It counts from now on when you send in.
+    {utility} has verified {title} ({certificate}) for {firm}. It is valid from now on.
   action: See the qualifications

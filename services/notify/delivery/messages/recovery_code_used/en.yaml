@@ -5,4 +5,4 @@ email:
 
     One of your recovery codes was used in Entreprenørportalen on {at}. You have {left} left.
 
-    Was it not you? Then someone has both your password and your codes. Contact {utility} at once.
+    If this was not you, someone else has both your password and your codes. Contact {utility} immediately.

@@ -1,9 +1,9 @@
 email:
-  subject: Confirm your e-mail address
+  subject: Confirm your email address
   body: |
     Hello,
 
-    Someone, probably you, has registered a firm in Entreprenørportalen with this e-mail address. Confirm the address with the link below.
+    A firm has been registered in Entreprenørportalen with this email address. Use the link below to confirm the address.
 
-    The link works once and is valid until {until}. If you did not ask for this, you can ignore this e-mail.
-  action: Confirm the e-mail address
+    The link works once and is valid until {until}. If you did not ask for this, you can ignore this email.
+  action: Confirm your email address

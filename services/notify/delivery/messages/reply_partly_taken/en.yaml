@@ -1,13 +1,13 @@
 email:
-  subject: Your answer is on the case, but not all of it
+  subject: Only part of your reply was added to the case
   body: |
     Hello,
 
-    The answer you sent by e-mail is now a message on the case. The following is not in the message, only in the original e-mail attached to it:
+    Your email reply has been added to the case as a message. The following was left out and is only in the original email, which is attached to the message:
 
     {left_out}
 
-    A message holds 4,000 characters and 19 attachments, and empty files are not accepted. Send the rest in the portal.
+    A message can have up to 4,000 characters and 19 attachments. Empty files are not accepted. Send the rest through the portal.
 
-    If you did not write it, tell us at once.
+    If you did not send this reply, tell us immediately.
   action: See the case

@@ -1,9 +1,9 @@
 email:
-  subject: Your answer is on the case
+  subject: Your reply has been added to the case
   body: |
     Hello,
 
-    The answer you sent by e-mail is now a message on the case. Attachments are checked first.
+    Your email reply has been added to the case as a message. Any attachments will be checked first.
 
-    If you did not write it, tell us at once.
+    If you did not send this reply, tell us immediately.
   action: See the case

@@ -3,5 +3,5 @@ email:
   body: |
     Hello,
 
-    Nobody reads what is sent to this address. Write to us in the portal, and it reaches whoever can answer.
-  action: Write in the portal
+    This mailbox is not monitored. Send us a message in the portal so that it reaches the right person.
+  action: Send a message in the portal

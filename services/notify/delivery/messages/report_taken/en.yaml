@@ -1,1 +1,1 @@
-sms: "{utility}: The duty officer has taken your report, {reference}. Call {phone} if it gets worse."
+sms: "{utility}: The duty officer has acknowledged report {reference}. Call {phone} if it worsens."

@@ -1,10 +1,10 @@
-sms: "Called off: {title} {when}, {place}. {reason} {link}"
+sms: "Cancelled: {title} {when}, {place}. {reason} {link}"
 email:
-  subject: "Called off: {title}"
+  subject: "Cancelled: {title}"
   body: |
     Hello,
 
-    {title} has been called off. You need not cancel.
+    {title} has been cancelled. You do not need to cancel your sign-up.
 
     {when}
     {place}

@@ -1,15 +1,15 @@
 email:
   subject: "Invitation: {title}"
-  stop: Do not invite us to more seminars
+  stop: Unsubscribe from seminar invitations
   body: |
     Hello,
 
-    We invite you to {title}.
+    You are invited to {title}.
 
     {note}
 
     {items}
     {place}
 
-    Sign up in the portal. The last day to sign up is {day}.
+    Sign up in the portal by {day}.
   action: See the programme and sign up

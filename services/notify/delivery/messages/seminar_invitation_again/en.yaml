@@ -1,13 +1,13 @@
 email:
   subject: "Remember to sign up: {title}"
-  stop: Do not invite us to more seminars
+  stop: Unsubscribe from seminar invitations
   body: |
     Hello,
 
-    There are still free seats at {title}. The last day to sign up is {day}.
+    There are still seats available at {title}. Sign up by {day}.
 
     {items}
     {place}
 
-    If you are not coming, you need not do anything.
+    If you are not coming, you do not need to do anything.
   action: See the programme and sign up

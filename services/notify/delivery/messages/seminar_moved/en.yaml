@@ -1,13 +1,13 @@
-sms: "{title} has got a new time or place: {when}, {place}. {link}"
+sms: "{title} has a new time or venue: {when}, {place}. {link}"
 email:
-  subject: "New time or place: {title}"
+  subject: "New time or venue: {title}"
   body: |
     Hello,
 
-    {title} has got a new time or place. You are still signed up.
+    {title} has a new time or venue. You are still signed up.
 
     {when}
     {place}
 
-    If it does not suit you, cancel in the portal.
+    If you can no longer attend, cancel in the portal.
   action: See the programme and your sign-up

@@ -1,6 +1,6 @@
 sms: "Remember {title} {when}, {place}. Cancel here if you cannot come: {link}"
 email:
-  subject: "Soon: {title}"
+  subject: "Reminder: {title}"
   body: |
     Hello,
 
@@ -9,5 +9,5 @@ email:
     {when}
     {place}
 
-    If you cannot come after all, cancel in the portal, so that others get the seats.
+    If you can no longer attend, cancel in the portal so that others can have the seats.
   action: See the programme and your sign-up

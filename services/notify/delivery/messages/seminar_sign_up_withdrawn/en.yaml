@@ -1,12 +1,12 @@
 email:
-  subject: "Cancelled: {title}"
+  subject: "Sign-up cancelled: {title}"
   body: |
     Hello,
 
-    You are no longer signed up for {title}. Others get the seats.
+    You are no longer signed up for {title}. Your seats have been released.
 
     {when}
     {place}
 
-    If you want to come after all, you can sign up again.
+    If you change your mind, you can sign up again.
   action: See the seminar

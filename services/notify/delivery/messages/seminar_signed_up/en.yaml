@@ -8,5 +8,5 @@ email:
     {when}
     {place}
 
-    If the number changes, you can change it yourselves.
+    If the number of people changes, you can update your sign-up.
   action: See the programme and your sign-up

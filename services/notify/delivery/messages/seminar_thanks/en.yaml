@@ -5,5 +5,5 @@ email:
 
     {note}
 
-    On the seminar's page you can say what you thought of it. Any presentations and photos that we publish are there too.
+    You can give feedback on the seminar page. Any presentations and photos we publish will be there too.
   action: See the seminar and give feedback

@@ -1,8 +1,8 @@
-sms: "{name} can no longer be called. Find somebody else for {line} from {starts} to {ends}. {link}"
+sms: "{name} can no longer be called. Find cover for {line} from {starts} to {ends}. {link}"
 email:
-  subject: "A shift needs somebody else"
+  subject: A shift needs cover
   body: |
     Hello,
 
-    {name} is on the roster, but is no longer a duty officer or has no mobile number. Find somebody else for {line} from {starts} to {ends}.
+    {name} is on the on-call roster, but is no longer a duty officer or has no mobile number. Find cover for {line} from {starts} to {ends}.
   action: See the roster

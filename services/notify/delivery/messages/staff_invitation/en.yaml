@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {inviter} invites you to work in the operator portal at {place}. Open the link below to accept.
+    {inviter} has invited you to join the operator portal at {place}. Open the link below to accept.
 
-    The link is for you alone, works once and is valid until {until}. If this is unknown to you, you can ignore this e-mail.
+    The link is personal, works once and is valid until {until}. If you were not expecting this email, you can ignore it.
   action: See the invitation

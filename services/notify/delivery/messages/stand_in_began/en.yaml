@@ -1,9 +1,9 @@
 email:
-  subject: "You stand in for a colleague"
+  subject: You are covering for a colleague
   body: |
     Hello,
 
-    {absent} is away until {day}, and you stand in.
+    You are covering for {absent}, who is away up to and including {day}.
 
-    Proposed decisions that wait for an approver now: {count}
+    Proposed decisions awaiting approval: {count}
   action: See the proposals

@@ -4,5 +4,5 @@ email:
   body: |
     Hello,
 
-    {utility} has given its statement in case {number} ({type}, {place}). The letter is among the documents of the case.
+    {utility} has issued its statement in case {number} ({type}, {place}). The letter is in the case documents.
   action: Read the statement

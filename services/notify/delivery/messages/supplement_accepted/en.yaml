@@ -3,5 +3,5 @@ email:
   body: |
     Hello,
 
-    {utility} has what is needed and is going on with case {number} ({type}, {place}). There is nothing for you to do now.
+    {utility} has the information it needs and will continue processing case {number} ({type}, {place}). You do not need to do anything now.
   action: Open the case

@@ -1,9 +1,9 @@
 email:
-  subject: News from the firm in case {number}
+  subject: Update from the firm in case {number}
   body: |
     Hello,
 
-    {firm} has sent in more for case {number} ({type}, {place}).
+    {firm} has submitted more information for case {number} ({type}, {place}).
 
     {completeness}
   action: Open the case

@@ -1,7 +1,7 @@
 email:
-  subject: The firm may send in again
+  subject: Your firm can submit cases again
   body: |
     Hello,
 
-    {utility} has lifted the stop on {firm} (organisation number {orgnr}). You may send in again.
+    {utility} has lifted the suspension of {firm} (organisation number {orgnr}). You can submit cases again.
   action: Open the portal

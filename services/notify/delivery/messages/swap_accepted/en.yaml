@@ -1,8 +1,8 @@
-sms: "{name} takes your shift from {starts} to {ends}.{in_return} {link}"
+sms: "{name} has your shift from {starts} to {ends}.{in_return} {link}"
 email:
-  subject: Your shift is swapped
+  subject: Your shift swap is confirmed
   body: |
     Hello,
 
-    {name} takes your shift from {starts} to {ends}.{in_return}
+    {name} will cover your shift from {starts} to {ends}.{in_return}
   action: See the roster

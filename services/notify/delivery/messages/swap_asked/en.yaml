@@ -5,4 +5,4 @@ email:
     Hello,
 
     {name} asks whether you can take the shift from {starts} to {ends}.{in_return}
-  action: Answer in the roster
+  action: Reply in the roster

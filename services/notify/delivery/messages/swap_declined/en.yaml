@@ -5,4 +5,4 @@ email:
     Hello,
 
     {name} cannot take your shift from {starts} to {ends}. It is still yours.
-  action: Ask somebody else
+  action: Ask someone else

@@ -1,1 +1,1 @@
-sms: "TEST: This is the weekly test of the on-call alarm at {utility}. Press 1 when we call, or reply 1."
+sms: "TEST: This is the weekly on-call alert test at {utility}. Press 1 when we call, or reply 1."

@@ -1,1 +1,1 @@
-sms: "This is a test of the alarms from {utility}. You do not need to do anything."
+sms: This is a test alert from {utility}. You do not need to do anything.

@@ -1,8 +1,8 @@
 factor:
-  totp_added: An authenticator app was added as a way to log in.
-  totp_removed: The authenticator app was removed as a way to log in.
+  totp_added: An authenticator app was added as a login method.
+  totp_removed: The authenticator app was removed as a login method.
   passkey_added: The passkey “{name}” was added.
   passkey_removed: The passkey “{name}” was removed.
-  recovery_codes_made: New recovery codes were made. The old ones no longer work.
+  recovery_codes_made: New recovery codes were generated. The old ones no longer work.
 device:
   unknown: unknown device

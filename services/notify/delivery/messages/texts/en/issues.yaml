@@ -1,5 +1,5 @@
 issue_state:
-  new: Thank you for telling us. We are looking into it.
-  known: Thank you for telling us. We know of the fault and are working on it.
-  mended: The fault you reported is mended. Thank you for telling us.
-  no_fault: We have looked at what you reported, and the portal works as it should.
+  new: Thank you for your report. We are looking into it.
+  known: Thank you for your report. We are aware of the problem and are working on it.
+  mended: The problem you reported has been fixed. Thank you for letting us know.
+  no_fault: We have looked into your report, and the portal is working as intended.

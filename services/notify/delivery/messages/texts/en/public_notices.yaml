@@ -3,12 +3,12 @@ public_notice:
   more_days: "from {starts} to {ends}"
   expected: "We expect the water to be back on {ends}."
   open: "We do not know yet when the water will be back."
-  still_boil: "The boil-water notice still holds: {areas}. Boil what you use for food and drink there."
+  still_boil: "The boil-water notice still applies to: {areas}. In these areas, boil water before using it for food or drink."
   planned_closure:
     title: "The water will be shut off: {area}"
-    lead: "We shut off the water {period}."
+    lead: We will shut off the water {period}.
     advice: |
-      Fill some water for food and drink before we shut it off.
+      Store some water for cooking and drinking before we shut it off.
       Keep the taps closed, and do not use the washing machine or dishwasher while the water is off.
       When the water is back, run a cold tap until the water is clear.
   acute_closure:
@@ -18,25 +18,25 @@ public_notice:
       Keep the taps closed, and do not use the washing machine or dishwasher while the water is off.
       When the water is back, run a cold tap until the water is clear.
   changed_time:
-    title: "New time for the closure: {area}"
-    lead: "The water is shut off {period}."
+    title: "New time for the water shut-off: {area}"
+    lead: The water will be off {period}.
     advice: |
-      Fill some water for food and drink before we shut it off.
+      Store some water for cooking and drinking before we shut it off.
       Keep the taps closed, and do not use the washing machine or dishwasher while the water is off.
       When the water is back, run a cold tap until the water is clear.
   closure_cancelled:
-    title: "The closure is cancelled: {area}"
+    title: "Water shut-off cancelled: {area}"
     lead: "The water will not be shut off after all."
-    advice: "You need not do anything."
+    advice: You do not need to do anything.
   water_back:
     title: "The water is back: {area}"
-    lead: "The water may be discoloured and hold air for a while."
+    lead: The water may be discoloured or contain air for a while.
     advice: |
       Open a cold tap carefully, and let it run until the water is clear.
       Do not wash clothes until the water is clear.
   boil_water:
-    title: "Boil the water: {area}"
-    lead: "The drinking water may have been contaminated since {starts}. Boil what you use for food and drink until we say that the water is safe."
+    title: "Boil your water: {area}"
+    lead: The drinking water may have been contaminated since {starts}. Boil all water for food and drink until we tell you it is safe.
     advice: |
       Bring the water to a rolling boil, and let it cool before you drink it.
       Use boiled water for drinking, cooking, brushing teeth and ice cubes, and for rinsing fruit and vegetables.
@@ -46,13 +46,13 @@ public_notice:
     title: "The water is safe again: {area}"
     lead: "You no longer need to boil the water."
     advice: |
-      Let the cold water run for some minutes before you drink it.
-      Throw away ice cubes made of water that was not boiled.
+      Run the cold tap for a few minutes before you drink the water.
+      Throw away any ice cubes made with unboiled water.
   flood:
-    title: "Danger of flooding: {area}"
-    lead: "We expect a lot of water {period}."
+    title: "Flood warning: {area}"
+    lead: We expect high water levels {period}.
     advice: |
-      Move what must not get wet up from the basement and the garage.
-      Make sure that drains and gratings around the house are open.
-      Stay away from rivers, streams and water on the road.
-      Call 110 if anybody is in danger.
+      Move anything that could be damaged by water out of basements and garages.
+      Make sure that drains and gratings around your home are clear.
+      Stay away from rivers, streams and flooded roads.
+      Call 110 if anyone is in danger.

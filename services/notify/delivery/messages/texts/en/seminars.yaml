@@ -1,2 +1,2 @@
 seminar:
-  when: "{day} at {starts}–{ends}"
+  when: "{day}, {starts}–{ends}"

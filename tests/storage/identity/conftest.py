@@ -1,4 +1,4 @@
-"""Identity against its own database, with the limits of production."""
+"""Fixtures that run identity against its own database with production rate limits."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ DEMO_LIMITS = (
     "INVITATIONS_DAY",
 )
 QUICK = PasswordHasher(memory_cost=8, time_cost=1, parallelism=1)
-"""A password costs 80 ms to hash where it matters; the journeys log in with those."""
+"""A cheap hasher. Production hashing takes 80 ms; the journey tests use the real one."""
 
 
 @pytest.fixture
 def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -> Iterator[Desk]:
-    """Two utilities, nobody in them, and the binding limits on sends."""
+    """A test driver with two empty utilities and production send limits."""
     for name in DEMO_LIMITS:
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr(hashing, "_HASHER", QUICK)
@@ -60,7 +60,7 @@ def nora(desk: Desk) -> Actor:
 
 @pytest.fixture(scope="module")
 def outside() -> Iterator[Sandbox]:
-    """The world with a login provider in it."""
+    """The sandbox of external services, including an OIDC provider."""
     sandbox = Sandbox(operator_url=OPERATOR, oidc_secret="a-made-up-secret")
     yield sandbox
     sandbox.close()
@@ -68,7 +68,7 @@ def outside() -> Iterator[Sandbox]:
 
 @pytest.fixture
 def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> Iterator[Provider]:
-    """Configured for one utility; everybody at the provider as in the file."""
+    """An OIDC provider configured for one utility, with the accounts from the sandbox's file."""
     configured = {
         "utility": BERGEN,
         "name": "Bergen ID",

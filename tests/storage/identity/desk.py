@@ -1,4 +1,4 @@
-"""What people do at the portal, as operations against the database, and what they are sent."""
+"""Test driver for identity: runs operations against the database and reads what was sent."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ OPERATIONS = {spec.name: spec.run for spec in declared(IdentityService, Operatio
 
 @dataclass
 class Desk:
-    """Asks identity, opens the sealed post, and moves the clock."""
+    """Test driver that runs identity's operations, decrypts sent secrets and moves the clock."""
 
     seal_key: str
     monkeypatch: pytest.MonkeyPatch
@@ -52,19 +52,19 @@ class Desk:
         return reply
 
     def refused(self, request: Request[Any], actor: Actor | None = None) -> Refusal:
-        """The refusal; fails when the operation does not refuse."""
+        """Run the operation and return its domain error; fail if it succeeds."""
         with pytest.raises(Refusal) as said:
             self.ask(request, actor)
         return said.value
 
     def later(self, seconds: float) -> None:
-        """Time passes."""
+        """Advance the clock."""
         self.passed += seconds
         self.monkeypatch.setenv("ENVIRONMENT", "sandbox")
         self.monkeypatch.setenv("CLOCK_OFFSET", str(self.passed))
 
     def told(self, kind: str) -> list[dict[str, Any]]:
-        """What was told of a kind, oldest first."""
+        """Return the payloads of the published events of one type, oldest first."""
         with begin(SYSTEM) as work:
             return list(
                 work.session.scalars(
@@ -73,33 +73,33 @@ class Desk:
             )
 
     def recorded(self, tag: str) -> list[dict[str, Any]]:
-        """What the audit trail holds under a tag, oldest first."""
+        """Return the facts of the audit log entries with this tag, oldest first."""
         with begin(SYSTEM) as work:
             entries = select(Audit.facts).where(Audit.tag == tag)
             entries = entries.order_by(collate(Audit.id, "C"))  # nb-NO sorts "aa" after "z"
             return list(work.session.scalars(entries))
 
     def count(self, table: str) -> int:
-        """Rows in a table."""
+        """Return the number of rows in a table."""
         with begin(SYSTEM) as work:
-            return int(work.session.execute(text(f'SELECT count(*) FROM "{table}"')).scalar_one())  # noqa: S608 - a name the test wrote
+            return int(work.session.execute(text(f'SELECT count(*) FROM "{table}"')).scalar_one())  # noqa: S608 - the name is a test literal
 
     def code(self, mobile: str = NORAS_MOBILE) -> str:
-        """The newest code sent to a phone."""
+        """Return the latest code sent to a mobile number."""
         sent = [data for data in self.told("code_issued") if data["mobile"] == mobile]
         return unseal(sent[-1]["sealed_code"], self.seal_key)
 
     def link(self, email: str = NORA) -> str:
-        """The token in the newest link e-mailed to somebody."""
+        """Return the token from the latest link e-mailed to an address."""
         sent = [data for data in self.told("link_issued") if data["email"] == email]
         return unseal(sent[-1]["sealed_token"], self.seal_key)
 
     def other_than(self, code: str) -> str:
-        """A wrong guess."""
+        """Return a six-digit code that differs from `code`."""
         return f"{(int(code) + 1) % 10**6:06d}"
 
     def utilities(self) -> None:
-        """Two utilities, as the seed makes them."""
+        """Create the two utilities of the seed data."""
         for utility, name in ((BERGEN, "Bergen Vann"), (TRAINING, "Øvingsvann")):
             view = UtilityView(
                 utility=utility,
@@ -111,11 +111,11 @@ class Desk:
             self.ask(ConfigureUtility(view=view), SYSTEM)
 
     def register(self, **changes: Any) -> RegistrationReceipt:
-        """Nora registers her firm."""
+        """Submit Nora's firm registration."""
         return self.ask(registration(**changes))
 
     def registered(self, **changes: Any) -> RegistrationReceipt:
-        """And proves her mobile and her address."""
+        """Register Nora's firm and verify her mobile number and e-mail address."""
         request = registration(**changes)
         receipt = self.ask(request)
         self.ask(
@@ -130,7 +130,7 @@ class Desk:
         )
 
     def firm(self, orgnr: str = ORGNR, utility: str = BERGEN, **changes: Any) -> str:
-        """A firm known from before; its id."""
+        """Import a firm and return its id."""
         request = ImportFirm(
             utility=utility,
             orgnr=orgnr,
@@ -151,7 +151,7 @@ class Desk:
         staff_roles: tuple[StaffRole, ...] = (),
         name: str = "Nora Nordvik",
     ) -> str:
-        """A person known from before; their id."""
+        """Import a person and return their id."""
         request = ImportPerson(
             utility=utility,
             name=name,
@@ -165,12 +165,12 @@ class Desk:
         return self.ask(request, SYSTEM).person_id
 
     def registrar(self, utility: str = BERGEN) -> Actor:
-        """A registrar of the utility, logged in."""
+        """Return an actor with the utility's firm registrar role."""
         roles = frozenset({"firm_registrar"})
         return Actor(audience="operator", user_id="registrar", utility=utility, roles=roles)
 
     def stepped_up_registrar(self, utility: str = BERGEN) -> Actor:
-        """A registrar who has just given a factor."""
+        """Return a firm registrar whose session has a recent step-up."""
         email, mobile = f"frida@{utility}.example", "+4799900077"
         self.person(
             email, mobile=mobile, orgnr=None, utility=utility, staff_roles=("firm_registrar",)
@@ -184,23 +184,23 @@ class Desk:
     def begin_login(
         self, email: str = NORA, password: str = PASSWORD, portal: Portal = "contractor"
     ) -> LoginStep:
-        """The first factor."""
+        """Start a login by submitting the password."""
         return self.ask(BeginLogin(email=email, password=password, portal=portal, utility=BERGEN))
 
     def log_in(
         self, email: str = NORA, mobile: str = NORAS_MOBILE, portal: Portal = "contractor"
     ) -> OpenedSession:
-        """Both factors."""
+        """Log in with password and SMS code."""
         attempt = self.begin_login(email, portal=portal).attempt
         return self.ask(CompleteFactor(attempt=attempt, method="sms", code=self.code(mobile)))
 
     def actor(self, opened: OpenedSession, portal: Portal = "contractor") -> Actor:
-        """Who the session proves."""
+        """Return the actor that the session authenticates."""
         return self.ask(CheckSession(secret=opened.secret, portal=portal)).actor
 
 
 def new_firm(**changes: Any) -> NewFirm:
-    """Muffe og Kran AS."""
+    """Return the details of the test firm Muffe og Kran AS."""
     described: dict[str, Any] = {
         "name": "Muffe og Kran AS",
         "municipality": "Bergen",
@@ -211,7 +211,7 @@ def new_firm(**changes: Any) -> NewFirm:
 
 
 def registration(**changes: Any) -> RegisterFirm:
-    """Nora's request; `admin` and `firm` take changes of their own."""
+    """Return Nora's registration request; `admin` and `firm` take dicts of overrides."""
     admin: dict[str, Any] = {
         "name": "Nora Nordvik",
         "email": NORA,

@@ -1,4 +1,4 @@
-"""Somebody is invited to a firm, and what they answer."""
+"""Helpers for inviting a person to a firm and accepting the invitation."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ HOURS = 3600
 
 
 def token(desk: Desk, email: str = PER) -> str:
-    """The one in the newest invitation e-mailed to somebody."""
+    """Return the token from the latest invitation e-mailed to an address."""
     sent = [data for data in desk.told("invitation_sent") if data["email"] == email]
     return unseal(sent[-1]["sealed_token"], desk.seal_key)
 

@@ -1,4 +1,4 @@
-"""A utility's own login as a real small provider, and a browser that goes there and back."""
+"""Test helpers that drive SSO login against the sandbox's OIDC provider."""
 
 from __future__ import annotations
 
@@ -32,17 +32,17 @@ SIRI, EGIL, ADA, NILS, UTA = "sub-siri", "sub-egil", "sub-ada", "sub-nils", "sub
 
 @dataclass
 class Provider:
-    """The utility's own login, and a browser that goes there and back."""
+    """The sandbox's OIDC provider, with a simulated browser that follows the redirects."""
 
     sandbox: Sandbox
     desk: Desk
 
     def send(self, utility: str = BERGEN) -> SentToProvider:
-        """The portal sends a browser off."""
+        """Start an SSO login and return the redirect to the provider."""
         return self.desk.ask(BeginProviderLogin(utility=utility))
 
     def choose(self, sent: SentToProvider, sub: str) -> dict[str, str]:
-        """Somebody says there who they are; what the browser brings back."""
+        """Log in at the provider as `sub` and return the callback parameters."""
         parts = urlsplit(sent.address)
         assert self.sandbox.http.get(sent.address).status_code == 200
         chosen = f"{parts.scheme}://{parts.netloc}/oidc/chosen?{parts.query}"
@@ -52,7 +52,7 @@ class Provider:
         return {name: values[0] for name, values in query.items()}
 
     def back(self, sent: SentToProvider, brought: dict[str, str]) -> CompleteProviderLogin:
-        """What the portal asks identity then."""
+        """Build the request that the gateway sends to identity for this callback."""
         return CompleteProviderLogin(
             attempt=sent.attempt,
             state=brought.get("state", ""),
@@ -61,18 +61,18 @@ class Provider:
         )
 
     def log_in(self, sub: str) -> BackFromProvider:
-        """All of it."""
+        """Run the whole SSO flow as `sub`."""
         sent = self.send()
         return self.desk.ask(self.back(sent, self.choose(sent, sub)))
 
     def opened(self, sub: str) -> OpenedSession:
-        """With a session in the end."""
+        """Run the SSO flow and return the session, which must open."""
         found = self.log_in(sub).opened
         assert found is not None
         return found
 
     def linked(self, sub: str, mobile: str) -> OpenedSession:
-        """The first time for somebody with an account here: its owner gives their own factor."""
+        """Log in by SSO, completing the SMS factor if an existing account has to be linked."""
         back = self.log_in(sub)
         if back.opened is not None:
             return back.opened
@@ -81,7 +81,7 @@ class Provider:
         return self.desk.ask(CompleteFactor(attempt=back.step.attempt, method="sms", code=code))
 
     def refuses(self, sub: str) -> Refusal:
-        """The login fails; nobody is let in, and the attempt is spent."""
+        """Return the login's error, checking that no session opens and the attempt is consumed."""
         sent = self.send()
         request = self.back(sent, self.choose(sent, sub))
         refusal = self.desk.refused(request)
@@ -89,7 +89,7 @@ class Provider:
         return refusal
 
     def change(self, sub: str, **changes: object) -> None:
-        """An administrator at the provider does something."""
+        """Change a user at the provider, as its administrator would."""
         self.sandbox.http.post("/api/people", json={"sub": sub, **changes}).raise_for_status()
 
 

@@ -1,4 +1,4 @@
-"""Erasing what is due, answering the canary, and what is parked."""
+"""Identity housekeeping: purging expired data, the canary check and parked events."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def erase() -> int:
         return erase_due(work)
 
 
-def test_codes_attempts_and_registrations_are_erased_when_over(desk: Desk) -> None:
+def test_expired_codes_attempts_and_registrations_are_purged(desk: Desk) -> None:
     desk.register()
     desk.firm("312124718")
     desk.person(orgnr="312124718", email="per@kum.example", mobile="+4799900002", name="Per Pump")
@@ -44,7 +44,7 @@ def test_codes_attempts_and_registrations_are_erased_when_over(desk: Desk) -> No
     assert (desk.count("registration"), desk.count("send")) == (0, 0)
 
 
-def test_counts_are_kept_for_90_days_and_sessions_for_30(desk: Desk) -> None:
+def test_failure_counts_are_retained_90_days_and_sessions_30(desk: Desk) -> None:
     desk.firm()
     desk.person()
     desk.log_in()
@@ -61,9 +61,7 @@ def test_counts_are_kept_for_90_days_and_sessions_for_30(desk: Desk) -> None:
     assert desk.count("guard") == 0
 
 
-def test_a_login_at_a_provider_is_erased_an_hour_after_its_ten_minutes(
-    desk: Desk, provider: Provider
-) -> None:
+def test_sso_attempt_is_purged_an_hour_after_it_expires(desk: Desk, provider: Provider) -> None:
     provider.send()
     for minutes, kept in ((65, 1), (6, 0)):
         desk.later(minutes * 60)
@@ -75,7 +73,7 @@ def test_the_canary_answers(desk: Desk) -> None:
     assert desk.ask(Canary()).service == "identity"
 
 
-def test_an_administrator_sees_what_is_parked_and_replays_it_once(desk: Desk) -> None:
+def test_administrator_lists_and_replays_parked_events(desk: Desk) -> None:
     administrator = staff("administrator")
     with begin(SYSTEM) as work:
         envelope = Envelope(
@@ -102,12 +100,12 @@ def test_an_administrator_sees_what_is_parked_and_replays_it_once(desk: Desk) ->
     )
 
 
-def test_others_see_nothing_parked(desk: Desk) -> None:
+def test_other_roles_cannot_access_parked_events(desk: Desk) -> None:
     for request in (ListParked(), ReplayParked(event_id="e1")):
         assert isinstance(desk.refused(request, staff("caseworker")), RoleMissing)
 
 
-def test_a_session_is_not_erased_before_its_end_is_told(desk: Desk, nora: Actor) -> None:
+def test_session_is_not_purged_before_its_end_is_published(desk: Desk, nora: Actor) -> None:
     desk.later(31 * DAY)
     erase()
     with begin(SYSTEM) as work:

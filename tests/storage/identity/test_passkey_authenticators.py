@@ -40,7 +40,7 @@ def add(desk: Desk, actor: Actor, **kind: Any) -> Authenticator:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_it_logs_in_repeatedly(desk: Desk, nora: Actor, kind: str) -> None:
+def test_authenticator_logs_in_repeatedly(desk: Desk, nora: Actor, kind: str) -> None:
     made = add(desk, nora, **KINDS[kind])
     for _ in range(2):
         attempt, options = asked(desk)

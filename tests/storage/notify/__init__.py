@@ -1,1 +1,1 @@
-"""Notify against a real database, its providers against the sandbox."""
+"""Notify tests against a real database, with providers served by the sandbox."""

@@ -1,4 +1,4 @@
-"""What cases and documents tell, with sensible facts."""
+"""Builders for case and firm events, with default values."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ FIRM: dict[str, Any] = {
 
 
 def happened(kind: type[E], **own: Any) -> E:
-    """Something happened to Nora's case."""
+    """Build an event for Nora's case; `own` overrides the defaults."""
     facts: dict[str, Any] = {
         "case_id": CASE,
         "revision": 5,
@@ -49,15 +49,15 @@ def happened(kind: type[E], **own: Any) -> E:
 
 
 def registered(revision: int = 1) -> FirmRegistered:
-    """The firm waits."""
+    """Build the event for a firm that awaits approval."""
     return FirmRegistered(revision=revision, municipality="Eksempel", **FIRM)
 
 
 def approved(revision: int = 2, **own: Any) -> FirmApproved:
-    """The firm is let in."""
+    """Build the event for an approved firm."""
     return FirmApproved(revision=revision, **{**FIRM, **own})
 
 
 def local(year: int, month: int, day: int, hour: int, minute: int = 0) -> datetime:
-    """An instant in UTC."""
+    """Return the given time as a UTC datetime."""
     return datetime(year, month, day, hour, minute, tzinfo=UTC)

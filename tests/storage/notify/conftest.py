@@ -1,4 +1,4 @@
-"""Notify against its own database; the outside world answers as a test plans."""
+"""Fixtures that run notify against its own database with scripted providers."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.storage.notify.outside import Outside, outside
 
 @pytest.fixture
 def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
-    """Nothing is known yet; the clock is the world's."""
+    """A test driver with an empty database and the real clock."""
     addresses.cache_clear()
     seal_settings.cache_clear()
     monkeypatch.setenv("TEXTS_A_MINUTE", "0")
@@ -29,14 +29,14 @@ def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
 
 @pytest.fixture(scope="session")
 def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
-    """A sandbox of these tests' own."""
+    """A sandbox of external services, private to these tests."""
     with outside(tmp_path_factory.mktemp("outside")) as made:
         yield made
 
 
 @pytest.fixture
 def healed(world: Outside) -> Iterator[Outside]:
-    """The same, with nothing failing before and after."""
+    """The sandbox, with injected faults cleared before and after the test."""
     world.fail("all", "none")
     yield world
     world.fail("all", "none")
@@ -44,7 +44,7 @@ def healed(world: Outside) -> Iterator[Outside]:
 
 @pytest.fixture
 def known(desk: Desk) -> Desk:
-    """Nora, her firm and the caseworker are heard of; what they were told so far is gone."""
+    """The driver with Nora, her firm and a caseworker known, and earlier messages cleared."""
     desk.know_nora()
     desk.hear(
         PersonChanged(

@@ -1,4 +1,4 @@
-"""What notify hears and is asked, with a telephone and a post office that answer as told."""
+"""Test driver for notify, with scripted fakes for the telephone and mail providers."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ REACTIONS = {spec.event.type_name(): spec.run for spec in declared(NotifyService
 
 
 def staff(*roles: str, utility: str = UTILITY) -> Actor:
-    """A member of the utility's staff."""
+    """Return a staff actor with the given roles."""
     return Actor(
         audience="operator",
         user_id="vakt",
@@ -50,25 +50,25 @@ def staff(*roles: str, utility: str = UTILITY) -> Actor:
 
 @dataclass
 class Telephone:
-    """Answers with what is planned, else accepts. `mailbox` is what the provider has kept."""
+    """Fake telephone provider that returns the `planned` outcomes, then accepts everything."""
 
     planned: list[Outcome] = field(default_factory=list)
     rings: list[tuple[str, str]] = field(default_factory=list)
     more: list[int] = field(default_factory=list)
-    """How many further incidents each call tells of."""
+    """The number of additional incidents that each call announces."""
     texts: list[tuple[str, str]] = field(default_factory=list)
     kept: list[tuple[str, str, str, str]] = field(default_factory=list)
-    """Name, number, words and status of messages a look-up finds."""
+    """Provider id, number, body and status of the messages that a look-up can find."""
     looked_up: int = 0
     about: list[str] = field(default_factory=list)
-    """The delivery each request's callback would name."""
+    """The delivery id in each request's callback URL."""
     ended: list[str] = field(default_factory=list)
-    """Calls that were to be ended while they rang."""
+    """Provider ids of the ringing calls that notify asked to cancel."""
     ending: Found | None = None
-    """What comes of that; None: they end."""
+    """The result of cancelling a call; None means success."""
 
     def text(self, to: str, body: str, delivery_id: str = "", **how: object) -> Outcome:
-        """A text message."""
+        """Record an SMS and return the next outcome."""
         del how
         self.texts.append((to, body))
         self.about.append(delivery_id)
@@ -77,7 +77,7 @@ class Telephone:
     def ring(
         self, to: str, reference: str, delivery_id: str = "", *, more: int = 0, **how: object
     ) -> Outcome:
-        """A call."""
+        """Record a call and return the next outcome."""
         del how
         self.rings.append((to, reference))
         self.more.append(more)
@@ -85,12 +85,12 @@ class Telephone:
         return self._answer("CA")
 
     def end_ringing(self, provider_id: str) -> Found:
-        """The phone falls silent."""
+        """Record the cancellation of a ringing call."""
         self.ended.append(provider_id)
         return self.ending or Accepted(provider_id, "canceled")
 
     def status_of(self, provider_id: str) -> Found:
-        """A look-up by name."""
+        """Look up a message by provider id."""
         self.looked_up += 1
         for name, _, _, status in self.kept:
             if name == provider_id:
@@ -98,7 +98,7 @@ class Telephone:
         return NeverSeen()
 
     def find(self, to: str, body: str, known: frozenset[str]) -> Found:
-        """A look-up by words."""
+        """Look up a message by recipient and body."""
         self.looked_up += 1
         for name, number, words, status in self.kept:
             if number == to and words == body and name not in known:
@@ -111,26 +111,26 @@ class Telephone:
 
 @dataclass
 class MailClient:
-    """Answers with what is planned, else accepts."""
+    """Fake mail client that returns the `planned` outcomes, then accepts everything."""
 
     planned: list[Outcome] = field(default_factory=list)
     mails: list[tuple[str, Mail]] = field(default_factory=list)
     envelopes: list[tuple[str, str]] = field(default_factory=list)
-    """Delivery and sender of each."""
+    """Delivery id and sender of each mail."""
 
     def send(self, to: str, mail: Mail, *, delivery_id: str, sender: str) -> Outcome:
-        """An e-mail."""
+        """Record an e-mail and return the next outcome."""
         self.mails.append((to, mail))
         self.envelopes.append((delivery_id, sender))
         return self.planned.pop(0) if self.planned else Accepted("", "sent")
 
     def close_idle(self) -> None:
-        """It has no connections."""
+        """Do nothing; the fake has no connections."""
 
 
 @dataclass
 class Desk:
-    """Asks notify, tells it what happened elsewhere, and lets time pass."""
+    """Test driver that runs notify's operations and event handlers and moves the clock."""
 
     monkeypatch: pytest.MonkeyPatch
     telephone: Telephone
@@ -141,17 +141,17 @@ class Desk:
     def ask(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work:
-            reply: Reply = OPERATIONS[request.operation()].run(request, work)  # type: ignore[assignment]  # the request's own
+            reply: Reply = OPERATIONS[request.operation()].run(request, work)  # type: ignore[assignment] # the request's reply type
         return reply
 
     def refused(self, request: Request[Any], actor: Actor | None = None) -> str:
-        """The code of the refusal; fails when the operation does not refuse."""
+        """Run the operation and return its error code; fail if it succeeds."""
         with pytest.raises(Refusal) as said:
             self.ask(request, actor)
         return said.value.code
 
     def told(self, event: Event, *, utility: str = UTILITY) -> Envelope:
-        """The event as it travels."""
+        """Wrap the event in an envelope, as the broker delivers it."""
         self.sequence += 1
         return Envelope(
             id=seeded.identifier(),
@@ -167,19 +167,19 @@ class Desk:
         )
 
     def hear(self, event: Event, *, utility: str = UTILITY) -> Envelope:
-        """Notify reacts to it."""
+        """Deliver the event to notify and return its envelope."""
         envelope = self.told(event, utility=utility)
         self.react(event, envelope)
         return envelope
 
     def react(self, event: Event, envelope: Envelope) -> None:
-        """Run the reaction in its transaction, as the inbox does."""
+        """Run the event handler in its transaction, as the inbox does."""
         actor = Actor.system("notify", envelope.utility)
         with begin(actor, trace=envelope.trace, cause=envelope) as work:
             REACTIONS[event.type_name()](type(event).model_validate(envelope.data), work)
 
     def deliver(self) -> None:
-        """Every lane works until nothing is due."""
+        """Run all delivery workers until nothing is due."""
         rounds = (
             lanes.deliver_codes,
             lanes.deliver_emergencies,
@@ -190,46 +190,46 @@ class Desk:
             continue
 
     def later(self, **by: float) -> None:
-        """Time passes."""
+        """Advance the clock; takes `timedelta` arguments."""
         self.passed += timedelta(**by).total_seconds()
         self.monkeypatch.setenv("ENVIRONMENT", "sandbox")
         self.monkeypatch.setenv("CLOCK_OFFSET", str(self.passed))
 
     def deliveries(self) -> Sequence[Delivery]:
-        """All of them, oldest first."""
+        """Return all deliveries, oldest first."""
         with begin(SYSTEM) as work:
             return work.session.scalars(select(Delivery).order_by(Delivery.id)).all()
 
     def delivery(self) -> Delivery:
-        """The only one."""
+        """Return the only delivery; fail unless there is exactly one."""
         (found,) = self.deliveries()
         return found
 
     def attempts(self) -> list[str | None]:
-        """How each try ended, oldest first."""
+        """Return the outcome of each delivery attempt, oldest first."""
         with begin(SYSTEM) as work:
             tried = select(Attempt.outcome).order_by(Attempt.started_at, Attempt.number)
             return list(work.session.scalars(tried))
 
     def emitted(self, kind: str) -> list[dict[str, Any]]:
-        """What notify told of a kind, oldest first."""
+        """Return the payloads of the published events of one type, oldest first."""
         with begin(SYSTEM) as work:
             told = select(Outbox.data).where(Outbox.type == f"{kind}.v1").order_by(Outbox.sequence)
             return list(work.session.scalars(told))
 
     def trail(self, beginning: str) -> list[tuple[str, dict[str, Any]]]:
-        """Tag and facts of what the utility's auditor reads under such tags, oldest first."""
+        """Return tag and facts of the audit log entries with this tag prefix, oldest first."""
         found = self.ask(ListTrail(tag=beginning, limit=100), staff("auditor"))
         return [(entry.tag, entry.facts) for entry in reversed(found.items)]
 
     def everything_kept(self) -> str:
-        """Every column of every row of the database, as text."""
+        """Return the whole database as text."""
         whole = "SELECT database_to_xml(true, false, '')::text"
         with begin(SYSTEM) as work:
             return str(work.session.scalar(text(whole)))
 
     def know_neighbour(self) -> None:
-        """Identity has told of the other utility."""
+        """Deliver identity's event for the second utility."""
         known = UtilityConfigured(
             utility_id=OTHER_UTILITY,
             name="Øvingsvann",
@@ -240,7 +240,7 @@ class Desk:
         self.hear(known, utility=OTHER_UTILITY)
 
     def know_nora(self, **own: Any) -> None:
-        """Identity has told of the utility and of Nora."""
+        """Deliver identity's events for the utility and for Nora."""
         self.hear(
             UtilityConfigured(
                 utility_id=UTILITY,
@@ -267,7 +267,7 @@ class Desk:
 
 
 def code_issued(code: str = CODE, *, expires_at: datetime | None = None) -> CodeIssued:
-    """Identity wants a login code sent to Nora."""
+    """Build the event that asks for a login code to be sent to Nora."""
     return CodeIssued(
         person_id=NORA,
         purpose="login",

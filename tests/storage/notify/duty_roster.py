@@ -1,4 +1,4 @@
-"""Three duty officers and who of them is on call, for tests of the duty centre."""
+"""An on-call roster of three duty officers, for tests of the duty centre."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ HOUR, DAY = timedelta(hours=1), timedelta(days=1)
 
 
 def officer(person: str, utility: str = UTILITY) -> Actor:
-    """One of them at work."""
+    """Return the actor for a duty officer."""
     roles = frozenset({"duty_officer"})
     return Actor(
         audience="operator", user_id=person, name=person.title(), utility=utility, roles=roles
@@ -35,7 +35,7 @@ def officer(person: str, utility: str = UTILITY) -> Actor:
 
 
 def know(desk: Desk, person: str, revision: int = 1, **own: object) -> None:
-    """Identity tells of a duty officer."""
+    """Deliver identity's event for a duty officer."""
     facts = {
         "person_id": person,
         "revision": revision,
@@ -50,13 +50,13 @@ def know(desk: Desk, person: str, revision: int = 1, **own: object) -> None:
 
 
 def in_hours(count: float) -> datetime:
-    """From now."""
+    """Return the time `count` hours from now."""
     return clock.now() + count * HOUR
 
 
 @pytest.fixture
 def roster(desk: Desk) -> Desk:
-    """Ada and Birk take turns day by day, hand-over in an hour; Cato is behind them."""
+    """Ada and Birk alternate daily, with hand-over in an hour; Cato is the backup."""
     for person in MOBILES:
         know(desk, person)
     desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[RESERVE, ADA])), SEED)
@@ -68,7 +68,7 @@ def roster(desk: Desk) -> Desk:
 
 
 def told(desk: Desk) -> dict[str, str]:
-    """The last text each phone got since one last looked."""
+    """Return the last SMS each phone received since the previous call."""
     desk.deliver()
     texts = dict(desk.telephone.texts)
     desk.telephone.texts.clear()
@@ -77,7 +77,7 @@ def told(desk: Desk) -> dict[str, str]:
 
 
 def rotate(desk: Desk, line: DutyLine, *people: str, begins: datetime, days: int = 1) -> None:
-    """They take turns from then on."""
+    """Set a rotation of these people on an on-call tier, starting at `begins`."""
     desk.ask(
         SetRotation(
             line=line,
@@ -91,7 +91,7 @@ def rotate(desk: Desk, line: DutyLine, *people: str, begins: datetime, days: int
 
 
 def deliver(desk: Desk) -> None:
-    """What is due is sent, and the provider says that it has it."""
+    """Send the due deliveries and record the provider's status callback for each."""
     desk.deliver()
     for sent in desk.deliveries():
         if sent.provider_id and sent.state == "sent":
@@ -99,7 +99,7 @@ def deliver(desk: Desk) -> None:
 
 
 def ring_all_night(desk: Desk) -> list[str]:
-    """An incident nobody takes; the phones that ring, until they begin again."""
+    """Report an unacknowledged incident; return the phones called in one escalation round."""
     before = len(desk.telephone.rings)
     desk.ask(report())
     deliver(desk)
@@ -111,5 +111,5 @@ def ring_all_night(desk: Desk) -> list[str]:
 
 
 def first_shifts(desk: Desk) -> Rosters:
-    """As everybody sees them."""
+    """Return the rosters for the coming week."""
     return desk.ask(ListRosters(weeks=1), officer("ada"))

@@ -1,4 +1,4 @@
-"""The outside world in a process of its own, so that its faults hit nobody else's tests."""
+"""The sandbox of external services in its own process, so faults affect no other tests."""
 
 from __future__ import annotations
 
@@ -26,19 +26,19 @@ FROM, SECOND_FROM = "+4759440000", "+4759440001"
 
 @cache
 def private_key() -> str:
-    """Of the portal's application at the second telephone provider."""
+    """Return the private key of the portal's Vonage application."""
     return complete({})["vonage-key"]
 
 
 @dataclass(frozen=True)
 class Outside:
-    """The sandbox's addresses and its own interface."""
+    """The addresses and control API of a running sandbox."""
 
     url: str
     smtp_port: int
 
     def environment(self) -> dict[str, str]:
-        """What a process of the portal needs to know of it."""
+        """Return the environment variables that point a portal process at this sandbox."""
         return {
             "TWILIO_BASE_URL": self.url,
             "TWILIO_ACCOUNT_SID": ACCOUNT,
@@ -59,26 +59,26 @@ class Outside:
         }
 
     def received(self, to: str, kind: str = "") -> list[dict[str, Any]]:
-        """What has reached somebody, newest first."""
+        """Return the messages that a recipient has received, newest first."""
         asked = f"/api/messages?to={quote(to)}" + (f"&kind={kind}" if kind else "")
         messages: list[dict[str, Any]] = self._ask(asked)
         return messages
 
     def fail(self, target: str, mode: str, **own: Any) -> None:
-        """Make it fail, or `none` to heal it."""
+        """Inject a fault; mode `none` clears it."""
         self._ask("/api/faults", {"target": target, "mode": mode, **own})
 
     def _ask(self, path: str, body: dict[str, Any] | None = None) -> Any:
         data = json.dumps(body).encode() if body is not None else None
         headers = {"Content-Type": "application/json"}
         request = urllib.request.Request(self.url + path, data, headers)  # noqa: S310 - a loopback address
-        with urllib.request.urlopen(request, timeout=10) as answer:  # noqa: S310 - the same
+        with urllib.request.urlopen(request, timeout=10) as answer:  # noqa: S310 - as above
             return json.load(answer)
 
 
 @contextmanager
 def outside(folder: Path) -> Iterator[Outside]:
-    """Runs until the block ends."""
+    """Run a sandbox process until the block exits."""
     port, smtp_port = free_port(), free_port()
     made = Outside(f"http://127.0.0.1:{port}", smtp_port)
     environment = {

@@ -1,4 +1,4 @@
-"""Running notify: what was sent, what is parked, whose tokens are refused."""
+"""Notify administration: the delivery log, parked events and revoked sessions."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_the_canary_answers(desk: Desk) -> None:
     assert desk.ask(Canary()).service == "notify"
 
 
-def test_an_administrator_sees_what_was_sent_but_neither_words_nor_address(desk: Desk) -> None:
+def test_delivery_log_shows_neither_content_nor_address(desk: Desk) -> None:
     desk.hear(code_issued())
     desk.deliver()
     listed = desk.ask(ListDeliveries(), ADMINISTRATOR)
@@ -47,7 +47,7 @@ def test_an_administrator_sees_what_was_sent_but_neither_words_nor_address(desk:
     assert NORAS_MOBILE not in listed.model_dump_json()
 
 
-def test_an_email_address_is_hinted_at(desk: Desk) -> None:
+def test_email_address_is_masked(desk: Desk) -> None:
     desk.hear(MobileEnrolled(person_id="nora", email=NORAS_EMAIL, old_mobile=None, language="nb"))
     (row,) = desk.ask(ListDeliveries(), ADMINISTRATOR).items
     assert row.recipient_hint == "n***@muffe.example"
@@ -83,7 +83,7 @@ def test_deliveries_are_paged_and_stay_within_the_utility(desk: Desk) -> None:
 def test_ids_sort_as_bytes_although_norwegian_sorts_aa_as_the_last_letter(
     desk: Desk,
 ) -> None:
-    """Seen to fail with the column in the database's own nb-NO order."""
+    """This test fails if the column uses the database's default nb-NO collation."""
     for made in ("0faa", "0ffd"):
         desk.hear(code_issued())
         with begin(SYSTEM) as work:
@@ -94,7 +94,7 @@ def test_ids_sort_as_bytes_although_norwegian_sorts_aa_as_the_last_letter(
     assert [row.delivery_id for row in listed] == ["0ffd", "0faa"]
 
 
-def test_only_an_administrator_looks(desk: Desk) -> None:
+def test_only_administrators_use_the_admin_operations(desk: Desk) -> None:
     curious = staff("caseworker", "duty_officer")
     for request in (ListDeliveries(), CheckChannels(), ListParked(), ReplayParked(event_id="x")):
         assert desk.refused(request, curious) == "RoleMissing"

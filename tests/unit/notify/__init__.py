@@ -1,1 +1,1 @@
-"""Pure rules of notify and of the lifeline."""
+"""Unit tests for the rules of notify and the lifeline."""

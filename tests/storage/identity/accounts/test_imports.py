@@ -1,4 +1,4 @@
-"""What the system brings in, and that repeating it changes nothing."""
+"""Idempotent system imports of utilities, firms and people."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.identity.store import people
 from tests.storage.identity.desk import BERGEN, NORA, ORGNR, SYSTEM, TRAINING, Desk, new_firm
 
 
-def test_utilities_are_listed_and_changed_and_told_when_new(desk: Desk) -> None:
+def test_utilities_are_listed_and_changes_are_published(desk: Desk) -> None:
     listed = desk.ask(ListUtilities()).items
     assert [(row.utility, row.training) for row in listed] == [(BERGEN, False), (TRAINING, True)]
     assert len(desk.told("utility_configured")) == 2
@@ -23,7 +23,7 @@ def test_utilities_are_listed_and_changed_and_told_when_new(desk: Desk) -> None:
     assert desk.told("utility_configured")[-1]["name"] == "Bergen VA"
 
 
-def test_an_imported_firm_is_approved_once_and_its_changes_are_told(desk: Desk) -> None:
+def test_imported_firm_is_approved_once_and_changes_are_published(desk: Desk) -> None:
     firm_id = desk.firm()
     assert desk.firm() == firm_id
     [told] = desk.told("firm_approved")
@@ -34,7 +34,7 @@ def test_an_imported_firm_is_approved_once_and_its_changes_are_told(desk: Desk) 
     assert (changed["name"], changed["revision"]) == ("Muffe Krane og Sønner AS", 2)
 
 
-def test_an_imported_firm_may_wait_and_be_let_in_by_a_later_import(desk: Desk) -> None:
+def test_pending_imported_firm_is_approved_by_a_later_import(desk: Desk) -> None:
     desk.firm(status="waiting")
     assert len(desk.told("firm_registered")) == 1
     desk.firm()
@@ -44,7 +44,7 @@ def test_an_imported_firm_may_wait_and_be_let_in_by_a_later_import(desk: Desk) -
     assert [row.status for row in desk.ask(ListFirms(), desk.registrar()).items] == ["approved"]
 
 
-def test_an_imported_person_keeps_what_they_set_themselves(desk: Desk) -> None:
+def test_import_does_not_overwrite_a_persons_own_changes(desk: Desk) -> None:
     desk.firm()
     person_id = desk.person()
     assert desk.person(NORA.upper(), mobile="+4799900099") == person_id
@@ -55,7 +55,7 @@ def test_an_imported_person_keeps_what_they_set_themselves(desk: Desk) -> None:
     assert (newest["revision"], newest["firms"][0]["roles"]) == (2, ["reader"])
 
 
-def test_staff_are_told_with_their_posts_by_utility(desk: Desk) -> None:
+def test_staff_positions_are_published_per_utility(desk: Desk) -> None:
     desk.person("saks@vann.example", orgnr=None, staff_roles=("caseworker", "approver"))
     [told] = desk.told("person_changed")
     assert told["posts"] == [{"utility": BERGEN, "roles": ["approver", "caseworker"]}]
@@ -74,7 +74,7 @@ def test_a_person_without_a_password_cannot_log_in(desk: Desk) -> None:
     assert desk.told("person_changed")[-1]["mobile"] is None, "a later import adds no way in"
 
 
-def test_what_an_import_refuses(desk: Desk) -> None:
+def test_invalid_imports_are_rejected(desk: Desk) -> None:
     lost = ImportFirm(utility="atlantis", orgnr=ORGNR, firm=new_firm(), professions=["rorlegger"])
     assert isinstance(desk.refused(lost, SYSTEM), UnknownUtility)
     person = {"name": "Nora Nordvik", "email": NORA}

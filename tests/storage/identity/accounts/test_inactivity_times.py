@@ -1,4 +1,4 @@
-"""Each utility says when unused accounts rest; with places at several the longest time counts."""
+"""Per-utility inactivity periods. A member of several utilities gets the longest."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def administrator(utility: str = BERGEN) -> Actor:
 
 
 def chosen(desk: Desk, utility: str, times: InactivityTimes = SHORT) -> InactivityTimes:
-    """As they are answered."""
+    """Set the utility's inactivity periods and return them from the response."""
     answer = desk.ask(SetInactivityTimes(**times.model_dump()), administrator(utility))
     return InactivityTimes(**answer.model_dump(exclude={"version"}))
 
@@ -50,7 +50,7 @@ def sweep() -> int:
 
 @pytest.fixture
 def both(desk: Desk) -> Desk:
-    """Nora is at one utility; Per is there too and at another."""
+    """Nora belongs to one utility; Per belongs to the same utility and to a second one."""
     desk.firm()
     desk.person()
     desk.firm(OTHER_ORGNR, utility=TRAINING, firm={"name": "Kumlokket AS"})
@@ -59,7 +59,7 @@ def both(desk: Desk) -> Desk:
     return desk
 
 
-def test_an_administrator_says_when_and_staff_read_it(desk: Desk) -> None:
+def test_administrator_sets_inactivity_periods_and_staff_read_them(desk: Desk) -> None:
     usual = default_inactivity()
     assert told(desk) == usual
     assert chosen(desk, BERGEN) == SHORT == told(desk)
@@ -68,7 +68,7 @@ def test_an_administrator_says_when_and_staff_read_it(desk: Desk) -> None:
     assert (entry["before"], entry["now"]) == (None, SHORT.model_dump())
 
 
-def test_others_do_not_and_never_is_no_time(desk: Desk) -> None:
+def test_only_administrators_set_periods_and_cannot_disable_them(desk: Desk) -> None:
     editor = administrator().model_copy(update={"roles": frozenset({"editor"})})
     refused = desk.refused(SetInactivityTimes(**SHORT.model_dump()), editor)
     assert isinstance(refused, RoleMissing)
@@ -79,7 +79,7 @@ def test_others_do_not_and_never_is_no_time(desk: Desk) -> None:
     assert told(desk) == default_inactivity()
 
 
-def test_an_account_follows_its_utility_from_warning_to_erasure(both: Desk) -> None:
+def test_utility_periods_apply_from_warning_to_erasure(both: Desk) -> None:
     chosen(both, BERGEN)
     chosen(both, TRAINING)
     both.later(100 * DAY - 60)
@@ -101,7 +101,7 @@ def test_an_account_follows_its_utility_from_warning_to_erasure(both: Desk) -> N
     assert len(both.told("person_erased")) == 2
 
 
-def test_with_places_at_several_the_longest_counts(both: Desk) -> None:
+def test_member_of_several_utilities_gets_the_longest_period(both: Desk) -> None:
     chosen(both, BERGEN)
     both.later(101 * DAY)
     before = clock.now()

@@ -1,4 +1,4 @@
-"""Who may offer a place to whom, and for how long the offer stands."""
+"""Invitations: who may invite whom, and when an invitation expires."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ from tests.storage.identity.invited import HOURS, PER, PERS_MOBILE, invited, joi
 
 
 def withdrawn(desk: Desk) -> list[str]:
-    """The invitations that the trail says were taken back."""
+    """Return the ids of the invitations that the audit log records as withdrawn."""
     return [entry["invitation_id"] for entry in desk.recorded("invitation_withdrawn.v1")]
 
 
-def test_known_and_unknown_addresses_are_answered_alike(desk: Desk, nora: Actor) -> None:
+def test_known_and_unknown_addresses_get_the_same_response(desk: Desk, nora: Actor) -> None:
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person(PER, mobile=PERS_MOBILE, orgnr=OTHER_ORGNR, name="Per Pump")
     known, unknown = invited(desk, nora), invited(desk, nora, "ukjent@muffe.example")
@@ -47,9 +47,7 @@ def test_known_and_unknown_addresses_are_answered_alike(desk: Desk, nora: Actor)
     assert first.keys() == second.keys()
 
 
-def test_after_48_hours_the_link_is_worth_nothing_until_it_is_sent_again(
-    desk: Desk, nora: Actor
-) -> None:
+def test_link_expires_after_48_hours_and_can_be_resent(desk: Desk, nora: Actor) -> None:
     row = invited(desk, nora)
     old = token(desk)
     again = ResendInvitation(invitation_id=row.invitation_id)
@@ -62,7 +60,7 @@ def test_after_48_hours_the_link_is_worth_nothing_until_it_is_sent_again(
     assert desk.ask(OpenInvitationLink(token=token(desk))).email == PER
 
 
-def test_an_invitation_is_taken_back(desk: Desk, nora: Actor) -> None:
+def test_invitation_can_be_withdrawn(desk: Desk, nora: Actor) -> None:
     invited(desk, nora, "ny@muffe.example")
     row = invited(desk, nora)
     withdraw = WithdrawInvitation(invitation_id=row.invitation_id)
@@ -74,9 +72,7 @@ def test_an_invitation_is_taken_back(desk: Desk, nora: Actor) -> None:
     assert withdrawn(desk) == [row.invitation_id]
 
 
-def test_an_invitation_whose_mail_came_back_says_so_until_it_is_sent_again(
-    desk: Desk, nora: Actor
-) -> None:
+def test_bounced_invitation_is_marked_until_it_is_resent(desk: Desk, nora: Actor) -> None:
     invited(desk, nora, "ny@muffe.example")
     row = invited(desk, nora)
     bounced = AddressBounced(delivery_id="d", email=PER.upper(), at=clock.now())
@@ -98,13 +94,13 @@ def test_a_second_invitation_replaces_the_first(desk: Desk, nora: Actor) -> None
     assert withdrawn(desk) == [row.invitation_id]
 
 
-def test_whoever_is_in_is_not_invited(desk: Desk, nora: Actor) -> None:
+def test_existing_member_cannot_be_invited(desk: Desk, nora: Actor) -> None:
     again = InviteUser(email=NORA.upper(), roles=["reader"])
     assert isinstance(desk.refused(again, nora), AlreadyMember)
     assert invited(desk, nora).state == "open"
 
 
-def test_only_administrators_invite_and_only_to_their_own(desk: Desk, nora: Actor) -> None:
+def test_only_administrators_invite_and_only_to_their_own_firm(desk: Desk, nora: Actor) -> None:
     desk.person(PER, mobile=PERS_MOBILE, firm_roles=("applicant",), name="Per Pump")
     per = desk.actor(desk.log_in(PER, PERS_MOBILE))
     asked = InviteUser(email="ny@muffe.example", roles=["reader"])
@@ -121,7 +117,7 @@ def test_only_administrators_invite_and_only_to_their_own(desk: Desk, nora: Acto
     assert desk.ask(ListInvitations(), kari).items == []
 
 
-def test_a_firm_invites_nobody_by_the_utilitys_mail_before_it_is_approved(desk: Desk) -> None:
+def test_unapproved_firm_cannot_send_invitations(desk: Desk) -> None:
     desk.registered()
     nora = desk.actor(desk.log_in())
     asked = InviteUser(email=PER, roles=["reader"])
@@ -131,8 +127,8 @@ def test_a_firm_invites_nobody_by_the_utilitys_mail_before_it_is_approved(desk: 
     assert desk.ask(asked, nora).state == "open"
 
 
-def test_a_firm_that_was_turned_down_takes_nobody_in(desk: Desk) -> None:
-    """While it waited, the utility's own staff invited somebody to it."""
+def test_rejected_firm_cannot_gain_members(desk: Desk) -> None:
+    """Utility staff sent the invitation while the firm was awaiting approval."""
     desk.registered()
     registrar = desk.stepped_up_registrar()
     firm_id = desk.actor(desk.log_in()).firm_id
@@ -145,7 +141,7 @@ def test_a_firm_that_was_turned_down_takes_nobody_in(desk: Desk) -> None:
     assert isinstance(desk.refused(late), FirmNotOpen)
 
 
-def test_who_was_removed_leaves_no_open_invitations(desk: Desk, nora: Actor) -> None:
+def test_removing_a_user_withdraws_their_open_invitations(desk: Desk, nora: Actor) -> None:
     desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     per = desk.actor(desk.log_in(PER, PERS_MOBILE))
     row = invited(desk, per, "ny@muffe.example")
@@ -157,7 +153,7 @@ def test_who_was_removed_leaves_no_open_invitations(desk: Desk, nora: Actor) -> 
     assert withdrawn(desk) == [row.invitation_id]
 
 
-def test_a_receiver_and_a_firm_have_limits(desk: Desk, nora: Actor) -> None:
+def test_invitations_are_rate_limited_per_recipient_and_firm(desk: Desk, nora: Actor) -> None:
     for _ in range(3):
         invited(desk, nora)
     same = InviteUser(email=PER, roles=["reader"])
@@ -168,7 +164,7 @@ def test_a_receiver_and_a_firm_have_limits(desk: Desk, nora: Actor) -> None:
     assert isinstance(desk.refused(other, nora), TooManySends)
 
 
-def test_what_whoever_invites_and_joins_should_look_at_once_more(desk: Desk, nora: Actor) -> None:
+def test_shared_mailbox_and_mobile_in_use_produce_warnings(desk: Desk, nora: Actor) -> None:
     assert invited(desk, nora, "firmapost@muffe.example").warnings == ["shared_mailbox"]
     invited(desk, nora)
     step = desk.ask(joining(token(desk), mobile="+4799900001"))
@@ -216,7 +212,7 @@ def test_the_utility_invites_an_administrator_to_a_firm(desk: Desk, nora: Actor)
     assert desk.refused(asked, foreign).code == "FirmNotFound"
 
 
-def test_who_may_invite_gave_a_factor_lately(desk: Desk, nora: Actor) -> None:
+def test_inviting_requires_recent_step_up(desk: Desk, nora: Actor) -> None:
     desk.later(601)
     asked = InviteUser(email=PER, roles=["reader"])
     assert isinstance(desk.refused(asked, nora), StepUpNeeded)

@@ -1,4 +1,4 @@
-"""An invitation is taken once, by whoever it is for, and opens nothing by itself."""
+"""Accepting an invitation: single use, only by the invitee, and never a login by itself."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from tests.storage.identity.desk import NORA, OTHER_ORGNR, PASSWORD, SYSTEM, Des
 from tests.storage.identity.invited import HOURS, PER, PERS_MOBILE, invited, joining, token
 
 
-def test_somebody_new_proves_a_mobile_and_is_in(desk: Desk, nora: Actor) -> None:
+def test_new_user_joins_after_verifying_a_mobile_number(desk: Desk, nora: Actor) -> None:
     row = invited(desk, nora)
     assert (row.state, row.roles, row.invited_by) == ("open", ["applicant"], "Nora Nordvik")
     [sent] = desk.told("invitation_sent")
@@ -80,7 +80,7 @@ def test_the_link_alone_enrols_nothing(desk: Desk, nora: Actor) -> None:
     assert desk.count("person") == 1
 
 
-def test_an_account_keeps_its_password_and_mobile_and_accepts_logged_in(
+def test_existing_account_keeps_its_credentials_and_accepts_after_login(
     desk: Desk, nora: Actor
 ) -> None:
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
@@ -101,9 +101,7 @@ def test_an_account_keeps_its_password_and_mobile_and_accepts_logged_in(
     assert late.facts == {"state": "accepted"}
 
 
-def test_an_account_without_any_place_logs_in_by_the_invitation_alone(
-    desk: Desk, nora: Actor
-) -> None:
+def test_account_without_membership_can_log_in_when_invited(desk: Desk, nora: Actor) -> None:
     per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     desk.ask(RemoveUser(person_id=per), nora)
     invited(desk, nora, "ny@muffe.example")
@@ -119,9 +117,7 @@ def test_an_account_without_any_place_logs_in_by_the_invitation_alone(
     assert desk.actor(desk.log_in(PER, PERS_MOBILE)).roles == {"applicant"}
 
 
-def test_a_login_by_an_invitation_that_is_taken_back_meanwhile_opens_nothing(
-    desk: Desk, nora: Actor
-) -> None:
+def test_login_fails_if_its_invitation_is_withdrawn_meanwhile(desk: Desk, nora: Actor) -> None:
     per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     desk.ask(RemoveUser(person_id=per), nora)
     row = invited(desk, nora)
@@ -132,7 +128,7 @@ def test_a_login_by_an_invitation_that_is_taken_back_meanwhile_opens_nothing(
     assert [entry["person_id"] for entry in desk.recorded("session_opened.v1")] == [nora.user_id]
 
 
-def test_an_account_made_while_somebody_joins_is_left_as_it_is(desk: Desk, nora: Actor) -> None:
+def test_account_created_during_joining_is_not_overwritten(desk: Desk, nora: Actor) -> None:
     invited(desk, nora)
     desk.ask(joining(token(desk)))
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
@@ -147,7 +143,7 @@ def test_a_weak_password_is_refused(desk: Desk, nora: Actor) -> None:
     assert isinstance(desk.refused(joining(token(desk), password="Passord1234")), WeakPassword)
 
 
-def test_a_new_code_is_a_minute_away(desk: Desk, nora: Actor) -> None:
+def test_code_can_be_resent_after_a_minute(desk: Desk, nora: Actor) -> None:
     invited(desk, nora)
     desk.ask(joining(token(desk)))
     again = ResendJoiningCode(token=token(desk))
@@ -158,7 +154,9 @@ def test_a_new_code_is_a_minute_away(desk: Desk, nora: Actor) -> None:
     assert purposes == ["login", "invitation", "invitation"]
 
 
-def test_what_was_half_told_is_erased_when_the_invitation_is_over(desk: Desk, nora: Actor) -> None:
+def test_partial_sign_up_data_is_erased_when_the_invitation_expires(
+    desk: Desk, nora: Actor
+) -> None:
     row = invited(desk, nora)
     desk.ask(joining(token(desk)))
     desk.later(49 * HOURS)
@@ -184,7 +182,7 @@ def test_a_contractor_invited_as_staff_enters_the_operator_portal_to_accept(
 
 
 def test_a_stolen_password_gains_nothing_by_an_invitation(desk: Desk, nora: Actor) -> None:
-    """On the invitation paths: neither the password nor the link alone opens or enrols."""
+    """Neither the password nor the invitation link alone opens a session or enrols a mobile."""
     per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("reader",), name="Per Pump")
     desk.ask(RemoveUser(person_id=per), nora)
     invited(desk, nora)
@@ -206,7 +204,7 @@ def test_a_stolen_password_gains_nothing_by_an_invitation(desk: Desk, nora: Acto
     assert {code["mobile"] for code in desk.told("code_issued")} == {"+4799900001", PERS_MOBILE}
 
 
-def test_an_account_without_a_mobile_enrols_by_the_logins_own_proof_not_the_invitations(
+def test_mobile_enrolment_needs_the_login_link_not_the_invitation_link(
     desk: Desk, nora: Actor
 ) -> None:
     per = desk.person(PER, mobile=None, firm_roles=("reader",), name="Per Pump")

@@ -1,4 +1,4 @@
-"""Two administrators removed at the same moment: one of the two is refused, every time."""
+"""Concurrent removal of the last two administrators: one request is always rejected."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, SYSTEM, Desk
 
 TIMES = 5
 PER, PERS_MOBILE = "per@muffe.example", "+4799900002"
-Asked = tuple[Command, Actor]  # type: ignore[type-arg]  # whatever it answers
+Asked = tuple[Command, Actor]  # type: ignore[type-arg] # any reply type
 
 
 def at_once(desk: Desk, *asked: Asked) -> list[type[Refusal] | None]:
-    """Each in a thread and transaction of its own, begun together; how each was refused.
+    """Run the requests concurrently, one transaction each, and return their error types.
 
-    Whoever waits too long for a lock, on a disk that stands still, comes again as a caller does.
+    A request that times out on a lock (a stalled disk) is retried, as a real caller would.
     """
     barrier = Barrier(len(asked))
 
@@ -51,7 +51,7 @@ def at_once(desk: Desk, *asked: Asked) -> list[type[Refusal] | None]:
 
 @pytest.fixture
 def two(desk: Desk) -> tuple[Actor, Actor]:
-    """Both administrators of one firm, logged in."""
+    """The two administrators of one firm, both logged in."""
     desk.firm()
     desk.person()
     desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
@@ -102,10 +102,10 @@ def test_a_utility_keeps_one_of_two(desk: Desk) -> None:
     assert sorted(refused, key=str) == sorted([None, RoleMissing], key=str)
 
 
-def test_without_turns_both_leave(
+def test_both_leave_when_locking_is_disabled(
     desk: Desk, two: tuple[Actor, Actor], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The guard is seen to let it happen when nobody waits for a turn."""
+    """Negative control: shows that the lock is what prevents the race."""
     meeting = Barrier(2)
     counted: Callable[..., set[str]] = users.administrators
 
@@ -121,7 +121,7 @@ def test_without_turns_both_leave(
     assert left(desk, two[0].firm_id) == 0
 
 
-def test_one_who_rests_or_administers_another_firm_does_not_count(
+def test_inactive_or_other_firms_administrator_does_not_count(
     desk: Desk, two: tuple[Actor, Actor]
 ) -> None:
     nora, per = two

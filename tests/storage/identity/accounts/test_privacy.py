@@ -1,4 +1,4 @@
-"""One's own data: taken out, erased by oneself, and erased when nobody uses the account."""
+"""Personal data: export, self-service erasure and erasure of inactive accounts."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def per(desk: Desk, nora: Actor) -> str:
 
 
 def kept(desk: Desk) -> str:
-    """Every row of identity's own tables, as text; not the trail, not what is on its way out."""
+    """Return all rows of identity's tables as text, except audit, outbox and idempotency."""
     beside = ("audit", "audit_head", "outbox", "idempotency")
     with begin(SYSTEM) as work:
         names = work.session.scalars(
@@ -42,7 +42,7 @@ def kept(desk: Desk) -> str:
         rows: list[Any] = []
         for name in names.all():
             if name not in beside:
-                found = work.session.execute(text(f'SELECT * FROM "{name}"'))  # noqa: S608 - a table's own name
+                found = work.session.execute(text(f'SELECT * FROM "{name}"'))  # noqa: S608 - schema table name
                 rows += [tuple(row) for row in found]
     return repr(rows)
 
@@ -68,7 +68,7 @@ def test_the_export_holds_everything_but_secrets(desk: Desk, nora: Actor) -> Non
     assert len(desk.recorded("data_exported")) == 1
 
 
-def test_an_erased_person_is_an_id(desk: Desk, nora: Actor, per: str) -> None:
+def test_erasure_leaves_only_the_persons_id(desk: Desk, nora: Actor, per: str) -> None:
     opened = desk.log_in(PER, PERS_MOBILE)
     desk.ask(InviteUser(email="pumpe@muffe.example", roles=["reader"]), nora)
     desk.ask(EraseMe(), desk.actor(opened))
@@ -86,9 +86,7 @@ def test_an_erased_person_is_an_id(desk: Desk, nora: Actor, per: str) -> None:
     assert desk.log_in(PER, PERS_MOBILE).person.person_id != per
 
 
-def test_the_trail_keeps_that_it_happened_and_no_addresses(
-    desk: Desk, nora: Actor, per: str
-) -> None:
+def test_audit_log_records_erasure_without_addresses(desk: Desk, nora: Actor, per: str) -> None:
     desk.ask(EraseMe(), desk.actor(desk.log_in(PER, PERS_MOBILE)))
     with begin(SYSTEM) as work:
         assert audit.breaks(work.session, f"person:{per}") == []
@@ -99,7 +97,7 @@ def test_the_trail_keeps_that_it_happened_and_no_addresses(
         assert trace not in written
 
 
-def test_what_was_told_of_an_erased_person_is_emptied_once_published(
+def test_published_events_of_an_erased_person_are_scrubbed(
     desk: Desk, nora: Actor, per: str
 ) -> None:
     opened = desk.log_in(PER, PERS_MOBILE)
@@ -120,21 +118,23 @@ def test_what_was_told_of_an_erased_person_is_emptied_once_published(
 
 
 def told_about(person_id: str) -> dict[str, str]:
-    """Type -> what is still kept of it, of the events about somebody that told their address."""
+    """Return a person's outbox payloads by event type; published ones must hold no address."""
     with begin(SYSTEM) as work:
         rows = work.session.scalars(select(Outbox).where(Outbox.aggregate == person_id)).all()
         assert all(PER not in str(row.data) for row in rows if row.published_at)
         return {row.type: str(row.data) for row in rows}
 
 
-def test_the_last_administrator_stays(desk: Desk, nora: Actor) -> None:
+def test_last_administrator_cannot_erase_their_account(desk: Desk, nora: Actor) -> None:
     assert isinstance(desk.refused(EraseMe(), nora), LastAdministrator)
     assert desk.told("person_erased") == []
     desk.later(601)
     assert isinstance(desk.refused(EraseMe(), nora), StepUpNeeded)
 
 
-def test_who_is_staff_as_well_leaves_both(desk: Desk, nora: Actor, per: str) -> None:
+def test_erasure_ends_both_firm_membership_and_staff_position(
+    desk: Desk, nora: Actor, per: str
+) -> None:
     desk.person("siri@vann.example", mobile="+4799900011", orgnr=None, name="Siri Sjef",
                 staff_roles=("administrator",))  # fmt: skip
     desk.person(PER, orgnr=None, staff_roles=("editor",))
@@ -149,8 +149,8 @@ def test_who_is_staff_as_well_leaves_both(desk: Desk, nora: Actor, per: str) -> 
     assert isinstance(desk.refused(EraseMe(), again), LastAdministrator)
 
 
-def test_a_locked_administrator_may_go(desk: Desk, nora: Actor, per: str) -> None:
-    """Being locked in one firm keeps nobody from erasing themselves through another."""
+def test_locked_administrator_can_erase_their_account(desk: Desk, nora: Actor, per: str) -> None:
+    """A user who is locked in one firm can erase the account from a session in another firm."""
     desk.firm("312124718", firm={"name": "Kumlokket AS"})
     desk.person(PER, orgnr="312124718", firm_roles=("reader",))
     desk.ask(LockUser(person_id=per), nora)
@@ -158,7 +158,7 @@ def test_a_locked_administrator_may_go(desk: Desk, nora: Actor, per: str) -> Non
     assert len(desk.told("person_erased")) == 1
 
 
-def test_an_unused_account_is_warned_rests_and_is_erased(desk: Desk, nora: Actor, per: str) -> None:
+def test_unused_account_is_warned_deactivated_and_erased(desk: Desk, nora: Actor, per: str) -> None:
     settings = identity_settings()
     desk.later(settings.inactive_warn_days * DAY + 60)
     assert sweep() == 2
@@ -179,7 +179,7 @@ def test_an_unused_account_is_warned_rests_and_is_erased(desk: Desk, nora: Actor
     desk.log_in(PER, PERS_MOBILE)
 
 
-def test_after_a_year_of_rest_it_is_erased(desk: Desk, nora: Actor, per: str) -> None:
+def test_account_is_erased_a_year_after_deactivation(desk: Desk, nora: Actor, per: str) -> None:
     settings = identity_settings()
     for days in (
         settings.inactive_warn_days,
@@ -193,7 +193,7 @@ def test_after_a_year_of_rest_it_is_erased(desk: Desk, nora: Actor, per: str) ->
     assert PER not in kept(desk)
 
 
-def test_the_times_are_settings_and_never_off(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_inactivity_settings_cannot_be_zero(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("INACTIVE_WARN_DAYS", "INACTIVE_REST_DAYS", "INACTIVE_ERASE_DAYS"):
         monkeypatch.setenv(name, "0")
         with pytest.raises(ValueError, match=name.lower()):

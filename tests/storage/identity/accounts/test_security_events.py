@@ -1,4 +1,4 @@
-"""What a person sees of their own account: sessions, devices, and what has happened."""
+"""A user's view of their own sessions, devices and security events."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def tags(desk: Desk, actor: Actor) -> list[str]:
     return [event.tag for event in desk.ask(ListSecurityEvents(limit=100), actor).items]
 
 
-def test_what_happens_is_shown_newest_first(desk: Desk, nora: Actor) -> None:
+def test_events_are_listed_newest_first(desk: Desk, nora: Actor) -> None:
     wrong = BeginLogin(email=NORA, password="feil-passord", portal="contractor", utility=BERGEN)
     desk.refused(wrong)
     desk.ask(MakeRecoveryCodes(), nora)
@@ -45,7 +45,7 @@ def test_what_happens_is_shown_newest_first(desk: Desk, nora: Actor) -> None:
     ]
 
 
-def test_they_come_in_pages(desk: Desk, nora: Actor) -> None:
+def test_events_are_paginated(desk: Desk, nora: Actor) -> None:
     for _ in range(4):
         desk.ask(MakeRecoveryCodes(), nora)
     seen: list[str] = []
@@ -62,13 +62,13 @@ def test_they_come_in_pages(desk: Desk, nora: Actor) -> None:
     assert desk.ask(ListSecurityEvents(limit=5), nora).next is None
 
 
-def test_nobody_sees_anothers(desk: Desk, nora: Actor) -> None:
+def test_users_see_only_their_own_events(desk: Desk, nora: Actor) -> None:
     desk.person("per@muffe.example", mobile="+4799900002", name="Per Pump")
     per = desk.actor(desk.log_in("per@muffe.example", "+4799900002"))
     assert tags(desk, per) == ["logged_in"]
 
 
-def test_a_new_device_is_told_of_and_a_known_one_is_not(desk: Desk, nora: Actor) -> None:
+def test_only_a_new_device_triggers_a_notification(desk: Desk, nora: Actor) -> None:
     assert desk.told("device_seen") == []
     first = logged_in(desk)
     [told] = desk.told("device_seen")
@@ -79,7 +79,7 @@ def test_a_new_device_is_told_of_and_a_known_one_is_not(desk: Desk, nora: Actor)
     assert "device_seen" in tags(desk, nora)
 
 
-def test_a_name_of_anothers_browser_is_new_for_oneself(desk: Desk, nora: Actor) -> None:
+def test_another_users_device_counts_as_new(desk: Desk, nora: Actor) -> None:
     first = logged_in(desk)
     desk.person("per@muffe.example", mobile="+4799900002", name="Per Pump")
     desk.log_in("per@muffe.example", "+4799900002")
@@ -90,7 +90,7 @@ def test_a_name_of_anothers_browser_is_new_for_oneself(desk: Desk, nora: Actor) 
     assert desk.told("device_seen")[-1]["email"] == "per@muffe.example"
 
 
-def test_a_device_unseen_for_400_days_is_forgotten(desk: Desk, nora: Actor) -> None:
+def test_device_unseen_for_400_days_is_purged(desk: Desk, nora: Actor) -> None:
     for days, forgotten in ((399, 0), (2, 1)):
         desk.later(days * 24 * 3600)
         with begin(SYSTEM) as work:

@@ -1,4 +1,4 @@
-"""The utility's own people: administered by administrators, two of them for a lost phone."""
+"""Staff administration, including the two-administrator rule for releasing a lost phone."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def member(desk: Desk, email: str, *roles: str) -> str:
         email,
         mobile=MOBILE[email],
         orgnr=None,
-        staff_roles=staff_roles,  # type: ignore[arg-type]  # words of the contract
+        staff_roles=staff_roles,  # type: ignore[arg-type] # valid role names
         name=name,
     )
 
@@ -59,7 +59,7 @@ def siri(desk: Desk) -> Actor:
 
 @pytest.fixture
 def vera(desk: Desk, siri: Actor) -> str:
-    """A caseworker; her id."""
+    """The id of a caseworker."""
     return member(desk, VERA, "caseworker")
 
 
@@ -80,7 +80,7 @@ def test_administrators_and_auditors_see_the_staff(desk: Desk, siri: Actor, vera
     assert desk.ask(ListStaff(), elsewhere).items == []
 
 
-def test_roles_change_and_are_told(desk: Desk, siri: Actor, vera: str) -> None:
+def test_role_changes_are_published(desk: Desk, siri: Actor, vera: str) -> None:
     [row] = desk.ask(ListStaff(q="vera"), siri).items
     wanted = ChangeStaffRoles(person_id=vera, roles=["approver", "caseworker"], seen=row.version)
     assert desk.ask(wanted, siri).roles == ["approver", "caseworker"]
@@ -93,7 +93,7 @@ def test_roles_change_and_are_told(desk: Desk, siri: Actor, vera: str) -> None:
     assert isinstance(desk.refused(wanted, siri), StepUpNeeded)
 
 
-def test_a_lock_ends_everything_at_once(desk: Desk, siri: Actor, vera: str) -> None:
+def test_locking_ends_sessions_immediately(desk: Desk, siri: Actor, vera: str) -> None:
     opened = desk.log_in(VERA, MOBILE[VERA], portal="operator")
     assert desk.ask(LockStaff(person_id=vera), siri).state == "locked"
     check = CheckSession(secret=opened.secret, portal="operator")
@@ -105,7 +105,7 @@ def test_a_lock_ends_everything_at_once(desk: Desk, siri: Actor, vera: str) -> N
     entered(desk, VERA)
 
 
-def test_a_post_ends(desk: Desk, siri: Actor, vera: str) -> None:
+def test_removing_staff_ends_the_position(desk: Desk, siri: Actor, vera: str) -> None:
     desk.ask(RemoveStaff(person_id=vera), siri)
     assert desk.told("person_changed")[-1]["posts"] == []
     assert isinstance(desk.refused(RemoveStaff(person_id=vera), siri), UserNotFound)
@@ -168,7 +168,9 @@ def test_two_administrators_release_a_lost_phone(desk: Desk, siri: Actor, vera: 
     assert isinstance(desk.refused(confirm, odd), ReleaseNotFound)
 
 
-def test_nobody_confirms_for_themselves(desk: Desk, siri: Actor, vera: str) -> None:
+def test_administrator_cannot_confirm_their_own_phone_release(
+    desk: Desk, siri: Actor, vera: str
+) -> None:
     odd_id = member(desk, ODD, "administrator")
     asked = desk.ask(AskStaffPhoneRelease(person_id=odd_id, checked=CHECKED), siri)
     confirm = ConfirmStaffPhoneRelease(release_id=asked.release_id)
@@ -177,7 +179,7 @@ def test_nobody_confirms_for_themselves(desk: Desk, siri: Actor, vera: str) -> N
     assert isinstance(desk.refused(mine, siri), OwnAccount)
 
 
-def test_a_request_lasts_a_day(desk: Desk, siri: Actor, vera: str) -> None:
+def test_phone_release_request_expires_after_a_day(desk: Desk, siri: Actor, vera: str) -> None:
     member(desk, ODD, "administrator")
     asked = desk.ask(AskStaffPhoneRelease(person_id=vera, checked=CHECKED), siri)
     desk.later(24 * 3600)
@@ -186,7 +188,7 @@ def test_a_request_lasts_a_day(desk: Desk, siri: Actor, vera: str) -> None:
     assert desk.ask(ListStaffPhoneReleases(), siri).items == []
 
 
-def test_an_administrator_who_is_locked_or_rests_does_not_count(desk: Desk, siri: Actor) -> None:
+def test_locked_or_inactive_administrator_does_not_count(desk: Desk, siri: Actor) -> None:
     desk.ask(LockStaff(person_id=member(desk, ODD, "administrator")), siri)
     resting = member(desk, VERA, "administrator")
     with begin(SYSTEM) as work:

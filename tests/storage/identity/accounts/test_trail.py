@@ -1,4 +1,4 @@
-"""The audit trail of people, for administrators and auditors."""
+"""Identity's audit log, as read by administrators and auditors."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def tags(desk: Desk, auditor: Actor, **wanted: object) -> list[str]:
     return [entry.tag for entry in desk.ask(request, auditor).items]
 
 
-def test_a_persons_trail_shows_changes_and_failed_tries(
+def test_audit_log_shows_a_persons_changes_and_failed_attempts(
     desk: Desk, nora: Actor, auditor: Actor
 ) -> None:
     desk.ask(UpdateMe(name="Nora Pump"), nora)
@@ -45,14 +45,16 @@ def test_a_persons_trail_shows_changes_and_failed_tries(
     assert entry.position == len([tag for tag in found if tag != "trail_read"])
 
 
-def test_the_two_streams_are_told_apart(desk: Desk, nora: Actor, auditor: Actor) -> None:
+def test_changes_and_attempts_are_separate_streams(desk: Desk, nora: Actor, auditor: Actor) -> None:
     assert tags(desk, auditor, stream="tries", person_id=nora.user_id) == ["login_refused.v1"]
     changes = tags(desk, auditor, stream="changes")
     assert "login_refused.v1" not in changes
     assert "session_opened.v1" in changes
 
 
-def test_it_is_narrowed_by_tag_and_time_and_paged(desk: Desk, nora: Actor, auditor: Actor) -> None:
+def test_audit_log_is_filtered_by_tag_and_time_and_paginated(
+    desk: Desk, nora: Actor, auditor: Actor
+) -> None:
     assert set(tags(desk, auditor, tag="session_")) == {"session_opened.v1"}
     assert tags(desk, auditor, tag="%") == []
     assert tags(desk, auditor, until=clock.now() - timedelta(days=1)) == []
@@ -68,13 +70,15 @@ def test_it_is_narrowed_by_tag_and_time_and_paged(desk: Desk, nora: Actor, audit
     assert paged == whole
 
 
-def test_looking_is_written_down(desk: Desk, nora: Actor, auditor: Actor) -> None:
+def test_reading_the_audit_log_is_audited(desk: Desk, nora: Actor, auditor: Actor) -> None:
     tags(desk, auditor, person_id=nora.user_id, tag="session_")
     assert desk.recorded("trail_read") == [{"person_id": nora.user_id, "tag": "session_"}]
     assert tags(desk, auditor, person_id="rita", stream="tries") == ["trail_read"]
 
 
-def test_nobody_else_and_no_other_utility(desk: Desk, nora: Actor, auditor: Actor) -> None:
+def test_other_roles_and_utilities_cannot_read_the_audit_log(
+    desk: Desk, nora: Actor, auditor: Actor
+) -> None:
     assert isinstance(desk.refused(ListTrail(), desk.registrar()), RoleMissing)
     elsewhere = auditor.model_copy(update={"utility": TRAINING})
     assert "session_opened.v1" not in tags(desk, elsewhere)

@@ -1,4 +1,4 @@
-"""Existing users from a file: tried first, then brought in, once."""
+"""Importing users from a file: dry run and idempotent import."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ UNKNOWN = "ola@ukjent.example;Ola Ukjent;123456785;leser"
 
 @pytest.fixture
 def siri(desk: Desk) -> Actor:
-    """An administrator of the utility, with two firms and one user known."""
+    """A utility administrator. Two firms and one user already exist."""
     desk.firm()
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person()
@@ -40,7 +40,7 @@ def outcomes(report: ImportReport) -> list[str]:
     return [line.outcome for line in report.lines]
 
 
-def test_a_dry_run_says_what_would_happen_and_does_nothing(desk: Desk, siri: Actor) -> None:
+def test_dry_run_reports_outcomes_and_changes_nothing(desk: Desk, siri: Actor) -> None:
     desk.firm("123456785", TRAINING)
     before = (desk.count("person"), desk.count("membership"), desk.count("audit"))
     told = len(desk.told("person_changed"))
@@ -56,7 +56,7 @@ def test_a_dry_run_says_what_would_happen_and_does_nothing(desk: Desk, siri: Act
     assert len(desk.told("person_changed")) == told
 
 
-def test_it_is_brought_in_once(desk: Desk, siri: Actor) -> None:
+def test_import_is_idempotent(desk: Desk, siri: Actor) -> None:
     first = desk.ask(file(KARI, NORA_TOO), siri)
     assert first.counts == {"new": 1, "added": 1}
     told = desk.told("person_changed")
@@ -71,7 +71,7 @@ def test_it_is_brought_in_once(desk: Desk, siri: Actor) -> None:
     ]
 
 
-def test_they_bring_no_password_and_no_mobile(desk: Desk, siri: Actor) -> None:
+def test_imported_users_have_no_password_or_mobile(desk: Desk, siri: Actor) -> None:
     desk.ask(file(KARI), siri)
     [row] = desk.ask(ListUsers(q="Kari"), siri).items
     assert (row.mobile_hint, row.seen_at) == ("", None)
@@ -93,7 +93,7 @@ def test_roles_change_but_no_firm_loses_its_last_administrator(desk: Desk, siri:
     ]
 
 
-def test_only_an_administrator_with_a_fresh_factor_imports(desk: Desk, siri: Actor) -> None:
+def test_import_requires_an_administrator_with_recent_step_up(desk: Desk, siri: Actor) -> None:
     assert isinstance(desk.refused(file(KARI), desk.registrar()), RoleMissing)
     no_table = ImportUsers(content=base64.b64encode(b"%PDF-1.7").decode())
     assert isinstance(desk.refused(no_table, siri), UnreadableFile)

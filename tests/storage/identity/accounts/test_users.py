@@ -1,4 +1,4 @@
-"""Brukeradministrasjonen: people in firms, changed by those who may, and told."""
+"""User administration (brukeradministrasjon): firm members, permissions and events."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ CHECKED = "Møtte opp på kontoret og viste førerkort"
 
 @pytest.fixture
 def per(desk: Desk, nora: Actor) -> str:
-    """Per sends applications for the same firm; his id."""
+    """The id of Per, an applicant in Nora's firm."""
     return desk.person(PER, mobile=PERS_MOBILE, firm_roles=("applicant",), name="Per Pump")
 
 
@@ -92,7 +92,7 @@ def test_people_are_searched_and_paged(desk: Desk, nora: Actor, per: str) -> Non
     assert desk.refused(ListUsers(cursor="tull"), nora).code == "InvalidRequest"
 
 
-def test_shared_mailboxes_and_mobiles_show(desk: Desk, nora: Actor) -> None:
+def test_shared_mailboxes_and_mobiles_are_flagged(desk: Desk, nora: Actor) -> None:
     desk.person("post@muffe.example", name="Per Pump")
     rows = desk.ask(ListUsers(), nora).items
     assert [row.warnings for row in rows] == [
@@ -101,9 +101,7 @@ def test_shared_mailboxes_and_mobiles_show(desk: Desk, nora: Actor) -> None:
     ]
 
 
-def test_the_utility_sees_its_firms_people_and_not_the_other_utilitys(
-    desk: Desk, nora: Actor, per: str
-) -> None:
+def test_utility_sees_only_users_of_its_own_firms(desk: Desk, nora: Actor, per: str) -> None:
     rows = desk.ask(ListUsers(), desk.registrar()).items
     assert [(row.name, row.firm_name) for row in rows] == [
         ("Nora Nordvik", "Muffe og Kran AS"),
@@ -119,7 +117,7 @@ def test_the_utility_sees_its_firms_people_and_not_the_other_utilitys(
     assert isinstance(desk.refused(lock, auditor), RoleMissing)
 
 
-def test_roles_change_from_the_next_check_on_and_are_told(
+def test_role_change_applies_at_next_session_check_and_is_published(
     desk: Desk, nora: Actor, per: str
 ) -> None:
     opened = desk.log_in(PER, PERS_MOBILE)
@@ -133,7 +131,7 @@ def test_roles_change_from_the_next_check_on_and_are_told(
     assert len(desk.told("standing_changed")) == 1
 
 
-def test_others_administer_nobody(desk: Desk, nora: Actor, per: str) -> None:
+def test_non_administrators_cannot_manage_users(desk: Desk, nora: Actor, per: str) -> None:
     actor = desk.actor(desk.log_in(PER, PERS_MOBILE))
     for request in (
         ListUsers(),
@@ -146,7 +144,7 @@ def test_others_administer_nobody(desk: Desk, nora: Actor, per: str) -> None:
         assert isinstance(desk.refused(request, actor), RoleMissing), request
 
 
-def test_nobody_reaches_into_another_firm(desk: Desk, nora: Actor, per: str) -> None:
+def test_administrator_cannot_manage_another_firms_users(desk: Desk, nora: Actor, per: str) -> None:
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person("kari@kum.example", mobile="+4799900003", orgnr=OTHER_ORGNR, name="Kari Kum")
     kari = desk.actor(desk.log_in("kari@kum.example", "+4799900003"))
@@ -159,7 +157,7 @@ def test_nobody_reaches_into_another_firm(desk: Desk, nora: Actor, per: str) -> 
         assert isinstance(desk.refused(request, kari), UserNotFound), request
 
 
-def test_a_lock_ends_everything_at_once(desk: Desk, nora: Actor, per: str) -> None:
+def test_locking_ends_sessions_and_pending_logins(desk: Desk, nora: Actor, per: str) -> None:
     opened = desk.log_in(PER, PERS_MOBILE)
     under_way = desk.begin_login(PER).attempt
     assert desk.ask(LockUser(person_id=per), nora).state == "locked"
@@ -179,7 +177,7 @@ def test_a_lock_ends_everything_at_once(desk: Desk, nora: Actor, per: str) -> No
     assert desk.told("standing_changed")[-1]["what"] == "unlocked"
 
 
-def test_a_lock_holds_for_one_firm(desk: Desk, nora: Actor, per: str) -> None:
+def test_lock_applies_to_one_firm_only(desk: Desk, nora: Actor, per: str) -> None:
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person(PER, orgnr=OTHER_ORGNR, firm_roles=("reader",))
     desk.ask(LockUser(person_id=per), nora)
@@ -191,7 +189,7 @@ def test_a_lock_holds_for_one_firm(desk: Desk, nora: Actor, per: str) -> None:
     assert [each["firm_id"] for each in desk.told("person_changed")[-1]["firms"]] == [actor.firm_id]
 
 
-def test_who_is_removed_is_out_and_the_account_stays(desk: Desk, nora: Actor, per: str) -> None:
+def test_removed_user_loses_access_but_keeps_the_account(desk: Desk, nora: Actor, per: str) -> None:
     opened = desk.log_in(PER, PERS_MOBILE)
     desk.ask(RemoveUser(person_id=per), nora)
     check = CheckSession(secret=opened.secret, portal="contractor")
@@ -201,7 +199,7 @@ def test_who_is_removed_is_out_and_the_account_stays(desk: Desk, nora: Actor, pe
     assert isinstance(desk.refused(RemoveUser(person_id=per), nora), UserNotFound)
 
 
-def test_the_last_administrator_stays(desk: Desk, nora: Actor, per: str) -> None:
+def test_last_administrator_cannot_leave_or_be_demoted(desk: Desk, nora: Actor, per: str) -> None:
     for request in (LeaveFirm(), ChangeUserRoles(person_id=nora.user_id, roles=["applicant"])):
         assert isinstance(desk.refused(request, nora), LastAdministrator), request
     remove = RemoveUser(person_id=nora.user_id, firm_id=nora.firm_id)
@@ -225,7 +223,9 @@ def test_the_utility_may_lock_even_the_last_administrator(desk: Desk, nora: Acto
     assert desk.ask(lock, desk.registrar()).state == "locked"
 
 
-def test_one_does_not_do_it_to_oneself(desk: Desk, nora: Actor, per: str) -> None:
+def test_administrative_actions_on_own_account_are_rejected(
+    desk: Desk, nora: Actor, per: str
+) -> None:
     desk.ask(ChangeUserRoles(person_id=per, roles=["firm_admin"]), nora)
     for request in (
         LockUser(person_id=nora.user_id),
@@ -235,7 +235,7 @@ def test_one_does_not_do_it_to_oneself(desk: Desk, nora: Actor, per: str) -> Non
         assert isinstance(desk.refused(request, nora), OwnAccount), request
 
 
-def test_a_lost_phone_is_replaced_by_the_proof_of_the_next_login(
+def test_released_phone_is_replaced_by_enrolment_at_next_login(
     desk: Desk, nora: Actor, per: str
 ) -> None:
     opened = desk.log_in(PER, PERS_MOBILE)
@@ -262,20 +262,22 @@ def test_a_lost_phone_is_replaced_by_the_proof_of_the_next_login(
     desk.log_in(PER, "+4799900055")
 
 
-def test_releasing_a_phone_twice_tells_it_once(desk: Desk, nora: Actor, per: str) -> None:
+def test_releasing_a_phone_twice_publishes_one_event(desk: Desk, nora: Actor, per: str) -> None:
     for _ in range(2):
         desk.ask(ReleasePhone(person_id=per, checked=CHECKED), nora)
     assert len(desk.told("phone_released")) == 1
 
 
-def test_a_firm_opens_no_way_to_the_operator_portal(desk: Desk, nora: Actor, per: str) -> None:
+def test_firm_cannot_release_the_phone_of_a_staff_member(desk: Desk, nora: Actor, per: str) -> None:
     desk.person(PER, orgnr=None, staff_roles=("caseworker",))
     asked = ReleasePhone(person_id=per, checked=CHECKED)
     assert isinstance(desk.refused(asked, nora), TwoPersonsNeeded)
     assert desk.begin_login(PER).next == "factor"
 
 
-def test_a_firm_opens_no_way_to_another_firm(desk: Desk, nora: Actor, per: str) -> None:
+def test_firm_cannot_release_the_phone_of_another_firms_member(
+    desk: Desk, nora: Actor, per: str
+) -> None:
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person(PER, orgnr=OTHER_ORGNR, firm_roles=("firm_admin",))
     asked = ReleasePhone(person_id=per, firm_id=nora.firm_id, checked=CHECKED)
@@ -289,14 +291,14 @@ def test_a_firm_opens_no_way_to_another_firm(desk: Desk, nora: Actor, per: str) 
     assert desk.ask(asked, anna).mobile_hint == ""
 
 
-def test_how_it_was_checked_is_said_without_an_identity_number(per: str) -> None:
+def test_identity_check_note_rejects_national_id_numbers(per: str) -> None:
     for said in ("ok", "Viste førerkort, fnr 018190 00049"):
         with pytest.raises(ValueError, match="checked"):
             ReleasePhone(person_id=per, checked=said)
     assert ReleasePhone(person_id=per, checked=CHECKED).checked == CHECKED
 
 
-def test_a_mobile_that_is_not_a_day_old_gives_nobody_roles(
+def test_roles_cannot_be_granted_within_a_day_of_a_mobile_change(
     desk: Desk, nora: Actor, per: str
 ) -> None:
     with begin(SYSTEM) as work:
@@ -306,7 +308,7 @@ def test_a_mobile_that_is_not_a_day_old_gives_nobody_roles(
 
 
 @pytest.mark.parametrize("loses", ["login", "role"])
-def test_the_open_invitations_of_somebody_who_administers_no_more_end(
+def test_former_administrators_open_invitations_are_withdrawn(
     desk: Desk, nora: Actor, loses: str
 ) -> None:
     per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
@@ -318,7 +320,7 @@ def test_the_open_invitations_of_somebody_who_administers_no_more_end(
     assert (invitation.invitation_id, invitation.state) == (row.invitation_id, "withdrawn")
 
 
-def test_roles_a_colleague_changed_are_not_written_over_unseen(desk: Desk, nora: Actor) -> None:
+def test_stale_role_update_is_rejected(desk: Desk, nora: Actor) -> None:
     per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("applicant",), name="Per Pump")
     [row] = desk.ask(ListUsers(role="applicant"), nora).items
     desk.ask(ChangeUserRoles(person_id=per, roles=["reader"], seen=row.version), nora)
@@ -327,7 +329,7 @@ def test_roles_a_colleague_changed_are_not_written_over_unseen(desk: Desk, nora:
 
 
 def test_a_locked_last_administrator_can_be_removed(desk: Desk, nora: Actor) -> None:
-    """The firm has been without one since the utility locked them."""
+    """The firm has had no active administrator since the utility locked this one."""
     about = {"person_id": nora.user_id, "firm_id": nora.firm_id}
     assert isinstance(desk.refused(RemoveUser(**about), desk.registrar()), LastAdministrator)
     desk.ask(LockUser(**about), desk.registrar())

@@ -1,4 +1,4 @@
-"""A firm's own software: its key is told once, acts as itself, and ends at once."""
+"""API keys: the secret is shown once, the key is its own actor, and revocation is immediate."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ READS: tuple[ApiScope, ...] = ("cases:read", "documents:read")
 
 
 def make(desk: Desk, actor: Actor, *scopes: ApiScope, days: int = 365) -> NewApiKey:
-    """A key for the plumbing firm's ERP."""
+    """Create an API key for the plumbing firm's ERP system."""
     request = CreateApiKey(name="Rørbok ERP", scopes=list(scopes or READS), valid_days=days)
     return desk.ask(request, actor)
 
 
-def test_the_secret_is_told_once_and_kept_as_a_hash(desk: Desk, nora: Actor) -> None:
+def test_secret_is_shown_once_and_stored_as_a_hash(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     assert made.secret.startswith("epk_")
     assert made.secret.startswith(made.prefix)
@@ -54,9 +54,7 @@ def test_the_secret_is_told_once_and_kept_as_a_hash(desk: Desk, nora: Actor) -> 
     assert made.secret not in str(kept)
 
 
-def test_a_key_acts_as_itself_for_its_firm_and_never_more_than_an_applicant(
-    desk: Desk, nora: Actor
-) -> None:
+def test_key_acts_for_its_firm_with_at_most_applicant_rights(desk: Desk, nora: Actor) -> None:
     reading = desk.ask(CheckApiKey(secret=make(desk, nora).secret))
     writing = desk.ask(CheckApiKey(secret=make(desk, nora, "cases:write", "cases:read").secret))
     assert reading.actor.roles == {"reader"}
@@ -73,7 +71,9 @@ def test_a_key_acts_as_itself_for_its_firm_and_never_more_than_an_applicant(
     assert writing.scopes == {"cases:read", "cases:write"}
 
 
-def test_only_a_fresh_administrator_of_an_approved_firm_makes_keys(desk: Desk, nora: Actor) -> None:
+def test_creating_a_key_requires_an_administrator_with_recent_step_up(
+    desk: Desk, nora: Actor
+) -> None:
     applicant = nora.model_copy(update={"roles": frozenset({"applicant"})})
     asked = CreateApiKey(name="ERP", scopes=["cases:read"])
     assert isinstance(desk.refused(asked, applicant), RoleMissing)
@@ -87,14 +87,14 @@ def test_only_a_fresh_administrator_of_an_approved_firm_makes_keys(desk: Desk, n
     assert desk.count("api_key") == 1
 
 
-def test_a_firm_that_waits_gets_no_key(desk: Desk) -> None:
+def test_pending_firm_cannot_create_a_key(desk: Desk) -> None:
     desk.registered()
     waiting = desk.actor(desk.log_in())
     refusal = desk.refused(CreateApiKey(name="ERP", scopes=["cases:read"]), waiting)
     assert isinstance(refusal, FirmNotOpen)
 
 
-def test_a_key_ended_is_refused_at_once_and_everybody_hears(desk: Desk, nora: Actor) -> None:
+def test_revocation_is_immediate_and_published(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     desk.ask(RevokeApiKey(key_id=made.key_id), nora)
     assert isinstance(desk.refused(CheckApiKey(secret=made.secret)), SessionEnded)
@@ -112,9 +112,7 @@ def test_a_key_ended_is_refused_at_once_and_everybody_hears(desk: Desk, nora: Ac
     assert [told["key_id"] for told in desk.told("api_key_expiring")] == [kept.key_id]
 
 
-def test_nobody_sees_or_ends_another_firms_key_or_one_of_another_utility(
-    desk: Desk, nora: Actor
-) -> None:
+def test_keys_are_isolated_between_firms_and_utilities(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     other = desk.firm(OTHER_ORGNR)
     for stranger in (
@@ -127,9 +125,7 @@ def test_nobody_sees_or_ends_another_firms_key_or_one_of_another_utility(
     assert desk.ask(CheckApiKey(secret=made.secret)).session_id == made.key_id
 
 
-def test_a_key_runs_out_and_the_firm_is_warned_once_two_weeks_before(
-    desk: Desk, nora: Actor
-) -> None:
+def test_key_expires_after_one_warning_two_weeks_before(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora, days=30)
     assert (made.expires_at - made.created_at, made.expires_soon) == (timedelta(days=30), False)
     with begin(SYSTEM) as work:
@@ -150,7 +146,7 @@ def test_a_key_runs_out_and_the_firm_is_warned_once_two_weeks_before(
         assert desk.count("api_key") == kept, "it is erased a year after it ran out"
 
 
-def test_use_is_noted_and_a_new_address_enters_the_trail(desk: Desk, nora: Actor) -> None:
+def test_use_is_recorded_and_a_new_ip_address_is_audited(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     for address in ("192.0.2.1", "192.0.2.1", "192.0.2.77"):
         desk.ask(CheckApiKey(secret=made.secret, caller=Caller(address=address)))
@@ -162,20 +158,20 @@ def test_use_is_noted_and_a_new_address_enters_the_trail(desk: Desk, nora: Actor
     assert len(desk.recorded("api_key_used.v1")) == 3
 
 
-def test_looking_without_using_is_not_noted(desk: Desk, nora: Actor) -> None:
+def test_check_without_a_caller_is_not_recorded_as_use(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     desk.ask(CheckApiKey(secret=made.secret))
     assert desk.ask(ListApiKeys(), nora).items[0].last_used_at is None
 
 
-def test_a_key_of_a_firm_no_longer_approved_proves_nobody(desk: Desk, nora: Actor) -> None:
+def test_key_of_a_suspended_firm_is_rejected(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     with begin(SYSTEM) as work:
         work.session.connection().exec_driver_sql("UPDATE firm_at_utility SET status = 'suspended'")
     assert isinstance(desk.refused(CheckApiKey(secret=made.secret)), SessionEnded)
 
 
-def test_a_firm_has_no_more_than_twenty(desk: Desk, nora: Actor) -> None:
+def test_firm_is_limited_to_twenty_keys(desk: Desk, nora: Actor) -> None:
     for _ in range(MAX_KEYS):
         make(desk, nora)
     refusal = desk.refused(CreateApiKey(name="ERP", scopes=["cases:read"]), nora)
@@ -183,7 +179,7 @@ def test_a_firm_has_no_more_than_twenty(desk: Desk, nora: Actor) -> None:
     assert refusal.facts == {"most": MAX_KEYS}
 
 
-def test_a_made_up_key_proves_nobody(desk: Desk, nora: Actor) -> None:
+def test_invalid_key_is_rejected(desk: Desk, nora: Actor) -> None:
     made = make(desk, nora)
     for secret in ("epk_", made.prefix, made.secret[:-1], made.secret + "x", "epk_" + "a" * 43):
         assert isinstance(desk.refused(CheckApiKey(secret=secret)), SessionEnded)

@@ -1,4 +1,4 @@
-""" "Finn mitt firma", and the register."""
+"""Firm search ("Finn mitt firma") and look-ups in Enhetsregisteret."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ def found(desk: Desk, q: str, utility: str = BERGEN) -> list[str]:
         ("3111831", "Muffe og Kran AS"),
     ],
 )
-def test_spelling_is_forgiven(desk: Desk, q: str, best: str) -> None:
+def test_search_tolerates_misspelling(desk: Desk, q: str, best: str) -> None:
     assert found(desk, q)[0] == best
 
 
@@ -104,13 +104,13 @@ def test_equal_matches_come_in_norwegian_order(desk: Desk) -> None:
 
 
 @pytest.mark.usefixtures("firms")
-def test_nothing_is_made_up_and_signs_mean_themselves(desk: Desk) -> None:
+def test_search_has_no_false_matches_and_escapes_wildcards(desk: Desk) -> None:
     for q in ("zzyzx", "%%", "__", "\\\\", "999999999", "';--"):
         assert found(desk, q) == []
     assert found(desk, "trestien", TRAINING) == []
 
 
-def test_what_the_public_may_know_and_nothing_more(desk: Desk) -> None:
+def test_search_returns_only_public_fields(desk: Desk) -> None:
     desk.firm(status="waiting")
     [hit] = desk.ask(FindFirms(q="muffe", utility=BERGEN)).items
     assert set(hit.model_dump()) == {"firm_id", "name", "orgnr", "municipality", "approved"}
@@ -122,7 +122,7 @@ def test_what_the_public_may_know_and_nothing_more(desk: Desk) -> None:
 class _Register(ThreadingHTTPServer):
     answer: tuple[int, object] = (200, UNIT)
     others: ClassVar[dict[str, tuple[int, object]]] = {}
-    """Answers for addresses of their own, by how they end."""
+    """Responses for specific URLs, keyed by path suffix."""
     asked = 0
 
 
@@ -139,7 +139,7 @@ class _Answering(BaseHTTPRequestHandler):
         self.wfile.write(content)
 
     def log_message(self, format: str, *args: object) -> None:
-        """Quiet."""
+        """Suppress request logging."""
 
 
 @pytest.fixture
@@ -154,7 +154,7 @@ def register(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[_Register]
         thread.join()
 
 
-def test_the_register_s_answer_is_kept_for_a_day(desk: Desk, register: _Register) -> None:
+def test_registry_response_is_cached_for_a_day(desk: Desk, register: _Register) -> None:
     for _ in range(2):
         answer = desk.ask(LookUpFirm(orgnr=ORGNR))
         assert answer == RegistryAnswer(
@@ -185,7 +185,7 @@ def test_the_register_s_answer_is_kept_for_a_day(desk: Desk, register: _Register
         ((200, BAD_TIMES), ["bankrupt", "winding_up", "not_in_foretaksregisteret"]),
     ],
 )
-def test_what_the_register_warns_of(
+def test_registry_warnings(
     desk: Desk, register: _Register, answer: tuple[int, object], warnings: list[str]
 ) -> None:
     register.answer = answer
@@ -194,7 +194,7 @@ def test_what_the_register_warns_of(
 
 
 @pytest.mark.parametrize("answer", [(500, {}), (429, {}), (302, {})])
-def test_a_register_that_fails_is_unavailable_and_left_alone(
+def test_failing_registry_is_reported_unavailable_and_not_retried(
     desk: Desk, register: _Register, answer: tuple[int, object]
 ) -> None:
     register.answer = answer
@@ -204,12 +204,12 @@ def test_a_register_that_fails_is_unavailable_and_left_alone(
     assert desk.count("registry_entry") == 0
 
 
-def test_a_register_that_is_not_there_is_unavailable(desk: Desk, register: _Register) -> None:
+def test_unreachable_registry_is_reported_unavailable(desk: Desk, register: _Register) -> None:
     register.server_close()
     assert desk.ask(LookUpFirm(orgnr=ORGNR)).source == "unavailable"
 
 
-def test_the_registrar_sees_what_the_register_says(desk: Desk, register: _Register) -> None:
+def test_registrar_sees_the_registry_data(desk: Desk, register: _Register) -> None:
     desk.firm(status="waiting")
     assert look_up_waiting() == 1
     assert look_up_waiting() == 0
@@ -218,14 +218,14 @@ def test_the_registrar_sees_what_the_register_says(desk: Desk, register: _Regist
     assert row.registry.name == "TRESTIEN RØR AS"
 
 
-def test_nothing_is_kept_when_the_register_does_not_answer(desk: Desk, register: _Register) -> None:
+def test_nothing_is_cached_when_the_registry_fails(desk: Desk, register: _Register) -> None:
     register.answer = (503, {})
     desk.firm(status="waiting")
     assert look_up_waiting() == 0
     assert desk.count("registry_entry") == 0
 
 
-def test_a_firm_that_was_found_is_named_to_anybody_and_no_other(desk: Desk) -> None:
+def test_only_searchable_firms_can_be_looked_up_by_id(desk: Desk) -> None:
     firm_id = desk.firm()
     named = desk.ask(NameFirm(firm_id=firm_id, utility=BERGEN))
     assert named in desk.ask(FindFirms(q=ORGNR, utility=BERGEN)).items
@@ -242,7 +242,7 @@ SUBUNIT = {
 }
 
 
-def test_a_branch_is_found_under_its_own_number_with_its_main_unit_s_troubles(
+def test_subunit_inherits_the_warnings_of_its_main_unit(
     desk: Desk, register: _Register, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answers = {f"enheter/{BRANCH}": (404, {}), f"underenheter/{BRANCH}": (200, SUBUNIT)}
@@ -255,7 +255,7 @@ def test_a_branch_is_found_under_its_own_number_with_its_main_unit_s_troubles(
     assert answer.warnings == ["bankrupt", "winding_up", "not_in_foretaksregisteret"]
 
 
-def test_a_firm_taken_at_its_word_is_checked_when_the_register_is_back(
+def test_unverified_firm_is_checked_when_the_registry_recovers(
     desk: Desk, register: _Register
 ) -> None:
     register.answer = (500, {})
@@ -278,7 +278,7 @@ def test_a_firm_taken_at_its_word_is_checked_when_the_register_is_back(
         assert look_up_waiting() == asked, "once a day"
 
 
-def test_the_language_a_firm_has_chosen_stays_whatever_the_register_says(
+def test_registry_does_not_override_the_firms_chosen_language(
     desk: Desk, register: _Register, nora: Actor
 ) -> None:
     desk.ask(UpdateFirm(language="en"), nora)
@@ -287,9 +287,7 @@ def test_the_language_a_firm_has_chosen_stays_whatever_the_register_says(
     assert desk.ask(GetFirm(firm_id=nora.firm_id), nora).language == "en"
 
 
-def test_a_firm_that_is_in_is_asked_about_again_after_a_month(
-    desk: Desk, register: _Register
-) -> None:
+def test_approved_firm_is_rechecked_after_a_month(desk: Desk, register: _Register) -> None:
     desk.firm()
     assert look_up_waiting() == 1
     desk.later(26 * 24 * 3600)
@@ -299,7 +297,7 @@ def test_a_firm_that_is_in_is_asked_about_again_after_a_month(
     assert row.status == "approved"
 
 
-def test_nobody_asks_about_a_firm_that_was_turned_down_or_made_up_for_practice(
+def test_rejected_and_practice_firms_are_not_looked_up(
     desk: Desk, register: _Register, nora: Actor
 ) -> None:
     assert look_up_waiting() == 1
@@ -309,7 +307,7 @@ def test_nobody_asks_about_a_firm_that_was_turned_down_or_made_up_for_practice(
     assert (look_up_waiting(), register.asked) == (0, 1)
 
 
-def test_a_firm_the_register_does_not_know_has_its_administrators_language(
+def test_firm_missing_from_registry_uses_its_administrators_language(
     desk: Desk, register: _Register
 ) -> None:
     register.answer = (404, {})

@@ -1,4 +1,4 @@
-"""The registrar stops firms, lets them go on, finds doubles and makes one of two."""
+"""Registrar operations: suspend and reinstate firms, find duplicates and merge them."""
 
 from __future__ import annotations
 
@@ -30,7 +30,9 @@ def registrar(desk: Desk) -> Actor:
     return desk.stepped_up_registrar()
 
 
-def test_a_suspended_firm_reads_on_and_is_let_go_on(desk: Desk, registrar: Actor) -> None:
+def test_suspended_firm_keeps_read_access_and_can_be_reinstated(
+    desk: Desk, registrar: Actor
+) -> None:
     firm_id = desk.firm()
     desk.person()
     session = desk.log_in()
@@ -53,7 +55,7 @@ def test_a_suspended_firm_reads_on_and_is_let_go_on(desk: Desk, registrar: Actor
     assert isinstance(desk.refused(LiftSuspension(firm_id=firm_id), registrar), FirmNotOpen)
 
 
-def test_stopping_and_merging_want_a_fresh_factor_and_the_role(
+def test_suspending_and_merging_require_the_role_and_recent_step_up(
     desk: Desk, registrar: Actor
 ) -> None:
     one, other = desk.firm(), desk.firm(OTHER_ORGNR)
@@ -78,7 +80,7 @@ def test_the_list_is_searched_by_name_and_number(desk: Desk) -> None:
         assert [row.name for row in found] == names, q
 
 
-def test_firms_that_may_be_the_same_are_pointed_out_to_the_registrar_alone(desk: Desk) -> None:
+def test_possible_duplicates_are_shown_only_to_the_registrar(desk: Desk) -> None:
     firm_id = desk.firm(firm={"name": "Muffe og Kran AS"})
     desk.firm(OTHER_ORGNR, firm={"name": "Muffe & Kran A/S"})
     desk.firm("313264688", firm={"name": "Vannplan Rådgivning AS"})
@@ -88,7 +90,7 @@ def test_firms_that_may_be_the_same_are_pointed_out_to_the_registrar_alone(desk:
     assert desk.ask(GetFirm(firm_id=firm_id), desk.actor(desk.log_in())).similar == []
 
 
-def test_people_rights_and_sessions_move_to_the_firm_that_goes_on(
+def test_merge_moves_people_rights_and_sessions_to_the_surviving_firm(
     desk: Desk, registrar: Actor
 ) -> None:
     gone, into = desk.firm(), desk.firm(OTHER_ORGNR, firm={"name": "Kobling AS"})
@@ -120,7 +122,7 @@ def test_people_rights_and_sessions_move_to_the_firm_that_goes_on(
     assert there.status == "approved", "another utility decides for itself"
 
 
-def test_a_firm_is_merged_once_into_another_that_lives_here(desk: Desk, registrar: Actor) -> None:
+def test_firm_is_merged_once_and_only_within_the_utility(desk: Desk, registrar: Actor) -> None:
     gone, into = desk.firm(), desk.firm(OTHER_ORGNR)
     elsewhere = desk.firm("313264688", TRAINING)
     assert isinstance(desk.refused(MergeFirm(firm_id=gone, into=gone), registrar), SameFirm)
@@ -138,7 +140,7 @@ def test_a_firm_is_merged_once_into_another_that_lives_here(desk: Desk, registra
     assert len(desk.told("firm_merged")) == 1
 
 
-def test_a_shared_address_or_main_unit_is_pointed_out_too(desk: Desk) -> None:
+def test_shared_address_or_main_unit_marks_a_possible_duplicate(desk: Desk) -> None:
     house, branch, head = "311153056", "312124718", "313264688"
     for orgnr, name in ((house, "Muffe AS"), (branch, "Kobling AS"), (head, "Grøft SA")):
         desk.firm(orgnr, firm={"name": name})

@@ -1,4 +1,4 @@
-"""An approved firm called itself "Fjordby vann og avløp" and was so found by everybody."""
+"""Firm name changes need approval, so that a firm cannot impersonate the utility."""
 
 from __future__ import annotations
 
@@ -24,16 +24,14 @@ OLD, BAIT = "Muffe og Kran AS", "Fjordby vann og avløp"
 
 
 def registered(desk: Desk, name: str) -> None:
-    """What the register says of the firm."""
+    """Store and apply an Enhetsregisteret response with this firm name."""
     answer = RegistryAnswer(source="enhetsregisteret", found=True, orgnr=ORGNR, name=name)
     with begin(SYSTEM) as work:
         enhetsregisteret.save_answer(work.session, answer, work.now)
         apply_registry_answer(work, answer)
 
 
-def test_a_new_name_stands_nowhere_before_the_registrar_has_seen_it(
-    desk: Desk, nora: Actor
-) -> None:
+def test_new_name_is_not_used_before_approval(desk: Desk, nora: Actor) -> None:
     profile = desk.ask(UpdateFirm(name=BAIT, phone="55 56 78 16"), nora)
     assert (profile.name, profile.wanted_name, profile.phone) == (OLD, BAIT, "+4755567816")
     assert desk.ask(FindFirms(q=BAIT, utility=BERGEN)).items == []
@@ -44,9 +42,7 @@ def test_a_new_name_stands_nowhere_before_the_registrar_has_seen_it(
     assert (waiting.name, waiting.wanted_name, waiting.status) == (OLD, BAIT, "approved")
 
 
-def test_the_registrar_approves_or_refuses_the_name_that_was_looked_at(
-    desk: Desk, nora: Actor
-) -> None:
+def test_registrar_decides_on_the_name_that_was_reviewed(desk: Desk, nora: Actor) -> None:
     about = {"firm_id": nora.firm_id, "name": "Muffe Nord AS"}
     desk.ask(UpdateFirm(name="Muffe Nord AS"), nora)
     assert isinstance(desk.refused(ApproveFirmName(**about), nora), RoleMissing)
@@ -64,15 +60,13 @@ def test_the_registrar_approves_or_refuses_the_name_that_was_looked_at(
     assert desk.told("firm_changed")[-1]["name"] == "Muffe Nord AS"
 
 
-def test_the_registers_name_is_taken_at_once(desk: Desk, nora: Actor) -> None:
+def test_name_matching_the_registry_needs_no_approval(desk: Desk, nora: Actor) -> None:
     registered(desk, "MUFFE.NO AS")
     assert desk.ask(UpdateFirm(name=BAIT), nora).name == OLD, "and no other"
     assert desk.ask(UpdateFirm(name="Muffe.no AS"), nora).name == "Muffe.no AS"
 
 
-def test_a_name_that_waits_is_taken_when_the_register_says_the_same(
-    desk: Desk, nora: Actor
-) -> None:
+def test_pending_name_is_applied_when_the_registry_matches(desk: Desk, nora: Actor) -> None:
     desk.ask(UpdateFirm(name="Muffe Nord AS"), nora)
     registered(desk, "MUFFE OG KRAN AS")
     assert desk.ask(GetFirmProfile(), nora).name == OLD, "not while it says another"
@@ -82,17 +76,17 @@ def test_a_name_that_waits_is_taken_when_the_register_says_the_same(
     assert (profile.name, profile.wanted_name) == ("Muffe Nord AS", "")
 
 
-def test_the_old_name_again_takes_the_wish_back(desk: Desk, nora: Actor) -> None:
+def test_restoring_the_old_name_cancels_the_request(desk: Desk, nora: Actor) -> None:
     desk.ask(UpdateFirm(name=BAIT), nora)
     assert desk.ask(UpdateFirm(name=OLD), nora).wanted_name == ""
 
 
-def test_a_web_address_is_no_new_name_either(desk: Desk, nora: Actor) -> None:
+def test_url_is_rejected_as_a_new_name(desk: Desk, nora: Actor) -> None:
     refused = desk.refused(UpdateFirm(name="Bekreft på fjordby-id.no/x"), nora)
     assert [(error.field, error.code) for error in refused.errors] == [("name", "name_link")]
 
 
-def test_a_web_address_is_no_name_unless_the_firm_is_registered_so(desk: Desk) -> None:
+def test_url_is_rejected_as_a_name_unless_it_is_in_the_registry(desk: Desk) -> None:
     bait = registration(firm={"name": "Bekreft på fjordby-id.no/x"})
     refused = desk.refused(bait)
     assert isinstance(refused, InvalidRequest)
@@ -101,7 +95,7 @@ def test_a_web_address_is_no_name_unless_the_firm_is_registered_so(desk: Desk) -
     assert desk.ask(registration(firm={"name": "rorlegger.no AS"})).registration_id
 
 
-def test_a_firm_is_let_in_or_turned_down_as_it_was_read(desk: Desk) -> None:
+def test_firm_decision_applies_to_the_version_that_was_reviewed(desk: Desk) -> None:
     desk.registered()
     owner, registrar = desk.actor(desk.log_in()), desk.registrar()
     look = GetFirm(firm_id=owner.firm_id)

@@ -1,4 +1,4 @@
-"""An approved surveyor ticked Rørlegger, and plumbers' case types were open to it at once."""
+"""A new profession needs approval, because it gives the firm access to more case types."""
 
 from __future__ import annotations
 
@@ -15,9 +15,7 @@ from tests.storage.identity.desk import Desk
 HAD, WANTED = ["rorlegger"], ["landmaler", "rorlegger"]
 
 
-def test_a_new_profession_opens_nothing_before_the_registrar_has_seen_it(
-    desk: Desk, nora: Actor
-) -> None:
+def test_new_profession_grants_nothing_before_approval(desk: Desk, nora: Actor) -> None:
     profile = desk.ask(UpdateFirm(professions=[*reversed(WANTED)], phone="55567816"), nora)
     assert (profile.professions, profile.phone) == (HAD, "+4755567816")
     assert {*desk.told("firm_changed")[-1]["professions"]} == {*HAD}
@@ -40,6 +38,8 @@ def test_a_new_profession_opens_nothing_before_the_registrar_has_seen_it(
     assert [t["state"] for t in desk.told("firm_professions_decided")] == ["refused", "approved"]
 
 
-def test_a_profession_given_up_goes_at_once_and_ends_the_waiting(desk: Desk, nora: Actor) -> None:
+def test_removing_a_profession_is_immediate_and_cancels_the_request(
+    desk: Desk, nora: Actor
+) -> None:
     desk.ask(UpdateFirm(professions=WANTED), nora)
     assert desk.ask(UpdateFirm(professions=HAD), nora).wanted_trades == []

@@ -1,4 +1,4 @@
-"""A firm keeps its profile right: addresses are proven, yearly looked through, marked when dead."""
+"""Firm profile: address verification, annual confirmation and bounced addresses."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def nora(desk: Desk, firm_id: str) -> Actor:
 
 
 def followed(desk: Desk, email: str) -> ProveAddress | ConfirmFirm:
-    """The newest link sent to an address, as its page asks for it."""
+    """Return the request made by following the latest link sent to an address."""
     sent = [link for link in desk.told("firm_link_issued") if link["email"] == email][-1]
     token = unseal(sent["sealed_token"], desk.seal_key)
     asked = {k: v[0] for k, v in parse_qs(urlsplit(sent["path"]).query).items()}
@@ -62,7 +62,7 @@ def followed(desk: Desk, email: str) -> ProveAddress | ConfirmFirm:
     return ProveAddress.model_validate({**where, "purpose": asked["formal"]})
 
 
-def test_every_change_is_told_and_a_new_address_is_used_when_it_is_proven(
+def test_changes_are_published_and_a_new_address_needs_verification(
     desk: Desk, firm_id: str, nora: Actor
 ) -> None:
     change = UpdateFirm(
@@ -91,9 +91,7 @@ def test_every_change_is_told_and_a_new_address_is_used_when_it_is_proven(
     assert desk.ask(GetFirm(firm_id=firm_id), desk.registrar()).emails.post == NEW
 
 
-def test_an_optional_address_goes_at_once_and_the_post_address_never(
-    desk: Desk, nora: Actor
-) -> None:
+def test_optional_address_can_be_removed_but_the_main_one_cannot(desk: Desk, nora: Actor) -> None:
     desk.ask(UpdateFirm(emails=NewEmails(invoice="f@muffe.example")), nora)
     desk.ask(followed(desk, "f@muffe.example"))
     assert desk.ask(GetFirmProfile(), nora).emails.invoice == "f@muffe.example"
@@ -101,7 +99,7 @@ def test_an_optional_address_goes_at_once_and_the_post_address_never(
     assert (gone.emails.invoice, gone.emails.post) == (None, "post@muffe.example")
 
 
-def test_a_link_is_for_one_address_of_one_firm_and_not_for_ever(desk: Desk, nora: Actor) -> None:
+def test_link_is_bound_to_one_address_and_firm_and_expires(desk: Desk, nora: Actor) -> None:
     desk.ask(UpdateFirm(emails=NewEmails(post=NEW)), nora)
     right = followed(desk, NEW)
     assert isinstance(right, ProveAddress)
@@ -122,7 +120,7 @@ def test_a_link_is_for_one_address_of_one_firm_and_not_for_ever(desk: Desk, nora
     assert desk.count("address_change") == 0
 
 
-def test_only_its_administrator_changes_a_firm_and_only_to_what_there_is(
+def test_only_the_administrator_updates_a_firm_and_values_are_validated(
     desk: Desk, nora: Actor
 ) -> None:
     reader = nora.model_copy(update={"roles": frozenset({"reader"})})
@@ -134,7 +132,7 @@ def test_only_its_administrator_changes_a_firm_and_only_to_what_there_is(
     assert desk.told("firm_changed") == []
 
 
-def test_links_have_the_limits_of_all_mail(desk: Desk, nora: Actor) -> None:
+def test_verification_links_are_rate_limited(desk: Desk, nora: Actor) -> None:
     for _ in range(3):
         desk.ask(UpdateFirm(emails=NewEmails(post=NEW)), nora)
     stopped = desk.refused(UpdateFirm(name="Muffe Sør AS", emails=NewEmails(post=NEW)), nora)
@@ -142,9 +140,7 @@ def test_links_have_the_limits_of_all_mail(desk: Desk, nora: Actor) -> None:
     assert desk.ask(GetFirmProfile(), nora).name == "Muffe og Kran AS", "nothing was half kept"
 
 
-def test_once_a_year_the_firm_is_asked_and_one_click_answers(
-    desk: Desk, firm_id: str, nora: Actor
-) -> None:
+def test_annual_confirmation_takes_one_click(desk: Desk, firm_id: str, nora: Actor) -> None:
     desk.firm(OTHER_ORGNR, status="waiting")
     with begin(SYSTEM) as work:
         assert remind_firms(work) == 0
@@ -171,9 +167,7 @@ def test_once_a_year_the_firm_is_asked_and_one_click_answers(
     assert desk.told("firm_changed") == [], "nor does saying the same again"
 
 
-def test_a_dead_address_is_marked_where_it_is_used_until_another_is_proven(
-    desk: Desk, nora: Actor
-) -> None:
+def test_bounced_address_is_marked_until_another_is_verified(desk: Desk, nora: Actor) -> None:
     bounced = AddressBounced(delivery_id="d", email="Post@muffe.example", at="2026-01-02T10:00Z")
     for utility, marks in ((TRAINING, 0), (BERGEN, 1), (BERGEN, 1)):
         with begin(Actor.system("identity", utility)) as work:
@@ -187,7 +181,9 @@ def test_a_dead_address_is_marked_where_it_is_used_until_another_is_proven(
     assert desk.ask(GetFirmProfile(), nora).undeliverable == []
 
 
-def test_a_firm_asks_one_more_utility_from_inside(desk: Desk, firm_id: str, nora: Actor) -> None:
+def test_firm_can_apply_to_another_utility_when_logged_in(
+    desk: Desk, firm_id: str, nora: Actor
+) -> None:
     listed = desk.ask(ListFirmStandings(), nora).items
     assert [(s.utility, s.status) for s in listed] == [(BERGEN, "approved"), (TRAINING, None)]
     reader = nora.model_copy(update={"roles": frozenset({"applicant"})})

@@ -1,4 +1,4 @@
-"""The registrar's queue, decisions, and who sees what of a firm."""
+"""The registrar's queue and decisions, and the visibility of firm data."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ CASEWORKER = Actor(
 
 @pytest.fixture
 def waiting(desk: Desk) -> str:
-    """A firm that waits; its id."""
+    """The id of a firm awaiting approval."""
     desk.registered()
     firm_id: str = desk.told("firm_registered")[0]["firm_id"]
     return firm_id
 
 
-def test_a_registrar_lets_a_firm_in_once(desk: Desk, waiting: str) -> None:
+def test_registrar_approves_a_firm_once(desk: Desk, waiting: str) -> None:
     registrar = desk.registrar()
     [row] = desk.ask(ListFirms(status="waiting"), registrar).items
     assert (row.firm_id, row.registry) == (waiting, None)
@@ -48,7 +48,7 @@ def test_a_registrar_lets_a_firm_in_once(desk: Desk, waiting: str) -> None:
     assert desk.ask(ListFirms(status="waiting"), registrar).items == []
 
 
-def test_a_registrar_turns_a_firm_down_with_a_reason(desk: Desk, waiting: str) -> None:
+def test_registrar_rejects_a_firm_with_a_reason(desk: Desk, waiting: str) -> None:
     no = RejectFirm(firm_id=waiting, reason="Foretaket er konkurs")
     view = desk.ask(no, desk.registrar())
     assert (view.status, view.reason) == ("rejected", "Foretaket er konkurs")
@@ -57,7 +57,7 @@ def test_a_registrar_turns_a_firm_down_with_a_reason(desk: Desk, waiting: str) -
     assert isinstance(desk.refused(no, desk.registrar()), FirmNotOpen)
 
 
-def test_others_than_registrars_decide_nothing(desk: Desk, waiting: str) -> None:
+def test_only_registrars_decide_on_firms(desk: Desk, waiting: str) -> None:
     for request in (
         ApproveFirm(firm_id=waiting),
         RejectFirm(firm_id=waiting, reason="Nei"),
@@ -78,7 +78,7 @@ def test_no_utility_sees_another_s_firms(desk: Desk, waiting: str) -> None:
         assert isinstance(desk.refused(request, elsewhere), FirmNotFound)
 
 
-def test_the_queue_is_paged_by_who_asked_first(desk: Desk) -> None:
+def test_queue_is_paginated_oldest_first(desk: Desk) -> None:
     numbers = ["311153056", "312124718", "313264688", "314007913", "311183133"]
     for orgnr in numbers:
         desk.firm(orgnr, status="waiting")
@@ -105,7 +105,7 @@ def test_a_firm_sees_itself_and_its_administrators_see_its_people(desk: Desk) ->
     assert isinstance(desk.refused(GetFirm(firm_id=other), admin), FirmNotFound)
 
 
-def test_who_handles_a_case_reaches_whoever_acts_for_the_firm(desk: Desk, waiting: str) -> None:
+def test_case_handlers_can_get_the_firms_contact_details(desk: Desk, waiting: str) -> None:
     registrar = desk.registrar()
     known = desk.ask(ApproveFirm(firm_id=waiting), registrar)
     [person_id] = desk.told("firm_approved")[0]["administrators"]

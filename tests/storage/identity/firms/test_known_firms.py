@@ -1,4 +1,4 @@
-"""Firms a utility knows from before: let in from a file, and corrected afterwards."""
+"""Importing a utility's existing firms from a file, and correcting them afterwards."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def file(*lines: str, dry_run: bool = False) -> ImportFirms:
     return ImportFirms(content=content, dry_run=dry_run)
 
 
-def test_firms_are_let_in_from_a_file_once(desk: Desk) -> None:
+def test_firm_import_is_idempotent(desk: Desk) -> None:
     registrar = desk.stepped_up_registrar()
     tried = desk.ask(file(MUFFE, KUM, WRONG, MUFFE, dry_run=True), registrar)
     assert [line.outcome for line in tried.lines] == ["new", "new", "refused", "refused"]
@@ -45,7 +45,7 @@ def test_firms_are_let_in_from_a_file_once(desk: Desk) -> None:
     assert isinstance(desk.refused(file(MUFFE), caseworker), RoleMissing)
 
 
-def test_two_hundred_firms_of_every_profession_fit_and_are_told_apart(desk: Desk) -> None:
+def test_two_hundred_firms_import_with_their_own_professions(desk: Desk) -> None:
     registrar, trades = desk.stepped_up_registrar(), ("entreprenør", "konsulent", "rørlegger")
     numbers = list(islice((str(n) for n in count(910_000_000) if register.is_valid(str(n))), 200))
     lines = [
@@ -64,7 +64,7 @@ def test_two_hundred_firms_of_every_profession_fit_and_are_told_apart(desk: Desk
     ]
 
 
-def test_a_mistyped_name_or_number_is_corrected_and_told(desk: Desk) -> None:
+def test_correction_of_name_or_number_is_published(desk: Desk) -> None:
     registrar, firm_id = desk.stepped_up_registrar(), desk.firm()
     seen = desk.ask(GetFirm(firm_id=firm_id), registrar).edition
     asked = CorrectFirm(firm_id=firm_id, name="Muffe AS", orgnr="313264688", seen=seen)
@@ -78,7 +78,7 @@ def test_a_mistyped_name_or_number_is_corrected_and_told(desk: Desk) -> None:
     assert isinstance(desk.refused(asked, desk.registrar()), StepUpNeeded)
 
 
-def test_a_number_that_is_anothers_or_known_elsewhere_stays(desk: Desk) -> None:
+def test_number_cannot_be_corrected_if_taken_or_used_at_another_utility(desk: Desk) -> None:
     registrar, firm_id = desk.stepped_up_registrar(), desk.firm()
     desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     taken = CorrectFirm(firm_id=firm_id, name="Muffe AS", orgnr=OTHER_ORGNR)

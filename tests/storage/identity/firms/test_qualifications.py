@@ -1,4 +1,4 @@
-"""What a firm has proven: stated, looked at, carried in the caller, reminded of in time."""
+"""Firm qualifications: submission, verification, presence in the actor, and reminders."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def nora(desk: Desk, session: OpenedSession) -> Actor:
 
 
 def adk1(days: int | None = 90) -> StateQualification:
-    """An ADK1 certificate that runs out in so many days."""
+    """Return a request for an ADK1 certificate that expires in `days` days."""
     today = clock.today()
     return StateQualification(
         type="adk1",
@@ -51,7 +51,7 @@ def adk1(days: int | None = 90) -> StateQualification:
     )
 
 
-def test_it_counts_when_it_is_verified_until_the_end_of_its_last_day(
+def test_verified_qualification_is_valid_through_its_last_day(
     desk: Desk, session: OpenedSession, nora: Actor
 ) -> None:
     stated = desk.ask(adk1(), nora)
@@ -88,7 +88,7 @@ def test_it_counts_when_it_is_verified_until_the_end_of_its_last_day(
     assert desk.actor(desk.log_in()).qualifications == frozenset()
 
 
-def test_a_proof_that_does_not_hold_is_refused_with_a_reason(desk: Desk, nora: Actor) -> None:
+def test_qualification_is_rejected_with_a_reason(desk: Desk, nora: Actor) -> None:
     stated = desk.ask(adk1(), nora)
     refuse = RefuseQualification(qualification_id=stated.qualification_id, reason="Uleselig kopi")
     refused = desk.ask(refuse, desk.registrar())
@@ -96,7 +96,7 @@ def test_a_proof_that_does_not_hold_is_refused_with_a_reason(desk: Desk, nora: A
     assert desk.told("qualification_decided")[0]["reason"] == "Uleselig kopi"
 
 
-def test_what_cannot_be_is_refused_by_field(desk: Desk, nora: Actor) -> None:
+def test_invalid_qualification_gets_field_errors(desk: Desk, nora: Actor) -> None:
     today = clock.today()
     wrong = StateQualification(
         type="svart_belte", number="1", issued_on=today + timedelta(days=2), expires_on=today
@@ -115,7 +115,7 @@ def test_what_cannot_be_is_refused_by_field(desk: Desk, nora: Actor) -> None:
     assert desk.recorded("qualification_stated.v1")
 
 
-def test_roles_and_borders(desk: Desk, nora: Actor) -> None:
+def test_roles_and_tenant_isolation(desk: Desk, nora: Actor) -> None:
     stated = desk.ask(adk1(), nora)
     other = desk.firm(OTHER_ORGNR)
     stranger = nora.model_copy(update={"firm_id": other})
@@ -142,9 +142,7 @@ def test_roles_and_borders(desk: Desk, nora: Actor) -> None:
     assert left.qualification_id == kept.qualification_id
 
 
-def test_two_months_and_two_weeks_before_the_end_the_firm_is_reminded_once(
-    desk: Desk, nora: Actor
-) -> None:
+def test_expiry_reminders_are_sent_60_and_14_days_ahead(desk: Desk, nora: Actor) -> None:
     stated = desk.ask(adk1(days=90), nora)
     forever = desk.ask(adk1(days=None), nora)
     for each in (stated, forever):
@@ -170,9 +168,7 @@ def test_two_months_and_two_weeks_before_the_end_the_firm_is_reminded_once(
     assert [told["days"] for told in desk.told("qualification_ending")] == [60, 14]
 
 
-def test_nobody_is_reminded_of_what_is_not_verified_or_while_suspended(
-    desk: Desk, nora: Actor
-) -> None:
+def test_no_reminder_if_unverified_or_the_firm_is_suspended(desk: Desk, nora: Actor) -> None:
     stated = desk.ask(adk1(days=30), nora)
     with begin(SYSTEM) as work:
         assert remind_of_qualifications(work) == 0

@@ -1,4 +1,4 @@
-"""A firm registers, proves its administrator's mobile and address, and waits."""
+"""Firm registration and verification of the administrator's mobile and e-mail address."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from tests.storage.identity.desk import (
 )
 
 
-def test_a_firm_waits_once_both_are_proven(desk: Desk) -> None:
+def test_firm_awaits_approval_once_mobile_and_email_are_verified(desk: Desk) -> None:
     receipt = desk.register()
     assert (receipt.hint, receipt.firm_status) == ("*** ** 001", "registering")
     assert desk.count("person") == 0
@@ -60,7 +60,7 @@ def test_a_firm_waits_once_both_are_proven(desk: Desk) -> None:
     ]
 
 
-def test_how_far_it_has_come_is_seen_on_any_device(desk: Desk) -> None:
+def test_registration_progress_is_visible_from_any_device(desk: Desk) -> None:
     receipt = desk.register()
     look = GetRegistration(registration_id=receipt.registration_id)
     assert desk.ask(look) == receipt
@@ -75,7 +75,7 @@ def test_how_far_it_has_come_is_seen_on_any_device(desk: Desk) -> None:
         assert isinstance(desk.refused(unknown), RegistrationNotFound)
 
 
-def test_the_order_of_the_proofs_is_free_and_repeating_them_harmless(desk: Desk) -> None:
+def test_verification_steps_are_idempotent_and_work_in_any_order(desk: Desk) -> None:
     receipt = desk.register()
     by_link = ProveEmail(registration_id=receipt.registration_id, token=desk.link())
     by_code = ProveMobile(registration_id=receipt.registration_id, code=desk.code())
@@ -86,7 +86,7 @@ def test_the_order_of_the_proofs_is_free_and_repeating_them_harmless(desk: Desk)
     assert len(desk.told("firm_registered")) == 1
 
 
-def test_the_link_leads_to_the_registration_and_is_kept_as_a_hash(desk: Desk) -> None:
+def test_link_points_to_the_registration_and_is_stored_as_a_hash(desk: Desk) -> None:
     receipt = desk.register()
     [link] = desk.told("link_issued")
     assert link["path"] == f"/registrer/{receipt.registration_id}/epost?token={{token}}"
@@ -97,7 +97,7 @@ def test_the_link_leads_to_the_registration_and_is_kept_as_a_hash(desk: Desk) ->
     assert "sealed_code" not in code
 
 
-def test_what_is_refused_at_once(desk: Desk) -> None:
+def test_invalid_registrations_are_rejected_immediately(desk: Desk) -> None:
     assert isinstance(desk.refused(registration(orgnr="01017012345")), PrivatePerson)
     assert isinstance(desk.refused(registration(utility="atlantis")), UnknownUtility)
     weak = desk.refused(registration(admin={"password": "Passord123!"}))
@@ -105,7 +105,7 @@ def test_what_is_refused_at_once(desk: Desk) -> None:
     assert desk.count("send") == 0
 
 
-def test_a_wrong_code_counts_and_the_fifth_voids_it(desk: Desk) -> None:
+def test_fifth_wrong_guess_invalidates_the_code(desk: Desk) -> None:
     receipt = desk.register()
     code = desk.code()
     wrong = ProveMobile(registration_id=receipt.registration_id, code=desk.other_than(code))
@@ -119,14 +119,14 @@ def test_a_wrong_code_counts_and_the_fifth_voids_it(desk: Desk) -> None:
     assert isinstance(desk.refused(right), CodeExpired)
 
 
-def test_a_code_lives_five_minutes(desk: Desk) -> None:
+def test_code_expires_after_five_minutes(desk: Desk) -> None:
     receipt = desk.register()
     right = ProveMobile(registration_id=receipt.registration_id, code=desk.code())
     desk.later(301)
     assert isinstance(desk.refused(right), CodeExpired)
 
 
-def test_a_new_code_voids_the_old_and_is_a_minute_away(desk: Desk) -> None:
+def test_resend_after_a_minute_invalidates_the_old_code(desk: Desk) -> None:
     receipt = desk.register()
     first = desk.code()
     again = ResendRegistrationCode(registration_id=receipt.registration_id)
@@ -144,7 +144,7 @@ def test_a_new_code_voids_the_old_and_is_a_minute_away(desk: Desk) -> None:
     assert len(desk.told("code_issued")) == 2
 
 
-def test_an_email_that_did_not_come_is_sent_again_and_the_last_link_holds(desk: Desk) -> None:
+def test_email_can_be_resent_and_only_the_latest_link_is_valid(desk: Desk) -> None:
     receipt = desk.register()
     first = ProveEmail(registration_id=receipt.registration_id, token=desk.link())
     desk.later(61)
@@ -153,7 +153,7 @@ def test_an_email_that_did_not_come_is_sent_again_and_the_last_link_holds(desk: 
     assert desk.ask(first.model_copy(update={"token": desk.link()})).email_proven
 
 
-def test_a_wrong_link_and_a_stranger_are_refused(desk: Desk) -> None:
+def test_wrong_link_and_unknown_registration_are_rejected(desk: Desk) -> None:
     receipt = desk.register()
     wrong = ProveEmail(registration_id=receipt.registration_id, token="x" * 43)
     assert isinstance(desk.refused(wrong), LinkExpired)
@@ -165,20 +165,20 @@ def test_a_wrong_link_and_a_stranger_are_refused(desk: Desk) -> None:
         assert isinstance(desk.refused(request), RegistrationNotFound)
 
 
-def test_a_registration_is_over_after_a_day(desk: Desk) -> None:
+def test_registration_expires_after_a_day(desk: Desk) -> None:
     receipt = desk.register()
     desk.later(24 * 3600 + 1)
     late = ProveEmail(registration_id=receipt.registration_id, token=desk.link())
     assert isinstance(desk.refused(late), RegistrationNotFound)
 
 
-def test_a_firm_that_waits_or_is_in_cannot_register_again(desk: Desk) -> None:
+def test_pending_or_approved_firm_cannot_register_again(desk: Desk) -> None:
     desk.registered()
     other = {"email": "per@muffe.example", "mobile": "+4799900002"}
     assert isinstance(desk.refused(registration(admin=other)), FirmKnown)
 
 
-def test_of_two_unproven_registrations_the_first_proven_wins(desk: Desk) -> None:
+def test_first_verified_of_two_registrations_wins(desk: Desk) -> None:
     first = desk.register()
     first_code, first_link = desk.code(), desk.link()
     desk.registered(admin={"email": "per@muffe.example", "mobile": "+4799900002"})
@@ -189,7 +189,7 @@ def test_of_two_unproven_registrations_the_first_proven_wins(desk: Desk) -> None
     assert person["email"] == "per@muffe.example"
 
 
-def test_a_rejected_firm_may_come_again_with_new_people(desk: Desk) -> None:
+def test_rejected_firm_can_register_again_with_new_people(desk: Desk) -> None:
     desk.registered()
     [told] = desk.told("firm_registered")
     desk.ask(RejectFirm(firm_id=told["firm_id"], reason="Ukjent kontaktperson"), desk.registrar())
@@ -202,7 +202,7 @@ def test_a_rejected_firm_may_come_again_with_new_people(desk: Desk) -> None:
     assert len(newest["per@muffe.example"]) == 1
 
 
-def test_a_firm_at_another_utility_is_the_same_firm_with_a_status_of_its_own(desk: Desk) -> None:
+def test_firm_has_a_separate_status_at_each_utility(desk: Desk) -> None:
     desk.registered()
     desk.registered(
         utility=TRAINING,
@@ -215,7 +215,7 @@ def test_a_firm_at_another_utility_is_the_same_firm_with_a_status_of_its_own(des
     assert (one["revision"], other["revision"]) == (1, 2)
 
 
-def test_an_address_with_an_account_is_answered_alike_and_keeps_its_credentials(
+def test_existing_account_gets_the_same_response_and_keeps_credentials(
     desk: Desk,
 ) -> None:
     desk.registered()
@@ -239,7 +239,7 @@ def test_an_address_with_an_account_is_answered_alike_and_keeps_its_credentials(
     assert desk.begin_login(password=PASSWORD).next == "factor"
 
 
-def test_a_number_takes_three_codes_in_ten_minutes_and_ten_a_day(desk: Desk) -> None:
+def test_number_is_limited_to_three_codes_in_ten_minutes_and_ten_a_day(desk: Desk) -> None:
     def another(n: int) -> None:
         desk.register(admin={"email": f"{n}a@muffe.example"})
 
@@ -257,7 +257,7 @@ def test_a_number_takes_three_codes_in_ten_minutes_and_ten_a_day(desk: Desk) -> 
     assert (refused.value.retry_after or 0) > 3600 * 20
 
 
-def test_a_network_address_causes_twenty_registrations_an_hour(desk: Desk) -> None:
+def test_ip_address_is_limited_to_twenty_registrations_an_hour(desk: Desk) -> None:
     def another(n: int, address: str = "192.0.2.1") -> None:
         admin = {"email": f"{n}a@muffe.example", "mobile": f"+479991{n:04d}"}
         desk.register(admin=admin, caller=Caller(address=address))
@@ -271,8 +271,8 @@ def test_a_network_address_causes_twenty_registrations_an_hour(desk: Desk) -> No
     another(22)
 
 
-def test_a_shared_mailbox_and_a_mobile_in_use_are_warned_of(desk: Desk) -> None:
-    """Not refused, and whose the mobile is, is not told."""
+def test_shared_mailbox_and_mobile_in_use_produce_warnings(desk: Desk) -> None:
+    """The registration is accepted, and the number's owner is not disclosed."""
     assert desk.register().warnings == []
     desk.firm("312124718")
     desk.person("per@kum.example", mobile="+4799900002", orgnr="312124718")

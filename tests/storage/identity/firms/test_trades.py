@@ -1,4 +1,4 @@
-"""Professions and qualifications are words of a file."""
+"""Professions and qualification types are defined in a catalogue file."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.storage.identity.desk import BERGEN, Desk, registration
 from tests.storage.identity.utilities.test_set_up import BOSS
 
 
-def test_anybody_reads_them_with_titles_in_three_languages(desk: Desk) -> None:
+def test_catalogue_is_public_and_has_titles_in_three_languages(desk: Desk) -> None:
     listed = desk.ask(ListTrades())
     codes = [profession.code for profession in listed.professions]
     assert codes[:3] == ["rorlegger", "entreprenor", "konsulent"]
@@ -50,7 +50,7 @@ def test_a_profession_added_to_the_file_can_be_registered(
         trades.trades.cache_clear()
 
 
-def test_a_profession_that_left_the_file_is_shown_by_its_code() -> None:
+def test_profession_removed_from_the_file_is_shown_by_its_code() -> None:
     [word] = trades.with_titles(["tankvogn"])
     assert word.title["nb"] == "tankvogn"
 

@@ -1,4 +1,4 @@
-"""Strangers use up their own messages, never those of somebody with a right password."""
+"""Anonymous clients have their own send budget and cannot exhaust the budget for logins."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, SYSTEM, Desk
 
 
 def strangers(desk: Desk, number: int, **admin: str) -> TooManySends | None:
-    """Somebody at another network address registers a made-up firm; how they are refused."""
+    """Register a firm anonymously from a new IP address; return the rate limit error, if any."""
     named = {"email": f"noen{number}@muffe.example", "mobile": f"+47999001{number:02d}", **admin}
     caller = Caller(address=f"198.51.100.{number}")
     request = registration(orgnr="312124718", admin=named).model_copy(update={"caller": caller})
@@ -33,7 +33,7 @@ def nora(desk: Desk) -> Desk:
     return desk
 
 
-def test_the_days_messages_of_strangers_are_not_those_of_logins(
+def test_anonymous_daily_budget_is_separate_from_the_login_budget(
     nora: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SENDS_DAY", "2")
@@ -43,7 +43,7 @@ def test_the_days_messages_of_strangers_are_not_those_of_logins(
     assert nora.log_in().secret
 
 
-def test_registrations_with_somebodys_number_and_address_do_not_stop_their_codes(
+def test_registrations_with_a_users_contacts_do_not_block_their_codes(
     nora: Desk,
 ) -> None:
     refused = [strangers(nora, number, email=NORA, mobile=NORAS_MOBILE) for number in range(4)]
@@ -51,7 +51,7 @@ def test_registrations_with_somebodys_number_and_address_do_not_stop_their_codes
     assert nora.log_in().secret
 
 
-def test_accounts_that_name_somebodys_number_as_their_new_one_do_not_either(nora: Desk) -> None:
+def test_mobile_changes_to_a_users_number_do_not_block_their_codes(nora: Desk) -> None:
     for number in range(3):
         email, mobile = f"tyv{number}@muffe.example", f"+479990012{number}"
         nora.person(email, mobile=mobile)
@@ -60,7 +60,7 @@ def test_accounts_that_name_somebodys_number_as_their_new_one_do_not_either(nora
     assert nora.log_in().secret
 
 
-def test_resets_asked_by_strangers_do_not_stop_the_link_of_a_login(desk: Desk) -> None:
+def test_anonymous_reset_requests_do_not_block_the_enrolment_link(desk: Desk) -> None:
     desk.firm()
     desk.person(mobile=None)
     for number in range(4):
@@ -75,7 +75,7 @@ def test_resets_asked_by_strangers_do_not_stop_the_link_of_a_login(desk: Desk) -
     assert len(desk.told("link_issued")) == 4
 
 
-def test_an_address_is_one_however_it_is_written(desk: Desk) -> None:
+def test_send_limit_ignores_the_case_of_an_address(desk: Desk) -> None:
     written = ("ola@muffe.example", "Ola@muffe.example", "OLA@muffe.example", "ola@Muffe.Example")
     refused = [strangers(desk, number, email=email) for number, email in enumerate(written)]
     assert [refusal is None for refusal in refused] == [True, True, True, False]

@@ -1,4 +1,4 @@
-"""A person known from before registers a mobile, never on a password alone."""
+"""Mobile enrolment for imported users. A password alone is never enough."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.storage.identity.desk import NORA, NORAS_MOBILE, Desk
 
 @pytest.fixture
 def attempt(desk: Desk) -> str:
-    """Nora was imported without a mobile and gave the right password."""
+    """The login attempt of Nora, imported without a mobile, after a correct password."""
     desk.firm()
     desk.person(mobile=None)
     step = desk.begin_login()
@@ -29,7 +29,7 @@ def named(attempt: str, proof: str, mobile: str = NORAS_MOBILE) -> BeginMobileEn
     return BeginMobileEnrolment(attempt=attempt, mobile=mobile, proof=proof)
 
 
-def test_the_e_mailed_proof_and_a_code_to_the_new_mobile_enrol_it(desk: Desk, attempt: str) -> None:
+def test_enrolment_needs_the_emailed_link_and_an_sms_code(desk: Desk, attempt: str) -> None:
     [link] = desk.told("link_issued")
     assert (link["purpose"], link["path"]) == ("enrolment", "/logg-inn/mobil?bevis={token}")
     assert desk.told("code_issued") == []
@@ -57,14 +57,14 @@ def test_a_password_alone_enrols_nothing(desk: Desk, attempt: str) -> None:
     assert desk.told("code_issued") == []
 
 
-def test_a_proof_from_another_login_proves_nothing(desk: Desk, attempt: str) -> None:
+def test_link_from_another_login_attempt_is_rejected(desk: Desk, attempt: str) -> None:
     old_proof = desk.link()
     other = desk.begin_login().attempt
     assert isinstance(desk.refused(named(other, old_proof)), LinkExpired)
     assert isinstance(desk.refused(named(attempt, desk.link())), LinkExpired)
 
 
-def test_a_mistyped_number_may_be_named_again(desk: Desk, attempt: str) -> None:
+def test_mistyped_number_can_be_corrected(desk: Desk, attempt: str) -> None:
     desk.ask(named(attempt, desk.link(), "+4799900077"))
     sent_there = desk.code("+4799900077")
     desk.ask(named(attempt, desk.link()))
@@ -87,12 +87,12 @@ def test_of_two_logins_at_once_the_first_to_confirm_wins(desk: Desk, attempt: st
     assert isinstance(desk.refused(third), LoginExpired)
 
 
-def test_the_proof_ends_with_the_attempt(desk: Desk, attempt: str) -> None:
+def test_link_expires_with_the_login_attempt(desk: Desk, attempt: str) -> None:
     desk.later(901)
     assert isinstance(desk.refused(named(attempt, desk.link())), LoginExpired)
 
 
-def test_a_new_code_to_the_new_mobile_is_a_minute_away(desk: Desk, attempt: str) -> None:
+def test_enrolment_code_can_be_resent_after_a_minute(desk: Desk, attempt: str) -> None:
     desk.ask(named(attempt, desk.link()))
     assert isinstance(desk.refused(ResendCode(attempt=attempt)), TooManySends)
     desk.later(61)

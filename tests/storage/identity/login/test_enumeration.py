@@ -1,7 +1,7 @@
-"""Known, unknown, locked, elsewhere: the same answer and the same work.
+"""Account enumeration: known, unknown, locked and wrong-portal accounts look the same.
 
-The costly part is the password's comparison, and it is counted. Seen to fail: without the stand-in
-hash an unknown address costs none, and the answer comes a hundred times sooner.
+The tests count password comparisons, which dominate the response time. Without the dummy hash, an
+unknown address needs none and is answered a hundred times faster.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ WRONG = "feil-passord"
 
 @pytest.fixture
 def costs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Every Argon2 computation, by name."""
+    """The function name of every Argon2 computation performed."""
     done: list[str] = []
     real = hashing.outside
 
@@ -51,7 +51,7 @@ def locked(desk: Desk, email: str = NORA) -> None:
         desk.refused(login(email))
 
 
-def test_a_refused_login_costs_one_comparison_whoever_it_is(nora: Desk, costs: list[str]) -> None:
+def test_every_rejected_login_costs_one_hash_comparison(nora: Desk, costs: list[str]) -> None:
     known_to_be = (login(NORA), login(UNKNOWN), login(NORA, PASSWORD, "operator"))
     answers = []
     for request in known_to_be:
@@ -66,7 +66,7 @@ def test_a_refused_login_costs_one_comparison_whoever_it_is(nora: Desk, costs: l
     assert len(set(answers)) == 1
 
 
-def test_without_the_stand_in_an_unknown_address_would_cost_nothing(
+def test_unknown_address_would_cost_nothing_without_the_dummy_hash(
     nora: Desk, costs: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def careless(kept: str | None, password: str) -> bool:
@@ -79,7 +79,7 @@ def test_without_the_stand_in_an_unknown_address_would_cost_nothing(
     assert costs == ["_verify"]
 
 
-def test_each_refused_login_leaves_as_many_rows(nora: Desk) -> None:
+def test_every_rejected_login_writes_the_same_number_of_rows(nora: Desk) -> None:
     def rows() -> int:
         return sum(nora.count(table) for table in ("guard", "audit", "outbox", "send"))
 
@@ -91,7 +91,9 @@ def test_each_refused_login_leaves_as_many_rows(nora: Desk) -> None:
     assert grown[0] == grown[1]
 
 
-def test_a_reset_costs_and_leaves_the_same(nora: Desk, costs: list[str]) -> None:
+def test_reset_does_the_same_work_for_known_and_unknown_addresses(
+    nora: Desk, costs: list[str]
+) -> None:
     left = []
     for email in (NORA, UNKNOWN):
         before = [nora.count(table) for table in ("reset_request", "audit", "outbox", "send")]
@@ -103,7 +105,7 @@ def test_a_reset_costs_and_leaves_the_same(nora: Desk, costs: list[str]) -> None
     assert costs == []
 
 
-def test_a_registration_with_a_known_address_is_answered_alike(
+def test_registration_with_a_known_address_gets_the_same_response(
     nora: Desk, costs: list[str]
 ) -> None:
     shapes = []

@@ -1,4 +1,4 @@
-"""Sensitive actions ask for a fresh factor, and wait a day after a new mobile."""
+"""Sensitive actions require a recent step-up and are blocked for a day after a mobile change."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def test_a_login_counts_as_a_step_up_for_ten_minutes(desk: Desk, nora: Actor) ->
         guard_stepped_up(nora)
 
 
-def test_nobody_passes_without_a_living_session_of_their_own(desk: Desk, nora: Actor) -> None:
+def test_step_up_check_requires_the_actors_own_active_session(desk: Desk, nora: Actor) -> None:
     machine = nora.model_copy(update={"session_id": "a key's id"})
     stranger = nora.model_copy(update={"user_id": "somebody else"})
     for actor in (machine, stranger, SYSTEM):
@@ -40,7 +40,7 @@ def test_nobody_passes_without_a_living_session_of_their_own(desk: Desk, nora: A
         guard_stepped_up(nora)
 
 
-def test_a_new_mobile_holds_sensitive_actions_for_a_day(desk: Desk, nora: Actor) -> None:
+def test_new_mobile_blocks_sensitive_actions_for_a_day(desk: Desk, nora: Actor) -> None:
     with begin(nora) as work:
         ensure_not_on_hold(work)
         work.session.execute(update(Person).values(held_until=work.now + MOBILE_CHANGE_HOLD))

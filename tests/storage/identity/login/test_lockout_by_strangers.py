@@ -1,4 +1,4 @@
-"""Wrong guesses of strangers hold back strangers, not the owner of the account."""
+"""Anonymous password guessing throttles unknown browsers, not the account's owner."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ def login(password: str, known_as: str = "", email: str = NORA) -> BeginLogin:
 
 @pytest.fixture
 def opened(desk: Desk) -> OpenedSession:
-    """Nora logged in from the browser she uses."""
+    """Nora's session, opened from her usual browser."""
     desk.firm()
     desk.person()
     return desk.log_in()
 
 
-def test_a_known_browser_gets_in_while_strangers_guess(desk: Desk, opened: OpenedSession) -> None:
+def test_known_browser_logs_in_during_anonymous_guessing(desk: Desk, opened: OpenedSession) -> None:
     for _ in range(12):
         desk.refused(login(WRONG))
     assert isinstance(desk.refused(login(PASSWORD)), WrongLogin)
@@ -44,7 +44,7 @@ def test_a_known_browser_gets_in_while_strangers_guess(desk: Desk, opened: Opene
     assert desk.ask(login(PASSWORD, opened.known_as)).next == "factor"
 
 
-def test_a_hundred_wrong_guesses_disable_the_password_for_unknown_browsers_alone(
+def test_hundred_failures_disable_the_password_for_unknown_browsers_only(
     desk: Desk, opened: OpenedSession
 ) -> None:
     for known_as in ("", opened.known_as):
@@ -55,14 +55,14 @@ def test_a_hundred_wrong_guesses_disable_the_password_for_unknown_browsers_alone
     assert desk.ask(login(PASSWORD, opened.known_as)).next == "factor"
 
 
-def test_guesses_from_a_known_browser_wait_as_well(desk: Desk, opened: OpenedSession) -> None:
+def test_guesses_from_a_known_browser_are_throttled_too(desk: Desk, opened: OpenedSession) -> None:
     for _ in range(waits.FREE_FAILURES + 1):
         desk.refused(login(WRONG, opened.known_as))
     assert isinstance(desk.refused(login(PASSWORD, opened.known_as)), WrongLogin)
     assert desk.ask(login(PASSWORD)).next == "factor"
 
 
-def test_a_browsers_name_tells_nobody_whether_an_address_is_known(
+def test_device_token_does_not_reveal_whether_an_address_is_known(
     desk: Desk, opened: OpenedSession
 ) -> None:
     seen = []
@@ -75,7 +75,7 @@ def test_a_browsers_name_tells_nobody_whether_an_address_is_known(
     assert seen[0] == seen[1]
 
 
-def test_one_who_is_logged_in_changes_the_password_while_strangers_guess(
+def test_password_can_be_changed_during_anonymous_guessing(
     desk: Desk, opened: OpenedSession
 ) -> None:
     for _ in range(12):
@@ -83,7 +83,7 @@ def test_one_who_is_logged_in_changes_the_password_while_strangers_guess(
     desk.ask(ChangePassword(current=PASSWORD, password="kumlokk-og-rist-88"), desk.actor(opened))
 
 
-def test_a_login_provider_that_states_an_address_locks_nobodys_codes(
+def test_address_claimed_by_an_sso_provider_does_not_lock_its_codes(
     provider: Provider, desk: Desk
 ) -> None:
     desk.firm(utility=TRAINING)
@@ -98,7 +98,7 @@ def test_a_login_provider_that_states_an_address_locks_nobodys_codes(
 
 
 @pytest.mark.parametrize("email", [NORA, "ukjent@muffe.example"])
-def test_a_guess_that_has_to_wait_is_not_compared(
+def test_throttled_guess_is_not_compared(
     desk: Desk, opened: OpenedSession, monkeypatch: pytest.MonkeyPatch, email: str
 ) -> None:
     compared: list[str] = []

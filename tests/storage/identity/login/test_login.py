@@ -1,4 +1,4 @@
-"""Password, then an SMS code; and how guessing goes."""
+"""Login with password and SMS code, and the limits on guessing."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ WRONG = "feil-passord"
 
 @pytest.fixture
 def nora(desk: Desk) -> str:
-    """Nora is the administrator of an approved firm; her id."""
+    """The id of Nora, the administrator of an approved firm."""
     desk.firm()
     return desk.person()
 
@@ -53,20 +53,18 @@ def test_two_factors_open_a_session(desk: Desk, nora: str) -> None:
     assert told["method"] == "sms"
 
 
-def test_who_names_a_login_goes_on_with_it_without_having_had_the_answer(
-    desk: Desk, nora: str
-) -> None:
+def test_client_chosen_attempt_id_survives_a_lost_response(desk: Desk, nora: str) -> None:
     named = ids.secret()
     desk.ask(guess(password=PASSWORD).model_copy(update={"attempt": named}))
     opened = desk.ask(CompleteFactor(attempt=named, method="sms", code=desk.code()))
     assert opened.person.person_id == nora
 
 
-def test_the_address_is_known_whatever_its_case(desk: Desk, nora: str) -> None:
+def test_email_address_is_case_insensitive(desk: Desk, nora: str) -> None:
     assert desk.begin_login(email=NORA.upper()).next == "factor"
 
 
-def test_unknown_wrong_locked_and_without_standing_are_refused_alike(desk: Desk, nora: str) -> None:
+def test_all_login_failures_get_the_same_response(desk: Desk, nora: str) -> None:
     desk.person("saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",))
     refused = [
         desk.refused(guess("ukjent@muffe.example")),
@@ -98,7 +96,7 @@ def test_an_unknown_address_costs_the_same_comparison(
     assert len(desk.recorded("login_refused.unknown")) == 1
 
 
-def test_a_locked_account_opens_again_by_itself(desk: Desk, nora: str) -> None:
+def test_lockout_expires_automatically(desk: Desk, nora: str) -> None:
     for _ in range(5):
         desk.refused(guess())
     right = guess(password="vann-og-avlop-2026")
@@ -109,7 +107,7 @@ def test_a_locked_account_opens_again_by_itself(desk: Desk, nora: str) -> None:
     assert whys == ["password"] * 5 + ["locked"]
 
 
-def test_ten_failures_an_hour(desk: Desk, nora: str) -> None:
+def test_failures_are_limited_to_ten_an_hour(desk: Desk, nora: str) -> None:
     for _ in range(10):
         desk.refused(guess())
         desk.later(200)
@@ -119,7 +117,7 @@ def test_ten_failures_an_hour(desk: Desk, nora: str) -> None:
     assert desk.ask(right).next == "factor"
 
 
-def test_a_hundred_in_a_row_disable_the_factor(desk: Desk, nora: str) -> None:
+def test_hundred_consecutive_failures_disable_the_factor(desk: Desk, nora: str) -> None:
     step = desk.begin_login()
     with_guard(desk, nora, in_row=99)
     wrong = CompleteFactor(attempt=step.attempt, method="sms", code=desk.other_than(desk.code()))
@@ -138,13 +136,15 @@ def test_a_hundred_in_a_row_disable_the_factor(desk: Desk, nora: str) -> None:
 
 
 def with_guard(desk: Desk, person_id: str, *, in_row: int) -> None:
-    """As if so many codes had failed long ago."""
+    """Simulate `in_row` consecutive code failures in the distant past."""
     with begin(SYSTEM) as work:
         guards.claim(work.session, guards.code_subject(person_id), work.now)
         work.session.execute(update(Guard).values(in_row=in_row, in_window=0, not_before=work.now))
 
 
-def test_five_checks_a_code_and_a_new_code_resets_nothing(desk: Desk, nora: str) -> None:
+def test_code_allows_five_checks_and_resending_does_not_reset_failures(
+    desk: Desk, nora: str
+) -> None:
     step = desk.begin_login()
     for _ in range(5):
         wrong = CompleteFactor(
@@ -173,7 +173,7 @@ def test_a_code_opens_one_session_only(desk: Desk, nora: str) -> None:
     assert isinstance(desk.refused(right), LoginExpired)
 
 
-def test_a_code_is_worth_nothing_at_another_attempt(desk: Desk, nora: str) -> None:
+def test_code_is_bound_to_its_attempt(desk: Desk, nora: str) -> None:
     first = desk.begin_login()
     code = desk.code()
     second = desk.begin_login()
@@ -183,7 +183,7 @@ def test_a_code_is_worth_nothing_at_another_attempt(desk: Desk, nora: str) -> No
     assert desk.ask(CompleteFactor(attempt=first.attempt, method="sms", code=code)).secret
 
 
-def test_a_code_lives_five_minutes_and_an_attempt_fifteen(desk: Desk, nora: str) -> None:
+def test_code_expires_in_five_minutes_and_attempt_in_fifteen(desk: Desk, nora: str) -> None:
     step = desk.begin_login()
     right = CompleteFactor(attempt=step.attempt, method="sms", code=desk.code())
     desk.later(301)
@@ -193,7 +193,7 @@ def test_a_code_lives_five_minutes_and_an_attempt_fifteen(desk: Desk, nora: str)
     assert isinstance(desk.refused(ResendCode(attempt=step.attempt)), LoginExpired)
 
 
-def test_a_stranger_has_no_attempt_and_no_other_method_is_set_up(desk: Desk, nora: str) -> None:
+def test_unknown_attempt_and_unconfigured_method_are_rejected(desk: Desk, nora: str) -> None:
     stranger = CompleteFactor(attempt="x" * 43, method="sms", code="123456")
     assert isinstance(desk.refused(stranger), LoginExpired)
     step = desk.begin_login()
@@ -202,7 +202,7 @@ def test_a_stranger_has_no_attempt_and_no_other_method_is_set_up(desk: Desk, nor
     assert [(e.field, e.code) for e in refused.errors] == [("method", "not_set_up")]
 
 
-def test_a_resend_is_a_minute_away_and_a_number_takes_three_in_ten_minutes(
+def test_resends_are_limited_to_one_a_minute_and_three_in_ten_minutes(
     desk: Desk, nora: str
 ) -> None:
     step = desk.begin_login()
@@ -245,7 +245,7 @@ def test_a_password_is_hashed_as_owasp_advises() -> None:
     assert hash_password("vann-og-avlop-2026").startswith("$argon2id$v=19$m=47104,t=1,p=1$")
 
 
-def test_nothing_secret_is_kept_or_told_in_the_open(desk: Desk, nora: str) -> None:
+def test_secrets_are_never_stored_or_published_in_plain_text(desk: Desk, nora: str) -> None:
 
     step = desk.begin_login()
     code = desk.code()
@@ -263,7 +263,7 @@ def test_nothing_secret_is_kept_or_told_in_the_open(desk: Desk, nora: str) -> No
     assert NORAS_MOBILE in kept
 
 
-def test_two_who_log_in_at_once_have_a_code_and_a_minute_each(desk: Desk, nora: str) -> None:
+def test_concurrent_logins_have_separate_codes_and_resend_timers(desk: Desk, nora: str) -> None:
     desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     hers = desk.begin_login().attempt
     desk.later(61)
@@ -274,7 +274,7 @@ def test_two_who_log_in_at_once_have_a_code_and_a_minute_each(desk: Desk, nora: 
         assert desk.ask(CompleteFactor(attempt=attempt, method="sms", code=desk.code(mobile)))
 
 
-def test_a_lock_stops_no_colleagues_login_and_is_told_to_nobody_else(desk: Desk, nora: str) -> None:
+def test_locking_a_user_does_not_affect_colleagues(desk: Desk, nora: str) -> None:
     per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     desk.person("saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",))
     hers = desk.begin_login().attempt

@@ -1,4 +1,4 @@
-"""A new number: by a fresh factor and a code to it; both old contacts hear, and a day of calm."""
+"""Changing the mobile number: step-up, verification code, notifications and a one-day hold."""
 
 from __future__ import annotations
 
@@ -31,9 +31,7 @@ def moved(desk: Desk, nora: Actor, mobile: str = NEW) -> None:
     desk.ask(ConfirmMobileChange(code=desk.code(mobile)), nora)
 
 
-def test_codes_go_to_the_new_number_and_the_old_contacts_hear_of_it(
-    desk: Desk, nora: Actor
-) -> None:
+def test_codes_go_to_the_new_number_and_old_contacts_are_notified(desk: Desk, nora: Actor) -> None:
     other = desk.log_in()
     moved(desk, nora)
     [told] = desk.told("mobile_enrolled")
@@ -63,7 +61,7 @@ def test_sensitive_actions_wait_a_day(desk: Desk, nora: Actor) -> None:
     desk.ask(ChangePassword(current=PASSWORD, password="kumlokk-og-rist-88"), nora)
 
 
-def test_an_old_login_is_not_enough(desk: Desk, nora: Actor) -> None:
+def test_change_requires_recent_step_up(desk: Desk, nora: Actor) -> None:
     desk.later(601)
     for request in (BeginMobileChange(mobile=NEW), ConfirmMobileChange(code="123456")):
         assert isinstance(desk.refused(request, nora), StepUpNeeded)
@@ -78,14 +76,14 @@ def test_a_code_for_one_number_confirms_no_other(desk: Desk, nora: Actor) -> Non
     assert desk.begin_login().hint == "*** ** 001"
 
 
-def test_one_account_names_three_numbers_in_ten_minutes(desk: Desk, nora: Actor) -> None:
+def test_account_is_limited_to_three_new_numbers_in_ten_minutes(desk: Desk, nora: Actor) -> None:
     for number in range(3):
         desk.ask(BeginMobileChange(mobile=f"+479990006{number}"), nora)
     one_more = BeginMobileChange(mobile="+4799900069")
     assert isinstance(desk.refused(one_more, nora), TooManySends)
 
 
-def test_without_a_number_under_way_there_is_no_code(desk: Desk, nora: Actor) -> None:
+def test_confirmation_fails_without_a_pending_change(desk: Desk, nora: Actor) -> None:
     assert isinstance(desk.refused(ConfirmMobileChange(code="123456"), nora), CodeExpired)
     desk.ask(BeginMobileChange(mobile=NEW), nora)
     desk.later(301)

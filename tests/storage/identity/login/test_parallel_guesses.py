@@ -1,10 +1,9 @@
-"""Guessing at once: however many try together, five are compared.
+"""Concurrent guessing: at most five guesses are compared, however many arrive together.
 
-Seen to fail first. With the conditional UPDATE of `codes.check` replaced by a SELECT, an `if` and
-an UPDATE to the number read plus one, all 32 of 32 guesses were compared in each of three rounds,
-and a right code was used twice: every thread had read the count before another wrote it. With the
-one of `guards.claim` replaced in the same way, all 16 of 16 tries were let through. The 500 guesses
-at one login held even then, because an attempt lets them in one by one.
+The tests detect the race. With the conditional UPDATE in `codes.check` replaced by a
+read-modify-write, all 32 guesses are compared and a correct code is used twice. With the same
+change in `guards.claim`, all 16 attempts pass. The 500-guess test passes even then, because a login
+attempt serialises its guesses.
 """
 
 from __future__ import annotations
@@ -35,7 +34,7 @@ def compared(purpose: str) -> float:
 
 
 def together(number: int, once: Callable[[], str]) -> Counter[str]:
-    """Run it so many times, 16 at a time, beginning at the same instant; count the outcomes."""
+    """Call `once` `number` times from 16 threads that start together, and count the outcomes."""
     start = threading.Barrier(AT_ONCE)
 
     def worker(share: int) -> list[str]:
@@ -67,7 +66,7 @@ def test_of_500_guesses_at_one_login_at_most_five_are_compared(desk: Desk) -> No
 
 
 @pytest.mark.parametrize("round", range(3))
-def test_the_code_alone_lets_five_of_many_guesses_through(desk: Desk, round: int) -> None:
+def test_code_check_alone_limits_concurrent_guesses_to_five(desk: Desk, round: int) -> None:
     with begin(SYSTEM) as work:
         codes.save(work.session, "login", "attempt", "123456", work.now)
 
@@ -81,7 +80,7 @@ def test_the_code_alone_lets_five_of_many_guesses_through(desk: Desk, round: int
     assert compared("login") - before == 5
 
 
-def test_a_right_code_is_used_once_by_many_at_once(desk: Desk) -> None:
+def test_correct_code_is_accepted_once_under_concurrency(desk: Desk) -> None:
     with begin(SYSTEM) as work:
         codes.save(work.session, "login", "attempt", "123456", work.now)
 
@@ -92,7 +91,7 @@ def test_a_right_code_is_used_once_by_many_at_once(desk: Desk) -> None:
     assert together(32, lambda: outcome_of(use)) == {"right": 1, "CodeExpired": 31}
 
 
-def test_tries_at_one_account_at_once_are_all_counted(desk: Desk) -> None:
+def test_concurrent_attempts_on_one_account_are_all_counted(desk: Desk) -> None:
     def claim() -> str:
         with begin(SYSTEM) as work:
             return str(guards.claim(work.session, "sms:nora", work.now) is not None)
@@ -101,8 +100,8 @@ def test_tries_at_one_account_at_once_are_all_counted(desk: Desk) -> None:
     assert outcomes["True"] == waits.FREE_FAILURES + 1
 
 
-def test_sends_to_one_number_at_once_stay_within_the_limit(desk: Desk) -> None:
-    """Seen to fail without the advisory lock."""
+def test_concurrent_sends_to_one_number_stay_within_the_limit(desk: Desk) -> None:
+    """This test fails without the advisory lock."""
     three = [sends.Limit(3, timedelta(minutes=10))]
 
     def send() -> None:

@@ -1,4 +1,4 @@
-"""Passkeys: for one portal, one challenge, one answer; copies and look-alikes open nothing."""
+"""Passkeys: bound to one portal, single-use challenges, and rejection of clones and forgeries."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def registered(desk: Desk, actor: Actor, name: str = "Telefonen min") -> Authent
 
 
 def asked(desk: Desk) -> tuple[str, dict[str, Any]]:
-    """A login under way, and its challenge."""
+    """Start a login and return the attempt and its passkey challenge."""
     attempt = desk.begin_login().attempt
     return attempt, desk.ask(AskLoginPasskey(attempt=attempt)).public_key
 
@@ -71,7 +71,7 @@ def test_a_passkey_logs_in(desk: Desk, phone: Authenticator) -> None:
     assert (told["change"], told["name"]) == ("passkey_added", "Telefonen min")
 
 
-def test_staff_are_offered_it_first(desk: Desk) -> None:
+def test_staff_are_offered_the_passkey_first(desk: Desk) -> None:
     desk.person("saks@vann.example", orgnr=None, staff_roles=("caseworker",))
     staff = desk.actor(desk.log_in("saks@vann.example", portal="operator"), "operator")
     origin = identity_settings().operator_url
@@ -85,7 +85,7 @@ def test_staff_are_offered_it_first(desk: Desk) -> None:
     assert desk.ask(by_passkey(step.attempt, answer)).secret
 
 
-def test_a_passkey_of_one_portal_is_none_at_the_other(desk: Desk, phone: Authenticator) -> None:
+def test_passkey_is_bound_to_its_portal(desk: Desk, phone: Authenticator) -> None:
     desk.person(orgnr=None, staff_roles=("caseworker",))
     step = desk.begin_login(portal="operator")
     assert step.methods == ["sms"]
@@ -105,7 +105,7 @@ LIES: dict[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("lie", LIES)
-def test_an_answer_that_lies_opens_nothing(desk: Desk, phone: Authenticator, lie: str) -> None:
+def test_forged_assertion_is_rejected(desk: Desk, phone: Authenticator, lie: str) -> None:
     attempt, options = asked(desk)
     phone.counter = 5
     desk.ask(by_passkey(attempt, phone.sign(options)))
@@ -118,15 +118,13 @@ def test_an_answer_that_lies_opens_nothing(desk: Desk, phone: Authenticator, lie
 @pytest.mark.parametrize(
     "answer", ["{", "[]", "null", '"x"', "{}", '{"id": 1}', '{"id": {}}', '{"id": null}']
 )
-def test_an_answer_that_is_none_opens_nothing(
-    desk: Desk, phone: Authenticator, answer: str
-) -> None:
+def test_malformed_assertion_is_rejected(desk: Desk, phone: Authenticator, answer: str) -> None:
     attempt, _ = asked(desk)
     assert isinstance(desk.refused(by_passkey(attempt, answer)), PasskeyRefused)
 
 
-def test_an_answer_in_pieces_opens_nothing(desk: Desk, phone: Authenticator) -> None:
-    """Each part of a right answer replaced by rubbish; three tries are free at once."""
+def test_assertion_with_a_corrupt_field_is_rejected(desk: Desk, phone: Authenticator) -> None:
+    """Each field of a valid assertion is corrupted in turn; three attempts are unthrottled."""
     attempt, options = asked(desk)
     for part in ("clientDataJSON", "authenticatorData", "signature"):
         for rubbish in ("", "AA", "%%%", 7, None):
@@ -138,7 +136,7 @@ def test_an_answer_in_pieces_opens_nothing(desk: Desk, phone: Authenticator) -> 
             assert isinstance(refused, PasskeyRefused), (part, rubbish)
 
 
-def test_an_answer_is_used_once_and_at_its_own_attempt(desk: Desk, phone: Authenticator) -> None:
+def test_assertion_is_single_use_and_bound_to_its_attempt(desk: Desk, phone: Authenticator) -> None:
     first, options = asked(desk)
     second, _ = asked(desk)
     answer = phone.sign(options)
@@ -149,13 +147,13 @@ def test_an_answer_is_used_once_and_at_its_own_attempt(desk: Desk, phone: Authen
     assert isinstance(desk.refused(by_passkey(third, answer)), PasskeyRefused)
 
 
-def test_a_challenge_takes_one_answer_even_a_wrong_one(desk: Desk, phone: Authenticator) -> None:
+def test_wrong_assertion_consumes_the_challenge(desk: Desk, phone: Authenticator) -> None:
     attempt, options = asked(desk)
     desk.refused(by_passkey(attempt, "{}"))
     assert isinstance(desk.refused(by_passkey(attempt, phone.sign(options))), PasskeyRefused)
 
 
-def test_without_taking_the_challenge_an_answer_could_be_tried_again(
+def test_assertion_could_be_retried_if_the_challenge_were_not_consumed(
     desk: Desk, phone: Authenticator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     attempt, options = asked(desk)
@@ -164,13 +162,13 @@ def test_without_taking_the_challenge_an_answer_could_be_tried_again(
     assert desk.ask(by_passkey(attempt, phone.sign(options))).secret
 
 
-def test_a_challenge_lives_five_minutes(desk: Desk, phone: Authenticator) -> None:
+def test_challenge_expires_after_five_minutes(desk: Desk, phone: Authenticator) -> None:
     attempt, options = asked(desk)
     desk.later(301)
     assert isinstance(desk.refused(by_passkey(attempt, phone.sign(options))), PasskeyRefused)
 
 
-def test_a_copy_with_an_older_counter_is_refused(desk: Desk, phone: Authenticator) -> None:
+def test_clone_with_an_older_counter_is_rejected(desk: Desk, phone: Authenticator) -> None:
     phone.counter = 40
     attempt, options = asked(desk)
     desk.ask(by_passkey(attempt, phone.sign(options)))
@@ -180,10 +178,10 @@ def test_a_copy_with_an_older_counter_is_refused(desk: Desk, phone: Authenticato
     with begin(SYSTEM) as work:
         work.session.execute(update(Passkey).values(sign_count=0))
     attempt, options = asked(desk)
-    assert desk.ask(by_passkey(attempt, phone.sign(options))).secret  # the check removed
+    assert desk.ask(by_passkey(attempt, phone.sign(options))).secret  # check disabled
 
 
-def test_of_two_answers_compared_with_the_same_counter_the_later_is_refused(
+def test_second_of_two_assertions_with_the_same_counter_is_rejected(
     desk: Desk, nora: Actor, phone: Authenticator
 ) -> None:
     attempt, options = asked(desk)
@@ -194,7 +192,7 @@ def test_of_two_answers_compared_with_the_same_counter_the_later_is_refused(
             passkeys.record_use(work.session, compared, compared.sign_count + 1, work.now)
 
 
-def test_failed_answers_are_counted_and_do_not_touch_other_methods(
+def test_failed_assertions_are_counted_separately_from_other_methods(
     desk: Desk, phone: Authenticator
 ) -> None:
     attempt = desk.begin_login().attempt
@@ -205,7 +203,7 @@ def test_failed_answers_are_counted_and_do_not_touch_other_methods(
     assert desk.ask(right).secret
 
 
-def test_it_proves_oneself_again_too(desk: Desk, nora: Actor, phone: Authenticator) -> None:
+def test_passkey_works_for_step_up(desk: Desk, nora: Actor, phone: Authenticator) -> None:
     desk.later(601)
     assert isinstance(desk.refused(BeginPasskey(), nora), StepUpNeeded)
     answer = phone.sign(desk.ask(AskStepUpPasskey(), nora).public_key)
@@ -213,7 +211,7 @@ def test_it_proves_oneself_again_too(desk: Desk, nora: Actor, phone: Authenticat
     assert desk.ask(BeginPasskey(), nora).public_key["excludeCredentials"]
 
 
-def test_a_challenge_of_a_login_steps_nobody_up(
+def test_login_challenge_cannot_be_used_for_step_up(
     desk: Desk, nora: Actor, phone: Authenticator
 ) -> None:
     _, options = asked(desk)
@@ -221,7 +219,9 @@ def test_a_challenge_of_a_login_steps_nobody_up(
     assert isinstance(desk.refused(answer, nora), PasskeyRefused)
 
 
-def test_named_listed_renamed_and_removed(desk: Desk, nora: Actor, phone: Authenticator) -> None:
+def test_passkey_is_listed_renamed_and_removed(
+    desk: Desk, nora: Actor, phone: Authenticator
+) -> None:
     [row] = desk.ask(ListPasskeys(), nora).items
     assert (row.name, row.portal, row.used_at) == ("Telefonen min", "contractor", None)
     renamed = desk.ask(RenamePasskey(passkey_id=row.passkey_id, name="Gammel telefon"), nora)
@@ -232,7 +232,9 @@ def test_named_listed_renamed_and_removed(desk: Desk, nora: Actor, phone: Authen
     assert desk.told("factor_changed")[-1]["change"] == "passkey_removed"
 
 
-def test_the_only_way_in_is_not_removed(desk: Desk, nora: Actor, phone: Authenticator) -> None:
+def test_last_second_factor_cannot_be_removed(
+    desk: Desk, nora: Actor, phone: Authenticator
+) -> None:
     with begin(SYSTEM) as work:
         work.session.execute(update(Person).values(mobile=None))
     [only] = desk.ask(ListPasskeys(), nora).items
@@ -240,7 +242,9 @@ def test_the_only_way_in_is_not_removed(desk: Desk, nora: Actor, phone: Authenti
     assert desk.begin_login().methods == ["passkey"]
 
 
-def test_nobody_touches_anothers(desk: Desk, nora: Actor, phone: Authenticator) -> None:
+def test_user_cannot_change_another_users_passkey(
+    desk: Desk, nora: Actor, phone: Authenticator
+) -> None:
     [row] = desk.ask(ListPasskeys(), nora).items
     desk.person("per@muffe.example", mobile="+4799900002", name="Per Pump")
     per = desk.actor(desk.log_in("per@muffe.example", "+4799900002"))
@@ -254,7 +258,7 @@ def test_nobody_touches_anothers(desk: Desk, nora: Actor, phone: Authenticator) 
     assert isinstance(refused, InvalidRequest)
 
 
-def test_a_registration_that_lies_or_repeats_is_refused(
+def test_forged_or_replayed_registration_is_rejected(
     desk: Desk, nora: Actor, phone: Authenticator
 ) -> None:
     other = Authenticator(origin=phone.origin, rp_id="localhost")
@@ -272,7 +276,7 @@ def test_a_registration_that_lies_or_repeats_is_refused(
         assert isinstance(refused, PasskeyRefused), rubbish
 
 
-def test_ten_are_enough(desk: Desk, nora: Actor, phone: Authenticator) -> None:
+def test_user_is_limited_to_ten_passkeys(desk: Desk, nora: Actor, phone: Authenticator) -> None:
     with begin(SYSTEM) as work:
         one = work.session.scalars(select(Passkey)).one()
         for number in range(MAX_PASSKEYS - 1):
@@ -297,7 +301,7 @@ def test_of_two_passkeys_only_the_one_meant_is_used_or_removed(
     assert [row.name for row in desk.ask(ListPasskeys(), nora).items] == ["Telefonen min"]
 
 
-def test_a_challenge_for_adding_one_steps_nobody_up(
+def test_registration_challenge_cannot_be_used_for_step_up(
     desk: Desk, nora: Actor, phone: Authenticator
 ) -> None:
     options = desk.ask(AskStepUpPasskey(), nora).public_key

@@ -1,4 +1,4 @@
-"""Passwords: changed by one who knows it, reset by one who can read the mail."""
+"""Password change and password reset by e-mail."""
 
 from __future__ import annotations
 
@@ -51,13 +51,13 @@ def ask(email: str = NORA, portal: Portal = "contractor") -> AskPasswordReset:
 
 
 def linked(desk: Desk) -> str:
-    """The token in a fresh link to Nora."""
+    """Request a password reset for Nora and return the link's token."""
     desk.ask(ask())
     sweep()
     return desk.link()
 
 
-def test_a_changed_password_ends_the_other_sessions_and_is_told(desk: Desk, nora: Actor) -> None:
+def test_password_change_ends_other_sessions_and_is_published(desk: Desk, nora: Actor) -> None:
     other = desk.log_in()
     desk.ask(ChangePassword(current=PASSWORD, password=NEW), nora)
     gone = CheckSession(secret=other.secret, portal="contractor")
@@ -70,7 +70,7 @@ def test_a_changed_password_ends_the_other_sessions_and_is_told(desk: Desk, nora
     assert "email" not in desk.recorded("password_changed.v1")[0]
 
 
-def test_the_present_password_proves_it_and_guesses_count(desk: Desk, nora: Actor) -> None:
+def test_wrong_current_password_is_rejected_and_throttled(desk: Desk, nora: Actor) -> None:
     wrong = ChangePassword(current="feil-passord", password=NEW)
     for _ in range(5):
         assert isinstance(desk.refused(wrong, nora), WrongPassword)
@@ -78,7 +78,7 @@ def test_the_present_password_proves_it_and_guesses_count(desk: Desk, nora: Acto
     assert isinstance(desk.refused(right, nora), TooManyTries)
 
 
-def test_a_weak_one_and_an_old_login_are_refused(desk: Desk, nora: Actor) -> None:
+def test_weak_password_and_stale_session_are_rejected(desk: Desk, nora: Actor) -> None:
     weak = ChangePassword(current=PASSWORD, password="nora-nordvik-1")
     assert isinstance(desk.refused(weak, nora), WeakPassword)
     desk.later(601)
@@ -86,7 +86,7 @@ def test_a_weak_one_and_an_old_login_are_refused(desk: Desk, nora: Actor) -> Non
     assert isinstance(desk.refused(good, nora), StepUpNeeded)
 
 
-def test_a_link_sets_a_password_and_logs_nobody_in(desk: Desk, nora: Actor) -> None:
+def test_reset_link_sets_the_password_without_logging_in(desk: Desk, nora: Actor) -> None:
     desk.ask(MakeRecoveryCodes(), nora)
     token = linked(desk)
     [told] = desk.told("link_issued")
@@ -101,7 +101,7 @@ def test_a_link_sets_a_password_and_logs_nobody_in(desk: Desk, nora: Actor) -> N
     assert (step.next, step.methods) == ("factor", ["sms", "recovery"])
 
 
-def test_a_link_works_once_and_only_the_newest(desk: Desk, nora: Actor) -> None:
+def test_only_the_latest_link_works_and_only_once(desk: Desk, nora: Actor) -> None:
     first = linked(desk)
     desk.later(61)
     second = linked(desk)
@@ -119,7 +119,7 @@ def test_a_weak_password_does_not_use_the_link_up(desk: Desk, nora: Actor) -> No
     desk.ask(ResetPassword(token=token, password=NEW))
 
 
-def test_a_link_lives_half_an_hour_and_dies_with_a_change(desk: Desk, nora: Actor) -> None:
+def test_link_expires_after_half_an_hour_or_on_password_change(desk: Desk, nora: Actor) -> None:
     token = linked(desk)
     desk.ask(ChangePassword(current=PASSWORD, password=NEW), nora)
     late = ResetPassword(token=token, password=NEW)
@@ -132,7 +132,7 @@ def test_a_link_lives_half_an_hour_and_dies_with_a_change(desk: Desk, nora: Acto
     assert isinstance(desk.refused(ResetPassword(token=token, password=NEW)), LinkExpired)
 
 
-def test_an_account_locked_by_guesses_is_open_to_its_new_password(desk: Desk, nora: Actor) -> None:
+def test_reset_clears_the_lockout(desk: Desk, nora: Actor) -> None:
     wrong = BeginLogin(email=NORA, password="feil-passord", portal="contractor", utility=BERGEN)
     for _ in range(6):
         desk.refused(wrong)
@@ -140,7 +140,7 @@ def test_an_account_locked_by_guesses_is_open_to_its_new_password(desk: Desk, no
     assert desk.begin_login(password=NEW).next == "factor"
 
 
-def test_known_unknown_and_misplaced_are_answered_alike_and_only_one_is_sent(
+def test_reset_response_is_uniform_and_only_a_valid_account_gets_mail(
     desk: Desk, nora: Actor
 ) -> None:
     before = desk.count("outbox"), desk.count("audit")
@@ -160,10 +160,10 @@ def test_known_unknown_and_misplaced_are_answered_alike_and_only_one_is_sent(
     assert desk.count("reset_request") == 0
 
 
-def test_nobody_looks_whether_the_address_is_known_before_the_answer(
+def test_reset_request_does_not_look_up_the_address_before_responding(
     desk: Desk, nora: Actor, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The answer cannot depend on it, nor its time."""
+    """Neither the response nor its timing can then depend on whether the account exists."""
 
     def looked(*_: object) -> None:
         raise AssertionError("looked")
@@ -173,9 +173,7 @@ def test_nobody_looks_whether_the_address_is_known_before_the_answer(
     desk.ask(ask("ukjent@muffe.example"))
 
 
-def test_a_receiver_is_mailed_three_times_in_ten_minutes_and_hears_no_more(
-    desk: Desk, nora: Actor
-) -> None:
+def test_recipient_is_limited_to_three_reset_mails_in_ten_minutes(desk: Desk, nora: Actor) -> None:
     for _ in range(5):
         desk.ask(ask())
         sweep()
@@ -186,7 +184,7 @@ def test_a_receiver_is_mailed_three_times_in_ten_minutes_and_hears_no_more(
         assert len(mails.all()) == 3
 
 
-def test_eight_presses_are_one_mail_whose_link_works(desk: Desk, nora: Actor) -> None:
+def test_eight_requests_send_one_mail_with_a_working_link(desk: Desk, nora: Actor) -> None:
     for _ in range(8):
         desk.ask(ask())
         sweep()
@@ -196,7 +194,7 @@ def test_eight_presses_are_one_mail_whose_link_works(desk: Desk, nora: Actor) ->
     assert desk.begin_login(password=NEW).next == "factor"
 
 
-def test_a_network_address_asks_twenty_times_an_hour(desk: Desk) -> None:
+def test_ip_address_is_limited_to_twenty_reset_requests_an_hour(desk: Desk) -> None:
     for number in range(20):
         desk.ask(ask(f"noen{number}@muffe.example"))
     refused = desk.refused(ask("enda-en@muffe.example"))
@@ -211,7 +209,7 @@ def test_an_unknown_utility_is_refused(desk: Desk) -> None:
     assert isinstance(desk.refused(nowhere), UnknownUtility)
 
 
-def test_ones_link_neither_holds_back_nor_voids_a_colleagues(desk: Desk, nora: Actor) -> None:
+def test_reset_link_does_not_delay_or_invalidate_a_colleagues(desk: Desk, nora: Actor) -> None:
     desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
     hers = linked(desk)
     desk.ask(ask(PER))

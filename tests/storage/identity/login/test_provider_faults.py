@@ -23,9 +23,7 @@ from tests.storage.identity.provider import (
 )
 
 
-def test_an_expired_sign_on_ends_the_session_and_nothing_else(
-    provider: Provider, desk: Desk
-) -> None:
+def test_expired_sso_session_ends_only_the_portal_session(provider: Provider, desk: Desk) -> None:
     opened = provider.opened(SIRI)
     calendar = desk.ask(MakeCalendarAddress(), desk.actor(opened, "operator"))
     provider.change(SIRI, end_session=True)
@@ -56,7 +54,7 @@ def test_a_removal_at_the_provider_removes_the_role(
     ids=["overage", "missing-claim", "no-consent"],
 )
 @pytest.mark.parametrize("at_login", [False, True], ids=["recheck", "login"])
-def test_roles_that_cannot_be_read_are_retained_and_raise_the_alarm(
+def test_unreadable_roles_are_retained_and_raise_the_alarm(
     provider: Provider, desk: Desk, change: dict[str, object], setting: str, *, at_login: bool
 ) -> None:
     opened = provider.opened(SIRI)

@@ -1,4 +1,4 @@
-"""Staff by their utility's own login, against a real small provider, and everything it may fake."""
+"""Staff SSO login against a small real OIDC provider, including forged responses."""
 
 from __future__ import annotations
 
@@ -33,9 +33,7 @@ from tests.storage.identity.provider import ADA, EGIL, NILS, SIRI, UTA, Provider
 from tests.unit.sandbox.outside import Portal, PortalServer
 
 
-def test_somebody_new_comes_in_with_the_roles_of_their_claims(
-    provider: Provider, desk: Desk
-) -> None:
+def test_new_user_gets_roles_from_claims(provider: Provider, desk: Desk) -> None:
     assert desk.ask(GetStaffLogin(utility=BERGEN)).provider == "Bergen ID"
     actor = desk.actor(provider.opened(SIRI), portal="operator")
     assert (actor.audience, actor.name, actor.utility) == (
@@ -57,7 +55,7 @@ def test_roles_follow_the_claims_at_each_login(provider: Provider, desk: Desk) -
     assert (again.user_id, again.roles) == (first.user_id, {"duty_officer"})
 
 
-def test_a_password_there_alone_is_not_enough_here(provider: Provider, desk: Desk) -> None:
+def test_provider_password_alone_requires_a_second_factor(provider: Provider, desk: Desk) -> None:
     back = provider.log_in(EGIL)
     assert back.opened is None
     assert back.step is not None
@@ -66,7 +64,7 @@ def test_a_password_there_alone_is_not_enough_here(provider: Provider, desk: Des
     assert desk.link("egil@fjordby.example")
 
 
-def test_our_own_factor_is_asked_of_one_who_has_a_mobile_here(
+def test_user_with_a_mobile_is_asked_for_the_portals_second_factor(
     provider: Provider, desk: Desk
 ) -> None:
     desk.firm()
@@ -92,24 +90,24 @@ def test_one_person_is_staff_and_contractor_with_a_session_for_each(
     assert (for_staff.roles, for_firm.roles) == ({"duty_officer"}, {"firm_admin"})
     assert for_staff.firm_id == ""
     for opened, other in ((staff, "contractor"), (firm, "operator")):
-        request = CheckSession(secret=opened.secret, portal=other)  # type: ignore[arg-type]  # one of the two
+        request = CheckSession(secret=opened.secret, portal=other)  # type: ignore[arg-type] # valid portal
         assert isinstance(desk.refused(request), SessionEnded)
 
 
-def test_who_has_no_role_or_not_the_required_one_stays_out(provider: Provider, desk: Desk) -> None:
+def test_user_without_the_required_role_is_denied(provider: Provider, desk: Desk) -> None:
     assert isinstance(provider.refuses(NILS), ProviderDenied)
     provider.change(SIRI, groups=["va-saksbehandler"])
     assert isinstance(provider.refuses(SIRI), ProviderDenied)
     assert desk.count("person") == 0
 
 
-def test_an_address_nobody_verified_takes_over_no_account(provider: Provider, desk: Desk) -> None:
-    """Uta claims a caseworker's address; without the check she would be that caseworker."""
+def test_unverified_address_cannot_take_over_an_account(provider: Provider, desk: Desk) -> None:
+    """Uta claims a caseworker's address and would get that account without the check."""
     desk.person("saksbehandler@vann.example", orgnr=None, staff_roles=("caseworker",))
     assert isinstance(provider.refuses(UTA), ProviderDenied)
 
 
-def test_a_post_the_provider_gave_is_not_entered_by_password(
+def test_sso_granted_position_cannot_be_used_by_password_login(
     provider: Provider, desk: Desk
 ) -> None:
     desk.firm()
@@ -122,7 +120,7 @@ def test_a_post_the_provider_gave_is_not_entered_by_password(
     assert desk.begin_login("siri@fjordby.example").next == "factor"
 
 
-def test_one_who_lost_their_role_loses_post_and_sessions_at_the_next_login(
+def test_lost_role_removes_position_and_sessions_at_next_login(
     provider: Provider, desk: Desk
 ) -> None:
     desk.person("saks@vann.example", orgnr=None, staff_roles=("caseworker",))
@@ -141,7 +139,7 @@ def test_one_who_lost_their_role_loses_post_and_sessions_at_the_next_login(
 
 
 @pytest.mark.parametrize("change", [{"removed": True}, {"groups": ["skole"]}])
-def test_one_who_is_gone_there_is_out_here_within_minutes_without_a_login(
+def test_periodic_recheck_removes_a_user_removed_at_the_provider(
     provider: Provider, desk: Desk, change: dict[str, object]
 ) -> None:
     opened = provider.opened(SIRI)
@@ -154,7 +152,7 @@ def test_one_who_is_gone_there_is_out_here_within_minutes_without_a_login(
     assert recheck_provider_accounts() == 0
 
 
-def test_new_roles_come_without_a_login_too_and_an_away_provider_changes_nothing(
+def test_recheck_updates_roles_and_tolerates_a_provider_outage(
     provider: Provider, desk: Desk
 ) -> None:
     opened = provider.opened(SIRI)
@@ -170,9 +168,7 @@ def test_new_roles_come_without_a_login_too_and_an_away_provider_changes_nothing
     assert desk.actor(opened, portal="operator").roles == {"duty_officer"}
 
 
-def test_an_account_that_rests_is_not_opened_by_the_provider(
-    provider: Provider, desk: Desk
-) -> None:
+def test_deactivated_account_cannot_log_in_through_sso(provider: Provider, desk: Desk) -> None:
     siri = provider.opened(SIRI).person.person_id
     with begin(SYSTEM) as work:
         Account.lock(work, siri).deactivate(BERGEN)
@@ -182,7 +178,7 @@ def test_an_account_that_rests_is_not_opened_by_the_provider(
     assert len(desk.recorded("provider_vouched.v1")) == 1
 
 
-def test_an_account_that_rests_is_not_linked_either(provider: Provider, desk: Desk) -> None:
+def test_deactivated_account_is_not_linked(provider: Provider, desk: Desk) -> None:
     siri = desk.person("siri@fjordby.example", orgnr=None, staff_roles=("caseworker",))
     with begin(SYSTEM) as work:
         Account.lock(work, siri).deactivate(BERGEN)
@@ -190,15 +186,15 @@ def test_an_account_that_rests_is_not_linked_either(provider: Provider, desk: De
     assert desk.told("code_issued") == []
 
 
-def test_an_id_token_older_than_ten_minutes_lets_nobody_in(provider: Provider, desk: Desk) -> None:
-    """Although the allowance for clocks that differ would let it pass as not yet expired."""
+def test_id_token_older_than_ten_minutes_is_rejected(provider: Provider, desk: Desk) -> None:
+    """The clock skew allowance alone would accept the token as not yet expired."""
     desk.later(602)
     assert isinstance(provider.refuses(SIRI), ProviderDenied)
 
 
 @pytest.fixture(scope="module")
 def stranger() -> Iterator[Portal]:
-    """A server that answers what it is told to."""
+    """An HTTP server with scripted responses."""
     server = PortalServer()
     yield server.portal
     server.close()
@@ -214,7 +210,7 @@ def stranger() -> Iterator[Portal]:
         (200, {"token_endpoint": "ftp://login.example/token"}, False),
     ],
 )
-def test_nobody_is_sent_off_by_a_description_that_is_not_the_providers_own(
+def test_invalid_discovery_document_prevents_the_redirect(
     desk: Desk, stranger: Portal, status: int, changes: dict[str, str], believed: bool
 ) -> None:
     issuer = stranger.url.replace("localhost", "127.0.0.1")
@@ -242,7 +238,7 @@ FORGED = [
 
 
 @pytest.mark.parametrize("mode", FORGED)
-def test_a_wrong_id_token_lets_nobody_in(provider: Provider, desk: Desk, mode: str) -> None:
+def test_forged_id_token_is_rejected(provider: Provider, desk: Desk, mode: str) -> None:
     provider.sandbox.fault("oidc", mode, count=1)
     assert isinstance(provider.refuses(SIRI), ProviderDenied)
     assert desk.count("person") == 0
@@ -252,7 +248,7 @@ def test_a_wrong_id_token_lets_nobody_in(provider: Provider, desk: Desk, mode: s
 
 
 @pytest.mark.parametrize("mode", FORGED)
-def test_without_the_checks_the_wrong_id_token_would_let_somebody_in(
+def test_forged_id_token_would_be_accepted_without_the_checks(
     provider: Provider, mode: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     provider.sandbox.fault("oidc", mode, count=1)
@@ -267,7 +263,7 @@ def test_without_the_checks_the_wrong_id_token_would_let_somebody_in(
 
 
 @pytest.mark.parametrize("mode", ["429", "500"])
-def test_an_away_provider_is_said_to_be_away_and_then_left_alone(
+def test_failing_provider_is_reported_unavailable_and_not_retried(
     provider: Provider, mode: str
 ) -> None:
     sent = provider.send()
@@ -281,7 +277,7 @@ def test_an_away_provider_is_said_to_be_away_and_then_left_alone(
 
 
 @pytest.mark.parametrize("change", ["state", "code", "iss", "no code"])
-def test_what_is_brought_back_is_what_was_sent_for(
+def test_callback_must_match_the_authorisation_request(
     provider: Provider, desk: Desk, change: str
 ) -> None:
     sent = provider.send()
@@ -294,8 +290,8 @@ def test_what_is_brought_back_is_what_was_sent_for(
     assert isinstance(desk.refused(provider.back(sent, provider.choose(sent, SIRI))), LoginExpired)
 
 
-def test_another_browsers_answer_is_worth_nothing(provider: Provider, desk: Desk) -> None:
-    """Somebody lures Siri's browser into their own login, or the other way round."""
+def test_callback_from_another_browser_is_rejected(provider: Provider, desk: Desk) -> None:
+    """Login CSRF: Siri's browser is lured into an attacker's login, or the reverse."""
     mine, theirs = provider.send(), provider.send()
     assert isinstance(
         desk.refused(provider.back(mine, provider.choose(theirs, SIRI))), ProviderDenied
@@ -308,7 +304,7 @@ def test_another_browsers_answer_is_worth_nothing(provider: Provider, desk: Desk
     assert desk.count("login_session") == 0
 
 
-def test_nobody_comes_back_twice_or_late(provider: Provider, desk: Desk) -> None:
+def test_replayed_or_late_callback_is_rejected(provider: Provider, desk: Desk) -> None:
     sent = provider.send()
     request = provider.back(sent, provider.choose(sent, SIRI))
     assert desk.ask(request).opened
@@ -318,7 +314,7 @@ def test_nobody_comes_back_twice_or_late(provider: Provider, desk: Desk) -> None
     assert isinstance(desk.refused(provider.back(late, {"code": "x"})), LoginExpired)
 
 
-def test_a_utility_without_one_says_so(provider: Provider, desk: Desk) -> None:
+def test_utility_without_a_provider_reports_none(provider: Provider, desk: Desk) -> None:
     assert desk.ask(GetStaffLogin(utility=TRAINING)).provider == ""
     assert isinstance(desk.refused(BeginProviderLogin(utility=TRAINING)), NoLoginProvider)
     desk.monkeypatch.setenv("OIDC_CLIENT_SECRETS", "{}")
@@ -326,7 +322,7 @@ def test_a_utility_without_one_says_so(provider: Provider, desk: Desk) -> None:
     assert isinstance(desk.refused(BeginProviderLogin(utility=BERGEN)), NoLoginProvider)
 
 
-def test_what_is_kept_completes_no_login(provider: Provider, desk: Desk) -> None:
+def test_stored_data_is_not_enough_to_complete_a_login(provider: Provider, desk: Desk) -> None:
     sent = provider.send()
     asked = parse_qs(urlsplit(sent.address).query)
     assert asked["code_challenge_method"] == ["S256"]

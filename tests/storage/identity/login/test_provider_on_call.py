@@ -1,4 +1,4 @@
-"""From the login provider's response, through identity's events and notify, to the call."""
+"""End to end: an SSO provider's response, through identity and notify, decides who is paged."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ HAPPENINGS: dict[str, tuple[Callable[[Provider], object], str]] = {
     "account disabled": (lambda provider: provider.change(SIRI, removed=True), RESERVE),
     "role removed": (lambda provider: provider.change(SIRI, groups=["va-ansatt"]), RESERVE),
 }
-"""What happens in the middle of Siri's watch, and whose phone must ring first afterwards."""
+"""Changes during Siri's on-call shift, each with the phone that must be called first."""
 
 
 @pytest.mark.parametrize("happening", HAPPENINGS)

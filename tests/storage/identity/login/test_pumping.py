@@ -1,7 +1,7 @@
-"""Making the portal send costs us money and others sleep: every limit, each seen to let it through.
+"""SMS pumping and mail flooding: each send limit stops its attack.
 
-With `sends.claim` replaced by one that counts nothing, the same attack goes on for as long as it is
-asked to; the advisory lock under it is shown in `test_parallel_guesses.py`.
+With `sends.claim` stubbed out, the same attacks continue without limit. Its advisory lock is tested
+in `test_parallel_guesses.py`.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ Attack = Callable[[Desk, int], None]
 
 
 def new_logins(desk: Desk, number: int) -> None:
-    """The password is known; each login sends a code."""
+    """Log in with a known password; each login sends a code."""
     del number
     desk.begin_login()
 
 
 def resends(desk: Desk, number: int) -> None:
-    """A login, and its code once more when a minute has passed."""
+    """Start a login and request its code again after a minute."""
     del number
     attempt = desk.begin_login().attempt
     desk.later(61)
@@ -42,26 +42,26 @@ def resends(desk: Desk, number: int) -> None:
 
 
 def registrations(desk: Desk, number: int) -> None:
-    """Made-up firms, always somebody else's number."""
+    """Register a fake firm, always with the victim's mobile number."""
     asked = registration(admin={"email": f"noen{number}@muffe.example", "mobile": NORAS_MOBILE})
     desk.ask(asked.model_copy(update={"caller": FROM}))
 
 
 def registrations_of_many(desk: Desk, number: int) -> None:
-    """Another number each time, from one network address."""
+    """Register a firm with a new mobile number each time, from one IP address."""
     admin = {"email": f"noen{number}@muffe.example", "mobile": f"+47999001{number:02d}"}
     desk.ask(registration(admin=admin).model_copy(update={"caller": FROM}))
 
 
 def resets(desk: Desk, number: int) -> None:
-    """Another mailbox each time, from one network address."""
+    """Request a reset for a new e-mail address each time, from one IP address."""
     email = f"noen{number}@muffe.example"
     asked = AskPasswordReset(email=email, portal="contractor", utility=BERGEN, caller=FROM)
     desk.ask(asked)
 
 
 def new_numbers(desk: Desk, number: int) -> None:
-    """A stolen session names one number after the other."""
+    """Use a stolen session to request a change to a new mobile number each time."""
     asked = BeginMobileChange(mobile=f"+47999002{number:02d}")
     desk.ask(asked, desk.tokens["nora"])
 
@@ -74,11 +74,11 @@ ATTACKS: dict[str, tuple[Attack, int]] = {
     "resets from one address": (resets, 20),
     "new numbers in one session": (new_numbers, 3),
 }
-"""Each attack, and how often it works at most before its limit."""
+"""Each attack, with the maximum number of times it may succeed."""
 
 
 def repeated(desk: Desk, attack: Attack) -> int:
-    """How many of the tries were let through."""
+    """Repeat the attack and return the number of attempts that succeeded."""
     outcomes = [outcome_of(lambda number=number: attack(desk, number)) for number in range(TRIES)]
     assert set(outcomes) <= {"right", "TooManySends"}
     return outcomes.count("right")
@@ -86,7 +86,7 @@ def repeated(desk: Desk, attack: Attack) -> int:
 
 @pytest.fixture
 def nora(desk: Desk) -> Desk:
-    """Nora is logged in; her codes count from here on."""
+    """The driver with Nora logged in; further codes count towards her limits."""
     desk.firm("312124718")
     desk.person(orgnr="312124718", mobile=NORAS_MOBILE)
     desk.tokens["nora"] = desk.actor(desk.log_in())
@@ -101,7 +101,7 @@ def test_an_attack_ends_at_its_limit(nora: Desk, name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ATTACKS)
-def test_without_the_count_it_would_go_on(
+def test_attack_would_continue_without_the_send_counter(
     nora: Desk, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sends, "claim", lambda *_: None)
@@ -112,7 +112,7 @@ def test_without_the_count_it_would_go_on(
 def test_the_daily_budget_fails_closed_for_everybody(
     nora: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Nora's own login was today's one for her."""
+    """Nora's login has already used the day's budget of one."""
     for name in ("SENDS_DAY", "SENDS_DAY_BEFORE_PASSWORD"):
         monkeypatch.setenv(name, "1")
     identity_settings.cache_clear()

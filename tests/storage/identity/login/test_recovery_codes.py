@@ -1,4 +1,4 @@
-"""Codes on paper: ten, each once, told of, and never in the open."""
+"""Recovery codes: ten single-use codes, stored as hashes, with a notification on use."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.storage.identity.login.test_parallel_guesses import outcome_of, toget
 
 @pytest.fixture
 def codes(desk: Desk, nora: Actor) -> list[str]:
-    """Nora has printed ten."""
+    """Nora's ten recovery codes."""
     return desk.ask(MakeRecoveryCodes(), nora).codes
 
 
@@ -26,7 +26,7 @@ def by_paper(desk: Desk, code: str) -> CompleteFactor:
     return CompleteFactor(attempt=desk.begin_login().attempt, method="recovery", code=code)
 
 
-def test_ten_of_80_bits_are_kept_as_hashes(desk: Desk, nora: Actor, codes: list[str]) -> None:
+def test_ten_80_bit_codes_are_stored_as_hashes(desk: Desk, nora: Actor, codes: list[str]) -> None:
     assert len(set(codes)) == 10
     assert all(len(code.replace("-", "")) == 16 for code in codes)
     with begin(SYSTEM) as work:
@@ -36,7 +36,7 @@ def test_ten_of_80_bits_are_kept_as_hashes(desk: Desk, nora: Actor, codes: list[
     assert desk.ask(GetFactors(), nora).recovery_left == 10
 
 
-def test_one_stands_in_for_the_phone_once_and_the_owner_is_told(
+def test_code_works_once_and_the_owner_is_notified(
     desk: Desk, nora: Actor, codes: list[str]
 ) -> None:
     assert desk.begin_login().methods == ["sms", "recovery"]
@@ -48,7 +48,7 @@ def test_one_stands_in_for_the_phone_once_and_the_owner_is_told(
     assert isinstance(desk.refused(by_paper(desk, codes[0])), WrongCode)
 
 
-def test_used_by_many_at_once_it_opens_once(desk: Desk, codes: list[str]) -> None:
+def test_concurrent_use_of_a_code_opens_one_session(desk: Desk, codes: list[str]) -> None:
     wanted = [by_paper(desk, codes[0]) for _ in range(2)] * 8
     outcomes = together(16, lambda: outcome_of(lambda: desk.ask(wanted.pop())))
     assert outcomes["right"] == 1
@@ -60,12 +60,12 @@ def test_new_codes_void_the_old(desk: Desk, nora: Actor, codes: list[str]) -> No
     assert [told["change"] for told in desk.told("factor_changed")] == ["recovery_codes_made"] * 2
 
 
-def test_without_any_it_is_no_method(desk: Desk, nora: Actor) -> None:
+def test_method_is_unavailable_without_codes(desk: Desk, nora: Actor) -> None:
     refused = desk.refused(by_paper(desk, "0000-0000-0000-0000"))
     assert isinstance(refused, InvalidRequest)
 
 
-def test_another_persons_code_is_worth_nothing(desk: Desk, codes: list[str]) -> None:
+def test_another_persons_code_is_rejected(desk: Desk, codes: list[str]) -> None:
     desk.person("per@muffe.example", mobile="+4799900002", name="Per Pump")
     per = desk.actor(desk.log_in("per@muffe.example", "+4799900002"))
     his = desk.ask(GetFactors(), per)
@@ -76,12 +76,12 @@ def test_another_persons_code_is_worth_nothing(desk: Desk, codes: list[str]) -> 
     assert isinstance(desk.refused(stolen), WrongCode)
 
 
-def test_they_are_made_after_a_fresh_factor_only(desk: Desk, nora: Actor) -> None:
+def test_generating_codes_requires_recent_step_up(desk: Desk, nora: Actor) -> None:
     desk.later(601)
     assert isinstance(desk.refused(MakeRecoveryCodes(), nora), StepUpNeeded)
 
 
-def test_when_the_last_is_used_it_is_no_method_any_more(
+def test_method_is_unavailable_after_the_last_code_is_used(
     desk: Desk, nora: Actor, codes: list[str]
 ) -> None:
     for code in codes:

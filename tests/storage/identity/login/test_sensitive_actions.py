@@ -1,4 +1,4 @@
-"""What gives or takes a way in needs a fresh factor, and waits a day after a new mobile."""
+"""Granting or revoking access needs a recent step-up and is held a day after a mobile change."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def siri(desk: Desk) -> Actor:
 
 @pytest.fixture
 def sensitive(desk: Desk) -> list[Request[Any]]:
-    """About oneself, about a firm's people and about the staff."""
+    """Sensitive requests that concern one's own account, a firm's users and staff."""
     firm_id = desk.firm()
     per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("reader",), name="Per Pump")
     vera = desk.person("vera@vann.example", orgnr=None, staff_roles=("caseworker",))
@@ -62,7 +62,7 @@ def sensitive(desk: Desk) -> list[Request[Any]]:
     ]
 
 
-def test_none_is_done_ten_minutes_after_the_last_factor(
+def test_all_require_step_up_after_ten_minutes(
     desk: Desk, siri: Actor, sensitive: list[Request[Any]]
 ) -> None:
     desk.later(601)
@@ -70,7 +70,7 @@ def test_none_is_done_ten_minutes_after_the_last_factor(
         assert desk.refused(request, siri).code == "StepUpNeeded", type(request).__name__
 
 
-def test_none_is_done_by_somebody_whose_mobile_is_new(
+def test_all_are_blocked_after_a_mobile_change(
     desk: Desk, siri: Actor, sensitive: list[Request[Any]]
 ) -> None:
     desk.ask(BeginMobileChange(mobile=NEW_MOBILE), siri)

@@ -1,4 +1,4 @@
-"""Sessions: proven, moved, listed, ended, and for whom one acts."""
+"""Sessions: validation, extension, listing, logout and choice of firm or utility."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAIN
 
 @pytest.fixture
 def opened(desk: Desk) -> OpenedSession:
-    """Nora of an approved firm is logged in."""
+    """The session of Nora, who belongs to an approved firm."""
     desk.firm()
     desk.person()
     return desk.log_in()
@@ -41,9 +41,7 @@ def check(opened: OpenedSession) -> CheckSession:
     return CheckSession(secret=opened.secret, portal="contractor")
 
 
-def test_a_check_answers_with_a_token_that_proves_the_person(
-    desk: Desk, opened: OpenedSession
-) -> None:
+def test_session_check_returns_a_token_for_the_person(desk: Desk, opened: OpenedSession) -> None:
     checked = desk.ask(check(opened))
     proven = TokenVerifier(os.environ["TOKEN_PUBLIC_KEYS"]).verify(checked.token)
     assert proven == checked.actor
@@ -54,7 +52,7 @@ def test_a_check_answers_with_a_token_that_proves_the_person(
     assert proven.session_id == opened.session_id
 
 
-def test_a_session_of_one_portal_is_none_on_the_other(desk: Desk, opened: OpenedSession) -> None:
+def test_session_is_bound_to_its_portal(desk: Desk, opened: OpenedSession) -> None:
     wrong = CheckSession(secret=opened.secret, portal="operator")
     assert isinstance(desk.refused(wrong), SessionEnded)
     assert isinstance(
@@ -72,7 +70,7 @@ def test_a_check_moves_the_idle_limit_at_most_once_a_minute(
     assert desk.ask(check(opened)).idle_until > first
 
 
-def test_an_open_event_stream_keeps_no_idle_session_alive(
+def test_event_stream_does_not_keep_an_idle_session_alive(
     desk: Desk, opened: OpenedSession
 ) -> None:
     watching = check(opened).model_copy(update={"passive": True})
@@ -110,7 +108,7 @@ def test_staff_may_be_idle_for_15_minutes(desk: Desk) -> None:
         (("duty_officer", "administrator"), False),
     ],
 )
-def test_the_duty_centre_logs_in_once_a_watch(
+def test_duty_centre_session_lasts_a_whole_shift(
     desk: Desk, roles: tuple[str, ...], stays: bool
 ) -> None:
     desk.person("vakt@vann.example", orgnr=None, staff_roles=roles)
@@ -123,7 +121,9 @@ def test_the_duty_centre_logs_in_once_a_watch(
     assert isinstance(desk.refused(looking), SessionEnded)
 
 
-def test_the_sweep_ends_what_is_over_and_tells_it_once(desk: Desk, opened: OpenedSession) -> None:
+def test_periodic_task_expires_sessions_and_publishes_once(
+    desk: Desk, opened: OpenedSession
+) -> None:
 
     with begin(SYSTEM) as work:
         assert expire_sessions(work) == 0
@@ -159,7 +159,7 @@ def test_ones_other_sessions_are_listed_and_can_be_ended(desk: Desk, opened: Ope
     assert [row.session_id for row in desk.ask(ListSessions(), actor).items] == [second.session_id]
 
 
-def test_nobody_ends_anothers_session(desk: Desk, opened: OpenedSession) -> None:
+def test_user_cannot_end_another_users_session(desk: Desk, opened: OpenedSession) -> None:
     desk.person("per@muffe.example", mobile="+4799900002", name="Per Pump")
     per = desk.actor(desk.log_in("per@muffe.example", "+4799900002"))
     refusal = desk.refused(EndSession(session_id=opened.session_id), per)
@@ -176,7 +176,7 @@ def test_approval_shows_in_the_next_token(desk: Desk) -> None:
     assert desk.actor(opened).firm_approved
 
 
-def test_with_several_firms_one_chooses(desk: Desk, opened: OpenedSession) -> None:
+def test_member_of_several_firms_chooses_one(desk: Desk, opened: OpenedSession) -> None:
     actor = desk.actor(opened)
     other = desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
     desk.person(orgnr=OTHER_ORGNR, firm_roles=("reader",))
@@ -192,7 +192,7 @@ def test_with_several_firms_one_chooses(desk: Desk, opened: OpenedSession) -> No
     assert desk.actor(undecided).roles == frozenset()
 
 
-def test_staff_choose_among_their_posts(desk: Desk) -> None:
+def test_staff_choose_among_their_utilities(desk: Desk) -> None:
     desk.person("saks@vann.example", orgnr=None, staff_roles=("caseworker",))
     desk.person("saks@vann.example", orgnr=None, utility=TRAINING, staff_roles=("editor",))
     opened = desk.log_in("saks@vann.example", portal="operator")
@@ -204,7 +204,7 @@ def test_staff_choose_among_their_posts(desk: Desk) -> None:
     assert isinstance(desk.refused(nowhere, actor), UnknownUtility)
 
 
-def test_oneself_as_seen_and_changed(desk: Desk, opened: OpenedSession) -> None:
+def test_own_profile_is_read_and_updated(desk: Desk, opened: OpenedSession) -> None:
     actor = desk.actor(opened)
     seen = desk.ask(GetMe(), actor)
     assert (seen.email, seen.mobile_hint, seen.language) == (NORA, "*** ** 001", "nb")
@@ -217,7 +217,7 @@ def test_oneself_as_seen_and_changed(desk: Desk, opened: OpenedSession) -> None:
     assert desk.actor(opened).language == "nn"
 
 
-def test_a_person_taken_out_of_the_firm_acts_for_nobody(desk: Desk, opened: OpenedSession) -> None:
+def test_removed_member_has_no_firm_or_roles(desk: Desk, opened: OpenedSession) -> None:
     actor: Actor = desk.actor(opened)
     with begin(SYSTEM) as work:
         people.remove_all_members(work.session, actor.firm_id, BERGEN)
@@ -225,9 +225,7 @@ def test_a_person_taken_out_of_the_firm_acts_for_nobody(desk: Desk, opened: Open
     assert (stranger.firm_id, stranger.firm_approved, stranger.roles) == ("", False, frozenset())
 
 
-def test_the_introduction_is_shown_on_each_portal_until_one_has_seen_it(
-    desk: Desk, opened: OpenedSession
-) -> None:
+def test_introduction_is_shown_per_portal_until_seen(desk: Desk, opened: OpenedSession) -> None:
     assert desk.ask(check(opened)).introduce
     nora = desk.ask(check(opened)).actor
     for _ in range(2):

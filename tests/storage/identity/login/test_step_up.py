@@ -1,4 +1,4 @@
-"""Proving oneself again: any factor, a fresh secret, counted as at a login."""
+"""Step-up authentication: accepts any factor, rotates the session secret, throttled like login."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.storage.identity.desk import Desk
 
 @pytest.fixture
 def opened(desk: Desk) -> OpenedSession:
-    """Nora logged in a while ago."""
+    """Nora's session, old enough to need a step-up."""
     desk.firm()
     desk.person()
     session = desk.log_in()
@@ -39,9 +39,7 @@ def nora(desk: Desk, opened: OpenedSession) -> Actor:
     return desk.actor(opened)
 
 
-def test_a_code_steps_up_and_the_old_secret_is_worth_nothing(
-    desk: Desk, opened: OpenedSession, nora: Actor
-) -> None:
+def test_step_up_rotates_the_session_secret(desk: Desk, opened: OpenedSession, nora: Actor) -> None:
     assert isinstance(desk.refused(MakeRecoveryCodes(), nora), StepUpNeeded)
     before = clock.now()
     desk.ask(SendStepUpCode(), nora)
@@ -71,7 +69,7 @@ def test_codes_of_a_login_and_of_a_step_up_do_not_mix(desk: Desk, nora: Actor) -
         assert isinstance(desk.refused(stolen), WrongCode)
 
 
-def test_guesses_count_and_slow_down(desk: Desk, nora: Actor) -> None:
+def test_wrong_guesses_are_counted_and_throttled(desk: Desk, nora: Actor) -> None:
     desk.ask(SendStepUpCode(), nora)
     wrong = StepUp(method="sms", code=desk.other_than(desk.code()))
     for _ in range(5):
@@ -84,18 +82,18 @@ def test_guesses_count_and_slow_down(desk: Desk, nora: Actor) -> None:
     assert [entry["why"] for entry in desk.recorded("login_refused.v1")] == ["factor"] * 5
 
 
-def test_a_method_that_is_not_set_up(desk: Desk, nora: Actor) -> None:
+def test_unconfigured_method_is_rejected(desk: Desk, nora: Actor) -> None:
     for method in ("totp", "passkey", "recovery"):
         request = StepUp.model_validate({"method": method, "code": "123456"})
         assert isinstance(desk.refused(request, nora), InvalidRequest)
 
 
-def test_a_new_code_is_a_minute_away(desk: Desk, nora: Actor) -> None:
+def test_code_can_be_resent_after_a_minute(desk: Desk, nora: Actor) -> None:
     desk.ask(SendStepUpCode(), nora)
     assert isinstance(desk.refused(SendStepUpCode(), nora), TooManySends)
 
 
-def test_an_ended_session_steps_nobody_up(desk: Desk, nora: Actor) -> None:
+def test_ended_session_cannot_step_up(desk: Desk, nora: Actor) -> None:
     desk.ask(SendStepUpCode(), nora)
     code = desk.code()
     desk.ask(EndSession(), nora)

@@ -1,4 +1,4 @@
-"""Somebody else knows the password; each path, and the check that closes it taken out."""
+"""Attacks with a stolen password, with negative controls that disable the blocking check."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ THIEFS = "+4799900099"
 
 
 def enrols_by_password_alone(desk: Desk) -> str:
-    """An imported person without a mobile: the thief names theirs, with a made-up proof."""
+    """Try to enrol the thief's mobile with a fake link token; return the outcome."""
     attempt = desk.begin_login().attempt
     asked = BeginMobileEnrolment(attempt=attempt, mobile=THIEFS, proof="x" * 43)
     named = outcome_of(lambda: desk.ask(asked))
@@ -34,14 +34,16 @@ def enrols_by_password_alone(desk: Desk) -> str:
     return outcome_of(lambda: desk.ask(confirmed))
 
 
-def test_a_phone_is_not_enrolled_without_the_mailed_proof(desk: Desk) -> None:
+def test_phone_is_not_enrolled_without_the_emailed_link(desk: Desk) -> None:
     desk.firm()
     desk.person(mobile=None)
     assert enrols_by_password_alone(desk) == "LinkExpired"
     assert desk.told("code_issued") == []
 
 
-def test_without_the_proof_it_would_be(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_phone_would_be_enrolled_without_the_link_check(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
     desk.firm()
     desk.person(mobile=None)
     module = import_module("services.identity.login.pending_login")
@@ -50,9 +52,7 @@ def test_without_the_proof_it_would_be(desk: Desk, monkeypatch: pytest.MonkeyPat
 
 
 @pytest.mark.parametrize("method", ["sms", "totp", "passkey", "recovery"])
-def test_no_method_opens_a_session_without_the_thing_itself(
-    desk: Desk, method: FactorMethod
-) -> None:
+def test_no_method_opens_a_session_without_the_factor(desk: Desk, method: FactorMethod) -> None:
     desk.firm()
     desk.person()
     attempt = desk.begin_login().attempt
@@ -61,7 +61,7 @@ def test_no_method_opens_a_session_without_the_thing_itself(
     assert desk.count("login_session") == 0
 
 
-def test_a_hijacked_old_session_adds_no_way_in(desk: Desk) -> None:
+def test_hijacked_stale_session_cannot_add_a_factor(desk: Desk) -> None:
     desk.firm()
     desk.person()
     nora = desk.actor(desk.log_in())
@@ -71,7 +71,9 @@ def test_a_hijacked_old_session_adds_no_way_in(desk: Desk) -> None:
     assert outcome_of(lambda: desk.ask(change, nora)) == "StepUpNeeded"
 
 
-def test_without_the_step_up_it_would(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hijacked_session_could_add_a_factor_without_step_up(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
     desk.firm()
     desk.person()
     nora = desk.actor(desk.log_in())
@@ -81,8 +83,8 @@ def test_without_the_step_up_it_would(desk: Desk, monkeypatch: pytest.MonkeyPatc
     assert outcome_of(lambda: desk.ask(BeginTotp(), nora)) == "right"
 
 
-def test_a_stolen_mailbox_resets_the_password_and_gets_no_further(desk: Desk) -> None:
-    """The second factor is what it was; the phone hears of the new password."""
+def test_stolen_mailbox_allows_a_reset_but_not_a_login(desk: Desk) -> None:
+    """The second factor is unchanged, and the owner is notified of the reset by SMS."""
     desk.firm()
     desk.person()
     desk.ask(AskPasswordReset(email=NORA, portal="contractor", utility=BERGEN))

@@ -1,4 +1,4 @@
-"""An authenticator app: set up with a first code, then each code once, forwards only."""
+"""TOTP: set-up is confirmed by a first code, and each time step is accepted once, in order."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from tests.storage.identity.login.test_parallel_guesses import compared, outcome
 
 @pytest.fixture
 def app(desk: Desk, nora: Actor) -> pyotp.TOTP:
-    """Nora has an app."""
+    """Nora's confirmed authenticator app."""
     made = pyotp.TOTP(desk.ask(BeginTotp(), nora).secret)
     desk.ask(ConfirmTotp(code=code_of(made)), nora)
     desk.later(30)
@@ -51,12 +51,12 @@ def by_app(desk: Desk, code: str) -> CompleteFactor:
 
 
 def code_of(app: pyotp.TOTP, steps: int = 0) -> str:
-    """What the app shows now, or so many steps away."""
+    """Return the app's code for the current time step plus `steps`."""
     return app.generate_otp(step_at(clock.now()) + steps)
 
 
 def at_the_start_of_a_step(desk: Desk) -> None:
-    """Some time later, with most of 30 seconds before the app shows another code."""
+    """Advance the clock to just after the start of a later 30-second step."""
     desk.later(120)
     desk.later(30.5 - clock.now().timestamp() % 30)
 
@@ -66,7 +66,7 @@ def wrong_for(app: pyotp.TOTP) -> str:
     return next(guess for guess in ("000000", "111111", "222222", "333333") if guess not in near)
 
 
-def test_nothing_counts_before_the_first_code(desk: Desk, nora: Actor) -> None:
+def test_totp_is_inactive_until_confirmed(desk: Desk, nora: Actor) -> None:
     begun = desk.ask(BeginTotp(), nora)
     assert len(begun.secret) == 32
     assert begun.uri.startswith("otpauth://totp/")
@@ -86,7 +86,9 @@ def test_a_reload_while_setting_up_shows_the_same_key(desk: Desk, nora: Actor) -
     assert desk.ask(BeginTotp(), nora).secret != first.secret
 
 
-def test_an_app_logs_in_and_the_owner_was_told(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
+def test_totp_logs_in_and_set_up_notifies_the_owner(
+    desk: Desk, nora: Actor, app: pyotp.TOTP
+) -> None:
     assert desk.begin_login().methods == ["sms", "totp"]
     opened = desk.ask(by_app(desk, code_of(app)))
     assert opened.person.email == NORA
@@ -105,16 +107,14 @@ def test_setting_it_up_ends_the_other_sessions(desk: Desk, nora: Actor) -> None:
     assert desk.refused(CheckSession(secret=other.secret, portal="contractor"))
 
 
-def test_the_first_code_and_any_used_one_log_nobody_in(desk: Desk, nora: Actor) -> None:
+def test_confirmation_code_and_used_codes_are_rejected(desk: Desk, nora: Actor) -> None:
     made = pyotp.TOTP(desk.ask(BeginTotp(), nora).secret)
     code = code_of(made)
     desk.ask(ConfirmTotp(code=code), nora)
     assert isinstance(desk.refused(by_app(desk, code)), WrongCode)
 
 
-def test_the_present_code_and_the_one_before_are_taken_and_no_other(
-    desk: Desk, app: pyotp.TOTP
-) -> None:
+def test_only_the_current_and_previous_code_are_accepted(desk: Desk, app: pyotp.TOTP) -> None:
     at_the_start_of_a_step(desk)
     for steps_away in (-2, 1):
         refused = desk.refused(by_app(desk, code_of(app, steps_away)))
@@ -123,7 +123,7 @@ def test_the_present_code_and_the_one_before_are_taken_and_no_other(
 
 
 def a_then_b_then_a(desk: Desk, app: pyotp.TOTP) -> str:
-    """The newer code between two uses of the older; how the last one is answered."""
+    """Use an older code, a newer code and the older one again; return the last outcome."""
     at_the_start_of_a_step(desk)
     older, newer = code_of(app, -1), code_of(app)
     desk.ask(by_app(desk, older))
@@ -131,14 +131,14 @@ def a_then_b_then_a(desk: Desk, app: pyotp.TOTP) -> str:
     return outcome_of(lambda: desk.ask(by_app(desk, older)))
 
 
-def test_a_b_and_a_again_is_refused(desk: Desk, app: pyotp.TOTP) -> None:
+def test_older_code_cannot_be_replayed_after_a_newer_one(desk: Desk, app: pyotp.TOTP) -> None:
     assert a_then_b_then_a(desk, app) == "WrongCode"
 
 
-def test_a_b_and_a_again_works_where_only_the_last_code_is_remembered(
+def test_replay_would_work_if_only_the_last_code_were_stored(
     desk: Desk, app: pyotp.TOTP, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The hole of products that keep the last code: seen with the monotonic step taken out."""
+    """Negative control: replaces the monotonic step check with a last-code check."""
     last: dict[str, str] = {}
 
     def remembering(session: object, person_id: str, code: str, at: object) -> None:
@@ -153,7 +153,7 @@ def test_a_b_and_a_again_works_where_only_the_last_code_is_remembered(
 def test_of_200_uses_of_one_code_at_once_one_succeeds(
     desk: Desk, nora: Actor, app: pyotp.TOTP
 ) -> None:
-    """Straight at the step: seen to let several through with a SELECT, an `if` and an UPDATE."""
+    """Calls the step check directly. A read-modify-write version accepts several uses."""
     code = code_of(app)
 
     def use() -> None:
@@ -208,7 +208,7 @@ def test_failures_count_together_with_those_of_other_codes(desk: Desk, app: pyot
     assert isinstance(desk.refused(right), TooManyTries)
 
 
-def test_removing_it(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
+def test_totp_can_be_removed(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
     desk.ask(RemoveTotp(), nora)
     assert desk.begin_login().methods == ["sms"]
     assert desk.told("factor_changed")[-1]["change"] == "totp_removed"
@@ -216,7 +216,7 @@ def test_removing_it(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
     assert isinstance(desk.refused(ConfirmTotp(code="123456"), nora), FactorNotFound)
 
 
-def test_the_only_way_in_is_not_removed(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
+def test_last_second_factor_cannot_be_removed(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
     with begin(SYSTEM) as work:
         work.session.execute(update(Person).values(mobile=None))
     assert isinstance(desk.refused(RemoveTotp(), nora), LastFactor)
@@ -224,13 +224,13 @@ def test_the_only_way_in_is_not_removed(desk: Desk, nora: Actor, app: pyotp.TOTP
     assert (step.next, step.methods) == ("factor", ["totp"])
 
 
-def test_an_old_login_must_step_up_first(desk: Desk, nora: Actor) -> None:
+def test_stale_session_must_step_up_first(desk: Desk, nora: Actor) -> None:
     desk.later(601)
     for request in (BeginTotp(), ConfirmTotp(code="123456"), RemoveTotp()):
         assert isinstance(desk.refused(request, nora), StepUpNeeded)
 
 
-def test_the_key_at_rest_is_sealed_to_its_owner_and_keys_can_change(
+def test_stored_secret_is_encrypted_per_owner_and_keys_can_rotate(
     desk: Desk, nora: Actor, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     key = desk.ask(BeginTotp(), nora).secret
@@ -250,7 +250,7 @@ def test_the_key_at_rest_is_sealed_to_its_owner_and_keys_can_change(
                 at_rest.decrypt(nora.user_id, kept)
 
 
-def test_a_limit_on_sms_stops_nobody_who_has_an_app(desk: Desk, app: pyotp.TOTP) -> None:
+def test_sms_limit_does_not_block_totp_login(desk: Desk, app: pyotp.TOTP) -> None:
     for _ in range(4):
         step = desk.begin_login()
     assert len([1 for told in desk.told("code_issued") if told["mobile"] == NORAS_MOBILE]) == 3

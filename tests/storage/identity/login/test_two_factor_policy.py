@@ -1,4 +1,4 @@
-"""From when and why two factors: what people are told, and no way round them whatever it says."""
+"""The published two-factor start date and explanation. Neither affects enforcement."""
 
 from __future__ import annotations
 
@@ -36,18 +36,18 @@ DAYS: dict[str, Callable[[], datetime | None]] = {
 
 
 def told(desk: Desk, utility: str = BERGEN) -> TwoFactorPolicy:
-    """What anybody reads."""
+    """Return the utility's public two-factor policy."""
     views = {view.utility: view for view in desk.ask(ListUtilities()).items}
     return views[utility].two_factor
 
 
 def sessions() -> int:
-    """How many there are."""
+    """Return the number of login sessions."""
     with begin(SYSTEM) as work:
         return int(work.session.scalar(select(func.count()).select_from(LoginSession)) or 0)
 
 
-def test_an_administrator_says_when_and_why_and_everybody_reads_it(desk: Desk) -> None:
+def test_administrator_sets_the_date_and_explanation_publicly(desk: Desk) -> None:
     since = clock.now() + timedelta(days=30)
     before = told(desk, TRAINING)
     answer = desk.ask(SetTwoFactorPolicy(since=since, why=WHY), ADMINISTRATOR)
@@ -58,7 +58,7 @@ def test_an_administrator_says_when_and_why_and_everybody_reads_it(desk: Desk) -
     assert (entry["before"]["why"], entry["now"]["why"]) == ({}, WHY)
 
 
-def test_no_file_takes_it_back(desk: Desk) -> None:
+def test_configuration_file_does_not_overwrite_the_policy(desk: Desk) -> None:
     desk.ask(SetTwoFactorPolicy(why=WHY), ADMINISTRATOR)
     [view] = [each for each in desk.ask(ListUtilities()).items if each.utility == BERGEN]
     as_filed = view.model_copy(update={"two_factor": TwoFactorPolicy(), "short_name": "BV"})
@@ -69,7 +69,7 @@ def test_no_file_takes_it_back(desk: Desk) -> None:
     assert told(desk) == TwoFactorPolicy(), "the portal's own words again"
 
 
-def test_bokmal_is_written_and_only_the_administrator_writes(desk: Desk) -> None:
+def test_policy_requires_bokmal_text_and_the_administrator_role(desk: Desk) -> None:
     assert isinstance(
         desk.refused(SetTwoFactorPolicy(why={"nn": WHY["nn"]}), ADMINISTRATOR), ExplanationMissing
     )
@@ -83,7 +83,7 @@ def test_bokmal_is_written_and_only_the_administrator_writes(desk: Desk) -> None
 
 
 @pytest.mark.parametrize("day", DAYS)
-def test_no_day_opens_a_session_without_the_second_factor(desk: Desk, day: str) -> None:
+def test_second_factor_is_required_whatever_the_start_date(desk: Desk, day: str) -> None:
     desk.ask(SetTwoFactorPolicy(since=DAYS[day](), why=WHY), ADMINISTRATOR)
     desk.firm()
     desk.person()
@@ -99,7 +99,7 @@ def test_no_day_opens_a_session_without_the_second_factor(desk: Desk, day: str) 
     assert sessions() == 1
 
 
-def test_nothing_that_opens_a_session_reads_the_day() -> None:
+def test_login_code_does_not_read_the_start_date() -> None:
     readers = {
         source.path
         for source in files("services/identity", ".py")

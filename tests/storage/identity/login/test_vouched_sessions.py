@@ -1,6 +1,7 @@
-"""What the login provider of one utility could do with somebody's account, and cannot.
+"""Limits on what one utility's SSO provider can do with a user's account.
 
-Whoever runs the provider, or broke into it, can state any address and any proof.
+The provider's operator, or an attacker who controls it, can assert any address and any
+authentication method.
 """
 
 from __future__ import annotations
@@ -50,7 +51,7 @@ EMAIL, MOBILE = "admin@rorlegger.example", "+4799900007"
 
 @pytest.fixture
 def ada(provider: Provider, desk: Desk) -> Desk:
-    """Ada administers a firm and is an editor at one utility; the other's login knows her too."""
+    """Ada is a firm administrator and editor at one utility, and has SSO access to the other."""
     desk.firm()
     desk.person(EMAIL, mobile=MOBILE, name="Ada Rørvik")
     desk.person(mobile="+4799900006")
@@ -64,9 +65,7 @@ def vouched(provider: Provider) -> tuple[OpenedSession, Actor]:
     return opened, provider.desk.actor(opened, "operator")
 
 
-def test_a_session_acts_only_at_the_utility_whose_login_opened_it(
-    provider: Provider, ada: Desk
-) -> None:
+def test_sso_session_is_limited_to_the_providers_utility(provider: Provider, ada: Desk) -> None:
     opened, actor = vouched(provider)
     assert isinstance(ada.refused(ActFor(firm_id="", utility=TRAINING), actor), UnknownUtility)
     checked = ada.ask(CheckSession(secret=opened.secret, portal="operator"))
@@ -75,7 +74,7 @@ def test_a_session_acts_only_at_the_utility_whose_login_opened_it(
     assert ada.ask(GetMe(), actor).firms == opened.person.firms == []
 
 
-def test_a_post_the_login_gave_is_closed_to_a_password_whatever_other_posts_one_has(
+def test_sso_position_is_closed_to_password_login_despite_other_positions(
     ada: Desk,
 ) -> None:
     opened = ada.log_in(EMAIL, MOBILE, portal="operator")
@@ -85,7 +84,7 @@ def test_a_post_the_login_gave_is_closed_to_a_password_whatever_other_posts_one_
     assert ada.ask(CheckSession(secret=opened.secret, portal="operator")).choices == []
 
 
-def test_who_is_let_out_by_one_utility_keeps_post_and_session_at_another(
+def test_removal_at_one_utility_leaves_position_and_session_at_another(
     provider: Provider, ada: Desk
 ) -> None:
     elsewhere = ada.log_in(EMAIL, MOBILE, portal="operator")
@@ -99,7 +98,7 @@ def test_who_is_let_out_by_one_utility_keeps_post_and_session_at_another(
 
 
 @pytest.mark.parametrize("groups", [["skole"], ["va-ansatt", "va-vakt"]], ids=["gone", "demoted"])
-def test_who_administers_no_more_leaves_no_invitation_behind(
+def test_former_administrators_invitations_are_withdrawn(
     provider: Provider, desk: Desk, groups: list[str]
 ) -> None:
     friend = "venn@fjordby.example"
@@ -115,9 +114,7 @@ def test_who_administers_no_more_leaves_no_invitation_behind(
     assert isinstance(desk.refused(joining(token(desk, friend))), LinkExpired)
 
 
-def test_who_is_let_out_and_comes_back_has_no_calendar_address(
-    provider: Provider, desk: Desk
-) -> None:
+def test_removal_revokes_the_calendar_url_permanently(provider: Provider, desk: Desk) -> None:
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
     made = desk.ask(MakeCalendarAddress(), desk.actor(provider.opened(SIRI), "operator"))
     fetch = CheckCalendarAddress(secret=made.secret, portal="operator")
@@ -130,8 +127,8 @@ def test_who_is_let_out_and_comes_back_has_no_calendar_address(
     assert isinstance(desk.refused(fetch), CalendarAddressNotFound)
 
 
-def test_a_stated_address_opens_nobodys_account(provider: Provider, desk: Desk) -> None:
-    """Siri's account at the provider is given the address of somebody elsewhere."""
+def test_claimed_address_does_not_open_an_existing_account(provider: Provider, desk: Desk) -> None:
+    """Siri's provider account is given the address of a user at another utility."""
     email = "redaktor@ovingsvann.example"
     desk.person(email, mobile=MOBILE, orgnr=None, utility=TRAINING, staff_roles=("editor",))
     provider.change(SIRI, email=email)
@@ -163,7 +160,7 @@ OWN: dict[str, Request[Any]] = {
 
 
 @pytest.mark.parametrize("what", OWN)
-def test_what_is_the_persons_own_needs_a_factor_of_their_own(
+def test_account_changes_require_the_users_own_factor(
     provider: Provider, ada: Desk, what: str
 ) -> None:
     opened, actor = vouched(provider)
@@ -175,9 +172,7 @@ def test_what_is_the_persons_own_needs_a_factor_of_their_own(
     ada.ask(OWN[what], actor)
 
 
-def test_a_place_elsewhere_is_not_accepted_on_the_logins_word_alone(
-    provider: Provider, ada: Desk
-) -> None:
+def test_sso_session_cannot_accept_an_invitation_elsewhere(provider: Provider, ada: Desk) -> None:
     other = ada.firm(OTHER_ORGNR)
     invited(ada, ada.stepped_up_registrar(), EMAIL, firm_id=other)
     accept = AcceptInvitation(token=token(ada, EMAIL))
@@ -185,9 +180,7 @@ def test_a_place_elsewhere_is_not_accepted_on_the_logins_word_alone(
     assert ada.ask(accept, ada.actor(ada.log_in(EMAIL, MOBILE))).firm_id == other
 
 
-def test_sessions_and_events_elsewhere_are_neither_seen_nor_ended(
-    provider: Provider, ada: Desk
-) -> None:
+def test_sso_session_cannot_see_or_end_sessions_elsewhere(provider: Provider, ada: Desk) -> None:
     firm = ada.log_in(EMAIL, MOBILE)
     opened, actor = vouched(provider)
     assert {row.portal for row in ada.ask(ListSessions(), actor).items} == {"operator"}
@@ -208,10 +201,8 @@ def test_sessions_and_events_elsewhere_are_neither_seen_nor_ended(
     assert recheck_provider_accounts() == 0, "who works for a firm alone is not asked about"
 
 
-def test_an_account_the_login_made_gets_no_way_in_that_would_outlive_it(
-    provider: Provider, desk: Desk
-) -> None:
-    """Its address may be another's, who would find a stranger's phone on their account."""
+def test_sso_created_account_cannot_add_its_own_factors(provider: Provider, desk: Desk) -> None:
+    """The address may belong to another person, who would inherit the planted factor."""
     actor = desk.actor(provider.opened(SIRI), "operator")
     for planted in (BeginMobileChange(mobile="+4799900099"), BeginTotp(), BeginPasskey()):
         assert isinstance(desk.refused(planted, actor), StepUpNeeded)
@@ -220,7 +211,7 @@ def test_an_account_the_login_made_gets_no_way_in_that_would_outlive_it(
     assert (error.field, error.code) == ("method", "not_set_up")
 
 
-def test_our_own_factor_at_the_login_counts_as_the_persons(provider: Provider, ada: Desk) -> None:
+def test_portal_factor_at_sso_login_counts_as_the_users_own(provider: Provider, ada: Desk) -> None:
     ada.log_in(EMAIL, MOBILE)
     provider.change(ADA, amr=["pwd"])
     step = provider.log_in(ADA).step

@@ -1,4 +1,4 @@
-"""Whoever practises plays both sides, at a utility of their own, and gets no right elsewhere."""
+"""Practice mode: a user plays both sides at a private utility and gains no rights elsewhere."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ ADMINISTRATOR = Actor(
 
 
 def enter(desk: Desk, actor: Actor, portal: Portal = "contractor", **asked: bool) -> Actor:
-    """Through the door, to that side."""
+    """Enter practice mode on the given portal and return the actor."""
     door = desk.ask(OpenPractice(portal=portal, **asked), actor)
     assert (door.portal, door.utility) == (portal, TRAINING)
     return desk.actor(desk.ask(EnterPractice(ticket=door.ticket)), portal)
@@ -73,7 +73,7 @@ def test_one_person_plays_both_sides_and_gets_no_right_elsewhere(desk: Desk, nor
     assert not phonenumbers.is_valid_number(number), "pages show it as a link to ring"
 
 
-def test_a_ticket_is_good_once_and_not_for_long(desk: Desk, nora: Actor) -> None:
+def test_ticket_is_single_use_and_short_lived(desk: Desk, nora: Actor) -> None:
     door = desk.ask(OpenPractice(), nora)
     for_a_code = CompleteFactor(attempt=door.ticket, method="sms", code="123456")
     assert isinstance(desk.refused(for_a_code), LoginExpired)
@@ -84,7 +84,7 @@ def test_a_ticket_is_good_once_and_not_for_long(desk: Desk, nora: Actor) -> None
     assert isinstance(desk.refused(EnterPractice(ticket=late.ticket)), LoginExpired)
 
 
-def test_it_begins_anew_when_one_likes_and_every_night(desk: Desk, nora: Actor) -> None:
+def test_practice_resets_on_request_and_every_night(desk: Desk, nora: Actor) -> None:
     first = desk.ask(OpenPractice(), nora)
     assert first.cast
     assert desk.ask(OpenPractice(), nora).cast is None, "it goes on"
@@ -101,7 +101,7 @@ def test_it_begins_anew_when_one_likes_and_every_night(desk: Desk, nora: Actor) 
     assert desk.ask(OpenPractice(), nora).cast, "a new day, a new practice"
 
 
-def test_many_are_not_begun_within_an_hour(desk: Desk, nora: Actor) -> None:
+def test_practice_starts_are_limited_per_hour(desk: Desk, nora: Actor) -> None:
     here = nora
     for _ in range(MAX_STARTS):
         here = enter(desk, here, afresh=True)
@@ -115,7 +115,7 @@ def test_many_are_not_begun_within_an_hour(desk: Desk, nora: Actor) -> None:
     assert enter(desk, nora, afresh=True).utility != here.utility
 
 
-def test_what_has_ended_is_erased_and_nothing_else(desk: Desk, nora: Actor) -> None:
+def test_only_ended_practices_are_erased(desk: Desk, nora: Actor) -> None:
     before = {table: desk.count(table) for table in ("person", "firm", "utility", "login_session")}
     enter(desk, enter(desk, nora), "operator")
     assert (
@@ -133,7 +133,7 @@ def test_what_has_ended_is_erased_and_nothing_else(desk: Desk, nora: Actor) -> N
     assert is_practice(desk.told("practice_erased")[0]["utility_id"])
 
 
-def test_without_a_utility_for_training_nobody_practises(desk: Desk, nora: Actor) -> None:
+def test_practice_requires_a_training_utility(desk: Desk, nora: Actor) -> None:
     [training] = [view for view in desk.ask(ListUtilities()).items if view.training]
     real = training.model_copy(update={"training": False})
     desk.ask(ConfigureUtility(view=real), SYSTEM)
@@ -141,12 +141,12 @@ def test_without_a_utility_for_training_nobody_practises(desk: Desk, nora: Actor
 
 
 def run(sweep: Callable[[Work], int]) -> int:
-    """One round."""
+    """Run a periodic task once."""
     with begin(SYSTEM) as work:
         return sweep(work)
 
 
-def test_one_whose_practice_was_just_ended_begins_another(desk: Desk, nora: Actor) -> None:
+def test_user_can_start_a_new_practice_after_theirs_is_ended(desk: Desk, nora: Actor) -> None:
     player = enter(desk, nora)
     desk.ask(EndPractices(), ADMINISTRATOR)
     assert enter(desk, player).utility != player.utility

@@ -1,4 +1,4 @@
-"""Addresses for calendar programs: secret, one's own, and ended with one's place."""
+"""Secret calendar feed URLs: private to their owner and revoked with the membership."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ OLA, OLAS_MOBILE = "ola@muffe.example", "+4799900002"
 
 
 def reads(desk: Desk, secret: str, portal: Portal = "contractor") -> bool:
-    """Whether a program gets anything at the address."""
+    """Return whether the calendar URL with this secret is accepted."""
     try:
         desk.ask(CheckCalendarAddress(secret=secret, portal=portal))
     except CalendarAddressNotFound:
@@ -38,7 +38,7 @@ def ola(desk: Desk, nora: Actor) -> Actor:
     return desk.actor(desk.log_in(OLA, OLAS_MOBILE))
 
 
-def test_the_secret_is_told_once_and_reads_as_its_owner(desk: Desk, nora: Actor) -> None:
+def test_secret_is_shown_once_and_grants_its_owners_read_access(desk: Desk, nora: Actor) -> None:
     made = desk.ask(MakeCalendarAddress(zone="sentrum"), nora)
     reader = desk.ask(CheckCalendarAddress(secret=made.secret, portal="contractor"))
     assert (reader.actor.user_id, reader.actor.firm_id) == (nora.user_id, nora.firm_id)
@@ -54,7 +54,7 @@ def test_the_secret_is_told_once_and_reads_as_its_owner(desk: Desk, nora: Actor)
     assert not reads(desk, made.secret + "x")
 
 
-def test_a_new_address_ends_the_old_and_one_may_end_it_oneself(desk: Desk, nora: Actor) -> None:
+def test_url_can_be_replaced_or_revoked(desk: Desk, nora: Actor) -> None:
     old = desk.ask(MakeCalendarAddress(), nora)
     new = desk.ask(MakeCalendarAddress(), nora)
     assert (reads(desk, old.secret), reads(desk, new.secret)) == (False, True)
@@ -66,7 +66,7 @@ def test_a_new_address_ends_the_old_and_one_may_end_it_oneself(desk: Desk, nora:
     assert len(desk.recorded("calendar_address_dropped")) == 1
 
 
-def test_nobody_sees_or_ends_another_ones(desk: Desk, nora: Actor, ola: Actor) -> None:
+def test_user_cannot_see_or_revoke_another_users_url(desk: Desk, nora: Actor, ola: Actor) -> None:
     made = desk.ask(MakeCalendarAddress(), nora)
     for other in (ola, nora.model_copy(update={"utility": TRAINING})):
         assert desk.ask(ListCalendarAddresses(), other).items == []
@@ -75,12 +75,12 @@ def test_nobody_sees_or_ends_another_ones(desk: Desk, nora: Actor, ola: Actor) -
     assert reads(desk, made.secret)
 
 
-def test_it_takes_a_fresh_factor(desk: Desk, nora: Actor) -> None:
+def test_creating_a_url_requires_recent_step_up(desk: Desk, nora: Actor) -> None:
     desk.later(11 * 60)
     assert isinstance(desk.refused(MakeCalendarAddress(), nora), StepUpNeeded)
 
 
-def test_it_rests_while_one_is_locked_and_ends_when_one_leaves(
+def test_url_is_suspended_by_a_lock_and_revoked_on_leaving(
     desk: Desk, nora: Actor, ola: Actor
 ) -> None:
     made = desk.ask(MakeCalendarAddress(), ola)
@@ -94,7 +94,7 @@ def test_it_rests_while_one_is_locked_and_ends_when_one_leaves(
     assert not reads(desk, made.secret), "also when one comes back"
 
 
-def test_it_ends_with_the_account_and_stands_among_ones_own_data(desk: Desk, ola: Actor) -> None:
+def test_url_is_in_the_data_export_and_erased_with_the_account(desk: Desk, ola: Actor) -> None:
     made = desk.ask(MakeCalendarAddress(), ola)
     (told,) = desk.ask(ExportMe(), ola).calendars
     assert told.made_at == made.made_at
@@ -118,7 +118,7 @@ def test_staff_have_one_for_each_zone(desk: Desk) -> None:
     assert desk.ask(ListCalendarAddresses(), without_a_firm).items == []
 
 
-def test_who_leaves_a_firm_ends_no_colleagues_address_and_none_in_another_firm(
+def test_leaving_a_firm_revokes_only_that_users_url_for_that_firm(
     desk: Desk, nora: Actor, ola: Actor
 ) -> None:
     other = desk.firm(OTHER_ORGNR)
@@ -130,7 +130,7 @@ def test_who_leaves_a_firm_ends_no_colleagues_address_and_none_in_another_firm(
     assert [reads(desk, each.secret) for each in made] == [True, False, True]
 
 
-def test_it_rests_with_an_unused_account(desk: Desk, nora: Actor) -> None:
+def test_url_is_suspended_when_the_account_is_deactivated(desk: Desk, nora: Actor) -> None:
     made = desk.ask(MakeCalendarAddress(), nora)
     with begin(SYSTEM) as work:
         Account.lock(work, nora.user_id).deactivate(BERGEN)

@@ -1,4 +1,4 @@
-"""Screens on a wall: made by the duty centre, for the board alone, until they are ended."""
+"""Wall screens: created by the duty centre, limited to the board, and valid until revoked."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ WALL = MakeScreen(name="Vaktrommet")
 
 
 def claims(token: str) -> dict[str, Any]:
-    """What a token says of its bearer."""
+    """Decode a token's claims without verifying it."""
     body = token.split(".")[1]
     said: dict[str, Any] = json.loads(urlsafe_b64decode(body + "=" * (-len(body) % 4)))
     return said
 
 
-def test_a_screen_has_one_role_and_outlives_the_watch_it_was_made_in(desk: Desk) -> None:
+def test_screen_has_one_role_and_outlives_its_creators_session(desk: Desk) -> None:
     member(desk, VERA, "duty_officer")
     vera = entered(desk, VERA)
     made = desk.ask(WALL, vera)
@@ -45,7 +45,7 @@ def test_a_screen_has_one_role_and_outlives_the_watch_it_was_made_in(desk: Desk)
     assert len(desk.recorded("screen_made")) == len(desk.recorded("screen_ended")) == 1
 
 
-def test_nobody_else_makes_sees_or_ends_one(desk: Desk) -> None:
+def test_other_roles_cannot_create_list_or_revoke_screens(desk: Desk) -> None:
     member(desk, SIRI, "administrator")
     siri = entered(desk, SIRI)
     made = desk.ask(WALL, siri)

@@ -1,4 +1,4 @@
-"""A utility made from the command line, and the way in of its first administrator."""
+"""Creating a utility from the command line and inviting its first administrator."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ BOSS = Actor(
 
 @pytest.fixture(autouse=True)
 def _first(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The settings name a utility that does not exist yet."""
+    """Configure a default utility that does not exist yet."""
     del desk
     monkeypatch.setenv("UTILITY", "nordvik")
     identity_settings.cache_clear()
@@ -55,7 +55,7 @@ def test_the_first_administrator_gets_a_link_for_one_use(
     assert (mailed["roles"], mailed["language"]) == (["administrator"], "nn")
 
 
-def test_what_is_not_named_again_stays(desk: Desk) -> None:
+def test_omitted_options_keep_their_values(desk: Desk) -> None:
     assert set_up.main([*NEW, "--short-name", "Nordvik"]) == 0
     assert set_up.main(["--name", "Nordvik vatn"]) == 0
     view = found(desk, "nordvik")
@@ -77,7 +77,7 @@ def test_what_is_not_named_again_stays(desk: Desk) -> None:
         ([*NEW, "--contractor-url", "http://operator.localhost:8000"], "different addresses"),
     ],
 )
-def test_what_cannot_be_is_one_sentence_and_changes_nothing(
+def test_invalid_options_print_one_line_and_change_nothing(
     desk: Desk,
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
@@ -92,7 +92,7 @@ def test_what_cannot_be_is_one_sentence_and_changes_nothing(
     assert desk.ask(ListUtilities()) == before
 
 
-def test_no_two_utilities_have_one_address(capsys: pytest.CaptureFixture[str]) -> None:
+def test_two_utilities_cannot_share_a_url(capsys: pytest.CaptureFixture[str]) -> None:
     assert set_up.main(list(NEW)) == 0
     own = identity_settings().public_url
     other = ["--utility", "sorvik", "--contractor-url", own, "--operator-url", "https://o.example"]
@@ -100,7 +100,7 @@ def test_no_two_utilities_have_one_address(capsys: pytest.CaptureFixture[str]) -
     assert "is already used by Nordvik Vann" in capsys.readouterr().err
 
 
-def test_a_logo_is_a_picture_and_has_the_name_of_its_content(desk: Desk) -> None:
+def test_logo_must_be_an_image_and_is_named_by_its_content(desk: Desk) -> None:
     png = base64.b64encode(b"\x89PNG\r\n\x1a\n" + bytes(40)).decode()
     before = len(desk.told("utility_configured"))
     view = desk.ask(SetLogo(picture=png), BOSS)
@@ -108,14 +108,14 @@ def test_a_logo_is_a_picture_and_has_the_name_of_its_content(desk: Desk) -> None
     assert desk.ask(GetLogo(utility=BERGEN, name=view.logo)).media_type == "image/png"
     script = base64.b64encode(b"<svg onload=alert(1)>").decode()
     assert isinstance(desk.refused(SetLogo(picture=script), BOSS), NotAPicture)
-    desk.utilities()  # no file takes it back
+    desk.utilities()  # reseeding does not reset the logo
     assert found(desk, BERGEN).logo == view.logo
     assert desk.ask(SetLogo(picture=""), BOSS).logo == ""
     assert isinstance(desk.refused(GetLogo(utility=BERGEN, name=view.logo)), NoSuchLogo)
     assert desk.recorded("logo_set") == [{"logo": view.logo}, {"logo": ""}]
 
 
-def test_an_administrator_describes_the_utility_and_the_trail_says_so(desk: Desk) -> None:
+def test_utility_description_change_is_audited(desk: Desk) -> None:
     said = DescribeUtility(theme="tegl", coordinate_system=25833, languages=["nn", "nb", "en"])
     view = desk.ask(said, BOSS)
     assert (view.name, view.theme, view.languages[0]) == ("Bergen Vann", "tegl", "nn")
@@ -129,7 +129,7 @@ def test_an_administrator_describes_the_utility_and_the_trail_says_so(desk: Desk
     assert isinstance(desk.refused(said, nobody), RoleMissing)
 
 
-def test_what_a_colleague_changed_is_not_written_over_unseen(desk: Desk) -> None:
+def test_stale_update_is_rejected(desk: Desk) -> None:
     seen = found(desk, BERGEN).version
     desk.ask(DescribeUtility(private_forms="https://bergen.example/skjema", seen=seen), BOSS)
     late = (
@@ -146,6 +146,6 @@ def test_what_a_colleague_changed_is_not_written_over_unseen(desk: Desk) -> None
     assert isinstance(desk.refused(SetInactivityTimes(**chosen), BOSS), Overtaken)
 
 
-def test_a_utility_for_training_is_set_up_without_anybody(desk: Desk) -> None:
+def test_training_utility_needs_no_administrator(desk: Desk) -> None:
     assert set_up.main([*NEW, "--training"]) == 0
     assert (found(desk, "nordvik").training, desk.told("invitation_sent")) == (True, [])

@@ -1,4 +1,4 @@
-"""One firm at two utilities: its people, proofs and name at one count for nothing at the other."""
+"""A firm at two utilities has separate members, qualifications and name at each."""
 
 from __future__ import annotations
 
@@ -53,11 +53,11 @@ def test_each_utility_knows_the_firm_by_its_own_people_and_name(desk: Desk, per:
 
 
 @pytest.mark.usefixtures("per")
-def test_an_administrator_elsewhere_is_none_here(desk: Desk, nora: Actor) -> None:
+def test_administrator_at_another_utility_does_not_count(desk: Desk, nora: Actor) -> None:
     assert isinstance(desk.refused(LeaveFirm(), nora), LastAdministrator)
 
 
-def test_somebody_of_the_firm_elsewhere_is_invited_here_and_has_no_say_in_it(
+def test_member_at_another_utility_can_be_invited_but_cannot_administer(
     desk: Desk, nora: Actor, per: Actor
 ) -> None:
     row = invited(desk, nora)
@@ -80,7 +80,9 @@ def test_staff_of_another_utility_are_invited_like_anybody(desk: Desk) -> None:
     assert desk.ask(InviteStaff(email=PER, roles=["editor"]), siri).state == "open"
 
 
-def test_a_proof_counts_only_where_it_was_verified(desk: Desk, nora: Actor, per: Actor) -> None:
+def test_qualification_counts_only_where_it_was_verified(
+    desk: Desk, nora: Actor, per: Actor
+) -> None:
     proof = StateQualification(type="sentral_godkjenning", number="SG1", issued_on=clock.today())
     stated = desk.ask(proof, nora)
     desk.ask(VerifyQualification(qualification_id=stated.qualification_id), desk.registrar())
@@ -89,7 +91,7 @@ def test_a_proof_counts_only_where_it_was_verified(desk: Desk, nora: Actor, per:
     assert desk.actor(desk.log_in(PER, PERS_MOBILE)).qualifications == frozenset()
 
 
-def test_who_is_removed_here_keeps_calendar_and_invitations_elsewhere(
+def test_removal_leaves_calendar_and_invitations_at_another_utility(
     desk: Desk, nora: Actor, per: Actor
 ) -> None:
     made = desk.ask(MakeCalendarAddress(), per)
@@ -102,13 +104,13 @@ def test_who_is_removed_here_keeps_calendar_and_invitations_elsewhere(
     assert [each.state for each in desk.ask(ListInvitations(), again).items] == ["open"]
 
 
-def test_registering_at_one_more_utility_puts_nobody_out_at_the_first(
+def test_registering_at_a_second_utility_keeps_members_at_the_first(
     desk: Desk, nora: Actor
 ) -> None:
     desk.registered(utility=TRAINING, admin={"email": PER, "mobile": PERS_MOBILE})
     assert people_of(desk, nora.firm_id, BERGEN) == [NORA]
 
 
-def test_a_firm_that_registers_puts_nobody_out_of_another(desk: Desk, nora: Actor) -> None:
+def test_registering_a_firm_keeps_other_firms_members(desk: Desk, nora: Actor) -> None:
     desk.registered(orgnr=OTHER_ORGNR, admin={"email": PER, "mobile": PERS_MOBILE})
     assert people_of(desk, nora.firm_id, BERGEN) == [NORA]

@@ -1,4 +1,4 @@
-"""Utilities are configuration, told to whom it concerns."""
+"""Utility configuration and the events that publish it."""
 
 from __future__ import annotations
 
@@ -30,17 +30,17 @@ VESTVIK = UtilityView(
 
 
 def unversioned(view: UtilityView) -> UtilityView:
-    """As a file has it."""
+    """Return the view without its version, as in a configuration file."""
     assert view.version
     return view.model_copy(update={"version": ""})
 
 
 def read(desk: Desk) -> list[UtilityView]:
-    """As everybody does."""
+    """Return the public list of utilities, without versions."""
     return [unversioned(view) for view in desk.ask(ListUtilities()).items]
 
 
-def test_what_was_configured_is_what_everybody_reads(desk: Desk) -> None:
+def test_configured_utility_is_publicly_readable(desk: Desk) -> None:
     desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
     kept = read(desk)
     assert VESTVIK in kept
@@ -52,7 +52,7 @@ def test_what_was_configured_is_what_everybody_reads(desk: Desk) -> None:
     )
 
 
-def test_a_change_is_told_and_a_repetition_is_not(desk: Desk) -> None:
+def test_only_actual_changes_are_published(desk: Desk) -> None:
     desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
     before = len(desk.told("utility_configured"))
     desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
@@ -64,14 +64,14 @@ def test_a_change_is_told_and_a_repetition_is_not(desk: Desk) -> None:
 
 
 def heard(phone: str, **said: Any) -> None:
-    """Somebody has set a contact point of Vestvik's at notify."""
+    """Deliver notify's `ContactPointChanged` event for Vestvik to identity."""
     facts = {"purpose": "emergency", "name": "Vakta", "email": "", "hours": "", **said}
     event = ContactPointChanged.model_validate({"utility_id": "vestvik", "phone": phone, **facts})
     with begin(Actor.system("identity", "vestvik")) as work:
         on_contact_point_changed(event, work)
 
 
-def test_another_duty_number_is_the_utilitys_own_and_no_file_takes_it_back(desk: Desk) -> None:
+def test_changed_duty_number_is_not_overwritten_by_the_file(desk: Desk) -> None:
     desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
     heard("+4755500098")
     heard("+4755500098")

@@ -1,4 +1,4 @@
-"""Whom one turns to: shown by purpose, set by the editor, and the duty centre always there."""
+"""Contact points: listed by purpose and set by editors. The emergency contact always exists."""
 
 from __future__ import annotations
 
@@ -22,25 +22,25 @@ PUBLIC = ListContacts(utility=UTILITY)
 
 
 def configured(desk: Desk, purpose: str, name: str = "Fra fila", **said: Any) -> None:
-    """As a site's file says."""
+    """Configure a contact point, as the site's configuration file does."""
     facts = {"purpose": purpose, "name": name, "phone": "+4755567815", **said}
     point = NewContactPoint.model_validate(facts)
     desk.ask(ConfigureContact(utility=UTILITY, contact=point), Actor.system("seed"))
 
 
 def point(purpose: str = "project", **said: Any) -> SetContact:
-    """What an editor writes."""
+    """Build an editor's request to set a contact point."""
     facts = {"name": "Kari Kontakt", "phone": "55 50 00 21", **said}
     return SetContact.model_validate({"purpose": purpose, **facts})
 
 
 def shown(desk: Desk, purpose: str) -> ContactPoint | None:
-    """What anybody reads."""
+    """Return the public contact point for a purpose, if there is one."""
     found = desk.ask(PUBLIC).items
     return next((each for each in found if each.purpose == purpose), None)
 
 
-def test_they_are_shown_in_the_order_of_their_purposes_at_their_utility_alone(desk: Desk) -> None:
+def test_contact_points_are_ordered_by_purpose_and_scoped_to_the_utility(desk: Desk) -> None:
     for purpose in ("invoice", "project", "case_help", "portal_help"):
         configured(desk, purpose)
     configured(desk, "emergency")
@@ -49,7 +49,7 @@ def test_they_are_shown_in_the_order_of_their_purposes_at_their_utility_alone(de
     assert desk.ask(ListContacts(utility=OTHER_UTILITY)).items == []
 
 
-def test_an_editor_sets_one_and_everybody_reads_it_at_once(desk: Desk) -> None:
+def test_editors_change_is_public_immediately(desk: Desk) -> None:
     configured(desk, "project", "Prosjektet")
     answer = desk.ask(point(email="kari@vann.example", hours="08-15"), EDITOR)
     assert (answer.name, answer.phone) == ("Kari Kontakt", "+4755500021")
@@ -70,7 +70,7 @@ def test_an_editor_sets_one_and_everybody_reads_it_at_once(desk: Desk) -> None:
     assert desk.trail("contact_configured") == [("contact_configured", {"purpose": "project"})]
 
 
-def test_a_page_from_before_a_colleagues_change_brings_no_old_number_back(desk: Desk) -> None:
+def test_stale_update_is_rejected(desk: Desk) -> None:
     first = point(seen="nothing")
     opened = desk.ask(first, EDITOR).version
     assert desk.refused(first, EDITOR) == "Overtaken", "two set it for the first time"
@@ -82,7 +82,7 @@ def test_a_page_from_before_a_colleagues_change_brings_no_old_number_back(desk: 
     desk.ask(point(hours="08-15", seen=changed.version), EDITOR)
 
 
-def test_a_file_read_again_overrules_nothing_that_was_set_or_taken_away(desk: Desk) -> None:
+def test_reloading_the_file_does_not_undo_edits_or_removals(desk: Desk) -> None:
     configured(desk, "project")
     configured(desk, "invoice")
     configured(desk, "case_help", "Saker")
@@ -98,7 +98,7 @@ def test_a_file_read_again_overrules_nothing_that_was_set_or_taken_away(desk: De
     assert shown(desk, "invoice") is not None
 
 
-def test_one_that_is_not_there_cannot_be_taken_away(desk: Desk) -> None:
+def test_removing_a_missing_contact_point_is_rejected(desk: Desk) -> None:
     configured(desk, "invoice")
     assert desk.refused(RemoveContact(purpose="project"), EDITOR) == "ContactNotFound"
     neighbour = staff("editor", utility=OTHER_UTILITY)
@@ -108,14 +108,14 @@ def test_one_that_is_not_there_cannot_be_taken_away(desk: Desk) -> None:
     assert [told["removed"] for told in desk.emitted("contact_point_changed")] == [True]
 
 
-def test_nobody_is_sent_to_somebody_who_cannot_be_reached(desk: Desk) -> None:
+def test_contact_point_needs_a_phone_or_email(desk: Desk) -> None:
     assert desk.refused(point(phone=""), EDITOR) == "ContactUnreachable"
     assert shown(desk, "project") is None
     desk.ask(point(phone="", email="kari@vann.example"), EDITOR)
     assert shown(desk, "project") is not None
 
 
-def test_the_duty_centre_stands_there_though_nobody_has_set_it(desk: Desk) -> None:
+def test_emergency_contact_defaults_to_the_duty_number(desk: Desk) -> None:
     number = "+4712345699"
     desk.hear(
         UtilityConfigured(
@@ -135,7 +135,7 @@ def test_the_duty_centre_stands_there_though_nobody_has_set_it(desk: Desk) -> No
     assert changed.phone == "110", "what the duty centre has set goes before the utility's own"
 
 
-def test_its_number_can_be_changed_but_never_taken_away(desk: Desk) -> None:
+def test_emergency_number_can_be_changed_but_not_removed(desk: Desk) -> None:
     for actor in (DUTY, staff("administrator")):
         assert desk.refused(point("emergency", phone=""), actor) == "EmergencyNumberStays"
         assert desk.refused(point("emergency", phone="", email="v@vann.example"), actor) == (
@@ -150,12 +150,12 @@ def test_its_number_can_be_changed_but_never_taken_away(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("role", ["editor", "caseworker", "auditor", "firm_registrar"])
-def test_who_is_rung_in_an_emergency_is_the_duty_centres_word(desk: Desk, role: str) -> None:
+def test_other_roles_cannot_set_the_emergency_contact(desk: Desk, role: str) -> None:
     assert desk.refused(point("emergency"), staff(role)) == "RoleMissing"
 
 
 @pytest.mark.parametrize("role", ["duty_officer", "caseworker", "auditor"])
-def test_the_rest_is_the_editors(desk: Desk, role: str) -> None:
+def test_only_editors_manage_the_other_contact_points(desk: Desk, role: str) -> None:
     assert desk.refused(point(), staff(role)) == "RoleMissing"
     assert desk.refused(RemoveContact(purpose="project"), staff(role)) == "RoleMissing"
     firm = Actor(audience="contractor", utility=UTILITY, roles=frozenset({"editor"}))

@@ -1,4 +1,4 @@
-"""A provider that rejects our account pauses its queue; nothing is lost and nobody is blamed."""
+"""A provider that rejects our account pauses its queue, without lost or failed messages."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def addresses(count: int, name: str = "firma") -> list[str]:
 
 
 def wait(desk: Desk, seconds: float, step: float = 5) -> None:
-    """Let the lanes poll while the time passes."""
+    """Advance the clock in steps, running the delivery workers at each."""
     for _ in range(int(seconds / step)):
         desk.deliver()
         desk.later(seconds=step)
@@ -73,7 +73,7 @@ def run(sweep: Callable[[Work], int]) -> None:
 
 
 def alarm(account: str, setting: str) -> float | None:
-    """The value that Prometheus would scrape."""
+    """Return the alarm gauge's value as Prometheus would scrape it."""
     run(account_alarms.report_account_faults)
     labels = {"account": account, "setting": setting}
     return REGISTRY.get_sample_value("provider_account_fault", labels)

@@ -1,5 +1,8 @@
-"""What becomes of a message whose fate nobody knows: the real telephone client, and a provider that
-takes a message and drops it, or takes it and breaks off before it says so."""
+"""Deliveries with an unknown outcome.
+
+The real telephone client talks to a provider that accepts a message and then either drops it or
+closes the connection before responding.
+"""
 
 from __future__ import annotations
 
@@ -21,20 +24,20 @@ Texts = Callable[[], int]
 
 @pytest.fixture
 def provider(healed: Outside, monkeypatch: pytest.MonkeyPatch) -> Outside:
-    """Its callbacks reach nobody."""
+    """The sandbox provider behind the real client. Its callbacks are not delivered."""
     real = telephone(healed.url)
     monkeypatch.setattr(lanes, "telephone", lambda: real)
     return healed
 
 
 def new_texts(provider: Outside, phone: str) -> Texts:
-    """How many have reached the phone since now."""
+    """Return a function that counts the SMS the phone receives from now on."""
     before = len(provider.received(phone, "sms"))
     return lambda: len(provider.received(phone, "sms")) - before
 
 
 def wait(desk: Desk, *, minutes: int) -> None:
-    """All lanes work on."""
+    """Advance the clock minute by minute, running all delivery workers."""
     for _ in range(minutes):
         desk.later(minutes=1)
         desk.deliver()
@@ -58,7 +61,7 @@ def test_an_emergency_is_sent_again_after_15_seconds(
 
 
 @pytest.mark.parametrize(("mode", "arrived"), [(DROPPED, 0), (ANSWER_LOST, 1)])
-def test_an_ordinary_text_is_asked_for_and_not_sent_again(
+def test_ordinary_sms_is_looked_up_and_not_resent(
     desk: Desk, provider: Outside, mode: str, arrived: int
 ) -> None:
     provider.fail("sms", mode, count=1)
@@ -71,7 +74,7 @@ def test_an_ordinary_text_is_asked_for_and_not_sent_again(
 
 
 @pytest.mark.parametrize(("mode", "arrived"), [(DROPPED, 0), (ANSWER_LOST, 1)])
-def test_a_code_is_never_sent_again_by_itself(
+def test_code_is_never_resent_automatically(
     desk: Desk, provider: Outside, mode: str, arrived: int
 ) -> None:
     provider.fail("sms", mode, count=1)

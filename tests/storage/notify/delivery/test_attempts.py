@@ -1,4 +1,4 @@
-"""How often an event is tried, by whom, and when it is set aside."""
+"""Inbox event retries: leases, backoff and parking."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SYSTEM = Actor.system("notify")
 
 @pytest.fixture
 def event(database: str) -> str:
-    """One event that has just arrived."""
+    """The id of an event that has just arrived in the inbox."""
     with begin(SYSTEM) as work:
         envelope = Envelope(
             id="e1", type="case_received.v1", source="cases", utility="", aggregate="c1",
@@ -27,14 +27,14 @@ def event(database: str) -> str:
 
 
 def claimed(seconds: float, *, crashed: bool) -> int | None:
-    """Which attempt somebody gets to make that long from now; None when it is not due to him."""
+    """Claim the event `seconds` from now; return the attempt number, or None if it is not due."""
     with begin(SYSTEM) as work:
         at = work.now + timedelta(seconds=seconds)
         found = inbox.claim_next(work.session, at, crashed=crashed)
         return found[1] if found else None
 
 
-def test_nobody_spends_an_attempt_on_what_another_has_just_begun(
+def test_leased_event_is_not_claimed_by_another_worker(
     event: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     impatient = settings().model_copy(update={"inbox_first_delay": 0.01})
@@ -44,7 +44,7 @@ def test_nobody_spends_an_attempt_on_what_another_has_just_begun(
     assert claimed(inbox.LEASE_SECONDS + 0.5, crashed=True) == 2
 
 
-def test_after_a_failure_it_is_tried_again_after_a_growing_pause(event: str) -> None:
+def test_failed_event_is_retried_with_backoff(event: str) -> None:
     first = settings().inbox_first_delay
     assert claimed(0, crashed=False) == 1
     with begin(SYSTEM) as work:
@@ -57,7 +57,7 @@ def test_after_a_failure_it_is_tried_again_after_a_growing_pause(event: str) -> 
     assert claimed(first * 5, crashed=False) == 3
 
 
-def test_an_event_that_ended_its_process_each_time_is_not_tried_again_but_parked(
+def test_event_that_always_crashes_the_process_is_parked(
     event: str,
 ) -> None:
     often, later = settings().inbox_attempts, 3600.0

@@ -1,4 +1,4 @@
-"""Callbacks: in any order, repeated, early, forged or instead of the provider's answer."""
+"""Status callbacks: reordered, repeated, early, forged, or replacing a lost response."""
 
 from __future__ import annotations
 
@@ -22,19 +22,19 @@ WORDS = ["queued", "sent", "delivered"]
 
 
 def says(desk: Desk, provider_id: str, status: str, **own: str) -> None:
-    """The provider calls back."""
+    """Record a status callback from the provider."""
     desk.ask(RecordDeliveryStatus(provider_id=provider_id, status=status, **own))
 
 
 def sent(desk: Desk, name: str = "SM1") -> None:
-    """A text the provider calls by that name."""
+    """Send an SMS to which the provider assigns the id `name`."""
     desk.telephone.planned = [Accepted(name)]
     desk.hear(code_issued())
     desk.deliver()
 
 
 def early(desk: Desk) -> int:
-    """Callbacks that wait for their message."""
+    """Return the number of stored callbacks that match no message yet."""
     with begin(SYSTEM) as work:
         return work.session.scalar(select(func.count()).select_from(EarlyCallback)) or 0
 
@@ -55,7 +55,7 @@ def test_a_failure_names_the_providers_code(desk: Desk) -> None:
     assert (failed.state, failed.problem) == ("failed", "provider 30003")
 
 
-def test_a_callback_may_overtake_the_answer(desk: Desk) -> None:
+def test_callback_may_arrive_before_the_response(desk: Desk) -> None:
     desk.hear(code_issued())
     [task] = claim("code")
     says(desk, "SM1", "delivered")
@@ -66,7 +66,7 @@ def test_a_callback_may_overtake_the_answer(desk: Desk) -> None:
     assert early(desk) == 0
 
 
-def test_a_callback_may_come_instead_of_the_answer(desk: Desk) -> None:
+def test_callback_can_replace_a_lost_response(desk: Desk) -> None:
     desk.telephone.planned = [Unknown("answer lost")]
     desk.hear(code_issued())
     desk.deliver()
@@ -80,7 +80,7 @@ def test_a_callback_may_come_instead_of_the_answer(desk: Desk) -> None:
     assert len(desk.telephone.texts) == 1
 
 
-def test_another_name_is_not_given_to_a_message_that_has_one(desk: Desk) -> None:
+def test_callback_does_not_overwrite_an_existing_provider_id(desk: Desk) -> None:
     sent(desk)
     named = desk.delivery().id
     desk.telephone.planned = [Unknown("answer lost")]
@@ -94,14 +94,14 @@ def test_another_name_is_not_given_to_a_message_that_has_one(desk: Desk) -> None
 
 
 @pytest.mark.parametrize("status", ["exploded", "", "DELIVERED"])
-def test_an_unknown_word_changes_nothing(desk: Desk, status: str) -> None:
+def test_unknown_status_changes_nothing(desk: Desk, status: str) -> None:
     sent(desk)
     before = desk.everything_kept()
     says(desk, "SM1", status)
     assert desk.everything_kept() == before
 
 
-def test_a_callback_about_nothing_of_ours_is_forgotten_after_a_day(desk: Desk) -> None:
+def test_unmatched_callback_is_purged_after_a_day(desk: Desk) -> None:
     says(desk, "SMnobody", "delivered", delivery_id="nothing")
     assert early(desk) == 1
     desk.later(hours=23)
@@ -121,7 +121,7 @@ def test_a_replayed_callback_of_one_message_leaves_others_alone(desk: Desk) -> N
     assert [row.state for row in desk.deliveries()] == ["delivered", "sent"]
 
 
-def test_an_expired_code_is_not_revived_by_its_first_words(desk: Desk) -> None:
+def test_early_status_does_not_revive_an_expired_code(desk: Desk) -> None:
     desk.hear(
         CodeIssued(
             person_id="nora",

@@ -1,4 +1,4 @@
-"""One-time codes and links: sent once, never kept, never repeated by guess."""
+"""One-time codes and links: sent once, never stored in plain text, never resent when in doubt."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.waiting import Worker
 TOKEN = "xxTOKENxxTOKENxx"
 
 
-def test_a_code_reaches_the_phone_and_stays_nowhere(desk: Desk) -> None:
+def test_code_is_sent_and_not_stored(desk: Desk) -> None:
     desk.hear(code_issued())
     assert CODE not in desk.everything_kept()
     desk.deliver()
@@ -31,7 +31,7 @@ def test_a_code_reaches_the_phone_and_stays_nowhere(desk: Desk) -> None:
     assert CODE not in desk.everything_kept()
 
 
-def test_a_link_reaches_the_mailbox_and_stays_nowhere(desk: Desk) -> None:
+def test_link_is_sent_and_not_stored(desk: Desk) -> None:
     desk.hear(
         LinkIssued(
             person_id="nora",
@@ -70,7 +70,7 @@ def test_an_operators_link_leads_to_the_operators_portal(desk: Desk) -> None:
     assert "operator." in desk.delivery().values["link"]
 
 
-def test_a_code_that_is_worthless_is_not_sent_and_erased(desk: Desk) -> None:
+def test_expired_code_is_erased_and_not_sent(desk: Desk) -> None:
     desk.hear(code_issued())
     desk.later(minutes=6)
     desk.deliver()
@@ -79,7 +79,7 @@ def test_a_code_that_is_worthless_is_not_sent_and_erased(desk: Desk) -> None:
     assert (late.state, late.sealed) == ("expired", None)
 
 
-def test_the_time_is_looked_at_again_just_before_sending(desk: Desk) -> None:
+def test_expiry_is_rechecked_just_before_sending(desk: Desk) -> None:
     desk.hear(code_issued())
     [task] = claim("code")
     desk.later(minutes=6)
@@ -90,7 +90,7 @@ def test_the_time_is_looked_at_again_just_before_sending(desk: Desk) -> None:
     assert (desk.delivery().state, desk.delivery().sealed) == ("expired", None)
 
 
-def test_a_code_whose_answer_was_lost_is_never_sent_again(desk: Desk) -> None:
+def test_code_is_not_resent_after_a_lost_response(desk: Desk) -> None:
     desk.telephone.planned = [Unknown("answer lost")]
     desk.hear(code_issued())
     desk.deliver()
@@ -113,7 +113,7 @@ def test_a_code_whose_process_died_is_never_sent_again(desk: Desk) -> None:
     assert desk.attempts() == [None]
 
 
-def test_a_code_the_provider_surely_did_not_take_is_tried_again(desk: Desk) -> None:
+def test_code_is_retried_when_the_provider_did_not_accept_it(desk: Desk) -> None:
     desk.telephone.planned = [NotTaken("twilio 20429"), NotTaken("not reached")]
     desk.hear(code_issued())
     for _ in range(3):
@@ -124,20 +124,20 @@ def test_a_code_the_provider_surely_did_not_take_is_tried_again(desk: Desk) -> N
     assert desk.attempts() == ["nottaken", "nottaken", "accepted"]
 
 
-def test_the_lane_is_woken_for_the_next_try_of_a_code(desk: Desk) -> None:
+def test_worker_is_woken_for_a_codes_retry(desk: Desk) -> None:
     lane = Worker()
     desk.telephone.planned = [NotTaken("not reached")]
     desk.hear(code_issued())
     on_wake("deliver_codes", lane)
     desk.deliver()
     assert len(desk.telephone.texts) == 1
-    while len(desk.telephone.texts) < 2:  # what other tests left to be tried may wake it too
+    while len(desk.telephone.texts) < 2:  # retries from other tests may also wake it
         assert lane.woken.wait(10)
         lane.woken.clear()
         desk.deliver()
 
 
-def test_a_number_the_provider_refuses_is_given_up(desk: Desk) -> None:
+def test_rejected_number_is_not_retried(desk: Desk) -> None:
     desk.telephone.planned = [Refused("twilio 21211")]
     desk.hear(code_issued())
     desk.deliver()
@@ -149,7 +149,7 @@ def test_a_number_the_provider_refuses_is_given_up(desk: Desk) -> None:
     assert len(desk.telephone.texts) == 1
 
 
-def test_a_secret_sealed_to_another_key_is_parked_as_failed(desk: Desk) -> None:
+def test_secret_encrypted_for_another_key_fails_the_delivery(desk: Desk) -> None:
     desk.hear(code_issued().model_copy(update={"sealed_code": "bm90IHNlYWxlZA=="}))
     desk.hear(code_issued("111222"))
     desk.deliver()
@@ -168,7 +168,7 @@ def test_the_same_event_makes_one_message(desk: Desk, times: int) -> None:
     assert len(desk.telephone.texts) == 1
 
 
-def test_a_late_answer_of_a_lost_worker_is_still_written_down(desk: Desk) -> None:
+def test_late_result_of_a_timed_out_worker_is_recorded(desk: Desk) -> None:
     desk.hear(code_issued())
     [task] = claim("code")
     desk.later(minutes=1)

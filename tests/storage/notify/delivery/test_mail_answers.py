@@ -1,4 +1,4 @@
-"""An answer to a mail goes to its case, when it comes to the address that only that mail had."""
+"""E-mail replies are added to their case when sent to the mail's unique reply address."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.storage.notify.desk import NORAS_EMAIL, Desk
 
 @pytest.fixture
 def address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> str:
-    """Where Nora answers the mail she has had about her case."""
+    """The reply address of the mail that Nora received about her case."""
     return mail_with_reply_address(known, monkeypatch).reply_to
 
 
@@ -53,7 +53,7 @@ def answer(
 
 
 def settled(known: Desk, *, taken: bool) -> list[str]:
-    """Cases has said what became of the last answer; the subjects of the mails that follow."""
+    """Settle the last reply as cases would; return the subjects of the resulting mails."""
     told = known.emitted("mail_answered")[-1]
     facts = {name: told[name] for name in ("case_id", "answer_id", "delivery_id")}
     known.hear(MailAnswerSettled(taken=taken, **facts))
@@ -63,9 +63,9 @@ def settled(known: Desk, *, taken: bool) -> list[str]:
     return subjects
 
 
-def test_an_answer_is_handed_to_the_case_with_its_files(known: Desk, address: str) -> None:
+def test_reply_is_passed_to_the_case_with_its_attachments(known: Desk, address: str) -> None:
     mail = answer(address.upper())
-    for _ in range(2):  # read twice, it is the same
+    for _ in range(2):  # handling is idempotent
         mailbox.handle(mail)
     first, again = known.emitted("mail_answered")
     assert first == again
@@ -77,7 +77,7 @@ def test_an_answer_is_handed_to_the_case_with_its_files(known: Desk, address: st
     assert settled(known, taken=False) == ["Svaret ditt ble ikke lest"]
 
 
-def test_a_machine_that_answers_everything_is_answered_once(known: Desk, address: str) -> None:
+def test_auto_responder_is_answered_only_once(known: Desk, address: str) -> None:
     mailbox.handle(answer(address))
     known.hear(
         MailAnswerSettled(taken=True, case_id=CASE, answer_id="a", delivery_id=delivery(address))
@@ -93,7 +93,7 @@ def test_a_machine_that_answers_everything_is_answered_once(known: Desk, address
     assert known.post.mails == []
 
 
-def test_what_proves_nothing_reaches_no_case(known: Desk, address: str) -> None:
+def test_wrong_sender_or_reply_address_reaches_no_case(known: Desk, address: str) -> None:
     name, _, domain = address.partition("@")
     mailbox.handle(answer(address, sender="x@y.example"))
     other = "ba" if name[-2] == "a" else "aa"
@@ -114,7 +114,7 @@ def test_the_stored_original_does_not_reveal_the_reply_address(known: Desk, addr
     assert stored == mail.replace(secret, b"x" * len(secret)) != mail
 
 
-def test_the_original_is_the_last_file_and_travels_in_parts(known: Desk, address: str) -> None:
+def test_original_is_the_last_file_and_is_published_in_parts(known: Desk, address: str) -> None:
     mail = answer(address, more=[bytes(PART_SIZE * 3 // 4)])
     mailbox.handle(mail)
     masked = reply_addresses.without_reply_address(mail, delivery(address))
@@ -126,7 +126,7 @@ def test_the_original_is_the_last_file_and_travels_in_parts(known: Desk, address
     assert b"".join(b64decode(each["content"]) for each in parts) == masked
 
 
-def test_an_answer_inside_the_quote_of_our_real_mail_is_all_that_remains(
+def test_inline_reply_is_extracted_from_our_quoted_mail(
     known: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sent = mail_with_reply_address(known, monkeypatch)
@@ -145,7 +145,7 @@ def test_a_reply_with_only_a_file_is_a_message(known: Desk, address: str) -> Non
     ]
 
 
-def test_what_exceeds_a_message_is_named_to_the_sender(known: Desk, address: str) -> None:
+def test_sender_is_notified_of_content_over_the_message_limits(known: Desk, address: str) -> None:
     mailbox.handle(answer(address, text="x" * 4001, more=[b"", *[b"%PDF"] * 19]))
     [told] = known.emitted("mail_answered")
     SendMessage(case_id=CASE, text=told["text"], document_ids=told["document_ids"])

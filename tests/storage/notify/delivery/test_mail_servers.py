@@ -37,7 +37,7 @@ def forget_mail_settings() -> None:
 
 @pytest.fixture
 def configure(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[Configure]:
-    """Give notify these settings, as a restart would."""
+    """A function that applies new settings to notify, as a restart would."""
     with ExitStack() as stack:
         stack.callback(forget_mail_settings)
 
@@ -111,7 +111,7 @@ def test_an_unknown_recipient_is_marked_and_pauses_nothing(
         ({"SMTP_TLS": "implicit"}, "SMTP_TLS", "no encryption"),
     ],
 )
-def test_a_mail_waits_for_a_wrong_setting_and_leaves_after_the_fix(
+def test_mail_is_held_by_a_wrong_setting_and_sent_after_the_fix(
     desk: Desk,
     mail_server: MailServers,
     configure: Configure,

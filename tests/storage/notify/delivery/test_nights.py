@@ -1,4 +1,4 @@
-"""Reminders follow deadlines, and deadlines end at midnight: no phone on a bedside table rings."""
+"""SMS quiet hours. Deadlines end at midnight, so reminders would otherwise arrive at night."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ NIGHTS = TextHours(texts_from_hour=7, texts_until_hour=21)
 
 @pytest.fixture
 def midnight(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
-    """Half a minute past the next midnight, where nothing is sent by text before seven."""
+    """The driver at 00:00:30 next night, with SMS held until 07:00."""
     monkeypatch.setattr(locked_delivery, "text_hours", lambda: NIGHTS)
     known.telephone.texts.clear()
     wait_until(known, time(0, 0, 30))
@@ -29,7 +29,7 @@ def midnight(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
 
 
 def wait_until(desk: Desk, wall: time) -> None:
-    """The next time Oslo's clocks show that."""
+    """Advance the clock to the next occurrence of this Oslo local time."""
     now = clock.now()
     today = now.astimezone(clock.OSLO).date()
     times = (at_local_time(today + timedelta(days=days), wall) for days in (0, 1))
@@ -37,7 +37,7 @@ def wait_until(desk: Desk, wall: time) -> None:
 
 
 def reminded() -> LetterReminded:
-    """Nora still owes an answer."""
+    """Build a reminder that Nora has not yet answered a request for information."""
     return happened(
         LetterReminded,
         status="information_requested",
@@ -49,7 +49,7 @@ def reminded() -> LetterReminded:
     )
 
 
-def test_a_reminder_at_midnight_comes_by_mail_at_once_and_by_text_in_the_morning(
+def test_midnight_reminder_is_mailed_at_once_and_texted_in_the_morning(
     midnight: Desk,
 ) -> None:
     midnight.hear(reminded())
@@ -79,7 +79,7 @@ def test_a_text_that_failed_in_the_evening_is_tried_again_in_the_morning(midnigh
     assert len(midnight.telephone.texts) == 2
 
 
-def test_who_may_be_losing_an_account_is_told_at_night(midnight: Desk) -> None:
+def test_security_alerts_ignore_quiet_hours(midnight: Desk) -> None:
     midnight.hear(
         PasswordChanged(
             person_id="nora", how="reset", email=NORAS_EMAIL, mobile=NORAS_MOBILE, language="nb"

@@ -1,4 +1,4 @@
-"""Ordinary messages: looked up when in doubt, tried for a day, poison never holds up others."""
+"""Ordinary deliveries: status look-ups, a day of retries, and isolation of poison messages."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY
 
 
 def tell_nora(desk: Desk, *, email: str = "") -> None:
-    """A text to the old number, as her mobile was changed."""
+    """Trigger the mobile change notification to Nora's old number."""
     desk.hear(MobileEnrolled(person_id="nora", email=email, old_mobile=NORAS_MOBILE, language="nb"))
 
 
-def test_a_text_whose_answer_was_lost_is_found_at_the_provider(desk: Desk) -> None:
+def test_sms_is_looked_up_after_a_lost_response(desk: Desk) -> None:
     desk.telephone.planned = [Unknown("answer lost")]
     tell_nora(desk)
     desk.deliver()
@@ -51,7 +51,7 @@ def test_a_text_the_provider_never_saw_is_sent_again(desk: Desk) -> None:
     assert desk.attempts() == ["unknown", "accepted"]
 
 
-def test_an_equal_text_sent_before_is_not_taken_for_the_lost_one(desk: Desk) -> None:
+def test_earlier_identical_sms_is_not_mistaken_for_the_lost_one(desk: Desk) -> None:
     desk.telephone.planned = [Accepted("SM1"), Unknown("answer lost")]
     tell_nora(desk)
     desk.deliver()
@@ -94,7 +94,7 @@ def test_a_message_the_provider_has_lost_track_of_is_not_sent_again(desk: Desk) 
     assert desk.telephone.looked_up == 1
 
 
-def test_a_text_that_the_provider_still_holds_is_not_asked_for_again(desk: Desk) -> None:
+def test_sms_still_held_by_the_provider_is_not_looked_up_again(desk: Desk) -> None:
     desk.telephone.planned = [Accepted("SM1")]
     desk.telephone.kept = [("SM1", NORAS_MOBILE, "", "a word we do not know")]
     tell_nora(desk)
@@ -104,7 +104,7 @@ def test_a_text_that_the_provider_still_holds_is_not_asked_for_again(desk: Desk)
     assert (desk.telephone.looked_up, desk.delivery().state) == (1, "sent")
 
 
-def test_the_ladder_is_climbed_and_ends(desk: Desk) -> None:
+def test_retries_follow_the_backoff_schedule_and_stop(desk: Desk) -> None:
     refusals: list[Outcome] = [NotTaken("twilio 20429") for _ in range(20)]
     desk.telephone.planned = refusals
     tell_nora(desk)
@@ -120,7 +120,7 @@ def test_the_ladder_is_climbed_and_ends(desk: Desk) -> None:
     assert desk.delivery().state == "failed"
 
 
-def test_an_email_whose_answer_was_lost_is_sent_again_under_its_name(desk: Desk) -> None:
+def test_email_is_resent_with_the_same_id_after_a_lost_response(desk: Desk) -> None:
     desk.post.planned = [Unknown("answer lost")]
     tell_nora(desk, email=NORAS_EMAIL)
     desk.deliver()
@@ -130,7 +130,7 @@ def test_an_email_whose_answer_was_lost_is_sent_again_under_its_name(desk: Desk)
     assert [row.state for row in desk.deliveries()] == ["sent", "sent"]
 
 
-def test_poison_fails_alone(desk: Desk) -> None:
+def test_poison_message_fails_alone(desk: Desk) -> None:
     for _ in range(3):
         tell_nora(desk)
     ids = [row.id for row in desk.deliveries()]
@@ -164,7 +164,7 @@ def test_a_message_that_breaks_the_sender_is_tried_a_bounded_number_of_times(
     assert desk.delivery().state == "failed"
 
 
-def test_a_refusal_for_good_is_not_repeated(desk: Desk) -> None:
+def test_permanent_rejection_is_not_retried(desk: Desk) -> None:
     desk.telephone.planned = [Refused("twilio 21610")]
     tell_nora(desk)
     desk.deliver()
@@ -193,13 +193,13 @@ def test_a_late_result_of_the_first_try_leaves_the_second_alone(desk: Desk, late
     assert desk.delivery().state == "sent"
 
 
-def test_two_workers_never_take_the_same(desk: Desk) -> None:
+def test_two_workers_never_claim_the_same_delivery(desk: Desk) -> None:
     tell_nora(desk)
     assert claim("ordinary")
     assert claim("ordinary") == []
 
 
-def test_what_another_has_dealt_with_since_it_was_found_is_left_alone(
+def test_delivery_handled_by_another_worker_meanwhile_is_skipped(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tell_nora(desk)

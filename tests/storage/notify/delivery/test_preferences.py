@@ -1,4 +1,4 @@
-"""What can wait is told as its reader wishes; what must be told always comes."""
+"""Notification preferences apply to optional messages; mandatory ones are always sent."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ AS_NORA = Actor(audience="contractor", user_id=NORA, name="Nora", firm_id="muffe
 
 
 def told(desk: Desk) -> tuple[list[str], int]:
-    """Subjects of Nora's mails, and how many texts she got, since the last look."""
+    """Return the subjects of Nora's mails and the SMS count since the last call."""
     desk.deliver()
     subjects = [mail.subject for to, mail in desk.post.mails if to == NORAS_EMAIL]
     texts = len(desk.telephone.texts)
@@ -32,7 +32,7 @@ def told(desk: Desk) -> tuple[list[str], int]:
     return subjects, texts
 
 
-def test_a_text_for_what_can_wait_is_left_out(known: Desk) -> None:
+def test_optional_sms_can_be_turned_off(known: Desk) -> None:
     waiting = happened(MessagesWaiting, to="firm", count=1)
     known.telephone.texts.clear()
     known.hear(waiting)
@@ -44,7 +44,7 @@ def test_a_text_for_what_can_wait_is_left_out(known: Desk) -> None:
     assert known.trail("preferences") == [("preferences_set", {})]
 
 
-def test_of_a_muted_case_only_what_must_be_told_comes(known: Desk) -> None:
+def test_muted_case_sends_only_mandatory_messages(known: Desk) -> None:
     accepted = happened(SupplementAccepted, letter=1)
     known.hear(accepted)
     assert len(told(known)[0]) == 1
@@ -62,14 +62,14 @@ def test_of_a_muted_case_only_what_must_be_told_comes(known: Desk) -> None:
     assert len(told(known)[0]) == 1
 
 
-def test_what_is_gathered_comes_in_one_mail_on_the_next_working_day(known: Desk) -> None:
+def test_digest_is_sent_on_the_next_working_day(known: Desk) -> None:
     known.ask(SetPreferences(gathered=True), AS_NORA)
     for letter in (1, 2):
         known.hear(happened(SupplementAccepted, letter=letter))
     assert told(known)[0] == []
     with begin(SYSTEM) as work:
         assert delivery_sweeps.send_digests(work) == 0
-    for _ in range(10):  # over Christmas and Easter as well
+    for _ in range(10):  # enough to pass Christmas or Easter
         wait_until(known, time(7, 0, 1))
         with begin(SYSTEM) as work:
             if delivery_sweeps.send_digests(work):
@@ -80,7 +80,7 @@ def test_what_is_gathered_comes_in_one_mail_on_the_next_working_day(known: Desk)
     assert mail.text.count(f"/saker/{CASE}") == 2
 
 
-def test_muting_the_case_of_others_does_not_tell_its_number(known: Desk) -> None:
+def test_muting_another_firms_case_does_not_reveal_its_number(known: Desk) -> None:
     known.hear(happened(SupplementAccepted, letter=1))
     for actor, number in (
         (staff("caseworker"), NUMBER),

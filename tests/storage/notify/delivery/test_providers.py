@@ -1,4 +1,4 @@
-"""The edges: what each answer of the outside world is understood as."""
+"""Provider adapters: how each response from Twilio, Vonage and SMTP is classified."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ MAIL = Mail("Vedtak i sak 1: godkjent – æøå", "Linje æ\n.\nslutt\n", "<p>L
 
 
 def telephone(url: str, *, token: str = TOKEN, timeout: float = 5.0) -> Telephone:
-    """Twilio at that address."""
+    """Return a Twilio client for this base URL."""
     settings = TwilioSettings(
         twilio_base_url=url,
         twilio_account_sid=ACCOUNT,
@@ -47,7 +47,7 @@ def telephone(url: str, *, token: str = TOKEN, timeout: float = 5.0) -> Telephon
 
 
 def second(outside: Outside, **own: str) -> Telephone:
-    """Vonage, as its account there says."""
+    """Return a Vonage client for the sandbox's account."""
     account = {**json.loads(outside.environment()["VONAGE"]), **own}
     return Telephone([Vonage(VonageAccount.model_validate(account), HOME, timeout=0.5)])
 
@@ -63,7 +63,7 @@ def _connections_end_with_the_test() -> Iterator[None]:
 
 
 def mail_client(port: int, *, production: bool = False) -> MailClient:
-    """The mail server at that port."""
+    """Return a client for the mail server on this port."""
     made = MailClient(
         MailSettings(
             environment="production" if production else "sandbox",
@@ -78,18 +78,18 @@ def mail_client(port: int, *, production: bool = False) -> MailClient:
 
 @pytest.fixture
 def number() -> str:
-    """A phone nobody else uses."""
+    """A mobile number that no other test uses."""
     return seeded.mobile()
 
 
-def test_a_text_arrives_and_has_a_name(healed: Outside, number: str) -> None:
+def test_sms_arrives_and_has_a_provider_id(healed: Outside, number: str) -> None:
     answer = telephone(healed.url).text(number, "Hei på deg", "d1")
     assert isinstance(answer, Accepted)
     (received,) = healed.received(number)
     assert (received["id"], received["body"]) == (answer.provider_id, "Hei på deg")
 
 
-def test_a_call_rings(healed: Outside, number: str) -> None:
+def test_call_is_placed(healed: Outside, number: str) -> None:
     answer = telephone(healed.url).ring(number, "A-7K3M9Q", "d1")
     assert isinstance(answer, Accepted)
     (received,) = healed.received(number)
@@ -97,7 +97,7 @@ def test_a_call_rings(healed: Outside, number: str) -> None:
 
 
 @pytest.mark.parametrize("provider", ["twilio", "vonage"])
-def test_a_phone_falls_silent(healed: Outside, number: str, provider: str) -> None:
+def test_ringing_call_can_be_cancelled(healed: Outside, number: str, provider: str) -> None:
     first, other = telephone(healed.url), second(healed)
     rings, not_its_own = (first, other) if provider == "twilio" else (other, first)
     healed.fail("call" if provider == "twilio" else "vonage", "no-answer")
@@ -110,7 +110,7 @@ def test_a_phone_falls_silent(healed: Outside, number: str, provider: str) -> No
 
 
 def status(outside: Outside, number: str) -> str:
-    """Of the latest call to it."""
+    """Return the status of the latest call to the number."""
     return str(outside.received(number, "call")[0]["status"])
 
 
@@ -118,7 +118,7 @@ def status(outside: Outside, number: str) -> str:
     ("mode", "outcome"),
     [("429", NotTaken), ("500", Unknown), ("answer-lost", Unknown), ("accept-then-drop", Accepted)],
 )
-def test_what_a_failing_provider_leaves_us_with(
+def test_twilio_failures_are_classified(
     healed: Outside, number: str, mode: str, outcome: type
 ) -> None:
     healed.fail("sms", mode)
@@ -134,16 +134,16 @@ def test_a_provider_that_hangs_is_given_up_with_an_unknown_outcome(
     assert isinstance(telephone(healed.url, timeout=0.3).text(number, "Hei"), Unknown)
 
 
-def test_a_provider_that_is_not_there_took_nothing(number: str) -> None:
+def test_unreachable_provider_counts_as_not_accepted(number: str) -> None:
     nowhere = f"http://127.0.0.1:{free_port()}"
     assert telephone(nowhere).text(number, "Hei") == NotTaken("not reached")
 
 
-def test_a_number_that_is_none_is_refused_for_good(healed: Outside) -> None:
+def test_invalid_number_is_rejected_permanently(healed: Outside) -> None:
     assert telephone(healed.url).text("12", "Hei") == Refused("twilio 21211")
 
 
-def test_a_text_whose_answer_was_lost_is_found_by_its_words(healed: Outside, number: str) -> None:
+def test_sms_is_found_by_its_body_after_a_lost_response(healed: Outside, number: str) -> None:
     provider = telephone(healed.url)
     before = provider.text(number, "Samme ord")
     assert isinstance(before, Accepted)
@@ -172,14 +172,14 @@ def test_the_second_provider_carries_a_text_and_a_call(healed: Outside, number: 
     ("mode", "outcome"),
     [("429", NotTaken), ("500", Unknown), ("hang", Unknown), ("answer-lost", Unknown)],
 )
-def test_what_a_failing_second_provider_leaves_us_with(
+def test_vonage_failures_are_classified(
     healed: Outside, number: str, mode: str, outcome: type
 ) -> None:
     healed.fail("vonage", mode)
     assert isinstance(second(healed).text(number, "Hei"), outcome)
 
 
-def test_the_second_provider_says_no_as_the_first_does(healed: Outside, number: str) -> None:
+def test_vonage_rejections_match_twilios(healed: Outside, number: str) -> None:
     assert second(healed).text("12", "Hei") == Refused("vonage 422")
     nowhere = f"http://127.0.0.1:{free_port()}"
     assert second(healed, url=nowhere).text(number, "Hei") == NotTaken("not reached")
@@ -202,7 +202,7 @@ def test_an_email_arrives_as_it_was_written(
 
 @pytest.fixture
 def connections(monkeypatch: pytest.MonkeyPatch) -> list[SMTP]:
-    """Every connection to a mail server, in the order they were opened."""
+    """Every SMTP connection, in the order opened."""
     opened: list[SMTP] = []
 
     def connect(*where: Any, **how: Any) -> SMTP:
@@ -226,7 +226,7 @@ def test_mails_that_follow_each_other_share_a_connection(
     assert len(connections) == 2
 
 
-def test_a_connection_the_server_has_ended_costs_no_mail(
+def test_closed_connection_loses_no_mail(
     healed: Outside, number: str, connections: list[SMTP]
 ) -> None:
     office, to = mail_client(healed.smtp_port), f"{number[1:]}@muffe.example"
@@ -236,7 +236,7 @@ def test_a_connection_the_server_has_ended_costs_no_mail(
     assert len(healed.received(to)) == 2
 
 
-def test_what_a_server_holds_against_a_mail_does_not_meet_the_next(
+def test_rejected_mail_does_not_affect_the_next(
     healed: Outside, number: str, connections: list[SMTP]
 ) -> None:
     office, to = mail_client(healed.smtp_port), f"{number[1:]}@muffe.example"
@@ -256,16 +256,14 @@ def test_what_a_server_holds_against_a_mail_does_not_meet_the_next(
         ("failed", AccountFault),
     ],
 )
-def test_what_a_failing_mail_server_leaves_us_with(
-    healed: Outside, mode: str, outcome: type
-) -> None:
+def test_smtp_failures_are_classified(healed: Outside, mode: str, outcome: type) -> None:
     healed.fail("smtp", mode)
     office = mail_client(healed.smtp_port)
     answer = office.send("en@muffe.example", MAIL, delivery_id="d1", sender="Vann")
     assert isinstance(answer, outcome)
 
 
-def test_a_mail_server_that_falls_silent_after_the_data_leaves_an_unknown_outcome(
+def test_smtp_timeout_after_data_is_an_unknown_outcome(
     healed: Outside, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.notify.delivery.providers.smtp_session.TIMEOUT_SECONDS", 0.5)
@@ -275,7 +273,7 @@ def test_a_mail_server_that_falls_silent_after_the_data_leaves_an_unknown_outcom
     assert isinstance(answer, Unknown)
 
 
-def test_a_mail_server_that_is_not_there_took_nothing() -> None:
+def test_unreachable_mail_server_counts_as_not_accepted() -> None:
     answer = mail_client(free_port()).send("en@muffe.example", MAIL, delivery_id="d", sender="V")
     assert answer == NotTaken("not reached")
 
@@ -289,21 +287,19 @@ def test_in_production_nothing_is_sent_without_encryption(healed: Outside, numbe
 
 
 @pytest.mark.parametrize("to", ["en\r\nRCPT TO:<to@muffe.example>", "æøå@muffe.example"])
-def test_an_address_that_cannot_be_written_is_refused(healed: Outside, to: str) -> None:
+def test_unencodable_address_is_rejected(healed: Outside, to: str) -> None:
     answer = mail_client(healed.smtp_port).send(to, MAIL, delivery_id="d1", sender="Vann")
     assert isinstance(answer, Refused)
 
 
-def test_a_norwegian_domain_is_written_as_mail_servers_know_it(
-    healed: Outside, number: str
-) -> None:
+def test_norwegian_domain_is_idna_encoded(healed: Outside, number: str) -> None:
     office = mail_client(healed.smtp_port)
     to = f"{number[1:]}@rør.example"
     assert isinstance(office.send(to, MAIL, delivery_id="d1", sender="Vann"), Accepted)
     assert len(healed.received(f"{number[1:]}@xn--rr-lka.example")) == 1
 
 
-def test_a_mail_program_can_end_what_its_reader_is_sent(healed: Outside, number: str) -> None:
+def test_mail_carries_the_unsubscribe_header_when_given(healed: Outside, number: str) -> None:
     stop, to = "https://vann.example/nyheter/avslutt/abc", f"{number[1:]}@muffe.example"
     office = mail_client(healed.smtp_port)
     for mail in (MAIL, replace(MAIL, stop=stop)):
@@ -311,7 +307,7 @@ def test_a_mail_program_can_end_what_its_reader_is_sent(healed: Outside, number:
     assert [received["stop"] for received in healed.received(to)] == [stop, ""]
 
 
-def test_what_is_shown_of_settings_holds_no_secret(tmp_path: Path) -> None:
+def test_settings_repr_contains_no_secret(tmp_path: Path) -> None:
     del tmp_path
     shown = repr(TwilioSettings(twilio_auth_token=SecretStr("the-token")))
     assert "the-token" not in shown

@@ -1,4 +1,4 @@
-"""A relay that rests is woken by the next event, and does not rest while one is being committed."""
+"""The outbox relay: a new event wakes it, and it does not sleep during an event's commit."""
 
 from __future__ import annotations
 
@@ -22,20 +22,20 @@ RESTS = text(
 
 
 class Broker:
-    """Takes whatever is published; stands for the connection and for its channel."""
+    """A fake broker connection and channel that accepts every message."""
 
     def basic_publish(self, *message: Any, **how: Any) -> None:
-        """It has it."""
+        """Accept and discard the message."""
 
     def process_data_events(self, time_limit: float) -> None:
-        """Nothing came."""
+        """Do nothing; the fake has no incoming events."""
 
 
 def emit(work: Work, reference: str) -> None:
     work.emit(IncidentReported(reference=reference, severity=1), utility=UTILITY)
 
 
-def test_whoever_commits_an_event_wakes_it(database: str) -> None:
+def test_committing_an_event_wakes_the_relay(database: str) -> None:
     relay, broker = Relay("notify", database, "", threading.Event()), Broker()
     server = create_engine(database, isolation_level="AUTOCOMMIT")
     with server.connect() as own, server.connect() as other, ThreadPoolExecutor(1) as thread:
@@ -49,7 +49,7 @@ def test_whoever_commits_an_event_wakes_it(database: str) -> None:
     server.dispose()
 
 
-def test_it_does_not_rest_while_an_event_is_being_committed(database: str) -> None:
+def test_relay_does_not_sleep_while_an_event_is_being_committed(database: str) -> None:
     relay, broker = Relay("notify", database, "", threading.Event()), Broker()
     server = create_engine(database, isolation_level="AUTOCOMMIT")
     with server.connect() as own:

@@ -1,4 +1,4 @@
-"""Mail that comes back is marked on its case and told to identity; an answer gets an answer."""
+"""Bounces are marked on their case and published to identity; replies get an automatic answer."""
 
 from __future__ import annotations
 
@@ -75,14 +75,14 @@ def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[PortalMailbox]:
 
 @pytest.fixture
 def sent(known: Desk) -> str:
-    """A mail to Nora that her server took."""
+    """The delivery id of a mail to Nora that her server accepted."""
     known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
     known.deliver()
     known.post.mails.clear()
     return next(each.id for each in known.deliveries() if each.recipient == NORAS_EMAIL)
 
 
-def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: PortalMailbox) -> None:
+def test_late_bounce_is_marked_once(known: Desk, sent: str, mails: PortalMailbox) -> None:
     delayed = REPORT.format(delivery=sent, action="delayed", status="4.4.1")
     mails.deliver(delayed.encode())
     assert mailbox.read_inbox() == 1
@@ -97,7 +97,7 @@ def test_what_comes_back_later_is_marked_once(known: Desk, sent: str, mails: Por
     assert mailbox.read_inbox() == 0
 
 
-def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
+def test_human_reply_gets_directions_and_an_auto_reply_does_not(
     known: Desk, sent: str, mails: PortalMailbox
 ) -> None:
     senders = ((NORAS_EMAIL, "auto-replied"), ("x@y.example", ""), (NORAS_EMAIL, ""))
@@ -117,7 +117,7 @@ def test_who_answers_is_told_where_to_write_and_a_machine_is_not(
     assert f"/saker/{CASE}" in mail.text
 
 
-def test_an_invitation_that_did_not_arrive_waits_until_it_is_sent_again(
+def test_bounced_invitation_is_listed_as_failed_until_resent(
     desk: Desk, mails: PortalMailbox
 ) -> None:
     offered = invitation(portal="operator", firm_id="", place="Bergen Vann")

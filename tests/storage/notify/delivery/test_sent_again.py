@@ -1,4 +1,4 @@
-"""What did not arrive stands on its case, and is sent again to the address of today."""
+"""Failed deliveries are shown on their case and can be resent to the current address."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def test_a_code_is_never_sent_again(known: Desk) -> None:
     assert known.refused(ResendDelivery(delivery_id=code.id), SIRI) == "NotSentAgain"
 
 
-def test_every_message_can_be_looked_at_in_each_language(known: Desk) -> None:
+def test_every_message_can_be_previewed_in_each_language(known: Desk) -> None:
     for key in known.ask(ListMessages(), SIRI).items:
         texts = known.ask(PreviewMessage(key=key), SIRI).texts
         assert {text.language for text in texts} == {"nb", "nn", "en"}, key

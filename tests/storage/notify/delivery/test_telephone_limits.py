@@ -51,7 +51,7 @@ def test_an_sms_that_failed_on_our_side_is_sent_again_once(desk: Desk, error: st
     assert [each.state for each in desk.deliveries()] == ["sent"]
 
 
-def test_the_callback_may_overtake_the_response(desk: Desk) -> None:
+def test_callback_may_arrive_before_the_response(desk: Desk) -> None:
     queue([NORAS_MOBILE], channel="sms")
     [task] = lanes.claim("ordinary")
     callback(desk, "rejected", "1000", task.delivery_id)

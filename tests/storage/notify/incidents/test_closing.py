@@ -1,4 +1,4 @@
-"""What the duty centre sees of an incident, and how one that was closed by mistake comes back."""
+"""Closing incidents, what the duty centre sees of them, and reopening after a mistake."""
 
 from __future__ import annotations
 
@@ -28,11 +28,11 @@ COLLEAGUE = staff("duty_officer").model_copy(update={"name": "Kolbein Kollega"})
 
 
 def states(desk: Desk) -> dict[str, str]:
-    """The state of every incident."""
+    """Return the state of every incident by reference."""
     return {each.reference: each.state for each in desk.ask(ListIncidents(), DUTY).items}
 
 
-def test_dangers_are_in_the_text_and_in_the_list(watch: Desk) -> None:
+def test_hazards_appear_in_the_sms_and_the_list(watch: Desk) -> None:
     watch.ask(report(hazards=["electricity", "undermining"], water_off="yes"))
     watch.deliver()
     ((_, words),) = watch.telephone.texts
@@ -52,7 +52,7 @@ def test_a_closed_incident_says_who_closed_it_and_what_was_done(watch: Desk) -> 
     assert (told["reference"], told["by"]) == (REFERENCE, DUTY.name)
 
 
-def test_what_a_second_person_writes_when_closing_stands_in_the_log(watch: Desk) -> None:
+def test_second_closing_note_is_logged(watch: Desk) -> None:
     watch.ask(report())
     for note in ("Stengt kran 12", "Stengt kran 12", "Kjeller på nr. 4 må pumpes"):
         watch.ask(ResolveIncident(reference=REFERENCE, note=note), COLLEAGUE)
@@ -63,7 +63,7 @@ def test_what_a_second_person_writes_when_closing_stands_in_the_log(watch: Desk)
     ]
 
 
-def test_a_flood_is_closed_with_what_was_joined_to_it_and_asks_nobody_more(watch: Desk) -> None:
+def test_closing_a_flood_closes_joined_reports_and_cancels_takeover_calls(watch: Desk) -> None:
     known = {"person_id": "kolbein", "name": COLLEAGUE.name, "mobile": SECOND}
     watch.know_nora(**known, staff_of=[DUTY.utility], staff_roles=["duty_officer"])
     watch.ask(report(source="one"))
@@ -103,7 +103,7 @@ def test_a_flood_closed_by_mistake_is_opened_again_at_once(watch: Desk) -> None:
     assert (opened["reference"], opened["by"], opened["count"]) == ("A-222224", COLLEAGUE.name, 3)
 
 
-def test_it_is_not_closed_with_the_water_off_unless_somebody_says_so(watch: Desk) -> None:
+def test_closing_with_the_water_off_requires_confirmation(watch: Desk) -> None:
     watch.ask(report())
     for step in ("shut_off", "start_repair"):
         watch.ask(RecordStep(reference=REFERENCE, step=step), DUTY)
@@ -123,7 +123,7 @@ def test_it_is_not_closed_with_the_water_off_unless_somebody_says_so(watch: Desk
     watch.ask(closing, DUTY)
 
 
-def test_of_a_network_only_what_was_chosen_is_closed(watch: Desk) -> None:
+def test_only_the_selected_reports_of_a_network_are_closed(watch: Desk) -> None:
     references = [f"A-22222{number}" for number in range(2, 6)]
     for number, reference in enumerate(references, start=1):
         watch.ask(report(reference=reference, source="one", source_count=number))
@@ -150,7 +150,9 @@ def test_of_a_network_only_what_was_chosen_is_closed(watch: Desk) -> None:
         ("duty_officer", OTHER_UTILITY, "IncidentNotFound"),
     ],
 )
-def test_who_may_not_open_it_again(watch: Desk, roles: str, utility: str, code: str) -> None:
+def test_reopening_is_denied_to_other_roles_and_utilities(
+    watch: Desk, roles: str, utility: str, code: str
+) -> None:
     watch.ask(report())
     watch.ask(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
     stranger = staff(roles, utility=utility)

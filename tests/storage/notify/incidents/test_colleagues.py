@@ -1,4 +1,4 @@
-"""Colleagues of the duty centre: who has an emergency, who takes over, what belongs together."""
+"""Incident ownership in the duty centre: taking over, asking a colleague and joining reports."""
 
 from __future__ import annotations
 
@@ -45,13 +45,13 @@ __all__ = ["watch"]
 KOLBEIN = staff("duty_officer").model_copy(update={"user_id": "kolbein", "name": "Kolbein Kollega"})
 OTHER = "A-222222"
 RACES = int(os.environ.get("RACES", "1"))
-"""How many incidents 200 officers take at once."""
+"""The number of incidents that 200 officers race to acknowledge."""
 WAITING = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
 
 
 @pytest.fixture
 def two(watch: Desk) -> Desk:
-    """Vera and Kolbein are of the duty centre, and both can be texted."""
+    """The driver with duty officers Vera and Kolbein, who both have mobile numbers."""
     for who, mobile in ((DUTY, FIRST), (KOLBEIN, SECOND)):
         known = {"person_id": who.user_id, "name": who.name, "mobile": mobile}
         watch.know_nora(**known, staff_of=[UTILITY], staff_roles=["duty_officer"])
@@ -59,11 +59,11 @@ def two(watch: Desk) -> Desk:
 
 
 def page(desk: Desk, reference: str = REFERENCE) -> IncidentView:
-    """The incident as Vera sees it."""
+    """Return the incident as Vera sees it."""
     return desk.ask(GetIncident(reference=reference), DUTY)
 
 
-def test_of_two_hundred_who_take_it_at_once_one_wins_and_all_are_told_who(watch: Desk) -> None:
+def test_one_of_200_concurrent_acknowledgements_wins_and_all_see_who(watch: Desk) -> None:
     officers = [
         DUTY.model_copy(update={"user_id": f"v{number}", "name": f"Vakt {number}"})
         for number in range(200)
@@ -83,7 +83,7 @@ def test_of_two_hundred_who_take_it_at_once_one_wins_and_all_are_told_who(watch:
         assert [each["by"] for each in taken if each["reference"] == reference] == list(told)
 
 
-def test_who_takes_over_has_it_and_whoever_had_it_is_told(two: Desk) -> None:
+def test_takeover_changes_the_owner_and_notifies_the_previous_one(two: Desk) -> None:
     two.ask(report())
     assert two.refused(TakeOverIncident(reference=REFERENCE), KOLBEIN) == "IncidentMovedOn"
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
@@ -103,7 +103,7 @@ def test_who_takes_over_has_it_and_whoever_had_it_is_told(two: Desk) -> None:
     assert told == [("arrive", DUTY.name), ("take_over", KOLBEIN.name)]
 
 
-def test_a_colleague_who_is_asked_takes_over_with_a_1_and_nobody_lets_go_before(two: Desk) -> None:
+def test_ownership_moves_only_when_the_asked_colleague_presses_1(two: Desk) -> None:
     two.ask(report())
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     for person, mobile in (("ada", None), ("birk", "+4799900022")):
@@ -135,7 +135,7 @@ def test_a_colleague_who_is_asked_takes_over_with_a_1_and_nobody_lets_go_before(
 
 
 @pytest.mark.parametrize("ended", ["no-answer", "completed"])
-def test_who_asked_hears_that_the_colleague_did_not_take_over(two: Desk, ended: str) -> None:
+def test_requester_is_notified_when_the_colleague_does_not_take_over(two: Desk, ended: str) -> None:
     two.ask(report())
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
@@ -152,7 +152,7 @@ def test_who_asked_hears_that_the_colleague_did_not_take_over(two: Desk, ended: 
     assert page(two).acknowledged_by == KOLBEIN.name, "it is not too late"
 
 
-def test_a_colleague_who_says_no_is_not_waited_for(two: Desk) -> None:
+def test_colleague_who_declines_ends_the_request(two: Desk) -> None:
     two.ask(report())
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
@@ -164,7 +164,7 @@ def test_a_colleague_who_says_no_is_not_waited_for(two: Desk) -> None:
     assert (told.acknowledged_by, told.asked) == (DUTY.name, "")
 
 
-def test_who_is_asked_takes_over_all_that_was_joined_meanwhile(two: Desk) -> None:
+def test_asked_colleague_also_takes_over_reports_joined_meanwhile(two: Desk) -> None:
     for reference in (REFERENCE, OTHER):
         two.ask(report(reference=reference, source=reference))
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
@@ -175,7 +175,7 @@ def test_who_is_asked_takes_over_all_that_was_joined_meanwhile(two: Desk) -> Non
     assert page(two, OTHER).acknowledged_by == KOLBEIN.name
 
 
-def test_only_the_duty_centre_can_be_asked_and_only_while_it_is_open(two: Desk) -> None:
+def test_only_duty_officers_can_be_asked_and_only_for_open_incidents(two: Desk) -> None:
     two.ask(report())
     two.know_nora(staff_of=[UTILITY], staff_roles=["caseworker"])
     asked = AskColleague(reference=REFERENCE, person_id="nora")
@@ -185,7 +185,7 @@ def test_only_the_duty_centre_can_be_asked_and_only_while_it_is_open(two: Desk) 
     assert two.refused(late, DUTY) == "IncidentMovedOn"
 
 
-def test_the_next_is_rung_at_once_when_somebody_says_so(two: Desk) -> None:
+def test_passing_on_pages_the_next_officer_immediately(two: Desk) -> None:
     two.ask(report())
     two.deliver()
     assert escalate(two) == 0
@@ -199,7 +199,7 @@ def test_the_next_is_rung_at_once_when_somebody_says_so(two: Desk) -> None:
 
 @pytest.fixture
 def joined(two: Desk) -> Desk:
-    """Two people have reported one leak; the first knows of a danger."""
+    """The driver with two joined reports of one leak; the first lists an electrical hazard."""
     two.ask(report(hazards=["electricity"], source="one"))
     two.later(minutes=1)
     two.ask(report(reference=OTHER, hazards=["ice"], source="other"))
@@ -221,7 +221,7 @@ def test_two_reports_of_one_leak_are_one_incident_with_all_dangers(joined: Desk)
     assert (page(joined, OTHER).state, page(joined).part_of) == ("crew_sent", OTHER)
 
 
-def test_what_is_joined_brings_all_it_knows_and_no_officer_is_passed_over(two: Desk) -> None:
+def test_joining_merges_details_and_notifies_the_displaced_officer(two: Desk) -> None:
     two.ask(report(severity=2, source="one"))
     two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     two.ask(DescribeIncident(reference=REFERENCE, severity=2, streets="Torget"), DUTY)
@@ -244,7 +244,7 @@ def test_what_is_joined_brings_all_it_knows_and_no_officer_is_passed_over(two: D
     assert words.startswith("Vera Vakt har tatt over hendelsen etter deg")
 
 
-def test_what_nobody_had_taken_goes_to_whoever_has_the_other(two: Desk) -> None:
+def test_unacknowledged_report_goes_to_the_owner_of_the_joined_incident(two: Desk) -> None:
     two.ask(report(source="one"))
     two.ask(report(reference=OTHER, source="other"))
     two.ask(AcknowledgeIncident(reference=OTHER), KOLBEIN)
@@ -252,7 +252,7 @@ def test_what_nobody_had_taken_goes_to_whoever_has_the_other(two: Desk) -> None:
     assert page(two).acknowledged_by == KOLBEIN.name
 
 
-def test_the_log_says_of_which_report_and_says_nothing_twice(joined: Desk) -> None:
+def test_log_names_each_entrys_report_and_has_no_duplicates(joined: Desk) -> None:
     joined.ask(ResolveIncident(reference=OTHER, note="Skiftet kran"), DUTY)
     log = page(joined, OTHER).log
     assert [(entry.kind, entry.report) for entry in log] == [
@@ -264,7 +264,7 @@ def test_the_log_says_of_which_report_and_says_nothing_twice(joined: Desk) -> No
     ]
 
 
-def test_they_are_closed_and_opened_together_and_parted_again(joined: Desk) -> None:
+def test_joined_reports_close_and_reopen_together_and_can_be_split(joined: Desk) -> None:
     def states() -> list[str]:
         return [page(joined, each).state for each in (OTHER, REFERENCE)]
 
@@ -280,14 +280,14 @@ def test_they_are_closed_and_opened_together_and_parted_again(joined: Desk) -> N
 
 
 @pytest.mark.parametrize("into", [REFERENCE, OTHER])
-def test_what_cannot_be_joined(two: Desk, into: str) -> None:
+def test_invalid_joins_are_rejected(two: Desk, into: str) -> None:
     for reference in (REFERENCE, OTHER):
         two.ask(report(reference=reference, source=reference))
     two.ask(ResolveIncident(reference=OTHER, note="Falsk"), DUTY)
     assert two.refused(JoinIncidents(reference=REFERENCE, into=into), DUTY) == "NotToBeJoined"
 
 
-def test_nothing_is_joined_to_what_becomes_a_part_at_the_same_moment(two: Desk) -> None:
+def test_concurrent_joins_do_not_nest_incidents(two: Desk) -> None:
     last = "A-333333"
     for reference in (REFERENCE, OTHER, last):
         two.ask(report(reference=reference, source=reference))
@@ -301,7 +301,7 @@ def test_nothing_is_joined_to_what_becomes_a_part_at_the_same_moment(two: Desk) 
     assert {row.reference for row in two.ask(ListIncidents(), DUTY).items} == {REFERENCE, last}
 
 
-def test_a_shift_tells_the_next_and_no_other_utility(watch: Desk) -> None:
+def test_shift_notes_are_visible_only_within_the_utility(watch: Desk) -> None:
     for note in ("Alt rolig", "Kran 12 i Storgata er stengt"):
         watch.ask(WriteShiftNote(text=note), DUTY)
     (latest, earlier) = watch.ask(ListShiftNotes(), KOLBEIN).items
@@ -318,7 +318,7 @@ def test_a_shift_tells_the_next_and_no_other_utility(watch: Desk) -> None:
     assert watch.trail("shift_note") == [written, written]
 
 
-def test_nobody_is_texted_that_they_have_taken_over_from_themselves(two: Desk) -> None:
+def test_no_takeover_sms_is_sent_to_the_new_owners_own_phone(two: Desk) -> None:
     for reference in (REFERENCE, OTHER):
         two.ask(report(reference=reference, source=reference))
         two.ask(AcknowledgeIncident(reference=reference), DUTY)
@@ -330,7 +330,7 @@ def test_nobody_is_texted_that_they_have_taken_over_from_themselves(two: Desk) -
     assert "incident_taken_over" not in [each.message for each in two.deliveries()]
 
 
-def test_who_has_no_mobile_is_not_texted_that_a_colleague_has_taken_over(watch: Desk) -> None:
+def test_previous_owner_without_a_mobile_gets_no_takeover_sms(watch: Desk) -> None:
     watch.know_nora(person_id="kolbein", mobile=SECOND)
     for reference in (REFERENCE, OTHER):
         watch.ask(report(reference=reference, source=reference))

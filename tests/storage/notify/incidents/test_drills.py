@@ -1,4 +1,4 @@
-"""The weekly test of the alarm, and what the outside watcher is told."""
+"""The weekly paging drill, and the status reported to external monitoring."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ __all__ = ["roster"]
 
 @pytest.fixture
 def weekly(roster: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
-    """The alarm is tried in this very hour; Birk is the leader."""
+    """The driver with the drill due in the current hour and Birk as leader."""
     now = clock.now().astimezone(OSLO)
     rotate(roster, "leader", "birk", begins=now - timedelta(days=1))
     told(roster)
@@ -35,7 +35,7 @@ def weekly(roster: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
 
 
 def sweep(desk: Desk) -> int:
-    """Time does its work, and what it asks for is sent."""
+    """Run the drill task, send its deliveries and return its count."""
     with begin(SYSTEM) as work:
         count = sweeps.try_the_alarm(work)
     deliver(desk)
@@ -43,12 +43,12 @@ def sweep(desk: Desk) -> int:
 
 
 def only(desk: Desk) -> IncidentRow:
-    """The test as the duty centre sees it."""
+    """Return the drill incident, which must be the only one."""
     (found,) = desk.ask(ListIncidents(), officer("ada")).items
     return found
 
 
-def test_it_rings_whoever_is_on_call_once_and_says_that_it_is_a_test(weekly: Desk) -> None:
+def test_drill_calls_the_on_call_officer_once_and_is_marked_as_a_test(weekly: Desk) -> None:
     assert [sweep(weekly), sweep(weekly)] == [1, 0]
     reference = only(weekly).reference
     assert reference.startswith("T-")
@@ -59,7 +59,7 @@ def test_it_rings_whoever_is_on_call_once_and_says_that_it_is_a_test(weekly: Des
     assert weekly.emitted("incident_reported") == [{"reference": reference, "severity": 4}]
 
 
-def test_who_takes_it_ends_it_and_it_counts_for_nothing(weekly: Desk) -> None:
+def test_acknowledging_closes_the_drill_and_it_is_not_counted(weekly: Desk) -> None:
     sweep(weekly)
     answer = weekly.ask(AcknowledgeByText(phone=ADA, at=clock.now()))
     assert (answer.outcome, answer.said) == ("taken", "Varslingen virker.")
@@ -77,7 +77,7 @@ def test_who_takes_it_ends_it_and_it_counts_for_nothing(weekly: Desk) -> None:
     assert (closed["reference"], closed["by"]) == (ended.reference, "Ada")
 
 
-def test_when_nobody_takes_it_the_leader_hears_of_it_once(weekly: Desk) -> None:
+def test_leader_is_notified_once_of_an_unacknowledged_drill(weekly: Desk) -> None:
     sweep(weekly)
     assert escalate(weekly) == 0
     weekly.later(minutes=11)
@@ -88,7 +88,7 @@ def test_when_nobody_takes_it_the_leader_hears_of_it_once(weekly: Desk) -> None:
     assert escalate(weekly) == 0
 
 
-def test_it_waits_while_a_real_one_does(weekly: Desk) -> None:
+def test_drill_waits_while_a_real_incident_is_unacknowledged(weekly: Desk) -> None:
     weekly.ask(report())
     weekly.deliver()
     assert sweep(weekly) == 0
@@ -98,7 +98,7 @@ def test_it_waits_while_a_real_one_does(weekly: Desk) -> None:
     assert weekly.trail("incident_resolved") == [], "a real one is closed by a person"
 
 
-def test_the_watcher_hears_of_what_is_a_minute_late(roster: Desk) -> None:
+def test_monitoring_reports_paging_that_is_a_minute_late(roster: Desk) -> None:
     assert roster.ask(CheckWatch()).late == []
     roster.ask(report())
     assert roster.ask(CheckWatch()).late == []
@@ -110,7 +110,7 @@ def test_the_watcher_hears_of_what_is_a_minute_late(roster: Desk) -> None:
     assert roster.ask(CheckWatch()).late == ["incidents"], "the next phone should have rung"
 
 
-def test_what_was_taken_before_anybody_was_rung_is_not_late(roster: Desk) -> None:
+def test_incident_acknowledged_before_paging_is_not_late(roster: Desk) -> None:
     roster.ask(report())
     roster.ask(AcknowledgeIncident(reference=REFERENCE), officer("ada"))
     roster.deliver()

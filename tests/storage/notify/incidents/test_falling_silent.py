@@ -1,4 +1,4 @@
-"""When somebody takes an incident, the other phones that ring about it fall silent."""
+"""Acknowledging an incident cancels the other calls that are still ringing for it."""
 
 from __future__ import annotations
 
@@ -29,26 +29,26 @@ OTHER = "A-222222"
 
 
 def join(desk: Desk) -> None:
-    """Another report of the same leak is in somebody's hands already."""
+    """Join the incident to an already acknowledged report of the same leak."""
     desk.ask(report(reference=OTHER, source="other"))
     desk.ask(AcknowledgeIncident(reference=OTHER), DUTY)
     desk.ask(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
 
 
 def call_to(desk: Desk, phone: str) -> Delivery:
-    """The latest."""
+    """Return the latest call delivery to the phone."""
     calls = [each for each in desk.deliveries() if each.channel == "call"]
     return [each for each in calls if each.recipient == phone][-1]
 
 
 def say(desk: Desk, phone: str, status: str) -> None:
-    """The provider tells how the latest call to it is doing."""
+    """Record a status callback for the latest call to the phone."""
     name = call_to(desk, phone).provider_id or ""
     desk.ask(RecordDeliveryStatus(provider_id=name, status=status))
 
 
 def ring_both(desk: Desk) -> None:
-    """The first has answered and listens, the second rings."""
+    """Page two officers: the first has answered and the second's phone is ringing."""
     desk.ask(report())
     desk.deliver()
     say(desk, FIRST, "in-progress")
@@ -70,7 +70,7 @@ def ring_both(desk: Desk) -> None:
     ],
     ids=["key", "text", "portal", "closed", "joined"],
 )
-def test_the_phone_that_rings_falls_silent_and_whoever_talks_goes_on(
+def test_ringing_call_is_cancelled_and_answered_call_continues(
     watch: Desk, taken: Callable[[Desk], object]
 ) -> None:
     ring_both(watch)
@@ -85,7 +85,7 @@ def test_the_phone_that_rings_falls_silent_and_whoever_talks_goes_on(
     }, "nothing failed"
 
 
-def test_a_call_that_tells_of_another_that_waits_rings_on(watch: Desk) -> None:
+def test_call_that_also_announces_an_open_incident_keeps_ringing(watch: Desk) -> None:
     for number in range(2):
         watch.ask(report(reference=f"A-{number:06}", source=str(number)))
     watch.deliver()
@@ -105,7 +105,7 @@ def test_a_call_that_tells_of_another_that_waits_rings_on(watch: Desk) -> None:
     assert call in watch.telephone.ended
 
 
-def test_a_call_that_was_being_made_ends_when_the_phone_rings(watch: Desk) -> None:
+def test_call_being_placed_is_cancelled_once_it_rings(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     watch.telephone.ending = Unknown("answer lost")
@@ -120,7 +120,7 @@ def test_a_call_that_was_being_made_ends_when_the_phone_rings(watch: Desk) -> No
     assert len(watch.telephone.ended) == 2
 
 
-def test_a_1_by_text_silences_the_own_phone_too(watch: Desk) -> None:
+def test_acknowledging_by_sms_cancels_the_senders_own_call(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     say(watch, FIRST, "ringing")

@@ -1,4 +1,4 @@
-"""What is done about an emergency after the call, and what its page says of it."""
+"""Handling an incident after acknowledgement: steps, details and the incident log."""
 
 from __future__ import annotations
 
@@ -34,16 +34,16 @@ __all__ = ["watch"]
 
 
 def page(desk: Desk) -> IncidentView:
-    """The incident as its page has it."""
+    """Return the incident's detail view."""
     return desk.ask(GetIncident(reference=REFERENCE), DUTY)
 
 
 def step(name: IncidentStep) -> RecordStep:
-    """The crew has come so far."""
+    """Build a request that records a repair step."""
     return RecordStep(reference=REFERENCE, step=name)
 
 
-def test_a_screen_on_a_wall_reads_what_is_open_and_nothing_else(watch: Desk) -> None:
+def test_wall_screen_can_only_list_open_incidents(watch: Desk) -> None:
     watch.ask(report())
     wall = staff("screen")
     assert len(watch.ask(ListIncidents(open_only=True), wall).items) == 1
@@ -52,7 +52,7 @@ def test_a_screen_on_a_wall_reads_what_is_open_and_nothing_else(watch: Desk) -> 
         assert watch.refused(asked, wall) == "RoleMissing"
 
 
-def test_the_log_tells_the_whole_night(watch: Desk) -> None:
+def test_log_covers_the_whole_incident(watch: Desk) -> None:
     watch.know_nora(person_id="vera", name="Vera Vakt", mobile=SECOND, staff_of=[UTILITY])
     watch.know_nora(mobile=FIRST)  # not of the staff
     watch.ask(report(place=Place(address="Storgata 1", lat=60.39, lon=5.32)))
@@ -86,7 +86,7 @@ def test_the_log_tells_the_whole_night(watch: Desk) -> None:
     assert (told.lat, told.lon, told.steps) == (60.39, 5.32, [])
 
 
-def test_who_takes_a_step_takes_the_incident_and_nobody_more_is_rung(watch: Desk) -> None:
+def test_recording_a_step_acknowledges_the_incident_and_stops_paging(watch: Desk) -> None:
     watch.ask(report())
     watch.ask(step("send_crew"), DUTY)
     watch.ask(step("send_crew"), DUTY)
@@ -104,7 +104,7 @@ def test_a_step_that_comes_too_late_is_refused(watch: Desk) -> None:
     assert watch.refused(step("arrive"), DUTY) == "IncidentMovedOn"
 
 
-def test_what_is_found_out_is_kept_and_the_worst_comes_first(watch: Desk) -> None:
+def test_details_are_stored_and_the_most_severe_is_listed_first(watch: Desk) -> None:
     watch.ask(report(severity=3, source="one"))
     watch.later(minutes=1)
     watch.ask(report(reference="A-222222", severity=2, source="other"))
@@ -131,7 +131,7 @@ def test_what_is_found_out_is_kept_and_the_worst_comes_first(watch: Desk) -> Non
         assert watch.refused(wanted.model_copy(update=wrong), DUTY) == "InvalidRequest"
 
 
-def test_nobody_writes_over_what_a_colleague_has_found_out_meanwhile(watch: Desk) -> None:
+def test_stale_update_of_details_is_rejected(watch: Desk) -> None:
     watch.ask(report(severity=3))
     opened = page(watch).version
     found = {"reference": REFERENCE, "streets": "Storgata 1-9", "seen": opened}
@@ -154,7 +154,7 @@ def test_nobody_writes_over_what_a_colleague_has_found_out_meanwhile(watch: Desk
         ("duty_officer", OTHER_UTILITY, "IncidentNotFound"),
     ],
 )
-def test_who_may_neither_see_nor_handle_it(
+def test_other_roles_and_utilities_cannot_see_or_handle_an_incident(
     watch: Desk, roles: str, utility: str, code: str
 ) -> None:
     watch.ask(report())
@@ -169,7 +169,7 @@ def test_who_may_neither_see_nor_handle_it(
     assert [entry.kind for entry in page(watch).log] == ["report"]
 
 
-def test_of_what_is_taken_before_it_rang_no_ring_is_logged_and_none_follows(watch: Desk) -> None:
+def test_incident_acknowledged_before_paging_logs_and_makes_no_call(watch: Desk) -> None:
     watch.ask(report(severity=3))
     watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     watch.ask(report(reference="A-222222", source="other"))

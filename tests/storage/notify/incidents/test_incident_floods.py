@@ -1,4 +1,4 @@
-"""Emergencies in floods: every one is kept and told, and the phone on call stays usable."""
+"""Floods of emergency reports: each is stored and announced without swamping the on-call phone."""
 
 from __future__ import annotations
 
@@ -30,13 +30,13 @@ __all__ = ["watch"]
 
 
 def send(desk: Desk, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
-    """A source reports, and what follows at once is done."""
+    """Submit a report from a source and send the resulting pages."""
     report(desk, reference, source, count, severity)
     deliver(desk)
 
 
 def report(desk: Desk, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
-    """A source reports; `count` is how many it has sent."""
+    """Submit a report; `count` is the number of reports that the source has sent."""
     told = EmergencyReport(
         reference=reference,
         utility=UTILITY,
@@ -52,7 +52,7 @@ def report(desk: Desk, reference: str, source: str, count: int = 1, severity: in
 
 
 def deliver(desk: Desk) -> None:
-    """What is due is sent; somebody answers each call and is still listening."""
+    """Send the due deliveries and mark each call as answered and in progress."""
     desk.deliver()
     for row in desk.deliveries():
         if row.state == "sent" and row.provider_id:
@@ -60,7 +60,7 @@ def deliver(desk: Desk) -> None:
 
 
 def flood(desk: Desk, source: str, count: int) -> list[str]:
-    """One source sends many; their references."""
+    """Submit `count` reports from one source and return their references."""
     references = [f"{source}-{number:03}" for number in range(1, count + 1)]
     for number, reference in enumerate(references, start=1):
         send(desk, reference, source, number)
@@ -68,7 +68,7 @@ def flood(desk: Desk, source: str, count: int) -> list[str]:
 
 
 def sweep(desk: Desk) -> int:
-    """The sweep runs, and what it asks for is sent."""
+    """Run the escalation task, send its deliveries and return its count."""
     with begin(SYSTEM) as work:
         count = escalate_incidents(work)
     deliver(desk)
@@ -76,11 +76,11 @@ def sweep(desk: Desk) -> int:
 
 
 def rows(desk: Desk) -> dict[str, IncidentRow]:
-    """The duty centre's list, in its order."""
+    """Return the duty centre's incident list by reference, in display order."""
     return {row.reference: row for row in desk.ask(ListIncidents(), DUTY).items}
 
 
-def test_a_flood_is_told_by_a_few_calls_and_texts(watch: Desk) -> None:
+def test_flood_causes_only_a_few_calls_and_sms(watch: Desk) -> None:
     references = flood(watch, "S", 40)
     assert [reference for _, reference in watch.telephone.rings] == references[:3]
     assert len(watch.telephone.texts) == 3
@@ -94,7 +94,7 @@ def test_a_flood_is_told_by_a_few_calls_and_texts(watch: Desk) -> None:
     assert len(told) == 36
 
 
-def test_one_call_tells_of_more_than_are_looked_at_one_by_one(
+def test_one_call_covers_more_incidents_than_the_batch_size(
     watch: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(incidents, "BATCH_SIZE", 5)
@@ -110,7 +110,7 @@ def test_one_call_tells_of_more_than_are_looked_at_one_by_one(
     assert sweep(watch) == 0
 
 
-def test_another_source_is_texted_at_once_and_begins_the_next_call(watch: Desk) -> None:
+def test_another_source_is_texted_at_once_and_leads_the_next_call(watch: Desk) -> None:
     flood(watch, "S", 10)
     send(watch, "REAL", "T")
     assert "Hendelse REAL" in watch.telephone.texts[-1][1]
@@ -123,7 +123,7 @@ def test_another_source_is_texted_at_once_and_begins_the_next_call(watch: Desk) 
     assert len(watch.telephone.texts) == 5
 
 
-def test_one_that_was_gathered_is_told_of_with_the_next_from_another_source(watch: Desk) -> None:
+def test_batched_report_is_announced_with_the_next_from_another_source(watch: Desk) -> None:
     report(watch, "S-9", "S", 9)
     watch.later(seconds=11)
 
@@ -133,14 +133,14 @@ def test_one_that_was_gathered_is_told_of_with_the_next_from_another_source(watc
     assert all(row.paged_at for row in rows(watch).values())
 
 
-def test_a_third_report_has_no_text_of_its_own_after_ten_within_a_minute(watch: Desk) -> None:
+def test_third_report_gets_no_sms_of_its_own_after_ten_in_a_minute(watch: Desk) -> None:
     for number in range(11):
         report(watch, f"S-{number:02}", f"S{number}", 3)
     deliver(watch)
     assert len(watch.telephone.texts) == 10
 
 
-def test_each_phone_has_its_own_calls_and_texts_and_a_new_minute_has_room_again(
+def test_limits_are_per_phone_and_reset_each_minute(
     watch: Desk,
 ) -> None:
     watch.ask(SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[SECOND])), SEED)
@@ -162,7 +162,7 @@ def test_each_phone_has_its_own_calls_and_texts_and_a_new_minute_has_room_again(
     assert len(watch.telephone.texts) == 5
 
 
-def test_calls_about_gathered_reports_leave_one_for_another_source(watch: Desk) -> None:
+def test_batched_calls_leave_capacity_for_another_source(watch: Desk) -> None:
     for number in range(MAX_BATCHED_CALLS + 2):
         send(watch, f"S-{number}", "S", 10)
         watch.later(seconds=11)
@@ -185,7 +185,7 @@ def test_a_call_without_an_answer_is_repeated_within_the_limit(watch: Desk) -> N
     assert len(watch.telephone.rings) == MAX_CALLS + 1
 
 
-def test_what_the_provider_did_not_take_does_not_count(watch: Desk) -> None:
+def test_calls_the_provider_did_not_accept_do_not_count(watch: Desk) -> None:
     watch.telephone.planned = [NotTaken("twilio 20429")] * 10
     send(watch, "REAL", "T")
     for _ in range(6):
@@ -195,8 +195,8 @@ def test_what_the_provider_did_not_take_does_not_count(watch: Desk) -> None:
 
 
 @pytest.mark.parametrize("are_taken", [True, False])
-def test_calls_that_never_went_out_leave_room_for_the_next(watch: Desk, are_taken: bool) -> None:
-    """Somebody took the incidents first, or the provider did not take the calls."""
+def test_unsent_calls_do_not_count_towards_the_limit(watch: Desk, are_taken: bool) -> None:
+    """The incidents were acknowledged first, or the provider did not accept the calls."""
     for name in "ABC":
         report(watch, name, name)
         if are_taken:
@@ -209,7 +209,7 @@ def test_calls_that_never_went_out_leave_room_for_the_next(watch: Desk, are_take
     assert "REAL" in [each.subject for each in watch.deliveries() if each.channel == "call"]
 
 
-def test_a_call_about_many_that_fails_rings_the_next_phone_about_all(watch: Desk) -> None:
+def test_failed_batched_call_escalates_all_its_incidents(watch: Desk) -> None:
     for number in range(4):
         send(watch, f"S-{number}", "S", 9)
     watch.later(seconds=11)
@@ -220,7 +220,7 @@ def test_a_call_about_many_that_fails_rings_the_next_phone_about_all(watch: Desk
     assert watch.telephone.more == [3, 3]
 
 
-def test_a_key_press_takes_all_the_call_told_of_and_nothing_else(watch: Desk) -> None:
+def test_key_press_acknowledges_exactly_the_incidents_in_the_call(watch: Desk) -> None:
     flood(watch, "S", 8)
     watch.later(seconds=75)
     sweep(watch)
@@ -236,7 +236,7 @@ def test_a_key_press_takes_all_the_call_told_of_and_nothing_else(watch: Desk) ->
     assert {told["reference"], *told["also"]} == {f"S-00{number}" for number in range(4, 9)}
 
 
-def test_a_duty_officer_takes_one_at_a_time(watch: Desk) -> None:
+def test_portal_acknowledgement_covers_one_incident(watch: Desk) -> None:
     flood(watch, "S", 8)
     watch.later(seconds=75)
     sweep(watch)
@@ -245,7 +245,7 @@ def test_a_duty_officer_takes_one_at_a_time(watch: Desk) -> None:
     assert [row.state for row in rows(watch).values()].count("acknowledged") == 1
 
 
-def test_nobody_takes_them_and_the_next_phone_is_rung_once_about_all(watch: Desk) -> None:
+def test_unacknowledged_flood_escalates_in_a_single_call(watch: Desk) -> None:
     flood(watch, "S", 8)
     watch.later(seconds=75)
     sweep(watch)
@@ -254,10 +254,10 @@ def test_nobody_takes_them_and_the_next_phone_is_rung_once_about_all(watch: Desk
     assert [phone for phone, _ in watch.telephone.rings].count(SECOND) == 1
 
 
-def test_the_fourth_of_a_network_stands_first_while_nobody_has_it_and_rings_on(
+def test_fourth_report_from_a_network_is_listed_first_and_escalates(
     watch: Desk,
 ) -> None:
-    """A hospital, a block of flats or a mobile operator is one network to us."""
+    """A hospital, a block of flats or a mobile operator appears as a single network."""
     send(watch, "CALM", "T", severity=3)
     flood(watch, "S", 3)
     for reference in ("CALM", "S-001", "S-002", "S-003"):
@@ -284,7 +284,7 @@ def test_a_flood_leaves_the_list_room_for_others(
     assert list(rows(watch)) == ["S-3", "S-2", "S-1", "REAL"]
 
 
-def test_the_list_shows_how_many_a_source_sent_and_hides_no_other(watch: Desk) -> None:
+def test_list_shows_the_count_per_source_and_hides_no_other_report(watch: Desk) -> None:
     send(watch, "REAL", "T")
     flood(watch, "S", 5)
     listed = rows(watch)
@@ -307,7 +307,7 @@ def test_a_flood_is_closed_at_once(watch: Desk) -> None:
     assert sweep(watch) == 1
 
 
-def test_who_may_not_close_a_flood(watch: Desk) -> None:
+def test_invalid_requests_to_close_a_flood_are_rejected(watch: Desk) -> None:
     send(watch, "S-1", "S")
     send(watch, "OLD", "")
     closing = ResolveSource(reference="S-1", note="Falske meldinger")
@@ -318,7 +318,7 @@ def test_who_may_not_close_a_flood(watch: Desk) -> None:
     assert watch.refused(unknown, DUTY) == "IncidentNotFound"
 
 
-def test_its_log_has_the_call_it_shared_with_an_older_one_and_none_before(watch: Desk) -> None:
+def test_log_shows_a_shared_call_but_no_earlier_calls(watch: Desk) -> None:
     send(watch, "OLD", "S")
     watch.later(minutes=1)
     send(watch, "NEW", "S", 2)

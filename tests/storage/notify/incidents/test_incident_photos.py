@@ -1,4 +1,4 @@
-"""When a photo came stands in the incident's log, and the photo with it."""
+"""Photos appear in the incident log with the time they arrived."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ OTHER = "A-222222"
 
 
 def photo(reference: str, document_id: str, by: str = "") -> PhotoAccepted:
-    """Documents has inspected it."""
+    """Build the event by which documents reports that a photo passed inspection."""
     taken = Taken(at=clock.now(), lat=60.39, lon=5.32, accuracy=8)
     return PhotoAccepted(reference=reference, document_id=document_id, by=by, taken=taken)
 
 
-def test_photos_stand_in_the_log_with_those_of_reports_joined_to_it(watch: Desk) -> None:
+def test_log_includes_photos_of_joined_reports(watch: Desk) -> None:
     watch.ask(report())
     watch.ask(report(reference=OTHER, source="other"))
     assert watch.ask(FollowReport(reference=REFERENCE)).utility == UTILITY
@@ -37,7 +37,7 @@ def test_photos_stand_in_the_log_with_those_of_reports_joined_to_it(watch: Desk)
     assert "photo" in [each["what"] for each in watch.emitted("incident_changed")]
 
 
-def test_a_photo_nobody_wants_is_removed_and_the_log_says_by_whom(watch: Desk) -> None:
+def test_photo_removal_is_logged_with_the_users_name(watch: Desk) -> None:
     watch.ask(report())
     watch.ask(report(reference=OTHER, source="other"))
     watch.hear(photo(REFERENCE, "one"))
@@ -47,7 +47,7 @@ def test_a_photo_nobody_wants_is_removed_and_the_log_says_by_whom(watch: Desk) -
     assert watch.refused(unwanted, staff("caseworker")) == "RoleMissing"
     elsewhere = staff("duty_officer", utility=OTHER_UTILITY)
     assert watch.refused(unwanted, elsewhere) == "IncidentNotFound"
-    for _ in range(2):  # the second press finds nothing to remove
+    for _ in range(2):  # removal is idempotent
         watch.ask(unwanted, DUTY)
     log = page(watch).log
     assert [each.photo.document_id for each in log if each.photo] == ["one"]
@@ -56,7 +56,7 @@ def test_a_photo_nobody_wants_is_removed_and_the_log_says_by_whom(watch: Desk) -
     assert (told["reference"], told["document_id"]) == (OTHER, "two")
 
 
-def test_whoever_reported_hears_of_their_own_photos_that_could_not_be_used(watch: Desk) -> None:
+def test_reporter_sees_which_of_their_photos_were_rejected(watch: Desk) -> None:
     watch.ask(report())
     for document_id, by in (("one", ""), ("two", "Vera Vakt")):
         refused = PhotoRefused(
@@ -72,7 +72,7 @@ def test_whoever_reported_hears_of_their_own_photos_that_could_not_be_used(watch
     assert said == [("Kari Eksempel", words), ("Vera Vakt", words)]
 
 
-def test_another_utilitys_photo_stands_in_no_log(watch: Desk) -> None:
+def test_another_utilitys_photo_is_not_logged(watch: Desk) -> None:
     watch.ask(report())
     watch.hear(photo(REFERENCE, "one"), utility=OTHER_UTILITY)
     watch.hear(photo(OTHER, "two"))

@@ -1,4 +1,4 @@
-"""Emergencies: rung at once, escalated until somebody takes it, never rung twice by mistake."""
+"""Emergencies: paged immediately, escalated until acknowledged, and never paged twice in error."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ REFERENCE = "A-7K3M9Q"
 
 @pytest.fixture
 def watch(desk: Desk) -> Desk:
-    """Two people on call."""
+    """The driver with two phones on call."""
     desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST, SECOND])), SEED)
     return desk
 
 
 def report(**own: Any) -> ReportEmergency:
-    """Somebody reports a burst main."""
+    """Build an emergency report of a burst main."""
     rung = own.pop("paged_by_lifeline", None)
     facts = {
         "reference": REFERENCE,
@@ -53,7 +53,7 @@ def report(**own: Any) -> ReportEmergency:
 
 
 def escalate(desk: Desk) -> int:
-    """The sweep runs, and what it asks for is sent."""
+    """Run the escalation task, send its deliveries and return its count."""
     with begin(SYSTEM) as work:
         count = escalate_incidents(work)
     desk.deliver()
@@ -61,12 +61,12 @@ def escalate(desk: Desk) -> int:
 
 
 def row(desk: Desk) -> IncidentRow:
-    """The incident as the duty centre sees it."""
+    """Return the only incident in the duty centre's list."""
     (found,) = desk.ask(ListIncidents(), DUTY).items
     return found
 
 
-def test_the_first_on_call_is_rung_and_texted_at_once(watch: Desk) -> None:
+def test_first_on_call_is_called_and_texted_immediately(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     assert watch.telephone.rings == [(FIRST, REFERENCE)]
@@ -80,7 +80,7 @@ def test_the_first_on_call_is_rung_and_texted_at_once(watch: Desk) -> None:
     assert row(watch).paged_at is not None
 
 
-def test_the_same_report_again_rings_nobody_again(watch: Desk) -> None:
+def test_duplicate_report_does_not_page_again(watch: Desk) -> None:
     first = watch.ask(report())
     watch.deliver()
     again = watch.ask(report(reported_at=clock.now()))
@@ -90,14 +90,14 @@ def test_the_same_report_again_rings_nobody_again(watch: Desk) -> None:
     assert len(watch.emitted("incident_reported")) == 1
 
 
-def test_a_stranger_gets_nothing_personal_back(watch: Desk) -> None:
+def test_response_to_an_anonymous_client_has_no_personal_data(watch: Desk) -> None:
     answer = watch.ask(report())
     told_back = answer.model_dump_json()
     for personal in ("Kari", "99900009", "Storgata", "spruter"):
         assert personal not in told_back
 
 
-def test_after_the_lifelines_ring_nobody_is_rung_again(watch: Desk) -> None:
+def test_no_second_page_after_the_lifeline_has_called(watch: Desk) -> None:
     rung_at = clock.now()
     watch.ask(report(paged_by_lifeline=rung_at))
     watch.deliver()
@@ -108,14 +108,14 @@ def test_after_the_lifelines_ring_nobody_is_rung_again(watch: Desk) -> None:
     assert told["channel"] == "lifeline"
 
 
-def test_after_the_lifelines_ring_the_next_is_rung_if_nobody_takes_it(watch: Desk) -> None:
+def test_unacknowledged_lifeline_call_escalates_to_the_next_phone(watch: Desk) -> None:
     watch.ask(report(paged_by_lifeline=clock.now()))
     watch.later(minutes=5, seconds=1)
     assert escalate(watch) == 1
     assert watch.telephone.rings == [(SECOND, REFERENCE)]
 
 
-def test_the_lifelines_ring_told_afterwards_is_kept(watch: Desk) -> None:
+def test_lifeline_call_reported_afterwards_is_recorded(watch: Desk) -> None:
     watch.telephone.planned = [Unknown("answer lost"), Unknown("answer lost")]
     watch.ask(report())
     watch.deliver()
@@ -126,7 +126,9 @@ def test_the_lifelines_ring_told_afterwards_is_kept(watch: Desk) -> None:
 
 
 @pytest.mark.parametrize(("severity", "minutes"), [(1, 5), (2, 15)])
-def test_nobody_answers_the_next_is_rung(watch: Desk, severity: int, minutes: int) -> None:
+def test_unanswered_page_escalates_to_the_next_phone(
+    watch: Desk, severity: int, minutes: int
+) -> None:
     watch.ask(report(severity=severity))
     watch.deliver()
     for name in desk_names(watch):
@@ -140,7 +142,7 @@ def test_nobody_answers_the_next_is_rung(watch: Desk, severity: int, minutes: in
 
 
 def desk_names(desk: Desk) -> list[str]:
-    """The provider's names of what it has."""
+    """Return the provider ids of all accepted deliveries."""
     return [each.provider_id for each in desk.deliveries() if each.provider_id]
 
 
@@ -166,7 +168,7 @@ def test_a_callback_stops_the_repetition(watch: Desk) -> None:
     assert len(watch.telephone.rings) == len(watch.telephone.texts) == 1
 
 
-def test_a_process_that_died_while_ringing_rings_again(watch: Desk) -> None:
+def test_call_is_repeated_after_a_crash_while_calling(watch: Desk) -> None:
     watch.ask(report())
     assert claim("emergency")
     assert claim("emergency")
@@ -176,7 +178,7 @@ def test_a_process_that_died_while_ringing_rings_again(watch: Desk) -> None:
 
 
 @pytest.mark.parametrize("status", ["busy", "no-answer", "failed"])
-def test_a_phone_that_is_not_reached_brings_the_next_at_once(watch: Desk, status: str) -> None:
+def test_unreachable_phone_escalates_immediately(watch: Desk, status: str) -> None:
     watch.telephone.planned = [Accepted("CA1")]
     watch.ask(report())
     watch.deliver()
@@ -185,7 +187,7 @@ def test_a_phone_that_is_not_reached_brings_the_next_at_once(watch: Desk, status
     assert [to for to, _ in watch.telephone.rings] == [FIRST, SECOND]
 
 
-def test_a_number_the_provider_refuses_brings_the_next_at_once(watch: Desk) -> None:
+def test_rejected_number_escalates_immediately(watch: Desk) -> None:
     watch.telephone.planned = [Refused("twilio 21211")]
     watch.ask(report())
     watch.deliver()
@@ -195,7 +197,7 @@ def test_a_number_the_provider_refuses_brings_the_next_at_once(watch: Desk) -> N
     assert len(watch.emitted("page_accepted")) == 1
 
 
-def test_a_provider_that_is_closed_is_asked_again_in_seconds(watch: Desk) -> None:
+def test_rate_limited_provider_is_retried_within_seconds(watch: Desk) -> None:
     watch.telephone.planned = [NotTaken("twilio 20429"), NotTaken("twilio 20429")]
     watch.ask(report())
     watch.deliver()
@@ -218,7 +220,7 @@ def test_a_key_press_stops_everything(watch: Desk) -> None:
     assert (taken.state, taken.acknowledged_by) == ("acknowledged", "*** ** 011")
 
 
-def test_what_is_taken_before_it_was_sent_is_not_sent(watch: Desk) -> None:
+def test_page_is_not_sent_if_the_incident_is_acknowledged_first(watch: Desk) -> None:
     watch.ask(report())
     watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     watch.deliver()
@@ -226,7 +228,7 @@ def test_what_is_taken_before_it_was_sent_is_not_sent(watch: Desk) -> None:
     assert {each.state for each in watch.deliveries()} == {"expired"}
 
 
-def test_the_first_who_takes_it_stands(watch: Desk) -> None:
+def test_first_acknowledgement_wins(watch: Desk) -> None:
     watch.ask(report())
     earlier = clock.now() - timedelta(minutes=1)
     watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST, at=earlier))
@@ -253,20 +255,20 @@ def test_nobody_acknowledges_in_the_future(watch: Desk) -> None:
         (staff("duty_officer", utility=OTHER_UTILITY), "IncidentNotFound"),
     ],
 )
-def test_who_may_not_take_it(watch: Desk, actor: Actor, code: str) -> None:
+def test_unauthorised_actors_cannot_acknowledge(watch: Desk, actor: Actor, code: str) -> None:
     watch.ask(report())
     assert watch.refused(AcknowledgeIncident(reference=REFERENCE), actor) == code
     assert row(watch).state == "reported"
 
 
-def test_a_contractor_does_not_pass_for_a_phone(watch: Desk) -> None:
+def test_contractor_cannot_acknowledge_as_a_phone(watch: Desk) -> None:
     watch.ask(report())
     contractor = Actor(audience="contractor", user_id="x", firm_id="f", utility=UTILITY)
     pressed = AcknowledgeIncident(reference=REFERENCE, phone=FIRST)
     assert watch.refused(pressed, contractor) == "RoleMissing"
 
 
-def test_what_is_not_there_cannot_be_taken_nor_closed(watch: Desk) -> None:
+def test_unknown_incident_cannot_be_acknowledged_or_closed(watch: Desk) -> None:
     assert watch.refused(AcknowledgeIncident(reference="A-222222"), DUTY) == "IncidentNotFound"
     closing = ResolveIncident(reference="A-222222", note="Ingenting")
     assert watch.refused(closing, DUTY) == "IncidentNotFound"
@@ -291,7 +293,7 @@ def test_the_duty_officer_closes_it_once(watch: Desk) -> None:
         (staff("duty_officer", utility=OTHER_UTILITY), "IncidentNotFound"),
     ],
 )
-def test_who_may_not_close_it(watch: Desk, actor: Actor, code: str) -> None:
+def test_unauthorised_actors_cannot_close_an_incident(watch: Desk, actor: Actor, code: str) -> None:
     watch.ask(report())
     assert watch.refused(ResolveIncident(reference=REFERENCE, note="Nei"), actor) == code
 
@@ -303,7 +305,7 @@ def test_nobody_sees_another_utilitys_incidents(watch: Desk) -> None:
     assert watch.refused(ListIncidents(), staff("editor")) == "RoleMissing"
 
 
-def test_the_on_call_list_is_told_with_a_growing_revision(watch: Desk) -> None:
+def test_on_call_list_is_published_with_an_increasing_revision(watch: Desk) -> None:
     watch.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[SECOND])), DUTY)
     told = watch.emitted("on_call_changed")
     assert [each["revision"] for each in told] == [1, 2]
@@ -314,7 +316,7 @@ def test_the_on_call_list_is_told_with_a_growing_revision(watch: Desk) -> None:
 
 
 @pytest.mark.parametrize("actor", [staff("caseworker"), staff("duty_officer", utility="annen")])
-def test_who_may_not_change_who_is_rung(watch: Desk, actor: Actor) -> None:
+def test_unauthorised_actors_cannot_change_the_on_call_list(watch: Desk, actor: Actor) -> None:
     wanted = SetOnCall(utility=UTILITY, on_call=OnCall(phones=[SECOND]))
     assert watch.refused(wanted, actor) == "RoleMissing"
 

@@ -1,4 +1,4 @@
-"""After an emergency: what a firm still owes, how fast it went, and the whole log."""
+"""After an emergency: the firm's follow-up duties, response statistics and the logbook."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ CLOSE = ResolveIncident(reference=REFERENCE, cause="service_pipe", note="Reparer
 
 
 def handled_by_muffe(desk: Desk) -> None:
-    """The firm does the work, and the incident is closed."""
+    """Report an incident, record that the firm Muffe handled it, and close it."""
     desk.know_nora()
     desk.hear(approved())
     desk.ask(report())
@@ -34,7 +34,7 @@ def handled_by_muffe(desk: Desk) -> None:
     desk.ask(CLOSE, DUTY)
 
 
-def test_a_firm_that_did_the_work_is_asked_once_for_what_it_owes(watch: Desk) -> None:
+def test_handling_firm_is_asked_once_for_its_documentation(watch: Desk) -> None:
     handled_by_muffe(watch)
     watch.ask(ReopenIncident(reference=REFERENCE), DUTY)
     watch.ask(CLOSE, DUTY)
@@ -54,7 +54,7 @@ def test_a_firm_that_did_the_work_is_asked_once_for_what_it_owes(watch: Desk) ->
     assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
 
 
-def test_a_firm_that_may_not_send_it_in_hears_what_to_keep_and_for_whom(watch: Desk) -> None:
+def test_firm_that_cannot_submit_is_told_what_to_retain_and_for_whom(watch: Desk) -> None:
     handled_by_muffe(watch)
     watch.deliver()
     watch.post.mails.clear()
@@ -80,11 +80,11 @@ def test_a_firm_that_may_not_send_it_in_hears_what_to_keep_and_for_whom(watch: D
 
 
 def in_all(words: str) -> dict[str, str]:
-    """The same in each language."""
+    """Return the same text for every language."""
     return dict.fromkeys(("nb", "nn", "en"), words)
 
 
-def test_an_order_that_the_emergency_called_for_stands_on_its_page(watch: Desk) -> None:
+def test_related_order_is_shown_on_the_incident_page(watch: Desk) -> None:
     watch.know_nora()
     watch.hear(approved())
     watch.ask(report())
@@ -101,7 +101,7 @@ def test_an_order_that_the_emergency_called_for_stands_on_its_page(watch: Desk) 
     assert watch.emitted("firm_handled_incident") == [], "it has a draft to complete already"
 
 
-def test_how_fast_it_went_is_counted_by_month_and_severity(watch: Desk) -> None:
+def test_response_times_are_counted_by_month_and_severity(watch: Desk) -> None:
     watch.ask(report())
     watch.later(minutes=4)
     watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
@@ -119,7 +119,7 @@ def test_how_fast_it_went_is_counted_by_month_and_severity(watch: Desk) -> None:
     assert watch.refused(CountIncidents(), staff("caseworker")) == "RoleMissing"
 
 
-def test_the_logbook_is_read_page_by_page(watch: Desk) -> None:
+def test_logbook_is_paginated(watch: Desk) -> None:
     references = [f"A-{number:06}" for number in range(52)]
     for reference in references:
         watch.ask(report(reference=reference, source=reference, severity=4))
@@ -134,7 +134,7 @@ def test_the_logbook_is_read_page_by_page(watch: Desk) -> None:
     assert watch.ask(asked, staff("duty_officer", utility=OTHER_UTILITY)).items == []
 
 
-def test_the_logbook_has_the_days_asked_for_and_what_was_joined_once(watch: Desk) -> None:
+def test_logbook_filters_by_date_and_lists_joined_reports_once(watch: Desk) -> None:
     day = date(2026, 3, 10)
     for reference, days in (("A-222222", -1), (REFERENCE, 0), ("A-333333", 0), ("A-444444", 1)):
         at = local(2026, 3, 10 + days, 12)

@@ -1,4 +1,4 @@
-"""Somebody rings, and the duty officer writes down what they say."""
+"""Reports made by telephone and recorded by the duty officer."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ __all__ = ["watch"]
 
 
 def written(**own: Any) -> WriteDownReport:
-    """A burst main outside a nursing home."""
+    """Build a phoned report of a burst main outside a nursing home."""
     facts: dict[str, Any] = {
         "place": FoundPlace(address="Sykehjemsveien 4", lat=60.39, lon=5.32),
         "description": "Vannet renner inn i kjelleren",
@@ -28,7 +28,7 @@ def written(**own: Any) -> WriteDownReport:
     return WriteDownReport(**{**facts, **own})
 
 
-def test_who_writes_it_down_has_it_and_nobody_is_rung(watch: Desk) -> None:
+def test_recording_officer_owns_the_incident_and_nobody_is_paged(watch: Desk) -> None:
     told = watch.ask(written(), DUTY)
     watch.deliver()
     watch.later(hours=1)
@@ -45,7 +45,7 @@ def test_who_writes_it_down_has_it_and_nobody_is_rung(watch: Desk) -> None:
     assert watch.refused(written(), staff("caseworker")) == "RoleMissing"
 
 
-def test_what_was_said_in_a_call_is_written_on_its_incident(watch: Desk) -> None:
+def test_call_details_are_added_to_the_calls_incident(watch: Desk) -> None:
     call = {"place": Place(text="Anrop til vakttelefonen"), "description": "Vakten svarte."}
     watch.ask(report(**call, severity=3, unwritten=True, source="one", source_count=4))
     watch.ask(written(reference=REFERENCE), DUTY)
@@ -63,7 +63,7 @@ def test_what_was_said_in_a_call_is_written_on_its_incident(watch: Desk) -> None
     assert graver == "Alvorlighet endret fra middels til kritisk"
 
 
-def test_what_was_said_to_the_answering_machine_stands_in_the_log(watch: Desk) -> None:
+def test_voicemail_recording_appears_in_the_log(watch: Desk) -> None:
     kept = KeepRecording(reference=REFERENCE, recording="https://telefon.example/opptak/1")
     assert watch.refused(kept) == "IncidentNotFound"
     watch.ask(report())
@@ -79,7 +79,9 @@ def test_what_was_said_to_the_answering_machine_stands_in_the_log(watch: Desk) -
         ("duty_officer", OTHER_UTILITY, "IncidentNotFound"),
     ],
 )
-def test_who_may_not_write_it(watch: Desk, roles: str, utility: str, code: str) -> None:
+def test_other_roles_and_utilities_cannot_record_a_report(
+    watch: Desk, roles: str, utility: str, code: str
+) -> None:
     watch.ask(report())
     stranger = staff(roles, utility=utility)
     assert watch.refused(written(reference=REFERENCE), stranger) == code

@@ -1,4 +1,4 @@
-"""Whoever reports an emergency is told that it is taken, and nobody else can be troubled by it."""
+"""The reporter's acknowledgement SMS, and the limits that stop it being used to spam others."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
 
 
 def told(desk: Desk) -> list[tuple[str, str]]:
-    """Numbers and words of what the reporters were texted."""
+    """Return the number and body of each SMS sent to a reporter."""
     desk.deliver()
     return [(to, words) for to, words in desk.telephone.texts if "Svar 1" not in words]
 
 
 def take(desk: Desk, number: int, phone: str, *, source: str = "", count: int = 1) -> None:
-    """Somebody reports, with that number, and the duty officer takes it."""
+    """Submit a report with this phone number and acknowledge it as the duty officer."""
     reference = f"A-2222{LETTERS[number // 30]}{LETTERS[number % 30]}"
     who = {"name": "Kari Forbi", "phone": phone}
     desk.ask(report(reference=reference, reporter=who, source=source, source_count=count))
     desk.ask(AcknowledgeIncident(reference=reference), DUTY)
 
 
-def test_the_reporter_is_texted_in_their_language_and_none_of_their_words(watch: Desk) -> None:
+def test_reporter_sms_is_in_their_language_and_has_no_user_input(watch: Desk) -> None:
     watch.know_nora()
     watch.ask(report(language="nn"))
     assert told(watch) == []
@@ -50,7 +50,7 @@ def test_a_number_is_texted_once_an_hour(watch: Desk) -> None:
     assert len(told(watch)) == 2
 
 
-def test_no_source_has_many_strangers_texted(watch: Desk) -> None:
+def test_reporter_sms_are_limited_per_source(watch: Desk) -> None:
     watch.know_nora()
     for number in range(6):
         take(watch, number, f"+479000001{number}", source="one", count=number % 3 + 1)
@@ -59,7 +59,7 @@ def test_no_source_has_many_strangers_texted(watch: Desk) -> None:
     assert [to[-2:] for to, _ in told(watch)] == ["10", "11", "12", "21"]
 
 
-def test_all_sources_together_have_thirty_texted(watch: Desk) -> None:
+def test_reporter_sms_are_limited_to_thirty_in_total(watch: Desk) -> None:
     watch.know_nora()
     for number in range(32):
         take(watch, number, f"+47900001{number:02}", source=f"source {number}")
@@ -81,7 +81,7 @@ def test_a_report_is_followed_without_learning_who_took_it(watch: Desk) -> None:
     assert watch.refused(FollowReport(reference="A-999999")) == "IncidentNotFound"
 
 
-def test_a_text_from_the_neighbour_holds_none_of_ours_back(watch: Desk) -> None:
+def test_another_utilitys_sms_does_not_count_towards_the_limit(watch: Desk) -> None:
     watch.know_nora()
     watch.know_neighbour()
     watch.ask(report(utility=OTHER_UTILITY))
@@ -90,7 +90,7 @@ def test_a_text_from_the_neighbour_holds_none_of_ours_back(watch: Desk) -> None:
     assert [to for to, _ in told(watch)] == ["+4799900009"] * 2
 
 
-def test_only_the_reporter_of_what_is_taken_is_texted(watch: Desk) -> None:
+def test_only_the_acknowledged_incidents_reporter_is_texted(watch: Desk) -> None:
     watch.know_nora()
     watch.ask(report(source="other"))
 

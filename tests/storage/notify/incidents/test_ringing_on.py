@@ -1,4 +1,4 @@
-"""An incident nobody takes: what keeps it ringing, and what brings the next ring sooner."""
+"""Escalation of an unacknowledged incident: what continues it and what speeds it up."""
 
 from __future__ import annotations
 
@@ -28,13 +28,13 @@ __all__ = ["roster", "watch"]
 
 
 def not_reached(desk: Desk) -> None:
-    """The provider says so of everything it was sent."""
+    """Record a failed status callback for every sent delivery."""
     for sent in desk.deliveries():
         if sent.state == "sent":
             desk.ask(RecordDeliveryStatus(provider_id=sent.provider_id or "", status="failed"))
 
 
-def test_who_is_named_after_the_report_is_rung(desk: Desk) -> None:
+def test_officer_put_on_call_after_the_report_is_paged(desk: Desk) -> None:
     desk.ask(report())
     assert escalate(desk) == 0
     desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
@@ -43,7 +43,7 @@ def test_who_is_named_after_the_report_is_rung(desk: Desk) -> None:
     assert desk.telephone.rings == [(FIRST, REFERENCE)]
 
 
-def test_a_phone_on_call_at_two_utilities_hears_of_each_by_itself(watch: Desk) -> None:
+def test_phone_on_call_at_two_utilities_is_paged_separately_for_each(watch: Desk) -> None:
     theirs = SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[FIRST, SECOND]))
     watch.ask(theirs, SEED)
     watch.ask(report())
@@ -58,7 +58,7 @@ def test_a_phone_on_call_at_two_utilities_hears_of_each_by_itself(watch: Desk) -
     assert row.state == "reported"
 
 
-def test_busy_lines_do_not_use_up_the_rings_of_a_night(watch: Desk) -> None:
+def test_busy_signals_do_not_exhaust_the_escalation_steps(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     for _ in range(30):
@@ -68,7 +68,7 @@ def test_busy_lines_do_not_use_up_the_rings_of_a_night(watch: Desk) -> None:
     assert MAX_EARLY_STEPS < len(watch.telephone.rings) < 20
 
 
-def test_a_text_that_does_not_arrive_brings_the_next_at_once(roster: Desk) -> None:
+def test_failed_sms_escalates_immediately(roster: Desk) -> None:
     quiet = [EscalationStep(line="first", calls=False, minutes=30)]
     roster.ask(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
     roster.ask(report(severity=4))
@@ -80,7 +80,7 @@ def test_a_text_that_does_not_arrive_brings_the_next_at_once(roster: Desk) -> No
     assert [to for to, _ in roster.telephone.rings] == [RESERVE]
 
 
-def test_a_text_that_fails_late_leaves_whoever_was_told_since_their_time(roster: Desk) -> None:
+def test_late_sms_failure_does_not_shorten_the_current_step(roster: Desk) -> None:
     steps = [
         EscalationStep(line="first", calls=False, minutes=10),
         EscalationStep(line="second", calls=False, minutes=30),
@@ -99,7 +99,7 @@ def test_a_text_that_fails_late_leaves_whoever_was_told_since_their_time(roster:
     assert escalate(roster) == 1
 
 
-def test_a_text_beside_a_call_does_not(watch: Desk) -> None:
+def test_failed_sms_alongside_a_call_does_not_escalate(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     (text,) = (sent for sent in watch.deliveries() if sent.channel == "sms")
@@ -107,7 +107,7 @@ def test_a_text_beside_a_call_does_not(watch: Desk) -> None:
     assert escalate(watch) == 0
 
 
-def test_what_turns_out_to_be_graver_rings_the_next_at_once(watch: Desk) -> None:
+def test_raising_the_severity_escalates_immediately(watch: Desk) -> None:
     watch.ask(report(severity=4))
     watch.deliver()
     watch.ask(DescribeIncident(reference=REFERENCE, severity=4, streets="Storgata"), DUTY)

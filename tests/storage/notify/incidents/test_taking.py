@@ -1,4 +1,4 @@
-"""Taking an emergency by phone: a `1` to the text, and what happens when a call ends untaken."""
+"""Acknowledging by phone: replying `1` to the SMS, and calls that end unacknowledged."""
 
 from __future__ import annotations
 
@@ -30,19 +30,19 @@ __all__ = ["watch"]
 
 
 def texted(phone: str = FIRST) -> AcknowledgeByText:
-    """Somebody answers a text with 1."""
+    """Build the request for an SMS reply of `1`."""
     return AcknowledgeByText(phone=phone, at=clock.now())
 
 
 def hang_up(desk: Desk) -> None:
-    """What was sent has arrived; the call was answered and is over."""
+    """Mark each SMS as delivered and each call as completed."""
     for sent in desk.deliveries():
         told = "completed" if sent.channel == "call" else "delivered"
         desk.ask(RecordDeliveryStatus(provider_id=sent.provider_id or "", status=told))
 
 
 @pytest.mark.parametrize(("severity", "rung"), [(1, [FIRST, SECOND]), (2, [FIRST])])
-def test_a_critical_call_that_ends_untaken_rings_the_next_within_a_minute(
+def test_unacknowledged_critical_call_escalates_within_a_minute(
     watch: Desk, severity: int, rung: list[str]
 ) -> None:
     watch.ask(report(severity=severity))
@@ -55,7 +55,7 @@ def test_a_critical_call_that_ends_untaken_rings_the_next_within_a_minute(
     assert [to for to, _ in watch.telephone.rings] == rung
 
 
-def test_after_a_call_in_which_it_was_taken_nobody_is_rung(watch: Desk) -> None:
+def test_acknowledged_call_does_not_escalate(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
@@ -64,7 +64,7 @@ def test_after_a_call_in_which_it_was_taken_nobody_is_rung(watch: Desk) -> None:
     assert escalate(watch) == 0
 
 
-def test_a_1_to_the_text_takes_what_it_told_of(watch: Desk) -> None:
+def test_replying_1_acknowledges_the_incident_in_the_sms(watch: Desk) -> None:
     watch.ask(report(source="one"))
     watch.later(minutes=1)
     watch.ask(report(reference="A-222222", source="other"))
@@ -78,7 +78,7 @@ def test_a_1_to_the_text_takes_what_it_told_of(watch: Desk) -> None:
     assert watch.ask(texted()).outcome == "nothing_open"
 
 
-def test_a_1_takes_the_worst_and_says_what_else_waits(watch: Desk) -> None:
+def test_replying_1_acknowledges_the_most_severe_and_lists_the_rest(watch: Desk) -> None:
     watch.ask(report(source="one", hazards=["landslide"]))
     watch.later(minutes=1)
     low = {"severity": 4, "place": Place(address="Kaien 2"), "reporter": Reporter()}
@@ -92,7 +92,7 @@ def test_a_1_takes_the_worst_and_says_what_else_waits(watch: Desk) -> None:
     assert watch.ask(texted()).said == "Takk. Du har tatt hendelsen: LAV. Kaien 2."
 
 
-def test_another_answer_takes_nothing_and_says_so_while_something_waits(watch: Desk) -> None:
+def test_other_replies_acknowledge_nothing_and_get_a_hint_while_open(watch: Desk) -> None:
     yes = texted().model_copy(update={"is_one": False})
     watch.ask(report())
     watch.deliver()
@@ -107,7 +107,7 @@ def test_another_answer_takes_nothing_and_says_so_while_something_waits(watch: D
     assert "text_answer" not in [each.message for each in watch.deliveries()]
 
 
-def test_who_comes_too_late_hears_who_has_it(watch: Desk) -> None:
+def test_late_reply_is_answered_with_the_owners_name(watch: Desk) -> None:
     watch.know_nora(person_id="dagfinn", name="Dagfinn Vakt", mobile=FIRST, staff_of=[UTILITY])
     watch.ask(report())
     watch.deliver()
@@ -122,7 +122,7 @@ def test_who_comes_too_late_hears_who_has_it(watch: Desk) -> None:
     assert told.said == "Dagfinn Vakt har allerede tatt hendelsen: Storgata 1."
 
 
-def test_a_call_tells_of_the_report_until_somebody_has_taken_it(watch: Desk) -> None:
+def test_call_reads_out_the_report_until_it_is_acknowledged(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     hear = HearIncident(reference=REFERENCE, phone=SECOND)
@@ -134,7 +134,7 @@ def test_a_call_tells_of_the_report_until_somebody_has_taken_it(watch: Desk) -> 
     assert watch.refused(unknown) == "IncidentNotFound"
 
 
-def test_a_phone_passes_on_what_its_owner_cannot_take(watch: Desk) -> None:
+def test_officer_can_pass_an_incident_on_by_phone(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     assert escalate(watch) == 0
@@ -149,7 +149,7 @@ def test_a_phone_passes_on_what_its_owner_cannot_take(watch: Desk) -> None:
     assert watch.refused(unknown) == "IncidentNotFound"
 
 
-def test_who_cannot_be_answered_at_once_is_texted_back(watch: Desk) -> None:
+def test_reply_is_answered_by_sms_when_no_direct_response_is_possible(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     told = watch.ask(texted().model_copy(update={"answer": True}))
@@ -160,7 +160,7 @@ def test_who_cannot_be_answered_at_once_is_texted_back(watch: Desk) -> None:
     assert "+4799900077" not in {to for to, _ in watch.telephone.texts}
 
 
-def test_a_1_from_a_phone_that_was_told_of_nothing_learns_nothing(watch: Desk) -> None:
+def test_reply_from_a_phone_that_was_not_paged_reveals_nothing(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     told = watch.ask(texted("+4799900077"))
@@ -170,7 +170,7 @@ def test_a_1_from_a_phone_that_was_told_of_nothing_learns_nothing(watch: Desk) -
     assert watch.ask(texted()).outcome == "not_on_call", "the phone was told of it long ago"
 
 
-def test_the_duty_centre_sees_who_took_it_and_where_to_ring_them(watch: Desk) -> None:
+def test_duty_centre_sees_the_owners_name_and_phone(watch: Desk) -> None:
     watch.know_nora(person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY])
     watch.know_nora(person_id="ada", name="Ada", mobile=SECOND, staff_of=[UTILITY])
     watch.know_nora(mobile=FIRST)  # not of the staff
@@ -181,7 +181,7 @@ def test_the_duty_centre_sees_who_took_it_and_where_to_ring_them(watch: Desk) ->
     assert (taken.acknowledged_by, taken.acknowledged_phone) == ("Vera Vakt", FIRST)
 
 
-def test_a_phone_that_somebody_has_left_behind_has_no_name(watch: Desk) -> None:
+def test_phone_of_an_inactive_user_is_shown_without_a_name(watch: Desk) -> None:
     watch.know_nora(
         person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY], active=False
     )
@@ -190,14 +190,14 @@ def test_a_phone_that_somebody_has_left_behind_has_no_name(watch: Desk) -> None:
     assert row(watch).acknowledged_by == "*** ** 011"
 
 
-def test_an_officer_who_takes_it_in_the_portal_can_be_rung(watch: Desk) -> None:
+def test_portal_acknowledgement_records_the_officers_phone(watch: Desk) -> None:
     watch.know_nora(person_id=DUTY.user_id, name=DUTY.name, mobile=SECOND, staff_of=[UTILITY])
     watch.ask(report())
     watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
     assert row(watch).acknowledged_phone == SECOND
 
 
-def test_the_list_says_how_often_and_when_it_rang_last(watch: Desk) -> None:
+def test_list_shows_the_call_count_and_time_of_the_last_call(watch: Desk) -> None:
     watch.ask(report())
     watch.deliver()
     watch.later(minutes=6)
@@ -209,7 +209,7 @@ def test_the_list_says_how_often_and_when_it_rang_last(watch: Desk) -> None:
     assert (seen.called_at - seen.paged_at).total_seconds() > 300
 
 
-def test_a_key_press_takes_nothing_unknown_and_nothing_of_another_utility(watch: Desk) -> None:
+def test_key_press_ignores_unknown_and_other_utilities_incidents(watch: Desk) -> None:
     watch.ask(report())
     unknown = AcknowledgeIncident(reference="A-222222", phone=FIRST)
     assert watch.refused(unknown) == "IncidentNotFound"

@@ -1,4 +1,4 @@
-"""The lifeline itself: a real process, a real telephone provider, and no broker."""
+"""The lifeline as a real process, with the sandbox's telephone provider and no broker."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ ROOT = Path(__file__).parents[4]
 
 @dataclass
 class Lifeline:
-    """Starts, kills and restarts it; plays the gateway that spools reports."""
+    """Controls the lifeline process and spools reports as the gateway would."""
 
     folder: Path
     world: Outside
@@ -39,11 +39,11 @@ class Lifeline:
 
     @property
     def spool(self) -> Path:
-        """Where reports are."""
+        """The directory of spooled reports."""
         return self.folder / "spool"
 
     def start(self, **own: str) -> None:
-        """Run it."""
+        """Start the process; `own` overrides environment variables."""
         environment = {
             "PATH": os.environ["PATH"],
             "ENVIRONMENT": "sandbox",
@@ -64,14 +64,14 @@ class Lifeline:
         )
 
     def end(self, number: signal.Signals = signal.SIGTERM) -> None:
-        """Stop or kill it."""
+        """Send the process a signal and wait for it to exit."""
         if self.process is not None:
             self.process.send_signal(number)
             self.process.wait(40)
             self.process = None
 
     def report(self, reported_at: datetime | None = None, source_count: int = 1) -> str:
-        """The gateway spools a report; `source_count` is how many its source has sent."""
+        """Spool a report; `source_count` is the number of reports its source has sent."""
         report = EmergencyReport(
             reference=f"A-{seeded.word(6).upper()}",
             utility="eksempel",
@@ -86,20 +86,20 @@ class Lifeline:
         return report.reference
 
     def rung(self, reference: str) -> dict[str, str]:
-        """What the marker says, as soon as it is there."""
+        """Wait for the report's `.rung` marker file and return its content."""
         file = self.spool / f"{reference}.rung"
         until(file.exists, within=60, what="the ring")
         content: dict[str, str] = json.loads(file.read_text())
         return content
 
     def calls(self, phone: str) -> list[str]:
-        """The calls that reached a phone, newest first."""
+        """Return the ids of the calls to a phone, newest first."""
         return [call["id"] for call in self.world.received(phone, "call")]
 
 
 @pytest.fixture
 def lifeline(healed: Outside, tmp_path: Path) -> Iterator[Lifeline]:
-    """Two phones of its own, not yet running."""
+    """A lifeline that is not yet started, with two unique phone numbers."""
     phones = (seeded.mobile(), f"+474{seeded.digits(7)}")
     made = Lifeline(tmp_path, healed, phones)
     made.spool.mkdir()
@@ -108,11 +108,11 @@ def lifeline(healed: Outside, tmp_path: Path) -> Iterator[Lifeline]:
 
 
 def old() -> datetime:
-    """Long enough ago that nobody is waited for."""
+    """Return a report time old enough that the lifeline calls without waiting."""
     return clock.now() - timedelta(minutes=1)
 
 
-def test_it_rings_and_texts_when_nobody_else_has(lifeline: Lifeline) -> None:
+def test_lifeline_calls_and_texts_when_notify_has_not(lifeline: Lifeline) -> None:
     lifeline.start()
     reference = lifeline.report()
     marker = lifeline.rung(reference)
@@ -127,13 +127,13 @@ def test_it_rings_and_texts_when_nobody_else_has(lifeline: Lifeline) -> None:
 
 
 def spooled_at(lifeline: Lifeline, reference: str) -> datetime:
-    """When the report was made."""
+    """Return the time of a spooled report."""
     report = json.loads((lifeline.spool / f"{reference}.json").read_text())
     return datetime.fromisoformat(report["reported_at"])
 
 
 @pytest.mark.parametrize("mark", ["stood_down", "acked", "rung"])
-def test_it_is_silent_when_somebody_has(lifeline: Lifeline, mark: str) -> None:
+def test_lifeline_skips_a_report_that_is_already_handled(lifeline: Lifeline, mark: str) -> None:
     settled = lifeline.report(old())
     write_atomically(lifeline.spool / f"{settled}.{mark}", "{}")
     open_one = lifeline.report(old())
@@ -142,7 +142,7 @@ def test_it_is_silent_when_somebody_has(lifeline: Lifeline, mark: str) -> None:
     assert lifeline.calls(lifeline.phones[0]) == [marker["sid"]]
 
 
-def test_what_was_spooled_while_it_was_away_is_told_in_one_call(lifeline: Lifeline) -> None:
+def test_reports_spooled_while_it_was_down_are_covered_by_one_call(lifeline: Lifeline) -> None:
     references = [lifeline.report(old()) for _ in range(5)]
     lifeline.start()
     rung = {lifeline.rung(reference)["sid"] for reference in references}
@@ -153,11 +153,11 @@ def test_what_was_spooled_while_it_was_away_is_told_in_one_call(lifeline: Lifeli
 
 
 def texts(lifeline: Lifeline) -> list[str]:
-    """What the first phone has been written."""
+    """Return the bodies of the SMS sent to the first phone."""
     return [text["body"] for text in lifeline.world.received(lifeline.phones[0], "sms")]
 
 
-def test_a_flood_is_gathered_and_hides_no_other(lifeline: Lifeline) -> None:
+def test_flood_is_batched_and_hides_no_other_report(lifeline: Lifeline) -> None:
     lifeline.start()
     for _ in range(MAX_CALLS):
         lifeline.rung(lifeline.report(old()))
@@ -169,7 +169,7 @@ def test_a_flood_is_gathered_and_hides_no_other(lifeline: Lifeline) -> None:
     assert not any(reference in text for text in texts(lifeline) for reference in flood)
 
 
-def test_what_was_rung_for_is_not_rung_for_again_after_a_kill(lifeline: Lifeline) -> None:
+def test_completed_call_is_not_repeated_after_a_kill(lifeline: Lifeline) -> None:
     lifeline.start()
     first = lifeline.report(old())
     lifeline.rung(first)
@@ -180,7 +180,7 @@ def test_what_was_rung_for_is_not_rung_for_again_after_a_kill(lifeline: Lifeline
     assert len(lifeline.calls(lifeline.phones[0])) == 2
 
 
-def test_killed_between_ring_and_marker_it_rings_again(lifeline: Lifeline) -> None:
+def test_kill_between_call_and_marker_repeats_the_call(lifeline: Lifeline) -> None:
     flag = lifeline.folder / "flag"
     flag.touch()
     reference = lifeline.report(old())
@@ -195,7 +195,7 @@ def test_killed_between_ring_and_marker_it_rings_again(lifeline: Lifeline) -> No
 
 
 @pytest.mark.parametrize("mode", ["429", "500"])
-def test_with_one_provider_down_the_phone_rings_by_the_other(lifeline: Lifeline, mode: str) -> None:
+def test_call_fails_over_to_the_second_provider(lifeline: Lifeline, mode: str) -> None:
     for target in ("call", "sms"):
         lifeline.world.fail(target, mode)
     lifeline.start()
@@ -209,7 +209,7 @@ def test_with_one_provider_down_the_phone_rings_by_the_other(lifeline: Lifeline,
 
 
 @pytest.mark.parametrize("mode", ["429", "500"])
-def test_providers_that_refuse_are_asked_for_the_next_phone(lifeline: Lifeline, mode: str) -> None:
+def test_next_phone_is_tried_when_both_providers_refuse(lifeline: Lifeline, mode: str) -> None:
     for target in ("call", "vonage"):
         lifeline.world.fail(target, mode, count=1)
     lifeline.start()
@@ -226,7 +226,7 @@ def test_a_phone_that_hangs_does_not_hold_up_another_report(lifeline: Lifeline) 
     lifeline.rung(lifeline.report(old()))
 
 
-def test_it_stops_when_told(lifeline: Lifeline) -> None:
+def test_lifeline_stops_on_request(lifeline: Lifeline) -> None:
     lifeline.start()
     lifeline.rung(lifeline.report(old()))
     assert lifeline.process is not None

@@ -1,4 +1,4 @@
-"""The manual where a utility writes in it: versions, and questions nobody could answer."""
+"""The utility's own manual chapters: versions, and searches that found nothing."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ READ = ListManualChapters(utility=UTILITY)
 
 
 def chapter(words: str, **own: Any) -> WriteManualChapter:
-    """A text for the chapter about downtime."""
+    """Build a request that writes the chapter on downtime."""
     facts = {"slug": "nedetid", "title": {"nb": "Nedetid"}, "text": {"nb": words}, "shipped": "a1"}
     return WriteManualChapter(**{**facts, **own})
 
@@ -52,7 +52,7 @@ def test_readers_have_the_newest_and_all_versions_are_kept(desk: Desk) -> None:
     assert [told["number"] for told in desk.emitted("manual_changed")] == [1, 2, 3, 4]
 
 
-def test_it_is_written_in_by_the_utilitys_editor_in_bokmal_with_own_pictures(desk: Desk) -> None:
+def test_chapter_needs_the_editor_role_bokmal_and_own_pictures(desk: Desk) -> None:
     for other in (Actor(), staff("caseworker")):
         assert desk.refused(chapter("Mitt"), other) == "RoleMissing"
         for request in (
@@ -80,7 +80,7 @@ def test_it_is_written_in_by_the_utilitys_editor_in_bokmal_with_own_pictures(des
     assert desk.refused(picture, EDITOR) == "ManualChapterNotFound"
 
 
-def test_what_nobody_found_is_counted_without_who_asked(
+def test_failed_searches_are_counted_anonymously(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(manual, "MAX_QUESTIONS", 2)
@@ -113,7 +113,7 @@ def test_what_nobody_found_is_counted_without_who_asked(
     assert [each.words for each in theirs] == ["graving"]
 
 
-def test_the_neighbours_questions_take_no_room(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_search_limit_is_per_utility(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(manual, "MAX_QUESTIONS", 2)
     for utility, words in ((UTILITY, "gebyr"), (OTHER_UTILITY, "graving"), (UTILITY, "nøkkel")):
         desk.later(minutes=1)

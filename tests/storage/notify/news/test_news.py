@@ -1,4 +1,4 @@
-"""News posts."""
+"""News articles: drafting, publishing, correcting and withdrawing."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ PUBLIC = ListNews(utility=UTILITY)
 
 
 def post(slug: str = "uke-9-og-10", **own: Any) -> WriteNews:
-    """A post in bokmål."""
+    """Build a request that writes an article in bokmål."""
     facts = {"title": {"nb": "Nedetid"}, "lead": {"nb": "Kort."}, "body": {"nb": "Se {{freeze}}"}}
     return WriteNews(slug=slug, **{**facts, **own})
 
 
 def slugs(desk: Desk, request: ListNews = PUBLIC, actor: Actor | None = None) -> list[str]:
-    """What the list shows."""
+    """Return the slugs of the listed articles."""
     return [row.slug for row in desk.ask(request, actor).items]
 
 
@@ -44,7 +44,7 @@ def test_a_draft_is_seen_by_its_editor_alone(desk: Desk) -> None:
         assert slugs(desk, drafts, other) == []
 
 
-def test_a_published_post_is_public(desk: Desk) -> None:
+def test_published_article_is_public(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     desk.ask(PublishNews(slug="uke-9-og-10"), EDITOR)
     assert slugs(desk) == ["uke-9-og-10"]
@@ -53,7 +53,7 @@ def test_a_published_post_is_public(desk: Desk) -> None:
     assert slugs(desk, ListNews(utility=OTHER_UTILITY)) == []
 
 
-def test_a_post_dated_ahead_becomes_public_by_itself(desk: Desk) -> None:
+def test_scheduled_article_becomes_public_automatically(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     later = clock.now() + timedelta(hours=1)
     desk.ask(PublishNews(slug="uke-9-og-10", published_at=later), EDITOR)
@@ -63,7 +63,7 @@ def test_a_post_dated_ahead_becomes_public_by_itself(desk: Desk) -> None:
     assert slugs(desk) == ["uke-9-og-10"]
 
 
-def test_a_changed_post_stays_public(desk: Desk) -> None:
+def test_edited_article_stays_public(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     desk.ask(PublishNews(slug="uke-9-og-10"), EDITOR)
     desk.ask(post(title={"nb": "Nedetid i uke 9"}, new=False), EDITOR)
@@ -71,7 +71,7 @@ def test_a_changed_post_stays_public(desk: Desk) -> None:
     assert seen.title == {"nb": "Nedetid i uke 9"}
 
 
-def test_a_post_that_is_dated_back_is_updated_when_it_is_written_again(desk: Desk) -> None:
+def test_editing_a_backdated_article_sets_its_update_time(desk: Desk) -> None:
     last_year = clock.now() - timedelta(days=365)
     desk.ask(post(), EDITOR)
     published = desk.ask(PublishNews(slug="uke-9-og-10", published_at=last_year), EDITOR)
@@ -95,12 +95,12 @@ def test_the_list_is_paged_newest_first(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("field", ["title", "lead", "body"])
-def test_bokmal_is_always_written(desk: Desk, field: str) -> None:
+def test_bokmal_text_is_required(desk: Desk, field: str) -> None:
     assert desk.refused(post(**{field: {"en": "Only English"}}), EDITOR) == "TextMissing"
     assert desk.refused(post(**{field: {"nb": "  "}}), EDITOR) == "TextMissing"
 
 
-def test_only_own_pictures_on_lines_of_their_own_are_taken(desk: Desk) -> None:
+def test_only_own_pictures_on_separate_lines_are_accepted(desk: Desk) -> None:
     body = {
         "nb": "Se kartet:\n\n![kartet](bilde:0190)\n\nTakk.",
         "nn": "![kartet](https://vann.example/kart.png)",
@@ -117,14 +117,14 @@ def test_only_own_pictures_on_lines_of_their_own_are_taken(desk: Desk) -> None:
     assert desk.ask(post(body=linked), EDITOR).body == linked
 
 
-def test_a_post_has_its_address_from_its_title(desk: Desk) -> None:
+def test_slug_is_derived_from_the_title(desk: Desk) -> None:
     for slug in ("fagdag-8-mars-a-laere-mer", "fagdag-8-mars-a-laere-mer-2"):
         written = desk.ask(post("", title={"nb": "📢 Fagdag 8. mars: Å lære mer! 📢"}), EDITOR)
         assert written.slug == slug
     assert desk.ask(post("", title={"nb": "📢"}), EDITOR).slug == "nyhet"
 
 
-def test_what_is_put_right_is_marked_for_those_who_have_read_it(desk: Desk) -> None:
+def test_correction_is_shown_only_on_a_published_article(desk: Desk) -> None:
     wrong = {"nb": "Klokka 9, ikke 10."}
     desk.ask(post(), EDITOR)
     assert desk.ask(post(new=False, correction=wrong), EDITOR).corrections == []
@@ -135,13 +135,13 @@ def test_what_is_put_right_is_marked_for_those_who_have_read_it(desk: Desk) -> N
     assert [each.words for each in read.corrections] == [wrong]
 
 
-def test_an_address_is_taken_once(desk: Desk) -> None:
+def test_slug_is_unique_per_utility(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     assert desk.refused(post(), EDITOR) == "SlugTaken"
     desk.ask(post(), staff("editor", utility=OTHER_UTILITY))
 
 
-def test_what_is_not_there_cannot_be_changed_nor_published(desk: Desk) -> None:
+def test_unknown_article_cannot_be_changed_or_published(desk: Desk) -> None:
     assert desk.refused(post(new=False), EDITOR) == "NewsNotFound"
     assert desk.refused(PublishNews(slug="borte"), EDITOR) == "NewsNotFound"
     assert desk.refused(GetNews(utility=UTILITY, slug="borte")) == "NewsNotFound"
@@ -161,7 +161,7 @@ def test_two_editors_do_not_overwrite_each_other(desk: Desk) -> None:
     desk.ask(late.model_copy(update={"seen": first.version}), EDITOR)
 
 
-def test_a_published_post_is_taken_down_and_can_be_published_again(desk: Desk) -> None:
+def test_article_can_be_withdrawn_and_published_again(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     down = WithdrawNews(slug="uke-9-og-10")
     assert desk.ask(down, EDITOR).published_at is None

@@ -1,4 +1,4 @@
-"""News by mail: asked for, proven, sent once, and ended with one press."""
+"""News by e-mail: subscription, confirmation, single delivery and one-click unsubscribe."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ ASK = AskForNews(utility=UTILITY, email=OLA, language="nn")
 
 
 def write_to_readers() -> int:
-    """The next of them; how many."""
+    """Queue the next batch of news mails and return its size."""
     with begin(SYSTEM) as work:
         return news_sweeps.mail_news(work)
 
 
 def mailed(desk: Desk) -> list[tuple[str, str]]:
-    """To whom, and about what, since the last look."""
+    """Return recipient and subject of the mails sent since the last call."""
     write_to_readers()
     desk.deliver()
     sent = [(to, mail.subject) for to, mail in desk.post.mails]
@@ -44,7 +44,7 @@ def mailed(desk: Desk) -> list[tuple[str, str]]:
 
 
 def secret_of(desk: Desk) -> str:
-    """As it stands in the link of the last mail."""
+    """Return the secret from the link in the only pending mail."""
     desk.deliver()
     [(_, mail)] = desk.post.mails
     desk.post.mails.clear()
@@ -52,15 +52,15 @@ def secret_of(desk: Desk) -> str:
 
 
 def publish(desk: Desk, slug: str, **how: object) -> None:
-    """A post, from now on unless it says otherwise."""
+    """Write and publish an article, immediately unless `how` gives a time."""
     desk.ask(post(slug, title={"nb": slug}), EDITOR)
     desk.ask(PublishNews(slug=slug, **how), EDITOR)
 
 
-def test_nothing_is_sent_before_the_address_is_proven_and_nothing_after_it_said_no(
+def test_news_is_sent_only_between_confirmation_and_unsubscribe(
     desk: Desk,
 ) -> None:
-    for _ in range(2):  # asked again at once: one link
+    for _ in range(2):  # a quick repeat sends no second link
         desk.ask(ASK)
     secret = secret_of(desk)
     publish(desk, "for-tidlig")
@@ -94,7 +94,7 @@ def test_another_link_goes_to_the_same_address_after_ten_minutes(desk: Desk) -> 
         assert len(mailed(desk)) == links
 
 
-def test_a_post_dated_ahead_is_mailed_when_it_is_public(desk: Desk) -> None:
+def test_scheduled_article_is_mailed_when_it_becomes_public(desk: Desk) -> None:
     desk.ask(ASK)
     desk.ask(ConfirmNews(secret=secret_of(desk)))
     publish(desk, "senere", published_at=clock.now() + timedelta(hours=1))
@@ -103,7 +103,7 @@ def test_a_post_dated_ahead_is_mailed_when_it_is_public(desk: Desk) -> None:
     assert mailed(desk) == [(OLA.lower(), "senere")]
 
 
-def test_firms_have_it_by_profession_and_the_editor_knows_how_many_they_are(desk: Desk) -> None:
+def test_firms_are_mailed_by_profession_and_counted_for_the_editor(desk: Desk) -> None:
     for event in (registered(), approved()):
         desk.hear(event)
     desk.deliver()
@@ -118,7 +118,7 @@ def test_firms_have_it_by_profession_and_the_editor_knows_how_many_they_are(desk
     assert desk.ask(CountNewsReaders(professions=["rorlegger"]), elsewhere).firms == 0
 
 
-def test_firms_can_have_it_after_it_was_published_and_nobody_has_it_twice(desk: Desk) -> None:
+def test_article_can_be_mailed_after_publication_without_duplicates(desk: Desk) -> None:
     for event in (registered(), approved()):
         desk.hear(event)
     desk.deliver()
@@ -137,7 +137,7 @@ def test_firms_can_have_it_after_it_was_published_and_nobody_has_it_twice(desk: 
     assert desk.ask(read).mailed_to == 0, "nobody else's business"
 
 
-def test_many_readers_are_written_to_some_at_a_time_each_once(
+def test_subscribers_are_mailed_in_batches_once_each(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(news_mail, "AT_ONCE", 2)
@@ -154,7 +154,7 @@ def test_many_readers_are_written_to_some_at_a_time_each_once(
     assert len(mailed(desk)) == 2
 
 
-def test_an_address_nobody_confirmed_is_forgotten(desk: Desk) -> None:
+def test_unconfirmed_address_is_purged(desk: Desk) -> None:
     desk.ask(ASK)
     secret = secret_of(desk)
     desk.later(days=6)
@@ -166,7 +166,7 @@ def test_an_address_nobody_confirmed_is_forgotten(desk: Desk) -> None:
     assert desk.refused(ConfirmNews(secret=secret)) == "NewsReaderNotFound"
 
 
-def test_a_yes_or_no_to_the_neighbours_news_counts_only_there(known: Desk) -> None:
+def test_subscription_choices_are_per_utility(known: Desk) -> None:
     for email in (NORAS_EMAIL, FIRM_EMAIL):
         known.ask(AskForNews(utility=OTHER_UTILITY, email=email, language="nb"))
         secret = secret_of(known)
@@ -182,7 +182,7 @@ def test_a_yes_or_no_to_the_neighbours_news_counts_only_there(known: Desk) -> No
     assert known.ask(ExportMine(), firm(user_id="odd", utility=OTHER_UTILITY)).items == []
 
 
-def test_a_firm_that_had_one_post_has_none_of_other_professions_nor_after_it_said_no(
+def test_firm_gets_no_mail_for_other_professions_or_after_unsubscribing(
     known: Desk,
 ) -> None:
     publish(known, "for-rorleggere", professions=["rorlegger"])
@@ -199,7 +199,7 @@ def test_a_firm_that_had_one_post_has_none_of_other_professions_nor_after_it_sai
     assert known.ask(plumbers, EDITOR).firms == 0
 
 
-def test_nothing_is_kept_of_a_firm_that_a_post_is_not_for(known: Desk) -> None:
+def test_nothing_is_stored_for_a_firm_outside_the_articles_audience(known: Desk) -> None:
     known.know_nora(revision=2, email=FIRM_EMAIL)
 
     for profession, is_kept in (("konsulent", False), ("rorlegger", True)):
@@ -208,7 +208,7 @@ def test_nothing_is_kept_of_a_firm_that_a_post_is_not_for(known: Desk) -> None:
         assert any("confirmed_at" in entry.details for entry in own) == is_kept
 
 
-def test_who_has_confirmed_stays_on_the_list_and_has_no_post_anew(desk: Desk) -> None:
+def test_confirmed_subscriber_stays_subscribed_and_gets_no_duplicate(desk: Desk) -> None:
     desk.ask(ASK)
     desk.ask(ConfirmNews(secret=secret_of(desk)))
     publish(desk, "nedetid")

@@ -1,4 +1,4 @@
-"""Owners hear at once of what happens to their accounts, at the address the event carries."""
+"""Account security notifications, sent immediately to the address in the event."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_each_is_mailed_in_the_owners_language(desk: Desk, language: Language) -
     assert len(desk.post.mails) == 5
 
 
-def test_a_new_password_is_told_to_the_phone_too(desk: Desk) -> None:
+def test_password_change_is_also_sent_by_sms(desk: Desk) -> None:
     desk.hear(happened("nb")[3][0])
     desk.deliver()
     ((to, words),) = desk.telephone.texts
@@ -54,14 +54,14 @@ def test_a_new_password_is_told_to_the_phone_too(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("purpose", ["step_up", "mobile"])
-def test_codes_of_each_purpose_have_words_of_their_own(desk: Desk, purpose: str) -> None:
+def test_each_code_purpose_has_its_own_message(desk: Desk, purpose: str) -> None:
     desk.hear(code_issued().model_copy(update={"purpose": purpose}))
     desk.deliver()
     assert len(desk.telephone.texts) == 1
     assert desk.delivery().message == f"{purpose}_code"
 
 
-def test_a_link_for_a_new_password(desk: Desk) -> None:
+def test_password_reset_link_is_mailed(desk: Desk) -> None:
     issued = LinkIssued(
         person_id="nora",
         purpose="password_reset",

@@ -1,4 +1,4 @@
-"""Whatever order events arrive in, and however often: the same messages, the same knowledge."""
+"""Event order and repetition affect neither the messages sent nor the stored state."""
 
 from __future__ import annotations
 
@@ -38,12 +38,12 @@ PERSON = {
 }
 CHANGED = {name: value for name, value in FIRM.items() if name != "language"}
 SMS = "information_requested sms"
-"""Goes out unless only the firm was known by then."""
+"""The SMS that is sent unless only the firm was known when the event was handled."""
 KNOWLEDGE: tuple[type[Base], ...] = (Contact, FirmContact, FirmStanding, CaseParty)
 
 
 def events() -> Sequence[Event]:
-    """One of each kind that leaves something behind."""
+    """Return one event of each type that changes stored state."""
     return (
         PersonChanged(revision=1, **PERSON),
         PersonChanged(revision=2, **{**PERSON, "language": "en"}),
@@ -72,16 +72,16 @@ def events() -> Sequence[Event]:
 
 @dataclass(frozen=True)
 class Outcome:
-    """What is known and what goes out."""
+    """The stored state and the queued messages after handling events."""
 
     knowledge: list[list[str]]
     messages: list[str]
 
 
 def outcome_of(arrived: Sequence[tuple[Event, Envelope]]) -> Outcome:
-    """Handle them as the inbox does, look, and leave nothing behind.
+    """Handle the events as the inbox does, return the outcome and roll back.
 
-    What cannot be handled yet is tried again after the others.
+    An event that cannot be handled yet is retried after the others.
     """
     with begin(SYSTEM) as work:
         waiting = list(arrived)
@@ -95,7 +95,7 @@ def outcome_of(arrived: Sequence[tuple[Event, Envelope]]) -> Outcome:
 
 
 def handled(session: Session, event: Event, envelope: Envelope) -> bool:
-    """One attempt, undone when somebody is not heard of yet."""
+    """Try to handle an event; roll back and return False if its recipient is still unknown."""
     work = Work(
         session=session,
         actor=Actor.system("notify", envelope.utility),
@@ -112,13 +112,13 @@ def handled(session: Session, event: Event, envelope: Envelope) -> bool:
 
 
 def knowledge(session: Session) -> list[list[str]]:
-    """All that is known, by table."""
+    """Return the sorted rows of each read model table."""
     rows = (session.execute(select(table.__table__)).all() for table in KNOWLEDGE)
     return [sorted(map(repr, each)) for each in rows]
 
 
 def messages(session: Session) -> list[str]:
-    """What goes out, over what, in the order of names."""
+    """Return the sorted message key and channel of each delivery."""
     sent = session.execute(select(Delivery.message, Delivery.channel))
     return sorted(f"{message} {channel}" for message, channel in sent)
 
@@ -130,7 +130,9 @@ def messages(session: Session) -> list[str]:
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(st.data())
-def test_each_goes_out_once_and_the_newest_is_known(desk: Desk, data: st.DataObject) -> None:
+def test_each_message_is_sent_once_and_the_newest_state_is_stored(
+    desk: Desk, data: st.DataObject
+) -> None:
     told = [(event, desk.told(event)) for event in events()]
     expected = outcome_of(told)
     times = data.draw(st.lists(st.integers(1, 5), min_size=len(told), max_size=len(told)))

@@ -1,4 +1,4 @@
-"""A firm hears of its new keys, and of those that run out."""
+"""Notifications to a firm about new and expiring API keys."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ POST = "post@muffe.example"
 
 
 def approve(desk: Desk, language: str) -> None:
-    """Identity has told of the firm."""
+    """Deliver identity's event that the firm is approved."""
     desk.know_nora()
     desk.hear(
         FirmApproved.model_validate(
@@ -38,7 +38,7 @@ def approve(desk: Desk, language: str) -> None:
 
 
 def created() -> ApiKeyCreated:
-    """Nora made a key."""
+    """Build the event for an API key created by Nora."""
     return ApiKeyCreated(
         key_id="key-1",
         firm_id="muffe",
@@ -49,7 +49,7 @@ def created() -> ApiKeyCreated:
     )
 
 
-def test_the_firm_is_told_of_a_new_key_and_who_made_it(desk: Desk) -> None:
+def test_firm_is_notified_of_a_new_key_and_its_creator(desk: Desk) -> None:
     approve(desk, "nb")
     desk.hear(created())
     desk.deliver()
@@ -64,7 +64,7 @@ def test_the_firm_is_told_of_a_new_key_and_who_made_it(desk: Desk) -> None:
         assert words in mail.text
 
 
-def test_the_firm_is_warned_in_its_language_before_a_key_runs_out(desk: Desk) -> None:
+def test_firm_is_warned_in_its_language_before_a_key_expires(desk: Desk) -> None:
     approve(desk, "nn")
     expiring = ApiKeyExpiring(key_id="key-1", firm_id="muffe", name="Rørbok ERP", expires_at=ENDS)
     desk.hear(expiring)
@@ -74,6 +74,6 @@ def test_the_firm_is_warned_in_its_language_before_a_key_runs_out(desk: Desk) ->
     assert "Lag ein ny nøkkel" in mail.text
 
 
-def test_a_firm_not_heard_of_yet_is_waited_for(desk: Desk) -> None:
+def test_event_for_an_unknown_firm_is_retried(desk: Desk) -> None:
     with pytest.raises(RecipientUnknown):
         desk.hear(created())

@@ -1,4 +1,4 @@
-"""What firms and caseworkers are told as a case goes its way."""
+"""Notifications to firms and caseworkers over the life of a case."""
 
 from __future__ import annotations
 
@@ -54,17 +54,17 @@ OPENED = f"/saker/{CASE}"
 
 
 def requested() -> InformationRequested:
-    """A deficiency letter with two items."""
+    """Build the event for a deficiency letter with two items."""
     return happened(InformationRequested, letter=1, severity="minor", due_at=DUE, items=ITEMS)
 
 
 def mailed(desk: Desk) -> dict[str, str]:
-    """Text by address, after everything due was sent."""
+    """Send the due deliveries and return subject and body by address."""
     desk.deliver()
     return {to: f"{mail.subject}\n{mail.text}" for to, mail in desk.post.mails}
 
 
-def test_the_receipt_goes_to_whoever_acts_for_the_firm(known: Desk) -> None:
+def test_receipt_goes_to_the_firms_contact(known: Desk) -> None:
     known.hear(
         happened(
             CaseReceived,
@@ -82,7 +82,7 @@ def test_the_receipt_goes_to_whoever_acts_for_the_firm(known: Desk) -> None:
     assert known.telephone.texts == []
 
 
-def test_a_receipt_without_a_promise_promises_nothing(known: Desk) -> None:
+def test_receipt_without_an_expected_date_gives_none(known: Desk) -> None:
     received = local(2026, 9, 1, 8)
     known.hear(
         happened(CaseReceived, received_at=received, expected_by=None, zone=None, summary=[])
@@ -90,7 +90,7 @@ def test_a_receipt_without_a_promise_promises_nothing(known: Desk) -> None:
     assert "Vi tar kontakt" in mailed(known)[NORAS_EMAIL]
 
 
-def test_a_deficiency_letter_tells_person_and_firm_each_in_their_language(known: Desk) -> None:
+def test_deficiency_letter_goes_to_contact_and_firm_in_their_languages(known: Desk) -> None:
     known.hear(requested())
     told = mailed(known)
     assert set(told) == {NORAS_EMAIL, FIRM_EMAIL}
@@ -103,13 +103,13 @@ def test_a_deficiency_letter_tells_person_and_firm_each_in_their_language(known:
     assert OPENED in words
 
 
-def test_a_contact_nobody_has_heard_of_yet_is_reached_through_the_firm(known: Desk) -> None:
+def test_unknown_contact_is_reached_through_the_firm(known: Desk) -> None:
     event = requested().model_copy(update={"contact": PersonRef(person_id="ny", name="Ny")})
     known.hear(event)
     assert set(mailed(known)) == {FIRM_EMAIL}
 
 
-def test_whoever_handles_a_case_is_told_of_another_one_about_it(known: Desk) -> None:
+def test_caseworker_is_notified_of_a_related_case(known: Desk) -> None:
     link = CaseLink(case_id="other", number="VA-2026-000124")
     known.hear(happened(CaseFollowed, following=link, following_title=TITLE))
     words = mailed(known)["sara@vann.example"]
@@ -124,7 +124,7 @@ def test_somebody_who_has_left_is_not_written_to(known: Desk) -> None:
     assert known.telephone.texts == []
 
 
-def test_with_nobody_known_the_news_waits(desk: Desk) -> None:
+def test_event_with_no_known_recipient_is_retried(desk: Desk) -> None:
     event = requested()
     envelope = desk.told(event)
     with pytest.raises(RecipientUnknown):
@@ -146,7 +146,7 @@ def test_one_address_is_written_to_once(known: Desk) -> None:
     ("complete", "words"),
     [(True, "Alle punktene er besvart."), (False, "Noen punkter står fortsatt åpne.")],
 )
-def test_the_caseworker_hears_of_an_answer(known: Desk, complete: bool, words: str) -> None:
+def test_caseworker_is_notified_of_an_answer(known: Desk, complete: bool, words: str) -> None:
     known.hear(happened(SupplementSent, letter=1, complete=complete, document_ids=[]))
     told = mailed(known)
     assert set(told) == {"sara@vann.example"}
@@ -154,7 +154,7 @@ def test_the_caseworker_hears_of_an_answer(known: Desk, complete: bool, words: s
     assert "operator." in told["sara@vann.example"]
 
 
-def test_an_answer_to_a_case_without_a_caseworker_waits_in_the_queue(known: Desk) -> None:
+def test_answer_to_an_unassigned_case_sends_no_mail(known: Desk) -> None:
     event = happened(SupplementSent, letter=1, complete=True, document_ids=[], caseworker=None)
     known.hear(event)
     assert mailed(known) == {}
@@ -167,12 +167,12 @@ def test_an_answer_for_an_unknown_caseworker_is_tried_again(known: Desk) -> None
         known.hear(event)
 
 
-def test_an_accepted_answer_is_told(known: Desk) -> None:
+def test_firm_is_notified_of_an_accepted_answer(known: Desk) -> None:
     known.hear(happened(SupplementAccepted, letter=1))
     assert "trenger ikke gjøre noe nå" in mailed(known)[NORAS_EMAIL]
 
 
-def test_a_decision_is_told_by_text_and_mail(known: Desk) -> None:
+def test_decision_is_sent_by_sms_and_mail(known: Desk) -> None:
     known.hear(
         happened(
             DecisionRecorded,
@@ -191,13 +191,13 @@ def test_a_decision_is_told_by_text_and_mail(known: Desk) -> None:
     assert "godkjent med vilkår" in known.telephone.texts[0][1]
 
 
-def test_a_statement_is_told(known: Desk) -> None:
+def test_firm_is_notified_of_a_statement(known: Desk) -> None:
     known.hear(happened(StatementGiven, conditions=[], text="Ja.", given_by=SARA, given_at=DUE))
     assert "uttalelse" in mailed(known)[NORAS_EMAIL]
     assert len(known.telephone.texts) == 1
 
 
-def test_both_sides_hear_of_a_withdrawal(known: Desk) -> None:
+def test_both_sides_are_notified_of_a_withdrawal(known: Desk) -> None:
     known.hear(happened(CaseWithdrawn))
     told = mailed(known)
     assert set(told) == {NORAS_EMAIL, "sara@vann.example"}
@@ -205,13 +205,13 @@ def test_both_sides_hear_of_a_withdrawal(known: Desk) -> None:
     assert "operator." not in told[NORAS_EMAIL]
 
 
-def test_nobody_hears_of_a_draft_thrown_away(known: Desk) -> None:
+def test_discarded_draft_sends_no_notification(known: Desk) -> None:
     known.hear(happened(CaseWithdrawn, number=None))
     assert mailed(known) == {}
 
 
 def rejected() -> DocumentRejected:
-    """A file behind a password."""
+    """Build the event for a file rejected as password-protected."""
     return DocumentRejected(
         case_id=CASE,
         document_id="d1",
@@ -221,7 +221,7 @@ def rejected() -> DocumentRejected:
     )
 
 
-def test_a_rejected_file_is_told_with_its_reason(known: Desk) -> None:
+def test_rejected_file_notification_gives_the_reason(known: Desk) -> None:
     known.hear(happened(CaseCreated, number=None, revision=1))
     known.hear(rejected())
     known.hear(rejected())
@@ -238,7 +238,7 @@ def test_a_rejected_file_of_an_unknown_case_waits(known: Desk) -> None:
         known.hear(rejected())
 
 
-def test_who_is_on_a_case_follows_its_newest_revision(known: Desk) -> None:
+def test_case_parties_follow_the_newest_revision(known: Desk) -> None:
     known.hear(happened(CaseAssigned, revision=7))
     known.hear(happened(CaseCreated, revision=2, caseworker=None))
     with begin(SYSTEM) as work:
@@ -246,7 +246,7 @@ def test_who_is_on_a_case_follows_its_newest_revision(known: Desk) -> None:
     assert (party.revision, party.caseworker_id) == (7, "sara")
 
 
-def test_a_firm_is_told_how_its_registration_fares(desk: Desk) -> None:
+def test_firm_is_notified_of_its_registration_status(desk: Desk) -> None:
     desk.hear(registered())
     desk.hear(approved(note="Velkommen!"))
     desk.hear(FirmRejected(revision=3, reason="Mangler godkjenning", **rejection()))
@@ -263,14 +263,14 @@ def test_a_firm_is_told_how_its_registration_fares(desk: Desk) -> None:
 
 
 def rejection() -> dict[str, object]:
-    """A rejection carries no professions."""
+    """Return the firm's fields for a rejection event, which has no professions."""
     return {name: value for name, value in FIRM.items() if name != "professions"}
 
 
 def freeze(
     revision: int, state: FreezeState, *, reason: str = "Flytting av data."
 ) -> FreezeChanged:
-    """A freeze window in weeks 9 and 10."""
+    """Build the event for a freeze window in weeks 9 and 10."""
     return FreezeChanged(
         freeze_id="f1",
         revision=revision,
@@ -282,7 +282,7 @@ def freeze(
     )
 
 
-def test_approved_firms_are_told_once_of_an_announced_freeze(known: Desk) -> None:
+def test_approved_firms_are_notified_once_of_an_announced_freeze(known: Desk) -> None:
     known.hear(freeze(1, "planned"))
     known.hear(freeze(2, "announced"))
     known.hear(freeze(3, "announced"))
@@ -294,13 +294,13 @@ def test_approved_firms_are_told_once_of_an_announced_freeze(known: Desk) -> Non
     assert blocked in told[FIRM_EMAIL]
 
 
-def test_old_news_of_a_freeze_is_not_told(known: Desk) -> None:
+def test_outdated_freeze_event_is_ignored(known: Desk) -> None:
     known.hear(freeze(3, "cancelled"))
     known.hear(freeze(2, "announced"))
     assert mailed(known) == {}
 
 
-def test_a_suspended_firm_is_not_told_of_freezes(known: Desk) -> None:
+def test_suspended_firm_is_not_notified_of_freezes(known: Desk) -> None:
     facts = {name: value for name, value in FIRM.items() if name != "language"}
     known.hear(FirmChanged(revision=3, status="suspended", **facts))
     known.hear(freeze(1, "announced"))
@@ -317,7 +317,7 @@ def test_a_firm_that_moved_is_written_to_at_its_new_address(known: Desk) -> None
     assert "tek Entreprenørportalen ikkje imot" in told["ny@muffe.example"]
 
 
-def test_news_of_a_case_goes_to_the_firm_that_has_it_now(known: Desk) -> None:
+def test_case_notifications_go_to_the_current_firm(known: Desk) -> None:
     sluk = {
         **FIRM,
         "firm_id": "sluk",

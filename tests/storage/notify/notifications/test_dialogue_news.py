@@ -1,4 +1,4 @@
-"""Whoever a message is for is told that there is one, and not what it says."""
+"""Notifications of new case messages, which never include the message text."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from tests.storage.notify.desk import Desk
 from tests.storage.notify.notifications.test_case_news import mailed
 
 
-def test_the_firms_contact_is_told_by_text_and_mail(known: Desk) -> None:
+def test_firms_contact_is_notified_by_sms_and_mail(known: Desk) -> None:
     known.hear(happened(MessagesWaiting, to="firm", count=3))
     told = mailed(known)
     assert list(told) == ["nora@muffe.example"]
@@ -17,12 +17,12 @@ def test_the_firms_contact_is_told_by_text_and_mail(known: Desk) -> None:
     assert "/saker/" in str(text)
 
 
-def test_the_caseworker_is_told_by_mail(known: Desk) -> None:
+def test_caseworker_is_notified_by_mail(known: Desk) -> None:
     known.hear(happened(MessagesWaiting, to="utility", count=1))
     assert list(mailed(known)) == ["sara@vann.example"]
     assert known.telephone.texts == []
 
 
-def test_a_case_nobody_handles_stands_in_the_queue(known: Desk) -> None:
+def test_message_on_an_unassigned_case_sends_no_mail(known: Desk) -> None:
     known.hear(happened(MessagesWaiting, to="utility", count=1, caseworker=None))
     assert mailed(known) == {}

@@ -1,4 +1,4 @@
-"""The firm is told of a document the utility put on its case, and of nothing it may not see."""
+"""Notifications about case documents, which reveal nothing that the firm may not see."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.storage.notify.notifications.test_case_news import mailed
 FILE = {"case_id": CASE, "document_id": "d1", "filename": "kvikksølv.pdf", "kind": "ANNET"}
 
 
-def test_whoever_acts_for_the_firm_and_the_firm_are_told_once(known: Desk) -> None:
+def test_contact_and_firm_are_notified_once(known: Desk) -> None:
     known.hear(happened(CaseCreated, number=NUMBER, revision=1))
     known.hear(DocumentPublished(**FILE))
     known.hear(DocumentPublished(**FILE))
@@ -29,7 +29,7 @@ def test_whoever_acts_for_the_firm_and_the_firm_are_told_once(known: Desk) -> No
     assert len(known.post.mails) == len(told)
 
 
-def test_what_it_is_called_stands_in_no_message(known: Desk) -> None:
+def test_file_name_appears_in_no_message(known: Desk) -> None:
     known.hear(happened(CaseCreated, number=NUMBER, revision=1))
     known.hear(DocumentPublished(**FILE))
     assert "kvikksølv" not in str(known.post.mails)
@@ -40,13 +40,13 @@ def test_a_document_of_an_unknown_case_waits(known: Desk) -> None:
         known.hear(DocumentPublished(**FILE))
 
 
-def test_a_rejected_file_of_the_utilitys_is_told_to_nobody(known: Desk) -> None:
+def test_rejected_outgoing_file_sends_no_notification(known: Desk) -> None:
     known.hear(happened(CaseCreated, number=NUMBER, revision=1))
     known.hear(DocumentRejected(**FILE, reason="encrypted", direction="outgoing"))
     assert known.post.mails == []
 
 
-def test_a_rejected_file_is_told_to_whoever_chose_it_and_not_to_the_contact(known: Desk) -> None:
+def test_rejected_file_is_reported_to_the_uploader_not_the_contact(known: Desk) -> None:
     known.hear(happened(CaseCreated, number=NUMBER, revision=1))
     known.know_nora(person_id="per", name="Per Kum", email="per@muffe.example", mobile=None)
     known.hear(DocumentRejected(**FILE, reason="encrypted", uploader_id="per"))
@@ -56,7 +56,7 @@ def test_a_rejected_file_is_told_to_whoever_chose_it_and_not_to_the_contact(know
 @pytest.mark.parametrize(
     ("sent_to_firm", "others"), [(False, set()), (True, {NORAS_EMAIL, FIRM_EMAIL})]
 )
-def test_a_virus_found_later_is_told_to_whoever_may_have_the_file(
+def test_virus_found_later_is_reported_to_everyone_with_access(
     known: Desk, sent_to_firm: bool, others: set[str]
 ) -> None:
     known.hear(happened(CaseCreated, number=NUMBER, revision=1))

@@ -1,4 +1,4 @@
-"""Firms are told of what a permit obliges them to, before it is due and when it is late."""
+"""Reminders of permit obligations, before the due date and when overdue."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def _reminded(*, late: bool) -> DutyReminded:
 
 
 def test_the_contact_is_reminded_and_the_firm_too_when_it_is_late(desk: Desk) -> None:
-    """Also for a case that has ended: the duty has not."""
+    """The reminder is also sent for a closed case, because the obligation outlasts it."""
     desk.know_nora()
     desk.hear(approved())
     desk.deliver()

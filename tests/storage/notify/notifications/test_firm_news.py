@@ -1,4 +1,4 @@
-"""What firms are told of themselves, and what notify tells of their addresses."""
+"""Notifications to firms about their own status, and events about their bounced addresses."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from tests.storage.notify.case_events import FIRM, FIRM_EMAIL, approved, registe
 from tests.storage.notify.desk import NORAS_EMAIL, SYSTEM, Desk
 
 
-def test_a_firm_is_told_that_it_is_stopped_lifted_and_merged(desk: Desk) -> None:
+def test_firm_is_notified_of_suspension_reinstatement_and_merger(desk: Desk) -> None:
     who = {name: value for name, value in FIRM.items() if name != "professions"}
     desk.hear(approved())
     desk.hear(FirmSuspended(revision=3, reason="Ubetalte gebyr", **who))
@@ -55,7 +55,7 @@ def test_a_firm_is_told_that_it_is_stopped_lifted_and_merged(desk: Desk) -> None
         assert standing.status == "merged", "it is not told of freezes any more"
 
 
-def test_a_firm_is_told_what_came_of_its_new_name(desk: Desk) -> None:
+def test_firm_is_notified_of_the_decision_on_its_new_name(desk: Desk) -> None:
     who = {**FIRM, "name": "Muffe AS"}
     who.pop("professions")
     asked: dict[str, Any] = {**who, "wanted": "Fjordby vann"}
@@ -68,7 +68,7 @@ def test_a_firm_is_told_what_came_of_its_new_name(desk: Desk) -> None:
     assert "Muffe AS" in approved
 
 
-def test_a_firm_is_told_what_came_of_its_new_profession(desk: Desk) -> None:
+def test_firm_is_notified_of_the_decision_on_its_new_profession(desk: Desk) -> None:
     who: dict[str, Any] = {**FIRM, "wanted": with_titles(["landmaler", "rorlegger"])}
     who.pop("professions")
     desk.hear(FirmProfessionsDecided(revision=3, state="refused", reason="Fagbrev manglar", **who))
@@ -79,7 +79,7 @@ def test_a_firm_is_told_what_came_of_its_new_profession(desk: Desk) -> None:
     assert "Landmålar, Røyrleggjar" in approved
 
 
-def test_a_firm_is_written_to_about_its_addresses_and_its_proofs(desk: Desk) -> None:
+def test_firm_is_mailed_about_its_addresses_and_qualifications(desk: Desk) -> None:
     about: dict[str, Any] = {"firm_id": "muffe", "firm_name": "Muffe AS", "language": "nb"}
     link = {"sealed_token": seal("hemmelig"), "expires_at": clock.now() + timedelta(days=7)}
     for purpose, path in (("address", "/foretak/epost?token={token}"), ("confirmation", "/b")):
@@ -120,7 +120,9 @@ def test_a_firm_is_written_to_about_its_addresses_and_its_proofs(desk: Desk) -> 
         (Unknown("answer lost"), 0),
     ],
 )
-def test_an_address_refused_for_good_is_told_of(desk: Desk, outcome: Outcome, bounces: int) -> None:
+def test_permanently_rejected_address_is_published_as_bounced(
+    desk: Desk, outcome: Outcome, bounces: int
+) -> None:
     desk.hear(registered())
     desk.post.planned.append(outcome)
     desk.deliver()
@@ -129,7 +131,7 @@ def test_an_address_refused_for_good_is_told_of(desk: Desk, outcome: Outcome, bo
     assert [each["email"] for each in told] == [FIRM_EMAIL] * bounces
 
 
-def test_a_rejected_paper_of_the_firm_s_own_is_no_news_of_a_case(desk: Desk) -> None:
+def test_rejected_firm_document_sends_no_case_notification(desk: Desk) -> None:
     desk.hear(
         DocumentRejected(
             case_id=firm_folder("muffe", "eksempel"),
@@ -142,7 +144,7 @@ def test_a_rejected_paper_of_the_firm_s_own_is_no_news_of_a_case(desk: Desk) -> 
     assert desk.deliveries() == []
 
 
-def test_who_registered_a_firm_hears_the_answer_by_text_and_mail(known: Desk) -> None:
+def test_registrant_gets_the_decision_by_sms_and_mail(known: Desk) -> None:
     who = {name: value for name, value in FIRM.items() if name != "professions"}
     known.hear(approved(revision=3, administrators=["nora"]))
     known.hear(FirmRejected(revision=4, reason="Konkurs", administrators=["nora"], **who))
@@ -153,7 +155,7 @@ def test_who_registered_a_firm_hears_the_answer_by_text_and_mail(known: Desk) ->
     assert "har ikke godkjent registreringen" in no
 
 
-def test_who_registered_a_firm_with_its_address_is_written_to_once(known: Desk) -> None:
+def test_registrant_using_the_firms_address_is_mailed_once(known: Desk) -> None:
     known.know_nora(revision=2, email=FIRM_EMAIL)
     known.hear(approved(revision=3, administrators=["nora"]))
     known.deliver()

@@ -1,4 +1,4 @@
-"""Who was told of a freeze is told when it moves or is cancelled; exemptions and reminders."""
+"""Freeze notifications: changes, cancellations, exemptions and reminders."""
 
 from __future__ import annotations
 
@@ -28,20 +28,20 @@ MUFFE = FirmRef(firm_id="muffe", name="Muffe & Sønn AS", orgnr="311153056")
 
 
 def moved(revision: int, state: Any = "announced", **own: Any) -> FreezeChanged:
-    """The same freeze with another end."""
+    """Build the event for the same freeze with a later end."""
     event = freeze(revision, state)
     return event.model_copy(update={"ends_at": LATER, **own})
 
 
 def told(desk: Desk) -> list[tuple[str, str]]:
-    """Address and subject of everything new."""
+    """Return recipient and subject of the mails sent since the last call."""
     desk.deliver()
     said = [(to, mail.subject) for to, mail in desk.post.mails]
     desk.post.mails.clear()
     return said
 
 
-def test_a_moved_freeze_is_told_to_those_told_before(known: Desk) -> None:
+def test_moved_freeze_goes_to_the_firms_notified_before(known: Desk) -> None:
     known.hear(freeze(1, "announced"))
     assert len(told(known)) == 1
     new = {"firm_id": "ny", "orgnr": "312124718", "name": "Ny AS"}
@@ -56,7 +56,7 @@ def test_a_moved_freeze_is_told_to_those_told_before(known: Desk) -> None:
     assert [to for to, _ in told(known)] == [FIRM_EMAIL, "post@ny.example"], "and back again"
 
 
-def test_an_end_moved_while_it_runs_is_told_too(known: Desk) -> None:
+def test_changed_end_of_an_active_freeze_is_announced(known: Desk) -> None:
     known.hear(freeze(1, "announced"))
     known.hear(freeze(2, "active"))
     told(known)
@@ -67,7 +67,7 @@ def test_an_end_moved_while_it_runs_is_told_too(known: Desk) -> None:
     assert told(known) == []
 
 
-def test_another_reason_and_what_is_closed_are_told_to_those_told_before(known: Desk) -> None:
+def test_changed_reason_or_scope_goes_to_the_firms_notified_before(known: Desk) -> None:
     known.hear(freeze(1, "announced"))
     told(known)
     changed = freeze(2, "announced").model_copy(update={"reason": {"nb": "Strømbrudd"}})
@@ -80,7 +80,7 @@ def test_another_reason_and_what_is_closed_are_told_to_those_told_before(known: 
     assert told(known) == []
 
 
-def test_a_cancelled_freeze_is_told_to_those_told_before_also_if_suspended(known: Desk) -> None:
+def test_cancellation_also_reaches_a_firm_suspended_meanwhile(known: Desk) -> None:
     known.hear(freeze(1, "announced"))
     told(known)
     facts = {name: value for name, value in FIRM.items() if name != "language"}
@@ -89,7 +89,7 @@ def test_a_cancelled_freeze_is_told_to_those_told_before_also_if_suspended(known
     assert told(known) == [(FIRM_EMAIL, "Nedetida i Entreprenørportalen er avlyst")]
 
 
-def test_one_nobody_was_told_of_is_cancelled_in_silence(known: Desk) -> None:
+def test_cancelling_an_unannounced_freeze_sends_nothing(known: Desk) -> None:
     known.hear(freeze(1, "planned"))
     known.hear(freeze(2, "cancelled"))
     assert told(known) == []
@@ -99,7 +99,7 @@ def test_one_nobody_was_told_of_is_cancelled_in_silence(known: Desk) -> None:
     ("case", "words", "link"),
     [(None, "alle sakene dykkar", "/"), (NUMBER, f"sak {NUMBER}", f"/saker/{CASE}")],
 )
-def test_an_exempted_firm_is_told_for_what_and_until_when(
+def test_exemption_notification_gives_its_scope_and_end(
     known: Desk, case: str | None, words: str, link: str
 ) -> None:
     event = ExemptionGranted(

@@ -1,4 +1,4 @@
-"""What firms and caseworkers are told of time, endings and appeals."""
+"""Notifications about deadlines, case endings and appeals."""
 
 from __future__ import annotations
 
@@ -122,7 +122,7 @@ def _reminded(when: str) -> LetterReminded:
     ],
     ids=lambda value: type(value).__name__ if isinstance(value, CaseEvent) else "",
 )
-def test_the_firm_is_told_once(known: Desk, event: CaseEvent, said: list[str]) -> None:
+def test_firm_is_notified_once(known: Desk, event: CaseEvent, said: list[str]) -> None:
     envelope = known.hear(event)
     known.react(event, envelope)
     mails = _mailed(known)
@@ -132,7 +132,7 @@ def test_the_firm_is_told_once(known: Desk, event: CaseEvent, said: list[str]) -
         assert words in mails[NORAS_EMAIL]
 
 
-def test_work_that_has_started_is_only_remembered(known: Desk) -> None:
+def test_start_of_work_sends_no_mail(known: Desk) -> None:
     known.hear(happened(WorkStarted, status="approved"))
     assert _mailed(known) == {}
 
@@ -146,7 +146,7 @@ def test_a_reminder_goes_out_while_the_letter_waits(known: Desk, when: str) -> N
     assert [to for to, _ in known.telephone.texts] == [NORAS_MOBILE]
 
 
-def test_a_reminder_drops_itself_when_the_firm_answers_before_it_is_sent(known: Desk) -> None:
+def test_reminder_is_dropped_if_the_firm_answers_before_it_is_sent(known: Desk) -> None:
     known.hear(_reminded("before"))
     known.hear(
         happened(
@@ -166,7 +166,7 @@ def test_a_reminder_drops_itself_when_the_firm_answers_before_it_is_sent(known: 
 
 
 @pytest.mark.parametrize("late", [True, False])
-def test_both_sides_have_an_appeal_in_writing(known: Desk, *, late: bool) -> None:
+def test_both_sides_are_mailed_about_an_appeal(known: Desk, *, late: bool) -> None:
     known.hear(
         happened(
             CaseAppealed,
@@ -187,7 +187,7 @@ def test_both_sides_have_an_appeal_in_writing(known: Desk, *, late: bool) -> Non
     assert "Feil avstand" not in "".join(mails.values()), "what was written stays in the portal"
 
 
-def test_a_forgotten_draft_is_told_of_by_mail_alone(known: Desk) -> None:
+def test_expiring_draft_is_notified_by_mail_only(known: Desk) -> None:
     forgotten = happened(DraftExpiring, status="draft", revision=900, expires_at=DAY)
     known.hear(forgotten)
     mails = _mailed(known)

@@ -1,4 +1,4 @@
-"""What firms are told of each other's cases, and of cases that change firm."""
+"""Notifications about other firms' cases and about cases transferred between firms."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ SLUKS_EMAIL = "post@sluk.example"
 
 @pytest.fixture
 def both(known: Desk) -> Desk:
-    """The other firm is heard of too."""
+    """The driver with a second approved firm, Sluk AS."""
     emails = FirmEmails(post=SLUKS_EMAIL)
     said: dict[str, Any] = {"firm_id": "sluk", "name": "Sluk AS", "orgnr": SLUK.orgnr}
     known.hear(approved(emails=emails, language="nb", **said))
@@ -37,7 +37,7 @@ def both(known: Desk) -> Desk:
     return known
 
 
-def test_the_invited_firm_is_told_who_asks(both: Desk) -> None:
+def test_invitation_names_the_inviting_firm(both: Desk) -> None:
     both.hear(happened(PartyInvited, party_id="p", party=SLUK, role="PRO", right="read"))
     told = mailed(both)
     assert list(told) == [SLUKS_EMAIL]
@@ -47,19 +47,21 @@ def test_the_invited_firm_is_told_who_asks(both: Desk) -> None:
 
 
 @pytest.mark.parametrize(("accepted", "words"), [(True, "sagt ja"), (False, "sagt nei")])
-def test_the_applicants_contact_hears_the_answer(both: Desk, accepted: bool, words: str) -> None:
+def test_applicants_contact_is_notified_of_the_answer(
+    both: Desk, accepted: bool, words: str
+) -> None:
     both.hear(happened(PartyAnswered, party=SLUK, role="PRO", accepted=accepted))
     told = mailed(both)
     assert list(told) == [NORAS_EMAIL]
     assert words in told[NORAS_EMAIL]
 
 
-def test_a_firm_taken_off_a_case_is_told(both: Desk) -> None:
+def test_firm_removed_from_a_case_is_notified(both: Desk) -> None:
     both.hear(happened(PartyEnded, party=SLUK, role="PRO"))
     assert list(mailed(both)) == [SLUKS_EMAIL]
 
 
-def test_both_firms_are_told_of_a_transfer(both: Desk) -> None:
+def test_both_firms_are_notified_of_a_transfer(both: Desk) -> None:
     event = happened(
         FirmChangedOnCase,
         firm=SLUK,
@@ -75,20 +77,20 @@ def test_both_firms_are_told_of_a_transfer(both: Desk) -> None:
     assert "til Sluk AS" in told[FIRM_EMAIL]
 
 
-def test_where_a_new_application_is_needed_each_gets_the_link_to_its_own(both: Desk) -> None:
+def test_each_firm_gets_its_own_case_link_when_a_new_application_is_needed(both: Desk) -> None:
     both.hear(happened(NewApplicationNeeded, taken_by=SLUK, new_case_id="new", reason="Byttet"))
     told = mailed(both)
     assert "/saker/new" in told[SLUKS_EMAIL]
     assert f"/saker/{CASE}" in told[FIRM_EMAIL]
 
 
-def test_a_firm_nobody_has_heard_of_is_tried_again(known: Desk) -> None:
+def test_event_for_an_unknown_firm_is_retried(known: Desk) -> None:
     event = happened(PartyInvited, party_id="p", party=SLUK, role="PRO", right="read")
     with pytest.raises(RecipientUnknown):
         known.hear(event)
 
 
-def test_later_news_goes_to_the_new_contact(both: Desk) -> None:
+def test_later_notifications_go_to_the_new_contact(both: Desk) -> None:
     odd = PersonRef(person_id="odd", name="Odd Kobling")
     both.hear(happened(ContactChanged, revision=9, contact=odd))
     said: dict[str, Any] = {"party": SLUK, "role": "PRO", "accepted": True}

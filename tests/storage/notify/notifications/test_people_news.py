@@ -1,4 +1,4 @@
-"""What people are told of invitations, places and lost phones, and how they are forgotten."""
+"""Notifications about invitations, memberships and lost phones, and erasure of personal data."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def person(revision: int = 1) -> PersonChanged:
     )
 
 
-def test_an_invitation_says_who_invites_to_what_and_its_token_stays_nowhere(desk: Desk) -> None:
+def test_invitation_names_inviter_and_firm_and_its_token_is_not_stored(desk: Desk) -> None:
     desk.hear(invitation())
     assert TOKEN not in desk.everything_kept()
     desk.deliver()
@@ -107,7 +107,7 @@ def test_staff_are_invited_to_the_operator_portal(desk: Desk) -> None:
         ("left", "Du har meldt deg ut av Muffe og Kran AS."),
     ],
 )
-def test_a_person_is_told_where_they_stand(desk: Desk, what: str, words: str) -> None:
+def test_person_is_notified_of_access_changes(desk: Desk, what: str, words: str) -> None:
     desk.hear(standing(what))
     desk.deliver()
     ((to, mail),) = desk.post.mails
@@ -115,7 +115,7 @@ def test_a_person_is_told_where_they_stand(desk: Desk, what: str, words: str) ->
     assert words in mail.text
 
 
-def test_a_lost_phone_is_told_to_the_phone_and_the_mailbox(desk: Desk) -> None:
+def test_phone_release_is_notified_by_sms_and_mail(desk: Desk) -> None:
     who = {"person_id": NORA, "email": NORAS_EMAIL, "checked": CHECKED, "language": "nb"}
     asked = PhoneReleaseAsked.model_validate({**who, "release_id": "r", "mobile": NORAS_MOBILE})
     desk.hear(asked)
@@ -126,7 +126,7 @@ def test_a_lost_phone_is_told_to_the_phone_and_the_mailbox(desk: Desk) -> None:
     assert "er fjernet" in desk.telephone.texts[1][1]
 
 
-def test_an_unused_account_is_told_by_when(desk: Desk) -> None:
+def test_inactivity_warning_gives_the_date(desk: Desk) -> None:
     rests_at = clock.now() + timedelta(days=30)
     desk.hear(InactivityWarned(person_id=NORA, email=NORAS_EMAIL, language="nb", rests_at=rests_at))
     desk.deliver()
@@ -148,10 +148,10 @@ def test_an_erased_person_is_found_nowhere(desk: Desk) -> None:
     assert len(desk.post.mails) == 1
 
 
-def test_an_erased_persons_address_is_forgotten_where_nobody_knew_whose_it_was(
+def test_erasure_also_clears_the_address_on_unlinked_deliveries(
     desk: Desk,
 ) -> None:
-    """An invitation went there before there was an account; it stays that something was sent."""
+    """An invitation predates the account. Its delivery row remains, without the address."""
     desk.hear(invitation(email=NORAS_EMAIL.upper()))
     desk.deliver()
     desk.hear(invitation(email="andre@muffe.example", invitation_id="i2"))
@@ -167,7 +167,7 @@ def test_an_erased_persons_address_is_forgotten_where_nobody_knew_whose_it_was(
     assert [each.state for each in desk.deliveries()] == ["sent", "waiting"]
 
 
-def test_what_others_were_sent_stays_and_so_does_what_waits_for_a_firm_at_that_address(
+def test_erasure_spares_other_recipients_and_pending_mail_to_a_firm(
     desk: Desk,
 ) -> None:
     desk.know_nora()
@@ -183,15 +183,15 @@ def test_what_others_were_sent_stays_and_so_does_what_waits_for_a_firm_at_that_a
     ]
 
 
-def test_an_event_that_waits_is_not_emptied(desk: Desk) -> None:
-    """It is still to be handled, and PersonErased comes after it in sequence."""
+def test_pending_inbox_event_is_not_scrubbed(desk: Desk) -> None:
+    """The event is still unhandled and precedes `PersonErased` in sequence."""
     with begin(SYSTEM) as work:
         inbox.store(work.session, desk.told(person()), work.now)
     desk.hear(PersonErased(person_id=NORA, revision=2))
     assert NORAS_EMAIL in desk.everything_kept()
 
 
-def test_older_news_does_not_bring_a_person_back(desk: Desk) -> None:
+def test_older_event_does_not_restore_an_erased_person(desk: Desk) -> None:
     desk.hear(PersonErased(person_id=NORA, revision=2))
     desk.hear(person(revision=1))
     with begin(SYSTEM) as work:

@@ -1,4 +1,4 @@
-"""What the utility's own people are told of each other's work on a case."""
+"""Notifications to utility staff about colleagues' actions on a case."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ RITA = PersonRef(person_id="rita", name="Rita Leder")
 
 
 def colleague(person_id: str, *roles: str, utility: str = "eksempel") -> PersonChanged:
-    """Identity tells of somebody at the utility."""
+    """Build identity's event for a staff member."""
     return PersonChanged(
         person_id=person_id,
         revision=2,
@@ -38,7 +38,7 @@ def colleague(person_id: str, *roles: str, utility: str = "eksempel") -> PersonC
 
 @pytest.fixture
 def office(known: Desk) -> Desk:
-    """Sara proposes and approves, Geir approves, Rita only reads."""
+    """The driver with Sara (caseworker and approver), Geir (approver) and Rita (auditor)."""
     known.hear(colleague("sara", "caseworker", "approver"))
     known.hear(colleague("geir", "approver"))
     known.hear(colleague("rita", "auditor"))
@@ -46,7 +46,7 @@ def office(known: Desk) -> Desk:
     return known
 
 
-def test_every_approver_but_its_author_hears_of_a_proposal(office: Desk) -> None:
+def test_every_approver_except_the_author_is_notified_of_a_proposal(office: Desk) -> None:
     proposed = happened(
         DecisionProposed, status="awaiting_approval", outcome="refused", proposed_by=BY_SARA
     )
@@ -58,7 +58,7 @@ def test_every_approver_but_its_author_hears_of_a_proposal(office: Desk) -> None
     assert "operator." in told[GEIR]
 
 
-def test_its_author_hears_why_a_proposal_came_back(office: Desk) -> None:
+def test_author_is_notified_why_a_proposal_was_declined(office: Desk) -> None:
     declined = happened(
         ProposalDeclined,
         proposed_by=BY_SARA,
@@ -74,7 +74,7 @@ def test_its_author_hears_why_a_proposal_came_back(office: Desk) -> None:
     assert "operator." in told[SARA]
 
 
-def test_a_colleague_hears_that_a_case_was_taken_over(office: Desk) -> None:
+def test_former_caseworker_is_notified_of_a_takeover(office: Desk) -> None:
     office.hear(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=BY_GEIR))
     told = mailed(office)
     assert set(told) == {SARA}
@@ -82,7 +82,7 @@ def test_a_colleague_hears_that_a_case_was_taken_over(office: Desk) -> None:
     assert NUMBER in told[SARA]
 
 
-def test_both_hear_of_a_case_that_a_third_moved(office: Desk) -> None:
+def test_both_are_notified_when_a_third_person_reassigns_a_case(office: Desk) -> None:
     office.hear(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=RITA))
     told = mailed(office)
     assert set(told) == {SARA, GEIR}
@@ -90,7 +90,7 @@ def test_both_hear_of_a_case_that_a_third_moved(office: Desk) -> None:
     assert f"Rita Leder har gitt deg sak {NUMBER}" in told[GEIR]
 
 
-def test_those_who_get_and_lose_many_cases_hear_of_them_once(office: Desk) -> None:
+def test_bulk_reassignment_sends_one_notification_each(office: Desk) -> None:
     many = {"former": BY_SARA, "caseworker": BY_GEIR, "assigned_by": RITA, "with_others": True}
     office.hear(happened(CaseAssigned, **many))
     assert mailed(office) == {}
@@ -113,14 +113,14 @@ def test_those_who_get_and_lose_many_cases_hear_of_them_once(office: Desk) -> No
         {"former": BY_SARA, "caseworker": BY_SARA, "assigned_by": BY_SARA},
     ],
 )
-def test_nobody_is_told_what_they_did_themselves(
+def test_nobody_is_notified_of_their_own_action(
     office: Desk, who: dict[str, PersonRef | None]
 ) -> None:
     office.hear(happened(CaseAssigned, **who))
     assert mailed(office) == {}
 
 
-def test_who_takes_many_cases_is_not_told_of_it(office: Desk) -> None:
+def test_taking_over_many_cases_does_not_notify_the_taker(office: Desk) -> None:
     office.hear(
         CasesHandedOver(
             handover_id="1", given_by=BY_GEIR, given_to=BY_GEIR, count=9, taken_from={"sara": 9}

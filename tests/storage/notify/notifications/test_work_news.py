@@ -1,4 +1,4 @@
-"""Orders: what cannot wait rings, and each new time says which one it replaces."""
+"""Work order notifications: urgent orders page the on-call officer; new times cite the old."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ TUESDAY = OrderWindow(starts_at=local(2026, 12, 29, 7), ends_at=local(2026, 12, 
 
 
 def order(**own: Any) -> OrderFacts:
-    """Nora wants the water shut off on Wednesday from 12 to 13."""
+    """Build Nora's order for a water shut-off on Wednesday from 12:00 to 13:00."""
     facts: dict[str, Any] = {
         "order_id": "order-1",
         "number": "B-2026-000012",
@@ -59,7 +59,7 @@ def order(**own: Any) -> OrderFacts:
     return OrderFacts(**{**facts, **own})
 
 
-def test_an_urgent_order_rings_whoever_is_on_call(known: Desk) -> None:
+def test_urgent_order_pages_the_on_call_officer(known: Desk) -> None:
     known.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[ON_CALL])), Actor.system("seed"))
     urgent = order(urgent=True, starts_at=None, ends_at=None)
     said = {"description": "Kjelleren fylles", "on_site": "Nora", "zone_email": ZONE_EMAIL}
@@ -78,7 +78,7 @@ def test_an_urgent_order_rings_whoever_is_on_call(known: Desk) -> None:
     ]
 
 
-def test_whoever_ordered_is_told_that_the_water_stays_off(known: Desk) -> None:
+def test_orderer_is_warned_that_the_water_stays_off(known: Desk) -> None:
     done = order(status="done")
     known.hear(happened(OrderProgressed, order=done))
     known.hear(happened(OrderProgressed, order=done, turn_on_missing=True))
@@ -88,7 +88,7 @@ def test_whoever_ordered_is_told_that_the_water_stays_off(known: Desk) -> None:
     assert "Det settes ikke på av seg selv" in words
 
 
-def test_a_firm_that_is_not_given_its_water_back_reads_so(known: Desk) -> None:
+def test_firm_is_notified_when_its_turn_on_order_is_rejected(known: Desk) -> None:
     on = order(kind="turn_on", status="rejected")
     known.hear(happened(OrderRejected, order=on, reason="Frost", turn_on_missing=True))
     known.hear(happened(OrderReopened, order=on))
@@ -98,7 +98,7 @@ def test_a_firm_that_is_not_given_its_water_back_reads_so(known: Desk) -> None:
     assert "ikke utført likevel" in reopened
 
 
-def test_a_firm_that_orders_without_end_does_not_fill_the_line(known: Desk) -> None:
+def test_many_urgent_orders_from_one_firm_are_batched(known: Desk) -> None:
     known.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[ON_CALL])), Actor.system("seed"))
     for number in range(12):
         own = {"order_id": f"order-{number}", "number": f"B-2026-{number}"}
@@ -110,7 +110,7 @@ def test_a_firm_that_orders_without_end_does_not_fill_the_line(known: Desk) -> N
     assert len(known.telephone.texts) < 12, "the rest are gathered"
 
 
-def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known: Desk) -> None:
+def test_source_count_covers_the_firms_last_ten_minutes_at_the_utility(known: Desk) -> None:
     known.ask(report(reference="A-222222", source="firm:sluk"))
     known.ask(report(utility=OTHER_UTILITY, source="firm:muffe"))
     for number, minutes in enumerate((9, 11, 0)):
@@ -125,7 +125,7 @@ def test_an_order_is_counted_with_the_firms_of_ten_minutes_at_this_utility(known
     assert [page.report.source_count for page in pages] == [1, 2, 1]
 
 
-def test_an_urgent_order_is_tried_again_until_there_is_a_number_to_ring_back(desk: Desk) -> None:
+def test_urgent_order_is_retried_until_a_callback_number_is_known(desk: Desk) -> None:
     urgent = order(urgent=True, starts_at=None, ends_at=None, contact=None)
     placed = happened(OrderPlaced, order=urgent)
     with pytest.raises(RecipientUnknown):
@@ -143,12 +143,12 @@ def test_an_urgent_order_is_tried_again_until_there_is_a_number_to_ring_back(des
     assert row.reporter_phone == ON_CALL
 
 
-def test_an_ordinary_order_rings_nobody(known: Desk) -> None:
+def test_ordinary_order_pages_nobody(known: Desk) -> None:
     known.hear(happened(OrderPlaced, order=order(), zone_email=ZONE_EMAIL))
     assert known.ask(ListIncidents(), staff("duty_officer")).items == []
 
 
-def test_another_time_names_the_one_that_does_not_hold(known: Desk) -> None:
+def test_new_time_names_the_time_it_replaces(known: Desk) -> None:
     known.hear(happened(OrderPlanned, order=order(status="planned"), before=TUESDAY))
     known.deliver()
     [(to, words)] = known.telephone.texts
@@ -158,7 +158,7 @@ def test_another_time_names_the_one_that_does_not_hold(known: Desk) -> None:
     assert "/bestillinger/order-1" in words
 
 
-def test_who_told_others_of_the_old_time_is_asked_to_tell_them_anew(known: Desk) -> None:
+def test_orderer_is_asked_to_correct_the_time_given_to_residents(known: Desk) -> None:
     moved = {"before": TUESDAY, "told_wrong_time": True}
     known.hear(happened(OrderPlanned, order=order(status="planned"), **moved))
     known.deliver()
@@ -166,7 +166,7 @@ def test_who_told_others_of_the_old_time_is_asked_to_tell_them_anew(known: Desk)
     assert "De berørte har fått feil tid. Varsle dem på nytt." in words
 
 
-def test_firm_and_zone_are_told_when_nobody_is_to_turn_the_water_on(known: Desk) -> None:
+def test_firm_and_zone_are_warned_when_no_turn_on_is_scheduled(known: Desk) -> None:
     on = order(kind="turn_on", status="cancelled")
     said = {"reason": "Sonen, avtalt", "zone_email": ZONE_EMAIL, "turn_on_missing": True}
     known.hear(happened(OrderCancelled, order=on, **said))
@@ -178,7 +178,7 @@ def test_firm_and_zone_are_told_when_nobody_is_to_turn_the_water_on(known: Desk)
     assert "trenger ikke å komme" not in to_zone.text
 
 
-def test_a_crew_that_came_in_vain_says_so(known: Desk) -> None:
+def test_wasted_visit_is_stated_in_the_notification(known: Desk) -> None:
     event = happened(OrderPostponed, order=order(), wasted=True, reason="Grøften var ikke sikret")
     known.hear(event)
     known.deliver()
@@ -186,7 +186,7 @@ def test_a_crew_that_came_in_vain_says_so(known: Desk) -> None:
     assert "vi kom, men kunne ikke gjøre jobben" in words
 
 
-def test_a_firm_that_rang_is_asked_for_its_notice(known: Desk) -> None:
+def test_firm_that_ordered_by_phone_is_asked_to_submit_its_notice(known: Desk) -> None:
     registered = order(urgent=True, starts_at=None, ends_at=None, contact=None, status="accepted")
     event = happened(
         UrgentOrderRegistered, order=registered, contact=None, number=None, zone_email=ZONE_EMAIL
@@ -201,7 +201,7 @@ def test_a_firm_that_rang_is_asked_for_its_notice(known: Desk) -> None:
     assert NORAS_EMAIL not in told
 
 
-def test_the_zone_reads_who_ordered_and_what_is_new(known: Desk) -> None:
+def test_zone_mail_names_the_ordering_firm_and_the_change(known: Desk) -> None:
     """The case is Muffe's; Sluk takes part in it."""
     theirs = order(firm=FirmRef(firm_id="sluk", name="Sluk AS", orgnr="312124718"))
     for changed in (False, True):
@@ -213,7 +213,7 @@ def test_the_zone_reads_who_ordered_and_what_is_new(known: Desk) -> None:
     assert changed_time.subject.startswith("Ny tid for bestilling B-2026-000012")
 
 
-def test_nobody_waits_in_the_trench_for_a_crew_that_was_called_off(known: Desk) -> None:
+def test_firm_is_notified_when_the_crew_is_called_off(known: Desk) -> None:
     said = {"reason": "Feil adresse", "zone_email": ZONE_EMAIL}
     known.hear(happened(OrderCancelled, order=order(), **said))
     known.deliver()
@@ -225,7 +225,7 @@ def test_nobody_waits_in_the_trench_for_a_crew_that_was_called_off(known: Desk) 
     assert "vi kommer ikke, fordi saken er avsluttet" in words
 
 
-def test_another_zone_reads_of_an_order_as_of_a_new_one(known: Desk) -> None:
+def test_rerouted_order_reaches_the_new_zone_as_a_new_order(known: Desk) -> None:
     known.hear(happened(OrderRouted, order=order(), zone_email=ZONE_EMAIL))
     known.deliver()
     [(to, mail)] = known.post.mails
@@ -244,13 +244,13 @@ def test_a_reminder_after_the_last_day_asks_for_nothing_by_that_day(known: Desk)
         assert says in known.telephone.texts[-1][1]
 
 
-def test_whoever_ordered_an_inspection_reads_at_once_how_it_went(known: Desk) -> None:
+def test_inspection_result_is_sent_to_the_orderer_immediately(known: Desk) -> None:
     inspection = {"kind": "inspection", "kind_title": dict.fromkeys(("nb", "nn", "en"), "Befaring")}
     for status, reason in (("done", "Pent lagt"), ("not_in_order", "Røret ligger for høyt")):
         seen = order(**inspection, status=status)
         known.hear(happened(OrderProgressed, order=seen, reason=reason))
     known.hear(happened(OrderProgressed, order=order(status="done"), reason="Ventil 12 går tungt"))
-    known.hear(happened(OrderProgressed, order=order(status="done")))  # nothing to tell
+    known.hear(happened(OrderProgressed, order=order(status="done")))  # sends nothing
     known.deliver()
     passed, failed, done = known.telephone.texts
     assert {to for to, _ in (passed, failed, done)} == {NORAS_MOBILE}
@@ -261,7 +261,7 @@ def test_whoever_ordered_an_inspection_reads_at_once_how_it_went(known: Desk) ->
     assert "Ventil 12 går tungt" in mails[2]
 
 
-def test_a_trench_stays_open_when_the_result_of_its_inspection_is_taken_back(known: Desk) -> None:
+def test_withdrawn_inspection_result_says_to_keep_the_trench_open(known: Desk) -> None:
     inspection = {"kind": "inspection", "kind_title": dict.fromkeys(("nb", "nn", "en"), "Befaring")}
     known.hear(happened(OrderReopened, order=order(**inspection, status="accepted")))
     known.deliver()
@@ -270,7 +270,7 @@ def test_a_trench_stays_open_when_the_result_of_its_inspection_is_taken_back(kno
     assert "gjelder ikke. Ikke fyll igjen" in words
 
 
-def test_what_must_be_mended_in_an_open_trench_is_told_once(known: Desk) -> None:
+def test_rejected_trench_item_is_notified_once(known: Desk) -> None:
     photos = {"item": "trench_photos", "label": {"nb": "Bilder av åpen grøft"}}
     mend = {**photos, "approved": False, "reason": "Vis tilknytningen", "status": "approved"}
     known.hear(happened(ItemChecked, **mend))
@@ -282,7 +282,7 @@ def test_what_must_be_mended_in_an_open_trench_is_told_once(known: Desk) -> None
     assert "Bilder av åpen grøft: Vis tilknytningen" in known.post.mails[0][1].text
 
 
-def test_whoever_handles_the_case_hears_that_something_was_mended(known: Desk) -> None:
+def test_caseworker_is_notified_of_a_resubmitted_item(known: Desk) -> None:
     for anew in (False, True):
         known.hear(happened(ItemDelivered, item="trench_photos", anew=anew))
     known.deliver()

@@ -1,4 +1,4 @@
-"""How a utility has chosen that incidents ring on."""
+"""Per-utility escalation plans."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ONE_AFTER_THE_OTHER = [
 ]
 
 
-def test_the_chosen_steps_are_repeated_before_the_reserve_is_rung(roster: Desk) -> None:
+def test_steps_are_repeated_before_the_reserve_is_called(roster: Desk) -> None:
     plan = SetEscalationPlan(severity=1, steps=ONE_AFTER_THE_OTHER, times=2)
     roster.ask(plan, officer("ada"))
     roster.ask(report())
@@ -33,7 +33,7 @@ def test_the_chosen_steps_are_repeated_before_the_reserve_is_rung(roster: Desk) 
     assert [to for to, _ in roster.telephone.rings] == [ADA, CATO, ADA, CATO, RESERVE]
 
 
-def test_what_does_not_hurry_may_only_be_texted(roster: Desk) -> None:
+def test_only_non_critical_plans_may_be_sms_only(roster: Desk) -> None:
     quiet = [EscalationStep(line="first", calls=False, minutes=30)]
     critical = SetEscalationPlan(severity=1, steps=quiet)
     assert roster.refused(critical, officer("ada")) == "CriticalIsCalled"
@@ -73,7 +73,7 @@ def test_plans_are_the_utilitys_own(roster: Desk) -> None:
     assert (facts["severity"], [step["minutes"] for step in facts["steps"]]) == (2, [1, 2])
 
 
-def test_an_overdue_step_is_taken_once_by_whoever_comes_back_first(roster: Desk) -> None:
+def test_overdue_step_runs_once(roster: Desk) -> None:
     roster.ask(report())
     deliver(roster)
     roster.later(minutes=30)
@@ -88,7 +88,7 @@ def test_an_overdue_step_is_taken_once_by_whoever_comes_back_first(roster: Desk)
     assert [to for to, _ in roster.telephone.rings] == [ADA, CATO]
 
 
-def test_what_has_no_text_of_its_own_is_rung_although_the_plan_only_texts(roster: Desk) -> None:
+def test_batched_incident_is_called_even_under_an_sms_only_plan(roster: Desk) -> None:
     quiet = [EscalationStep(line="first", calls=False, minutes=30)]
     roster.ask(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
     roster.ask(report(severity=4, source="one", source_count=9))

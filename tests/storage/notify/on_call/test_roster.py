@@ -1,4 +1,4 @@
-"""The roster decides whose phone rings, and colleagues stand in for each other."""
+"""The on-call roster: who is paged, and substitutions."""
 
 from __future__ import annotations
 
@@ -45,16 +45,16 @@ from tests.storage.notify.incidents.test_incidents import REFERENCE, report
 __all__ = ["roster"]
 
 
-def test_who_is_on_call_is_rung_first_and_the_reserve_last(roster: Desk) -> None:
+def test_on_call_officer_is_paged_first_and_the_reserve_last(roster: Desk) -> None:
     assert ring_all_night(roster) == [ADA, CATO, RESERVE, ADA, CATO]
 
 
-def test_after_the_hand_over_the_next_is_rung(roster: Desk) -> None:
+def test_next_officer_is_paged_after_the_hand_over(roster: Desk) -> None:
     roster.later(hours=1)
     assert ring_all_night(roster)[:4] == [BIRK, CATO, RESERVE, ADA]
 
 
-def test_a_new_mobile_is_rung_and_one_who_left_is_not(roster: Desk) -> None:
+def test_new_mobile_is_paged_and_a_former_officer_is_not(roster: Desk) -> None:
     know(roster, "ada", 2, mobile="+4799900031")
     assert ring_all_night(roster)[0] == "+4799900031"
     know(roster, "ada", 3, staff_roles=["caseworker"])
@@ -92,7 +92,7 @@ def test_colleagues_see_who_is_on_call_until_when_and_who_is_next(roster: Desk) 
     assert len(first_shifts(roster).items[0].shifts) == 8, "what is left of today's, and a week"
 
 
-def test_somebody_stands_in_for_a_while(roster: Desk) -> None:
+def test_override_substitutes_an_officer_temporarily(roster: Desk) -> None:
     late = MakeOverride(
         line="first", starts_at=in_hours(-2), ends_at=in_hours(0.5), person_id="birk"
     )
@@ -117,7 +117,7 @@ def test_somebody_stands_in_for_a_while(roster: Desk) -> None:
     assert done == [("override_made", "first", "birk"), ("override_removed", "first", "birk")]
 
 
-def test_a_substitute_and_whoever_is_replaced_are_told_also_when_it_is_undone(roster: Desk) -> None:
+def test_both_officers_are_notified_of_an_override_and_its_removal(roster: Desk) -> None:
     span = {"starts_at": in_hours(-2), "ends_at": in_hours(0.5)}
     made = roster.ask(MakeOverride(line="first", person_id="birk", **span), officer("cato"))
     roster.deliver()
@@ -133,7 +133,7 @@ def test_a_substitute_and_whoever_is_replaced_are_told_also_when_it_is_undone(ro
     assert (to, "Ada har den" in words) == (BIRK, True), "whoever did it knows"
 
 
-def test_whoever_has_the_line_soon_is_told_when_others_take_turns(roster: Desk) -> None:
+def test_officers_with_upcoming_shifts_are_notified_of_a_new_rotation(roster: Desk) -> None:
     now = in_hours(0).astimezone(OSLO)
     rotate(roster, "second", "birk", begins=now - HOUR, days=7)
     texts = told(roster)
@@ -153,7 +153,7 @@ def test_whoever_has_the_line_soon_is_told_when_others_take_turns(roster: Desk) 
     )
 
 
-def test_turns_a_colleague_planned_are_not_written_over_unseen(roster: Desk) -> None:
+def test_stale_rotation_update_is_rejected(roster: Desk) -> None:
     seen = first_shifts(roster).rotations_version
     turns = SetRotation(
         line="leader", begins_on=clock.today(), hand_over=time(8), days=7, people=["ada"], seen=seen
@@ -179,7 +179,7 @@ def test_gaps_and_double_bookings_are_shown_weeks_ahead(roster: Desk) -> None:
     ], "also a line that nobody has ever had"
 
 
-def test_colleagues_hear_once_that_whoever_has_a_shift_can_be_rung_no_more(roster: Desk) -> None:
+def test_colleagues_are_notified_once_of_an_unreachable_officer(roster: Desk) -> None:
     for revision, name in ((2, "Ada"), (3, "Ada Nygift")):
         know(roster, "ada", revision, name=name, staff_roles=["editor"])
     roster.deliver()
@@ -203,7 +203,7 @@ def test_nobody_else_sees_or_changes_the_roster(roster: Desk, actor: Actor) -> N
     assert roster.ask(GetOnCall(), officer("ada")).now[0].line == "first"
 
 
-def test_only_duty_officers_and_times_to_come_are_taken(roster: Desk) -> None:
+def test_roster_accepts_only_duty_officers_and_future_times(roster: Desk) -> None:
     ada = officer("ada")
     nobody = SetRotation(
         line="first", begins_on=clock.today(), hand_over=time(8), days=7, people=["nora"]
@@ -220,7 +220,7 @@ def test_only_duty_officers_and_times_to_come_are_taken(roster: Desk) -> None:
 def test_the_lifeline_knows_the_shifts_ahead(roster: Desk, tmp_path: object) -> None:
     told = roster.emitted("on_call_changed")
     assert [each["revision"] for each in told] == [*range(1, len(told) + 1)]
-    kept = OnCallList(tmp_path, ["+4799900099"])  # type: ignore[arg-type]  # a path
+    kept = OnCallList(tmp_path, ["+4799900099"])  # type: ignore[arg-type] # is a Path
     for each in reversed(told):
         kept.update(OnCallChanged.model_validate(each))
     assert kept.phones(UTILITY, in_hours(0)) == (ADA, CATO, RESERVE)
@@ -229,7 +229,7 @@ def test_the_lifeline_knows_the_shifts_ahead(roster: Desk, tmp_path: object) -> 
     assert kept.phones(UTILITY, in_hours(24 * 100)) == (RESERVE, ADA)
 
 
-def test_it_is_told_again_before_what_it_knows_runs_out(roster: Desk) -> None:
+def test_shifts_are_republished_before_the_lifelines_copy_runs_out(roster: Desk) -> None:
     with begin(SYSTEM) as work:
         assert tell_coming_shifts(work) == 0
     roster.later(days=29)
@@ -238,7 +238,7 @@ def test_it_is_told_again_before_what_it_knows_runs_out(roster: Desk) -> None:
         assert tell_coming_shifts(work) == 0
 
 
-def test_a_calendar_program_reads_ones_own_shifts_whole(roster: Desk) -> None:
+def test_calendar_feed_lists_own_shifts_in_full(roster: Desk) -> None:
     asked = ListOwnShifts(after=in_hours(0), before=in_hours(60))
     own = roster.ask(asked, officer("ada")).items
     assert [each.line for each in own] == ["first", "first"]
@@ -248,7 +248,7 @@ def test_a_calendar_program_reads_ones_own_shifts_whole(roster: Desk) -> None:
     assert roster.ask(after_hers, officer("ada")).items == own[1:]
 
 
-def test_a_test_call_rings_whoever_asks_and_nobody_else(roster: Desk) -> None:
+def test_call_goes_only_to_the_requester(roster: Desk) -> None:
     roster.ask(AskTestCall(), officer("cato"))
     roster.deliver()
     assert roster.telephone.rings == [(CATO, "test")]
@@ -260,7 +260,7 @@ def test_a_test_call_rings_whoever_asks_and_nobody_else(roster: Desk) -> None:
     assert roster.trail("test_call") == [("test_call", {"person": "cato"})]
 
 
-def test_a_reserve_a_colleague_has_named_is_not_written_over_unseen(roster: Desk) -> None:
+def test_stale_reserve_update_is_rejected(roster: Desk) -> None:
     first = SetOnCall(
         utility=UTILITY, on_call=OnCall(phones=[CATO]), seen=first_shifts(roster).phones_version
     )

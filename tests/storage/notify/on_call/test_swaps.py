@@ -1,4 +1,4 @@
-"""Colleagues ask each other to take a shift."""
+"""On-call shift swaps."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ __all__ = ["roster"]
 
 
 def birk_for_ada(desk: Desk) -> AskSwap:
-    """Birk asks Ada to take his first shift for her next one."""
+    """Build Birk's request to swap his first shift for Ada's next one."""
     _, birks, adas, *_ = first_shifts(desk).items[0].shifts
     assert birks.ends_at is not None
     return AskSwap(
@@ -61,7 +61,7 @@ def test_a_swap_is_asked_for_and_accepted(roster: Desk) -> None:
     ] == [("swap_asked", "asked", "birk", "ada"), ("swap_answered", "accept", "birk", "ada")]
 
 
-def test_nobody_gets_a_shift_in_return_who_has_left(roster: Desk) -> None:
+def test_return_shift_cannot_go_to_a_former_officer(roster: Desk) -> None:
     whole = birk_for_ada(roster)
     asked = whole.model_copy(update={"return_ends_at": None})
     assert roster.refused(asked, officer("birk")) == "BadInterval"
@@ -71,7 +71,7 @@ def test_nobody_gets_a_shift_in_return_who_has_left(roster: Desk) -> None:
     assert roster.refused(yes, officer("ada")) == "NotADutyOfficer"
 
 
-def test_what_was_given_away_meanwhile_is_not_swapped(roster: Desk) -> None:
+def test_shift_given_away_meanwhile_is_not_swapped(roster: Desk) -> None:
     birks = first_shifts(roster).items[0].shifts[1]
     assert birks.ends_at is not None
     span = {"line": "first", "starts_at": birks.starts_at, "ends_at": birks.ends_at}
@@ -83,7 +83,7 @@ def test_what_was_given_away_meanwhile_is_not_swapped(roster: Desk) -> None:
     assert first_shifts(roster).swaps == []
 
 
-def test_the_first_yes_counts_of_several_who_are_asked_to_take_a_shift(roster: Desk) -> None:
+def test_first_acceptance_wins_when_several_are_asked(roster: Desk) -> None:
     adas = first_shifts(roster).items[0].shifts[0]
     assert adas.ends_at is not None
     span = {"line": "first", "starts_at": adas.starts_at, "ends_at": adas.ends_at}
@@ -96,7 +96,7 @@ def test_the_first_yes_counts_of_several_who_are_asked_to_take_a_shift(roster: D
     assert roster.refused(late, officer("cato")) == "RosterEntryNotFound"
 
 
-def test_a_double_booking_is_told_before_the_swap_is_answered(roster: Desk) -> None:
+def test_double_booking_is_shown_before_the_swap_is_answered(roster: Desk) -> None:
     asked = birk_for_ada(roster)
     assert roster.ask(asked, officer("birk")).double_booked == []
     to_cato = AskSwap(
@@ -113,7 +113,7 @@ def test_a_double_booking_is_told_before_the_swap_is_answered(roster: Desk) -> N
     assert roster.ask(to_cato.model_copy(update=back), officer("birk")).double_booked == []
 
 
-def test_what_is_swapped_ends_after_it_begins_and_within_a_year(roster: Desk) -> None:
+def test_swap_interval_must_be_positive_and_within_a_year(roster: Desk) -> None:
     def until(hours: int) -> AskSwap:
         return AskSwap(
             line="second", starts_at=in_hours(2), ends_at=in_hours(hours), person_id="ada"
@@ -125,7 +125,7 @@ def test_what_is_swapped_ends_after_it_begins_and_within_a_year(roster: Desk) ->
     assert first_shifts(roster).swaps == [swap]
 
 
-def test_a_yes_leaves_what_was_asked_about_other_times_until_they_are_over(roster: Desk) -> None:
+def test_acceptance_leaves_requests_for_other_times_until_they_expire(roster: Desk) -> None:
     hours = [in_hours(count) for count in (2, 3, 4, 5)]
     earlier, taken, later = (
         roster.ask(

@@ -1,4 +1,4 @@
-"""What notify keeps of one person, and the trail of news and emergencies."""
+"""Export of a person's data from notify, and notify's audit log."""
 
 from __future__ import annotations
 
@@ -28,13 +28,13 @@ EDITOR = staff("editor")
 
 
 def publish(desk: Desk) -> None:
-    """An editor writes a post and makes it public."""
+    """Write and publish a news article as the editor."""
     words = {"nb": "Nytt løp"}
     desk.ask(WriteNews(slug=SLUG, title=words, lead=words, body=words), EDITOR)
     desk.ask(PublishNews(slug=SLUG), EDITOR)
 
 
-def test_a_person_takes_out_how_they_are_reached_and_what_was_sent(desk: Desk) -> None:
+def test_export_contains_contact_details_and_deliveries(desk: Desk) -> None:
     desk.know_nora()
     desk.hear(code_issued())
     desk.deliver()
@@ -47,7 +47,7 @@ def test_a_person_takes_out_how_they_are_reached_and_what_was_sent(desk: Desk) -
     assert desk.ask(ExportMine(), AS_NORA.model_copy(update={"user_id": "odd"})).items == []
 
 
-def test_what_another_utility_sent_is_taken_out_there(desk: Desk) -> None:
+def test_deliveries_are_exported_only_at_the_sending_utility(desk: Desk) -> None:
     desk.know_nora()
     desk.hear(code_issued(), utility=OTHER_UTILITY)
     desk.deliver()
@@ -56,7 +56,7 @@ def test_what_another_utility_sent_is_taken_out_there(desk: Desk) -> None:
     assert [entry.what for entry in desk.ask(ExportMine(), there).items] == ["contact", "delivery"]
 
 
-def test_one_sees_what_one_did_and_takes_it_out(desk: Desk) -> None:
+def test_own_activity_is_listed_and_exported(desk: Desk) -> None:
     publish(desk)
     found = desk.ask(ListActivity(), EDITOR)
     assert desk.ask(ListDeeds(), EDITOR) == found
@@ -67,7 +67,7 @@ def test_one_sees_what_one_did_and_takes_it_out(desk: Desk) -> None:
     assert desk.ask(ListActivity(), AS_NORA).items == []
 
 
-def test_the_trail_is_for_auditor_and_administrator_of_the_utility(desk: Desk) -> None:
+def test_audit_log_is_for_the_utilitys_auditors_and_administrators(desk: Desk) -> None:
     publish(desk)
     for role in ("auditor", "administrator"):
         found = desk.ask(ListTrail(), staff(role))

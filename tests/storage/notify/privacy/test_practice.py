@@ -1,4 +1,4 @@
-"""From a practice nothing leaves; whoever practises reads it there."""
+"""Practice mode sends no messages; the user reads them in the portal instead."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ PLAYER = staff("duty_officer", utility=PRACTICE)
 
 
 def report(utility: str, reference: str) -> ReportEmergency:
-    """A leak."""
+    """Build an emergency report of a leak."""
     return ReportEmergency(
         report=EmergencyReport(
             reference=reference,
@@ -41,7 +41,7 @@ def report(utility: str, reference: str) -> ReportEmergency:
 
 @pytest.fixture
 def practising(desk: Desk) -> Desk:
-    """Somebody is on call at their practice, and a leak was reported there."""
+    """The driver with a practice utility that has a phone on call and a reported leak."""
     desk.know_nora()
     there = UtilityConfigured(
         utility_id=PRACTICE,
@@ -88,7 +88,7 @@ def test_no_phone_rings_and_no_mail_leaves(practising: Desk) -> None:
     assert practising.refused(ListPracticeMessages(), staff("duty_officer")) == "NotPractising"
 
 
-def test_what_ended_is_erased_and_what_is_meant_never(practising: Desk) -> None:
+def test_ended_practice_is_erased_and_real_data_is_not(practising: Desk) -> None:
     practising.ask(report(UTILITY, "A-333333"))
     practising.hear(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
     assert practising.ask(ListIncidents(), PLAYER).items == []
@@ -102,7 +102,7 @@ def test_what_ended_is_erased_and_what_is_meant_never(practising: Desk) -> None:
 
 
 def stored(actor: Actor) -> str:
-    """What the service's own tables hold of incidents and messages."""
+    """Return the rows of notify's incident and delivery tables as text."""
     with begin(actor) as work:
         rows = [
             row

@@ -1,4 +1,4 @@
-"""What does not work in the portal: reported by anybody, answered once for all who say the same."""
+"""Problem reports about the portal: open to anyone, with one answer for all duplicates."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def report(text: str, **more: Any) -> ReportIssue:
 
 
 def mailed(desk: Desk) -> dict[str, str]:
-    """The text of each mail since one last looked, by whom it went to."""
+    """Return the body of each mail sent since the last call, by recipient."""
     desk.deliver()
     sent = {to: mail.text for to, mail in desk.post.mails}
     assert len(sent) == len(desk.post.mails), "nobody is written to twice"
@@ -42,7 +42,7 @@ def mailed(desk: Desk) -> dict[str, str]:
     return sent
 
 
-def test_who_reports_the_same_hears_the_same_and_when_it_is_mended(known: Desk) -> None:
+def test_duplicate_reporters_get_the_same_answer_and_the_fix_notice(known: Desk) -> None:
     known.hear(administrator_at(UTILITY))
     seen = Circumstances(page="/saker", request_id="ab12", browser="Firefox")
     first = known.ask(report("Knappen er borte", seen=seen), NORA).reference
@@ -88,7 +88,7 @@ def test_who_reports_the_same_hears_the_same_and_when_it_is_mended(known: Desk) 
     assert known.refused(FollowIssue(reference="F-222222")) == "IssueNotFound"
 
 
-def test_everybody_is_told_of_a_known_one_until_two_weeks_after_it_was_mended(desk: Desk) -> None:
+def test_known_issue_is_public_until_two_weeks_after_the_fix(desk: Desk) -> None:
     issue = desk.ask(report("Kartet er tomt")).reference
     assert desk.ask(KNOWN).items == []
     words = {"title": {"nb": "Kartet er tomt"}, "workaround": {"nb": "Skriv adressen."}}
@@ -109,7 +109,7 @@ def test_everybody_is_told_of_a_known_one_until_two_weeks_after_it_was_mended(de
     assert desk.ask(KNOWN).items == []
 
 
-def test_only_the_utilitys_administrators_see_to_them(desk: Desk) -> None:
+def test_only_the_utilitys_administrators_manage_issues(desk: Desk) -> None:
     issue = desk.ask(report("Siden er treg")).reference
     other = staff("administrator", utility=OTHER_UTILITY)
     for asked in (
@@ -126,7 +126,7 @@ def test_only_the_utilitys_administrators_see_to_them(desk: Desk) -> None:
     assert desk.refused(itself, ADMINISTRATOR) == "IssueNotFound"
 
 
-def test_what_was_settled_is_deleted_after_half_a_year_and_names_before_that(known: Desk) -> None:
+def test_erasure_anonymises_issues_and_settled_ones_are_purged_at_180_days(known: Desk) -> None:
     settled, waiting = (
         known.ask(report(text, email=OLA), NORA).reference for text in ("Første", "Andre")
     )
@@ -148,7 +148,7 @@ def test_what_was_settled_is_deleted_after_half_a_year_and_names_before_that(kno
     assert left.reference == waiting
 
 
-def test_what_is_joined_is_listed_told_and_kept_only_with_the_whole(desk: Desk) -> None:
+def test_joined_issue_is_listed_published_and_retained_with_its_parent(desk: Desk) -> None:
     whole, told, mended, unpublished, no_fault = (
         desk.ask(report(f"Feil {number}")).reference for number in range(5)
     )

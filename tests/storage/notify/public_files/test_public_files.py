@@ -1,4 +1,4 @@
-"""Pictures and attachments of a post: described, shown when inspected, and public with it."""
+"""Pictures and attachments of an article: described, shown after inspection, public with it."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ PICTURE: dict[str, Any] = {
 
 
 def inspected(document_id: str, reason: str | None = None) -> PublicFileInspected:
-    """Documents tells whether readers may have it."""
+    """Build documents' inspection event; a `reason` means that the file was rejected."""
     facts = {"filename": f"{document_id}.jpg", "size": 1200, "reason": reason}
     return PublicFileInspected(document_id=document_id, **facts)
 
 
 def shown(desk: Desk, actor: Actor | None = None) -> dict[str, str]:
-    """The post's files and how far they are, as somebody sees them."""
+    """Return the state of each of the article's files, as the actor sees them."""
     return {file.document_id: file.state for file in desk.ask(READ, actor).files}
 
 
@@ -48,9 +48,9 @@ def test_a_picture_has_alternative_text_caption_and_credit(left_out: str) -> Non
         PutPicture(**{**PICTURE, left_out: "" if left_out == "credit" else {"en": "Only English"}})
 
 
-def test_readers_see_what_was_inspected_and_documents_hears_since_when(desk: Desk) -> None:
+def test_readers_see_inspected_files_and_the_public_date_is_published(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
-    desk.hear(inspected("programme"))  # it may be told before the editor has put it anywhere
+    desk.hear(inspected("programme"))  # may arrive before the editor attaches the file
     desk.ask(PutPicture(**PICTURE), EDITOR)
     attachment = PutAttachment(shown_on=PAGE, document_id="programme", caption={"nb": "Program"})
     desk.ask(attachment, EDITOR)
@@ -75,7 +75,7 @@ def test_readers_see_what_was_inspected_and_documents_hears_since_when(desk: Des
     assert published_at is not None
 
 
-def test_its_words_are_changed_where_it_stands(desk: Desk) -> None:
+def test_file_description_is_updated_in_place(desk: Desk) -> None:
     for slug in (SLUG, "fagdag"):
         desk.ask(post(slug), EDITOR)
     desk.ask(PutPicture(**PICTURE), EDITOR)
@@ -87,7 +87,7 @@ def test_its_words_are_changed_where_it_stands(desk: Desk) -> None:
     assert desk.ask(GetNews(utility=UTILITY, slug="fagdag"), EDITOR).files == []
 
 
-def test_each_utilitys_editors_have_their_own(desk: Desk) -> None:
+def test_files_are_scoped_to_the_utility(desk: Desk) -> None:
     desk.ask(post(), EDITOR)
     desk.ask(PutPicture(**PICTURE), EDITOR)
     neighbour = staff("editor", utility=OTHER_UTILITY)

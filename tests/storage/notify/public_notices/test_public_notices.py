@@ -1,4 +1,4 @@
-"""What the public is told of its water: from a template, released, followed up, and over."""
+"""Public water notices: drafting from templates, release, follow-up and expiry."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ NEIGHBOUR = staff("duty_officer", utility=OTHER_UTILITY)
 
 
 def closure(**own: Any) -> WritePublicNotice:
-    """The water will be off in a street, from in an hour until in three."""
+    """Build a notice of a planned closure that starts in one hour and ends in three."""
     now = clock.now()
     facts = {
         "kind": "planned_closure",
@@ -46,28 +46,28 @@ def closure(**own: Any) -> WritePublicNotice:
 
 
 def tell(desk: Desk, request: WritePublicNotice, by: Actor = VERA) -> PublicNoticeView:
-    """Written and published by one person."""
+    """Write and publish a notice as one user."""
     return publish(desk, desk.ask(request, by), by)
 
 
 def publish(desk: Desk, draft: PublicNoticeView, by: Actor = VERA) -> PublicNoticeView:
-    """As it was read."""
+    """Publish the given revision of a draft."""
     return desk.ask(release(draft), by)
 
 
 def release(draft: PublicNoticeView) -> PublishPublicNotice:
-    """The order to publish what one has before one."""
+    """Build the request that publishes the given revision of a draft."""
     assert draft.desk
     return PublishPublicNotice(notice_id=draft.notice_id, revision=draft.desk.revision)
 
 
 def shown(desk: Desk, which: WhichNotices = "holding", actor: Actor | None = None) -> list[str]:
-    """The kinds of what somebody sees, newest first."""
+    """Return the kinds of the notices that the actor sees, newest first."""
     found = desk.ask(ListPublicNotices(utility=UTILITY, which=which), actor)
     return [each.kind for each in found.items]
 
 
-def test_a_closure_is_read_before_it_is_published_and_leaves_the_front_by_itself(
+def test_closure_is_previewed_published_and_expires_automatically(
     desk: Desk,
 ) -> None:
     corners = [{"lat": 60 + part / 10, "lon": 5.3} for part in range(3)]
@@ -93,7 +93,7 @@ def test_a_closure_is_read_before_it_is_published_and_leaves_the_front_by_itself
     assert shown(desk, "latest") == ["planned_closure"]
 
 
-def test_firms_and_the_utilitys_own_lists_have_it_by_mail(
+def test_notice_is_mailed_to_firms_and_the_utilitys_lists(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
@@ -114,7 +114,7 @@ def test_firms_and_the_utilitys_own_lists_have_it_by_mail(
     assert "Vi skifter en ventil." in written[0][1].text
 
 
-def test_the_water_is_back_takes_the_place_of_the_closure_for_a_day(desk: Desk) -> None:
+def test_water_back_notice_replaces_the_closure_for_a_day(desk: Desk) -> None:
     first = tell(desk, closure(kind="acute_closure", starts_at=None, ends_at=None))
     desk.later(hours=1)
     moved = tell(desk, closure(kind="changed_time", follows=first.notice_id))
@@ -131,7 +131,7 @@ def test_the_water_is_back_takes_the_place_of_the_closure_for_a_day(desk: Desk) 
     assert shown(desk) == []
 
 
-def test_a_correction_is_marked_and_the_words_before_it_stay(desk: Desk) -> None:
+def test_correction_is_marked_and_the_earlier_text_is_retained(desk: Desk) -> None:
     wrong = tell(desk, closure())
     right = closure(area="Kirkegata", follows=wrong.notice_id, correction=True)
     assert tell(desk, right).correction
@@ -167,7 +167,7 @@ def test_nobody_releases_their_own_boil_water_notice_or_its_lifting(desk: Desk, 
     assert shown(desk) == [kind]
 
 
-def test_whoever_may_release_a_boil_water_notice_is_told_that_one_waits(desk: Desk) -> None:
+def test_releasers_are_notified_of_a_pending_boil_water_notice(desk: Desk) -> None:
     for person, role, mobile in (
         ("vakt", "duty_officer", "+4799900021"),
         ("sonja", "zone_operator", "+4799900022"),
@@ -190,7 +190,7 @@ def test_whoever_may_release_a_boil_water_notice_is_told_that_one_waits(desk: De
     assert words.startswith("Kok vannet: Torget. Sonja Sone har skrevet meldingen")
 
 
-def test_while_a_boil_water_notice_waits_those_who_may_release_it_are_rung(desk: Desk) -> None:
+def test_releasers_are_called_while_a_boil_water_notice_is_pending(desk: Desk) -> None:
     for person, role, mobile in (
         ("vakt", "duty_officer", "+4799900021"),
         ("sonja", "zone_operator", "+4799900022"),
@@ -198,7 +198,7 @@ def test_while_a_boil_water_notice_waits_those_who_may_release_it_are_rung(desk:
         known = {"staff_of": [UTILITY], "staff_roles": [role], "firm_ids": []}
         desk.know_nora(person_id=person, name=person.title(), mobile=mobile, **known)
     draft = desk.ask(closure(kind="boil_water"), VERA)
-    desk.ask(closure(), VERA)  # nobody is rung about one that its writer may publish
+    desk.ask(closure(), VERA)  # needs no second person, so nobody is called
     desk.know_nora(person_id="uten-mobil", mobile=None, **known)
     reading = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
     shown_to_writer = desk.ask(reading, VERA).items[0].desk
@@ -223,7 +223,7 @@ def test_while_a_boil_water_notice_waits_those_who_may_release_it_are_rung(desk:
     assert ring(5) == [sonja, sonja]
 
 
-def test_an_incident_knows_what_the_public_reads_of_it(desk: Desk) -> None:
+def test_incident_links_to_its_public_notices(desk: Desk) -> None:
     desk.ask(report())
     burst = {"kind": "acute_closure", "starts_at": None, "ends_at": None}
     told = tell(desk, closure(**burst, incident=REFERENCE))
@@ -241,7 +241,7 @@ def test_an_incident_knows_what_the_public_reads_of_it(desk: Desk) -> None:
     assert desk.refused(closure(incident="A-222222"), VERA) == "IncidentNotFound"
 
 
-def test_water_that_is_back_says_where_it_must_still_be_boiled(desk: Desk) -> None:
+def test_water_back_notice_mentions_active_boil_water_notices(desk: Desk) -> None:
     first, other = (tell(desk, closure(kind="acute_closure")) for _ in "12")
     late = desk.ask(closure(kind="water_back", follows=other.notice_id), VERA)
     publish(desk, desk.ask(closure(kind="boil_water"), VERA), SONJA)
@@ -250,7 +250,7 @@ def test_water_that_is_back_says_where_it_must_still_be_boiled(desk: Desk) -> No
     assert desk.refused(release(late), VERA) == "PublicNoticeOvertaken", "it did not say so"
 
 
-def test_of_two_things_told_of_one_matter_the_second_is_read_again(desk: Desk) -> None:
+def test_second_follow_up_draft_must_be_reviewed_again(desk: Desk) -> None:
     first = tell(desk, closure())
     drafts = [desk.ask(closure(kind="water_back", follows=first.notice_id), VERA) for _ in "12"]
     publish(desk, drafts[0])
@@ -265,7 +265,7 @@ def test_of_two_things_told_of_one_matter_the_second_is_read_again(desk: Desk) -
         assert desk.refused(asked, VERA) == "PublicNoticeNotFound"
 
 
-def test_what_does_not_follow_is_refused(desk: Desk) -> None:
+def test_invalid_follow_up_is_rejected(desk: Desk) -> None:
     boil = publish(desk, desk.ask(closure(kind="boil_water"), VERA), SONJA)
     for own in (
         {"kind": "water_back"},
@@ -288,13 +288,13 @@ def test_what_does_not_follow_is_refused(desk: Desk) -> None:
         ({"ends_at": clock.now() + timedelta(days=367)}, "ends_at"),
     ],
 )
-def test_a_closure_says_when(desk: Desk, own: dict[str, Any], field: str) -> None:
+def test_closure_requires_valid_times(desk: Desk, own: dict[str, Any], field: str) -> None:
     with pytest.raises(InvalidRequest) as refused:
         desk.ask(closure(**own), VERA)
     assert [each.field for each in refused.value.errors] == [field]
 
 
-def test_only_the_utilitys_own_duty_and_zone_speak_to_its_public(desk: Desk) -> None:
+def test_only_the_utilitys_duty_and_zone_staff_manage_notices(desk: Desk) -> None:
     draft = desk.ask(closure(), VERA)
     reading = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
     for other in (Actor(), staff("editor"), NEIGHBOUR):
@@ -312,7 +312,7 @@ def test_only_the_utilitys_own_duty_and_zone_speak_to_its_public(desk: Desk) -> 
     assert desk.ask(ListPublicNotices(utility=OTHER_UTILITY, which="drafts"), NEIGHBOUR).items == []
 
 
-def test_older_ones_come_page_by_page(desk: Desk) -> None:
+def test_older_notices_are_paginated(desk: Desk) -> None:
     for number in range(3):
         tell(desk, closure(area=f"Gate {number}"))
     asked = ListPublicNotices(utility=UTILITY, which="published", limit=2)

@@ -1,4 +1,4 @@
-"""Seminars of an editor's making, and firms that come."""
+"""Builders for seminars and for the firms that sign up."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ ANSWER_BY = DAY - timedelta(days=4)
 
 
 def slot(starts: int = 8, capacity: int = 10, *professions: str) -> dict[str, Any]:
-    """Three hours."""
+    """Return a three-hour slot."""
     hours = {"starts": time(starts), "ends": time(starts + 3)}
     return {**hours, "capacity": capacity, "professions": list(professions)}
 
@@ -28,7 +28,7 @@ AFTERNOON = slot(12, 5, "konsulent")
 
 
 def plan(**own: Any) -> WriteSeminar:
-    """A morning for plumbers and contractors, an afternoon for consultants."""
+    """Build a seminar with a morning for plumbers and contractors, an afternoon for consultants."""
     facts: dict[str, Any] = {
         "title": {"nb": "Fagdag på Kaien"},
         "about": {"nb": "Om portalen."},
@@ -41,7 +41,7 @@ def plan(**own: Any) -> WriteSeminar:
 
 
 def firm(name: str = "muffe", **own: Any) -> Actor:
-    """Somebody who speaks for an approved firm of plumbers."""
+    """Return an actor for an approved plumbing firm."""
     facts: dict[str, Any] = {
         "audience": "contractor",
         "user_id": f"{name}-leder",
@@ -57,7 +57,7 @@ def firm(name: str = "muffe", **own: Any) -> Actor:
 
 
 def publish(desk: Desk, request: WriteSeminar) -> str:
-    """Planned and open for sign-ups; its address."""
+    """Create and publish a seminar, and return its slug."""
     draft = desk.ask(request, EDITOR)
     return desk.ask(PublishSeminar(slug=draft.slug), EDITOR).slug
 
@@ -65,7 +65,7 @@ def publish(desk: Desk, request: WriteSeminar) -> str:
 def come(
     desk: Desk, slug: str, headcount: int, name: str = "muffe", number: int = 1, **said: Any
 ) -> SeminarView:
-    """The firm signs up, or changes it."""
+    """Sign a firm up, or change its sign-up."""
     return desk.ask(
         SignUpForSeminar(slug=slug, slot=number, headcount=headcount, **said), firm(name)
     )

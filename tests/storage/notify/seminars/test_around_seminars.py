@@ -1,4 +1,4 @@
-"""Before and after a seminar: invitations, reminders, who came, thanks, questions and feedback."""
+"""Seminar invitations, reminders, attendance, thanks, questions and feedback."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ NORA = firm(user_id="nora")
 
 
 def subjects(desk: Desk) -> list[tuple[str, str]]:
-    """What has been mailed since one last asked."""
+    """Return recipient and subject of the mails sent since the last call."""
     desk.deliver()
     sent = [(to, mail.subject) for to, mail in desk.post.mails]
     desk.post.mails.clear()
@@ -62,7 +62,7 @@ def subjects(desk: Desk) -> list[tuple[str, str]]:
 
 
 def hold(desk: Desk) -> None:
-    """The day has come and gone."""
+    """Advance the clock past the end of the seminar."""
     over = at_local_time(DAY, MORNING["ends"])
     desk.later(seconds=(over - clock.now()).total_seconds() + 4 * 3600)
 
@@ -85,7 +85,7 @@ def test_firms_of_the_professions_are_invited_once_unless_they_said_no(desk: Des
     no_thanks = firm("nei")
     assert not desk.ask(ChooseSeminarMail(wanted=False), no_thanks).wanted
     desk.ask(ChooseSeminarMail(wanted=True), firm("grav"))
-    for name, wanted in (("nei", True), ("ror", False)):  # said to the neighbour, it counts there
+    for name, wanted in (("nei", True), ("ror", False)):  # applies only to the other utility
         desk.ask(ChooseSeminarMail(wanted=wanted), firm(name, utility=OTHER_UTILITY))
     slug = publish(desk, plan(slots=[MORNING]))
     invite, reading = InviteToSeminar(slug=slug), GetSeminar(utility=UTILITY, slug=slug)
@@ -115,7 +115,7 @@ def test_firms_of_the_professions_are_invited_once_unless_they_said_no(desk: Des
     ]
 
 
-def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: Desk) -> None:
+def test_unanswered_invitation_gets_one_reminder_with_a_decline_link(desk: Desk) -> None:
     desk.know_nora()
     for name in ("svarer", "glemmer", "orker-ikke"):
         emails = {"post": f"post@{name}.example"}
@@ -147,7 +147,7 @@ def test_who_has_not_answered_is_reminded_once_and_says_no_from_the_mail(desk: D
     assert reminded() == []
 
 
-def test_who_was_invited_less_than_four_days_ago_is_not_reminded(known: Desk) -> None:
+def test_firm_invited_less_than_four_days_ago_is_not_reminded(known: Desk) -> None:
     slug = publish(known, plan(answer_by=clock.today() + timedelta(days=6)))
     known.ask(InviteToSeminar(slug=slug), EDITOR)
     for hours, reminded in ((95, 0), (2, 1)):
@@ -156,7 +156,7 @@ def test_who_was_invited_less_than_four_days_ago_is_not_reminded(known: Desk) ->
             assert seminars_sweeps.remind_invited_firms(work) == reminded
 
 
-def test_a_firm_has_the_seminars_it_has_seats_at(desk: Desk) -> None:
+def test_firm_lists_the_seminars_where_it_has_seats(desk: Desk) -> None:
     slug = publish(desk, plan(slots=[{**MORNING, "capacity": 2}]))
     for name in ("kom", "vent"):
         come(desk, slug, 2, name)
@@ -167,7 +167,7 @@ def test_a_firm_has_the_seminars_it_has_seats_at(desk: Desk) -> None:
     assert desk.ask(asked, firm("kom", utility=OTHER_UTILITY)).items == []
 
 
-def test_who_has_seats_is_reminded_the_day_before_and_forgotten_after_three_months(
+def test_attendees_are_reminded_and_names_purged_after_three_months(
     known: Desk,
 ) -> None:
     slug = publish(known, plan(slots=[{**MORNING, "capacity": 4}]))
@@ -194,7 +194,7 @@ def test_who_has_seats_is_reminded_the_day_before_and_forgotten_after_three_mont
     assert (row.names, row.needs, row.headcount) == ([], "", 4)
 
 
-def test_who_came_is_counted_at_the_door(desk: Desk) -> None:
+def test_attendance_is_recorded(desk: Desk) -> None:
     slug = publish(desk, plan())
     come(desk, slug, 4)
     (row,) = desk.ask(ListSignUps(slug=slug), EDITOR).items
@@ -211,7 +211,7 @@ def test_who_came_is_counted_at_the_door(desk: Desk) -> None:
 
 @pytest.fixture
 def held(known: Desk) -> str:
-    """Nora's firm was there, and had asked something."""
+    """The slug of a past seminar that Nora's firm attended and sent a question to."""
     slug = publish(known, plan())
     asked = SignUpForSeminar(slug=slug, slot=1, headcount=2, questions="Hva med vannmålere?")
     known.ask(asked, NORA)
@@ -222,7 +222,7 @@ def held(known: Desk) -> str:
     return slug
 
 
-def test_those_who_came_are_thanked_once(known: Desk, held: str) -> None:
+def test_attendees_are_thanked_once(known: Desk, held: str) -> None:
     for words in ("Takk til alle.", "Takk til alle som kom."):
         known.ask(ThankForSeminar(slug=held, thanks={"nb": words}), EDITOR)
     assert subjects(known) == [("nora@muffe.example", "Takk for oppmøtet: Fagdag på Kaien")]
@@ -238,7 +238,7 @@ def test_those_who_came_are_thanked_once(known: Desk, held: str) -> None:
     assert [each.field for each in said.value.errors] == ["thanks.nb"]
 
 
-def test_presentations_and_photos_stand_on_its_page(known: Desk, held: str) -> None:
+def test_presentations_and_photos_appear_on_the_seminar_page(known: Desk, held: str) -> None:
     page = f"seminar:{held}"
     known.ask(PutAttachment(shown_on=page, document_id="slides", caption={"nb": "Det nye"}), EDITOR)
     known.ask(
@@ -301,7 +301,7 @@ def test_questions_and_feedback_are_followed_up_until_each_is_settled(
 
 
 def test_counting_the_invited_reads_none_of_the_other_deliveries(desk: Desk) -> None:
-    """They are counted after each change, while sign-ups wait for the seminar's lock."""
+    """The count runs after each change, while sign-ups wait for the seminar's lock."""
     slug = publish(desk, plan(slots=[MORNING]))
     others = [
         NewDelivery(f"news:{each}", "firm:ror", UTILITY, "email", "news", "bulk", "", "nb", {}, "")
@@ -313,7 +313,7 @@ def test_counting_the_invited_reads_none_of_the_other_deliveries(desk: Desk) -> 
     )
     with begin(EDITOR) as work:
         deliveries.add(work.session, others, work.now)
-        work.session.execute(text("SET LOCAL enable_seqscan = off"))  # whatever the statistics say
+        work.session.execute(text("SET LOCAL enable_seqscan = off"))  # ignore statistics
         before = work.session.scalar(rows_read)
         assert get_seminar(GetSeminar(utility=UTILITY, slug=slug), work).desk
         assert work.session.scalar(rows_read) == before

@@ -1,4 +1,4 @@
-"""An event that arrives: handled at once, behind an earlier one, or known already."""
+"""Inbox arrival: an event is handled at once, queued behind an earlier one, or a duplicate."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SYSTEM = Actor.system("notify")
 
 
 def told(aggregate: str, sequence: int) -> Envelope:
-    """Something that happened to it."""
+    """Build an event envelope for an aggregate."""
     with begin(SYSTEM) as work:
         return Envelope(
             id=seeded.identifier(), type="case_received.v1", source="cases", utility="",
@@ -26,7 +26,7 @@ def told(aggregate: str, sequence: int) -> Envelope:
 
 
 def arrived(envelope: Envelope) -> inbox.Arrival:
-    """As the handler enters it."""
+    """Record the event's arrival, as the consumer does."""
     with begin(SYSTEM) as work:
         return inbox.arrive(work.session, envelope, work.now)
 
@@ -36,7 +36,7 @@ def test_an_event_is_new_once(database: str) -> None:
     assert [arrived(event), arrived(event)] == ["new", "known"]
 
 
-def test_what_a_failed_transaction_entered_is_new_again(database: str) -> None:
+def test_event_from_a_rolled_back_transaction_is_new_again(database: str) -> None:
     event = told("case", 1)
     try:
         with begin(SYSTEM) as work:
@@ -46,7 +46,7 @@ def test_what_a_failed_transaction_entered_is_new_again(database: str) -> None:
         assert arrived(event) == "new"
 
 
-def test_what_follows_an_unhandled_event_of_its_aggregate_waits_with_it(database: str) -> None:
+def test_event_waits_behind_an_unhandled_event_of_its_aggregate(database: str) -> None:
     first, second, earlier, other = (
         told(*which) for which in (("case", 5), ("case", 6), ("case", 4), ("another", 6))
     )

@@ -1,4 +1,4 @@
-"""Of several firms and several seminars, each has only what is its own."""
+"""Isolation between firms and between seminars."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ from tests.storage.notify.seminars.test_seminars import seats
 INVITED = [(FIRM_EMAIL, "Invitasjon: Fagdag på Kaien")]
 
 
-def test_of_a_merged_firm_only_what_the_other_has_not_signed_up_for_is_handed_over(
+def test_merge_transfers_only_sign_ups_the_surviving_firm_lacks(
     desk: Desk,
 ) -> None:
     one, other = (publish(desk, plan(slots=[slot(8), slot(12)])) for _ in "12")
@@ -80,7 +80,7 @@ def test_a_firm_is_invited_to_each_and_again_when_the_mail_did_not_arrive(known:
         assert subjects(known) == told
 
 
-def test_nobody_is_reminded_to_answer_early_or_for_what_is_called_off(known: Desk) -> None:
+def test_no_reminder_too_early_or_for_a_cancelled_seminar(known: Desk) -> None:
     soon = clock.today() + timedelta(days=7)
     early, called_off = publish(known, plan()), publish(known, plan(answer_by=soon))
     for slug in (early, called_off):
@@ -92,7 +92,7 @@ def test_nobody_is_reminded_to_answer_early_or_for_what_is_called_off(known: Des
         assert seminars_sweeps.remind_invited_firms(work) == 0
 
 
-def test_who_waits_changes_freely_and_gets_no_seat_once_it_has_begun(desk: Desk) -> None:
+def test_waitlisted_firm_can_change_but_gets_no_seat_after_the_start(desk: Desk) -> None:
     slug = publish(desk, plan(slots=[slot(8, 4)]))
     come(desk, slug, 4, "kom")
     come(desk, slug, 1, "vent")
@@ -105,7 +105,7 @@ def test_who_waits_changes_freely_and_gets_no_seat_once_it_has_begun(desk: Desk)
     assert seats(desk, slug) == [("Kom", 4, None), ("Vent", 2, 1)]
 
 
-def test_who_gets_seats_by_coming_with_fewer_is_told_only_that(known: Desk) -> None:
+def test_firm_that_gets_seats_by_reducing_headcount_gets_one_mail(known: Desk) -> None:
     slug = publish(known, plan())
     come(known, slug, 8, "grav")
     nora = firm(user_id="nora")
@@ -116,7 +116,7 @@ def test_who_gets_seats_by_coming_with_fewer_is_told_only_that(known: Desk) -> N
     assert subjects(known) == [("nora@muffe.example", "Påmeldt: Fagdag på Kaien")]
 
 
-def test_who_only_waited_or_stayed_away_is_not_thanked(desk: Desk) -> None:
+def test_waitlisted_and_absent_firms_are_not_thanked(desk: Desk) -> None:
     desk.know_nora()
     slug = publish(desk, plan(slots=[slot(8, 2)]))
     for name in ("borte", "kom", "vent"):
@@ -134,7 +134,7 @@ def test_who_only_waited_or_stayed_away_is_not_thanked(desk: Desk) -> None:
     assert desk.refused(feedback, firm("vent")) == "SeminarNotHeld"
 
 
-def test_feedback_is_ones_own_and_what_is_settled_is_not_written_over(desk: Desk) -> None:
+def test_feedback_is_per_user_and_not_overwritten_once_settled(desk: Desk) -> None:
     slug = publish(desk, plan())
     come(desk, slug, 2)
     hold(desk)

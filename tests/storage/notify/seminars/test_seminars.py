@@ -1,4 +1,4 @@
-"""A seminar: planned in slots, signed up for, with a waiting list that moves up."""
+"""Seminars: slots, sign-ups and the waiting list."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ from tests.storage.notify.seminars.helpers import (
 
 @pytest.fixture
 def seminar(desk: Desk) -> str:
-    """A published one."""
+    """The slug of a published seminar."""
     return publish(desk, plan())
 
 
 def seats(desk: Desk, slug: str) -> list[tuple[str, int, int | None]]:
-    """The organiser's list: firm, people, and number on the waiting list."""
+    """Return firm, headcount and waiting list position for each sign-up."""
     rows = desk.ask(ListSignUps(slug=slug), EDITOR).items
     return [(row.firm, row.headcount, row.waits_as) for row in rows]
 
@@ -95,9 +95,7 @@ def test_firms_sign_up_for_the_slot_of_their_profession(desk: Desk) -> None:
     ]
 
 
-def test_the_waiting_list_moves_up_and_those_who_get_seats_are_told(
-    known: Desk, seminar: str
-) -> None:
+def test_waiting_list_moves_up_and_promoted_firms_are_notified(known: Desk, seminar: str) -> None:
     come(known, seminar, 7, "grav")
     assert come(known, seminar, 5, "stor").own[0].waits_as == 1
     nora = firm(user_id="nora")
@@ -133,9 +131,7 @@ def test_the_waiting_list_moves_up_and_those_who_get_seats_are_told(
     assert [facts for _, facts in known.trail("seminar_sign_up_withdrawn")] == [{"slot": 1}] * 2
 
 
-def test_firms_who_sign_up_at_once_get_no_more_seats_than_there_are(
-    desk: Desk, seminar: str
-) -> None:
+def test_concurrent_sign_ups_do_not_exceed_capacity(desk: Desk, seminar: str) -> None:
     def one(number: int) -> SeminarView:
         return come(desk, seminar, 3, f"firma{number}")
 
@@ -165,9 +161,7 @@ def test_sign_up_closes_at_midnight_in_oslo(desk: Desk, seminar: str) -> None:
     assert (listed(desk), listed(desk, "held")) == ([], [seminar])
 
 
-def test_who_has_signed_up_hears_of_another_time_and_keeps_the_seats(
-    known: Desk, seminar: str
-) -> None:
+def test_rescheduling_notifies_attendees_and_keeps_their_seats(known: Desk, seminar: str) -> None:
     nora = firm(user_id="nora")
     known.ask(SignUpForSeminar(slug=seminar, slot=1, headcount=6), nora)
     change = plan(slug=seminar, seen="1", slots=[slot(9), AFTERNOON])
@@ -199,7 +193,7 @@ def test_a_firm_that_is_merged_keeps_its_seats_under_its_new_name(desk: Desk, se
     assert own.headcount == 3
 
 
-def test_called_off_it_is_told_why_and_a_draft_is_gone(known: Desk, seminar: str) -> None:
+def test_cancellation_sends_the_reason_and_deletes_a_draft(known: Desk, seminar: str) -> None:
     nora = firm(user_id="nora")
     known.ask(SignUpForSeminar(slug=seminar, slot=1, headcount=1), nora)
     known.ask(CallOffSeminar(slug=seminar, reason="Foredragsholderen er syk."), EDITOR)
@@ -226,7 +220,7 @@ def test_called_off_it_is_told_why_and_a_draft_is_gone(known: Desk, seminar: str
         ({"slots": [{**MORNING, "ends": time(7)}]}, "slots.0.ends"),
     ],
 )
-def test_a_plan_holds(desk: Desk, own: dict[str, Any], field: str) -> None:
+def test_invalid_plan_gets_field_errors(desk: Desk, own: dict[str, Any], field: str) -> None:
     with pytest.raises(InvalidRequest) as refused:
         desk.ask(plan(**own), EDITOR)
     assert [each.field for each in refused.value.errors] == [field]
@@ -237,7 +231,7 @@ def test_the_last_day_to_sign_up_is_not_after_the_seminar() -> None:
         plan(answer_by=DAY + timedelta(days=1))
 
 
-def test_seminars_are_the_utilitys_own_editors(desk: Desk, seminar: str) -> None:
+def test_only_the_utilitys_editors_manage_its_seminars(desk: Desk, seminar: str) -> None:
     neighbour = staff("editor", utility=OTHER_UTILITY)
     for request in (
         plan(slug=seminar, seen="1"),
@@ -255,7 +249,7 @@ def test_seminars_are_the_utilitys_own_editors(desk: Desk, seminar: str) -> None
     assert desk.ask(plan(), neighbour).slug == seminar, "the address is free there"
 
 
-def test_older_ones_come_page_by_page(desk: Desk) -> None:
+def test_past_seminars_are_paginated(desk: Desk) -> None:
     past = [date(2023, 3, 7), date(2023, 10, 17), date(2024, 3, 5)]
     slugs = [publish(desk, plan(day=day, answer_by=day)) for day in past]
     asked = ListSeminars(utility=UTILITY, which="held", limit=2)

@@ -1,4 +1,4 @@
-"""Addresses a whole office reads are known from one person's."""
+"""Detection of shared office mailboxes, as opposed to personal addresses."""
 
 from __future__ import annotations
 
@@ -30,5 +30,5 @@ def test_personal(email: str) -> None:
     assert not is_shared(email)
 
 
-def test_the_words_are_written_as_they_are_compared() -> None:
+def test_catalogue_entries_are_normalised() -> None:
     assert all(word == word.casefold().strip() for word in words())

@@ -1,4 +1,4 @@
-"""Roles of staff in identity."""
+"""Staff role checks in identity."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def test_registrars_administrators_and_auditors_read_firms() -> None:
         roles.ensure_may_read_firms(staff("caseworker", "editor"))
 
 
-def test_only_an_administrator_sees_what_is_parked() -> None:
+def test_only_an_administrator_sees_parked_events() -> None:
     roles.ensure_administrator(staff("administrator"))
     with pytest.raises(RoleMissing):
         roles.ensure_administrator(staff("firm_registrar"))

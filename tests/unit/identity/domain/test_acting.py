@@ -1,4 +1,4 @@
-"""For whom a person acts after the login."""
+"""Which firm or utility a person acts for after login."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ ALSO_HERE = Acting("bergen", "kran")
 ELSEWHERE = Acting("ovingsvann", "muffe")
 
 
-def test_one_firm_at_the_utility_of_the_login_is_acted_for_at_once() -> None:
+def test_only_firm_at_the_login_utility_is_selected() -> None:
     assert initial_firm([ELSEWHERE, HERE], "bergen") == HERE
 
 
-def test_the_only_firm_is_acted_for_where_it_is_known() -> None:
+def test_only_firm_is_selected_even_at_another_utility() -> None:
     assert initial_firm([ELSEWHERE], "bergen") == ELSEWHERE
 
 
@@ -22,12 +22,12 @@ def test_with_several_the_person_chooses() -> None:
     assert initial_firm([HERE, ALSO_HERE], "ovingsvann") == Acting("ovingsvann")
 
 
-def test_staff_work_where_they_log_in_or_at_their_first_post() -> None:
+def test_staff_start_at_the_login_utility_or_their_first_position() -> None:
     assert initial_utility(["bergen", "ovingsvann"], "ovingsvann") == Acting("ovingsvann")
     assert initial_utility(["bergen"], "ovingsvann") == Acting("bergen")
 
 
-def test_the_firm_chosen_before_the_login_comes_first_when_one_is_in_it() -> None:
+def test_firm_chosen_before_login_is_preferred_if_a_member() -> None:
     assert initial_firm([HERE, ALSO_HERE], "bergen", "kran") == ALSO_HERE
     assert initial_firm([HERE, ELSEWHERE], "ovingsvann", "muffe") == ELSEWHERE
     assert initial_firm([HERE], "bergen", "kran") == HERE, "a wish is not a right"

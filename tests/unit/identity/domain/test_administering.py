@@ -1,4 +1,4 @@
-"""Who administers people, and where an invitation stands."""
+"""Permissions for user administration, and invitation states."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def staff(*roles: str) -> Actor:
     return Actor(audience="operator", user_id="s", roles=frozenset(roles))
 
 
-def test_firm_administrators_and_the_utilitys_own_administer_users() -> None:
+def test_firm_administrators_and_utility_staff_administer_users() -> None:
     for actor in (of_firm("firm_admin"), staff("administrator"), staff("firm_registrar")):
         roles.ensure_may_administer_users(actor)
         roles.ensure_may_read_users(actor)
@@ -39,7 +39,7 @@ def test_auditors_read_and_change_nothing() -> None:
         roles.ensure_may_read_staff(staff("firm_registrar"))
 
 
-def test_somebody_else_does_it() -> None:
+def test_actions_on_own_account_are_rejected() -> None:
     roles.ensure_not_self(of_firm("firm_admin"), "p", "q")
     with pytest.raises(OwnAccount):
         roles.ensure_not_self(of_firm("firm_admin"), "p", "n")
@@ -55,7 +55,7 @@ def test_somebody_else_does_it() -> None:
         (True, False, False, -1, "accepted"),
     ],
 )
-def test_where_an_invitation_stands(
+def test_invitation_state(
     accepted: bool, withdrawn: bool, undelivered: bool, hours: int, state: str
 ) -> None:
     assert state == roles.state_of_invitation(

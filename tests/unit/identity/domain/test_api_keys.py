@@ -1,4 +1,4 @@
-"""Keys of a firm's own software: who keeps them, and as whom they act."""
+"""API key rules: who manages keys, and which role a key has."""
 
 from __future__ import annotations
 
@@ -28,13 +28,13 @@ def test_a_key_is_a_reader_until_it_may_write(scopes: list[str], role: str) -> N
 
 
 @pytest.mark.parametrize("role", ["applicant", "field_worker", "reader", "administrator"])
-def test_only_the_firms_administrator_keeps_keys(role: str) -> None:
+def test_only_the_firms_administrator_manages_keys(role: str) -> None:
     ensure_may_manage_keys(Actor(roles=frozenset({"firm_admin"})))
     with pytest.raises(RoleMissing):
         ensure_may_manage_keys(Actor(roles=frozenset({role})))
 
 
-def test_there_is_room_for_twenty() -> None:
+def test_key_limit_is_twenty() -> None:
     ensure_below_key_limit(MAX_KEYS - 1)
     with pytest.raises(TooManyApiKeys):
         ensure_below_key_limit(MAX_KEYS)

@@ -1,4 +1,4 @@
-"""Which column of a firm list is read as what."""
+"""Mapping the columns of a firm import file to fields."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Names and addresses that would mean something else in a letter's head or text."""
+"""Validation of names and e-mail addresses that could be abused in a mail's headers or body."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ NAME: TypeAdapter[str] = TypeAdapter(Name)
         "a_b-c@muffe.example",
     ],
 )
-def test_an_address_is_taken(address: str) -> None:
+def test_valid_address_is_accepted(address: str) -> None:
     assert ADDRESS.validate_python(address) == address
 
 
@@ -41,7 +41,7 @@ def test_an_address_is_taken(address: str) -> None:
         "offer@muffe",
     ],
 )
-def test_one_mailbox_under_many_names_is_refused(address: str) -> None:
+def test_alternative_syntaxes_for_one_mailbox_are_rejected(address: str) -> None:
     with pytest.raises(ValidationError) as refused:
         ADDRESS.validate_python(address)
     assert refused.value.errors()[0]["type"] == "string_pattern_mismatch"
@@ -76,7 +76,7 @@ def test_other_spellings_of_a_mailbox_are_normalised(address: str) -> None:
         "Ola «Muffe» Rør",
     ],
 )
-def test_a_name_is_taken(name: str) -> None:
+def test_valid_name_is_accepted(name: str) -> None:
     assert NAME.validate_python(name) == name
 
 
@@ -94,7 +94,7 @@ def test_a_name_is_taken(name: str) -> None:
         "Skriv til hjelp@fjordby-id.net",
     ],
 )
-def test_a_link_is_no_name(name: str) -> None:
+def test_link_is_rejected_as_a_name(name: str) -> None:
     with pytest.raises(ValidationError) as refused:
         NAME.validate_python(name)
     assert refused.value.errors()[0]["type"] == "name_link"

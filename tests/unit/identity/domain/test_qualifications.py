@@ -1,4 +1,4 @@
-"""When a reminder is due, and what counts."""
+"""Qualification validity and the reminder schedule."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ END = date(2026, 6, 30)
         (-1, None, None),
     ],
 )
-def test_each_reminder_once_and_the_longer_never_late(
+def test_each_reminder_is_due_once_and_the_earlier_is_not_sent_late(
     left: int, reminded: int | None, due: int | None
 ) -> None:
     assert reminder_due(END, reminded, END - timedelta(days=left)) == due
 
 
-def test_the_last_day_counts() -> None:
+def test_qualification_is_valid_on_its_last_day() -> None:
     assert is_valid("verified", END, END)
     assert not is_valid("verified", END, END + timedelta(days=1))
     assert is_valid("verified", None, END)

@@ -1,4 +1,4 @@
-"""A table of users as spreadsheets write it, read line by line."""
+"""Parsing user import files as spreadsheets export them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def lines(*text: str, encoding: str = "utf-8", end: str = "\r\n") -> list[Line]:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252"])
-def test_as_excel_writes_it(encoding: str) -> None:
+def test_excel_csv_encodings_are_read(encoding: str) -> None:
     [kari] = lines(HEADER, KARI, encoding=encoding)
     assert kari.user is not None
     assert (kari.number, kari.user.orgnr, kari.user.language) == (2, "311153056", "nn")
@@ -34,7 +34,7 @@ def test_commas_tabs_quotes_and_any_order_of_columns() -> None:
     assert tab.user.roles == ["reader"]
 
 
-def test_what_is_wrong_is_named_by_line_and_never_repeated() -> None:
+def test_errors_name_the_row_and_never_echo_its_values() -> None:
     good, bad, identity = lines(
         HEADER,
         KARI,
@@ -68,13 +68,13 @@ def test_a_short_line_lacks_its_last_columns() -> None:
         ("   ", "encoding"),
     ],
 )
-def test_what_is_no_such_table(text: str, why: str) -> None:
+def test_invalid_table_is_rejected(text: str, why: str) -> None:
     with pytest.raises(UnreadableFile) as refused:
         lines(text)
     assert refused.value.facts["why"] == why
 
 
-def test_what_is_no_base64_and_what_is_too_long() -> None:
+def test_invalid_base64_and_oversized_files_are_rejected() -> None:
     with pytest.raises(UnreadableFile):
         read("%%%")
     with pytest.raises(UnreadableFile) as refused:

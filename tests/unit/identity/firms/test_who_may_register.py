@@ -1,4 +1,4 @@
-"""The number of a firm, and what looks like a private person's."""
+"""Organisation number validation, and detection of national identity numbers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ NUMBER: TypeAdapter[str] = TypeAdapter(FirmNumber)
 
 
 @pytest.mark.parametrize("typed", ["311153056", "311 153 056", "NO 311153056 MVA"])
-def test_an_organisation_number_is_taken_as_people_write_it(typed: str) -> None:
+def test_organisation_number_is_accepted_in_common_formats(typed: str) -> None:
     assert NUMBER.validate_python(typed) == "311153056"
 
 
@@ -25,7 +25,7 @@ def test_eleven_digits_are_a_private_persons(typed: str) -> None:
 
 
 @pytest.mark.parametrize("typed", ["311153057", "12345", "rørlegger", "000000000"])
-def test_anything_else_is_a_wrong_field(typed: str) -> None:
+def test_other_input_is_a_field_error(typed: str) -> None:
     with pytest.raises(ValidationError) as refused:
         NUMBER.validate_python(typed)
     assert [each["type"] for each in refused.value.errors()] == ["orgnr_invalid"]

@@ -1,4 +1,4 @@
-"""One-time codes and the waits that failures cost."""
+"""One-time codes and the backoff after failures."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_a_code_may_be_typed_in_groups() -> None:
     assert codes.normalise_code(" 123 456 ") == "123456"
 
 
-def test_a_code_means_something_else_at_another_attempt() -> None:
+def test_code_is_bound_to_its_attempt() -> None:
     assert codes.bound("one", "123456") != codes.bound("other", "123456")
 
 

@@ -27,7 +27,7 @@ def _known_key(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def verified(changes: dict[str, object]) -> dict[str, object]:
-    """Times in `changes` are seconds from now."""
+    """Verify an ID token with these changed claims; times are seconds from now."""
     now = int(clock.now().timestamp())
     claims = {
         "iss": PROVIDER.issuer,

@@ -1,4 +1,4 @@
-"""A utility's own login: what its claims give, and what it is trusted with."""
+"""SSO provider configuration: mapping claims to roles, and which claims are trusted."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ GIVEN: dict[str, Any] = {
 
 
 def provider(**changes: Any) -> LoginProvider:
-    """As configured."""
+    """Return a provider configuration with these overrides."""
     return LoginProvider(**{**GIVEN, **changes})
 
 
-def test_each_text_of_the_claim_gives_its_roles_once() -> None:
+def test_claim_values_map_to_roles_without_duplicates() -> None:
     claims = {"groups": ["leder", "sak", "kantine"]}
     assert provider().roles_of(claims) == ["approver", "caseworker"]
 
@@ -37,12 +37,12 @@ def test_each_text_of_the_claim_gives_its_roles_once() -> None:
     "claims",
     [{}, {"groups": []}, {"groups": ["kantine"]}, {"groups": "sak"}, {"groups": [["sak"], 1]}],
 )
-def test_claims_that_give_no_role_let_nobody_in(claims: dict[str, Any]) -> None:
+def test_claims_without_a_role_are_denied(claims: dict[str, Any]) -> None:
     with pytest.raises(ProviderDenied):
         provider().roles_of(claims)
 
 
-def test_a_required_text_is_required_whatever_else_is_held() -> None:
+def test_required_role_is_enforced_regardless_of_other_roles() -> None:
     strict = provider(required_role="ansatt")
     assert strict.roles_of({"groups": ["ansatt", "sak"]}) == ["caseworker"]
     with pytest.raises(ProviderDenied):
@@ -85,7 +85,7 @@ def test_an_address_counts_only_when_it_is_said_to_be_verified(claims: dict[str,
         provider().email_of(claims)
 
 
-def test_a_provider_that_does_not_say_may_be_believed_by_configuration() -> None:
+def test_email_verification_can_be_waived_by_configuration() -> None:
     trusting = provider(verified_email=False)
     assert trusting.email_of({"email": "a@vann.example"}) == "a@vann.example"
 

@@ -1,4 +1,4 @@
-"""What a password must not be."""
+"""Password strength rules."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def why(password: str) -> str:
         "ø" * 9 + "abcd",
     ],
 )
-def test_long_and_unusual_is_good_without_a_recipe(password: str) -> None:
+def test_long_uncommon_password_needs_no_composition_rules(password: str) -> None:
     validate_password(password, personal=PERSONAL, common=is_common)
 
 
@@ -64,7 +64,7 @@ def test_more_than_128_characters_are_too_many() -> None:
         "entreprenorportalen",
     ],
 )
-def test_what_everybody_thinks_of_is_common(password: str) -> None:
+def test_common_passwords_are_rejected(password: str) -> None:
     assert why(password) == "common"
 
 
@@ -75,7 +75,7 @@ def test_ones_own_name_and_address_are_personal(password: str) -> None:
     assert why(password) == "personal"
 
 
-def test_the_list_is_lower_case_and_has_no_twins() -> None:
+def test_common_password_list_is_normalised() -> None:
     assert len(words()) > 400
     assert all(word == word.lower() for word in words())
     assert not any(word.startswith("#") for word in words())

@@ -1,4 +1,4 @@
-"""A practice lasts until three at night, Norwegian time."""
+"""A practice session ends at 03:00 Norwegian time."""
 
 from __future__ import annotations
 
@@ -17,5 +17,5 @@ from services.identity.practice.rules import last_cutoff
         ("2026-07-15T22:30+00:00", "2026-07-15T03:00+02:00"),
     ],
 )
-def test_practices_ended_last_when_it_was_last_three_at_night(now: str, ended: str) -> None:
+def test_last_cutoff_is_the_latest_3_am(now: str, ended: str) -> None:
     assert last_cutoff(datetime.fromisoformat(now)) == datetime.fromisoformat(ended)

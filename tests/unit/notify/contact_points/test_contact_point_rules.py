@@ -1,4 +1,4 @@
-"""What a contact point may hold."""
+"""Contact point validation."""
 
 from __future__ import annotations
 
@@ -28,20 +28,20 @@ def point(purpose: str = "project", **said: str) -> NewContactPoint:
         ("purpose", "zone", "literal_error"),
     ],
 )
-def test_what_nobody_could_use_is_refused_by_field(field: str, wrong: str, code: str) -> None:
+def test_invalid_values_get_field_errors(field: str, wrong: str, code: str) -> None:
     with pytest.raises(ValidationError) as refused:
         NewContactPoint.model_validate({"purpose": "project", "name": "Kari", field: wrong})
     assert [(error["loc"], error["type"]) for error in refused.value.errors()] == [((field,), code)]
 
 
-def test_one_is_reached_by_telephone_or_e_mail() -> None:
+def test_contact_point_needs_a_phone_or_email() -> None:
     ensure_reachable(point(phone="55500021"))
     ensure_reachable(point(email="kari@vann.example"))
     with pytest.raises(ContactUnreachable):
         ensure_reachable(point(hours="08-15"))
 
 
-def test_the_duty_centre_is_reached_by_telephone_and_stays() -> None:
+def test_emergency_contact_needs_a_phone_and_cannot_be_removed() -> None:
     ensure_reachable(point("emergency", phone="110"))
     with pytest.raises(EmergencyNumberStays):
         ensure_reachable(point("emergency", email="vakt@vann.example"))
@@ -50,7 +50,7 @@ def test_the_duty_centre_is_reached_by_telephone_and_stays() -> None:
     ensure_removable("project")
 
 
-def test_who_answers_for_which() -> None:
+def test_editing_roles_depend_on_the_purpose() -> None:
     assert "editor" not in editors_of("emergency")
     assert "duty_officer" not in editors_of("portal_help")
     assert all("administrator" in editors_of(each) for each in ("emergency", "portal_help"))

@@ -1,4 +1,4 @@
-"""The provider's words: their order, repetition and loss never matter."""
+"""Provider status callbacks give the same state when reordered, repeated or lost."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ MISSED = ["initiated", "ringing", "no-answer"]
 
 
 def after(words: list[str], state: State = "sent") -> State:
-    """Where a delivery stands when these words have come in this order."""
+    """Return the delivery state after these provider statuses arrive in order."""
     meant = [state_for_status(word) for word in words]
     return reduce(furthest, [each for each in meant if each], state)
 
@@ -35,7 +35,7 @@ def test_every_permutation_and_repetition_ends_alike(words: list[str], end: Stat
 
 
 @given(st.permutations(MESSAGE), st.integers(0, 3))
-def test_losing_earlier_words_changes_nothing(order: list[str], cut: int) -> None:
+def test_losing_earlier_statuses_changes_nothing(order: list[str], cut: int) -> None:
     kept = [word for word in order[cut:] if word != "delivered"]
     assert after([*kept, "delivered"]) == "delivered"
 
@@ -55,5 +55,5 @@ def test_what_was_delivered_stays_delivered() -> None:
 
 
 @pytest.mark.parametrize("word", ["", "DELIVERED", "exploded", "delivered\n"])
-def test_an_unknown_word_means_nothing(word: str) -> None:
+def test_unknown_status_maps_to_no_state(word: str) -> None:
     assert state_for_status(word) is None

@@ -1,4 +1,4 @@
-"""When a text may wake somebody up, on Oslo's clocks."""
+"""SMS quiet hours in Oslo time."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _MINUTES = st.integers(0, 2 * 365 * 24 * 60).map(lambda n: _NEW_YEAR + timedelta
 
 
 def oslo(month: int, day: int, hour: int, minute: int = 0) -> datetime:
-    """In 2026."""
+    """Return an Oslo local time in 2026 as UTC."""
     return datetime(2026, month, day, hour, minute, tzinfo=OSLO).astimezone(UTC)
 
 
@@ -31,12 +31,12 @@ def oslo(month: int, day: int, hour: int, minute: int = 0) -> datetime:
         (oslo(3, 2, 21), oslo(3, 3, 7)),
         (oslo(3, 2, 0), oslo(3, 2, 7)),
         (oslo(3, 2, 6, 59), oslo(3, 2, 7)),
-        (oslo(3, 28, 22), oslo(3, 29, 7)),  # summer time begins in that night
-        (oslo(10, 24, 22), oslo(10, 25, 7)),  # and ends in this one
+        (oslo(3, 28, 22), oslo(3, 29, 7)),  # summer time begins
+        (oslo(10, 24, 22), oslo(10, 25, 7)),  # summer time ends
         (oslo(12, 31, 23), datetime(2027, 1, 1, 6, tzinfo=UTC)),
     ],
 )
-def test_it_waits_for_the_morning(at: datetime, morning: datetime | None) -> None:
+def test_night_sms_waits_for_the_morning(at: datetime, morning: datetime | None) -> None:
     assert DAYTIME.begins_after(at) == morning
 
 
@@ -49,8 +49,7 @@ def test_nothing_waits_longer_than_a_night_and_the_morning_is_daytime(at: dateti
 
 
 def test_over_a_year_no_text_comes_in_quiet_hours_or_on_days_off() -> None:
-    """Every quarter of an hour of 2026, summer time and all: a text goes at once, or when daytime
-    begins next, and there is no daytime in between."""
+    """For every quarter hour of 2026, an SMS is sent at once or when daytime next begins."""
     office = Daytime(8, 16, working_days_only=True)
     minute, over = oslo(1, 1, 0), datetime(2027, 1, 1, tzinfo=OSLO).astimezone(UTC)
     waiting_for = None
@@ -76,7 +75,7 @@ def test_from_midnight_to_midnight_is_always_daytime(at: datetime) -> None:
     assert Daytime(0, 24).begins_after(at) is None
 
 
-def test_only_what_guards_an_account_or_concerns_the_watch_is_sent_at_night() -> None:
+def test_only_security_and_on_call_messages_are_sent_at_night() -> None:
     at_night = {key for key, kind in messages().items() if kind.at_night}
     assert at_night == {
         "mobile_enrolled",

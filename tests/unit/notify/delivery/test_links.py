@@ -1,4 +1,4 @@
-"""Links in messages lead to the portals of the utility that writes."""
+"""Links in messages point to the sending utility's portals."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ def test_each_portal_has_its_own_address() -> None:
     }
 
 
-def test_a_utility_without_one_uses_the_installation_s() -> None:
+def test_utility_without_own_urls_uses_the_installations() -> None:
     values = {"link": links.contractor("/saker")}
     assert links.at_utility(values, ("", "")) == values
 
 
-def test_what_only_begins_alike_is_left_alone() -> None:
+def test_url_that_only_shares_a_prefix_is_not_rewritten() -> None:
     values = {"note": links.contractor("").rstrip("/") + ".evil.example/x"}
     assert links.at_utility(values, OWN) == values

@@ -1,4 +1,4 @@
-"""Every message exists in three languages, fits its channel, and cannot be broken by a value."""
+"""Message templates: three languages, channel length limits and escaping of values."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ SAMPLE = {
 
 
 def values(key: str, **own: str) -> dict[str, str]:
-    """A value for everything the message names."""
+    """Return a sample value for every placeholder of the message."""
     return {
         name: SAMPLE.get(name, f"<{name}>") for name in (*messages()[key].values, "utility")
     } | {
@@ -47,14 +47,14 @@ def values(key: str, **own: str) -> dict[str, str]:
     }
 
 
-def test_whatever_a_message_names_has_an_example_for_its_preview() -> None:
+def test_every_placeholder_has_a_preview_example() -> None:
     named = {name for kind in messages().values() for name in (*kind.values, kind.secret) if name}
     assert named <= examples().keys()
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("key", ALL)
-def test_every_message_can_be_made(key: str, language: str) -> None:
+def test_every_message_renders(key: str, language: str) -> None:
     kind = messages()[key]
     if "sms" in kind.channels:
         assert sms_of(key, language, values(key))
@@ -67,7 +67,7 @@ def test_every_message_can_be_made(key: str, language: str) -> None:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("key", [key for key in ALL if "sms" in messages()[key].channels])
-def test_a_text_message_is_short_and_in_the_cheap_alphabet(key: str, language: str) -> None:
+def test_sms_is_short_and_uses_the_gsm_alphabet(key: str, language: str) -> None:
     text = sms_of(key, language, values(key))
     most = 2 if messages()[key].urgency != "emergency" else 3
     assert segments(text) <= most
@@ -89,8 +89,8 @@ def test_a_value_cannot_become_markup_nor_a_header() -> None:
     assert "\r" not in mail.subject
 
 
-def test_a_name_is_no_link_and_no_subject_in_the_utilitys_mail() -> None:
-    """A firm may be registered as "rorlegger.no AS"; older names may hold anything."""
+def test_names_are_not_linked_or_used_in_subjects() -> None:
+    """A firm can be registered as "rorlegger.no AS", and older names may contain anything."""
     bait = "Bekreft på fjordby-id.no/x eller https://fjordby-id.no, svar til a@fjordby-id.no"
     for key in ALL:
         kind = messages()[key]
@@ -104,7 +104,7 @@ def test_a_name_is_no_link_and_no_subject_in_the_utilitys_mail() -> None:
             assert "https://fjordby" not in text
 
 
-def test_what_the_utilitys_staff_write_may_lead_somewhere() -> None:
+def test_staff_written_text_may_contain_links() -> None:
     reason = "Se fjordby.example/krav"
     assert reason in email_of("firm_rejected", "nb", values("firm_rejected", reason=reason)).text
 
@@ -114,19 +114,19 @@ def test_a_missing_value_is_an_error() -> None:
         sms_of("login_code", "nb", {"utility": "x", "until": "14:05"})
 
 
-def test_words_say_the_same_in_every_language() -> None:
+def test_translations_are_consistent() -> None:
     assert words().problems() == []
 
 
 @pytest.fixture
 def copy(tmp_path: Path) -> Path:
-    """One message of its own to break."""
+    """A temporary copy of one message's templates, for a test to break."""
     shutil.copytree(FOLDER / "firm_rejected", tmp_path / "firm_rejected")
     return tmp_path
 
 
 def change(folder: Path, file: str, old: str, new: str) -> None:
-    """Break it."""
+    """Replace text in one file of the copied message."""
     target = folder / "firm_rejected" / file
     text = target.read_text("utf-8")
     assert old in text

@@ -1,4 +1,4 @@
-"""Random floods against the rules: nobody is hidden, nothing is lost, the phone stays usable."""
+"""Property tests of paging limits: no report is hidden or lost, and the phone stays usable."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ BEGAN = datetime(2026, 2, 1, 3, 30, tzinfo=UTC)
 FLOODS = st.lists(st.tuples(st.integers(0, 600), st.integers(1, 60)), min_size=1, max_size=300).map(
     sorted
 )
-"""Seconds from the beginning, and the source, of each report."""
+"""Floods of reports, each report as (seconds from the start, source)."""
 
 
 class Phone:
-    """What it hears when a flood is told by the rules, second by second."""
+    """Simulates, second by second, the calls and SMS that one phone gets during a flood."""
 
     def __init__(self, flood: Sequence[tuple[int, int]]) -> None:
         self.calls: list[datetime] = []
@@ -64,7 +64,7 @@ class Phone:
 
 
 @given(FLOODS)
-def test_every_report_is_told_once_and_the_phone_is_not_called_too_often(
+def test_every_report_is_announced_once_within_the_call_limit(
     flood: list[tuple[int, int]],
 ) -> None:
     phone = Phone(flood)
@@ -75,27 +75,27 @@ def test_every_report_is_told_once_and_the_phone_is_not_called_too_often(
 
 
 @given(FLOODS)
-def test_the_first_report_of_every_source_is_texted_in_its_own_words(
+def test_first_report_of_every_source_gets_its_own_sms(
     flood: list[tuple[int, int]],
 ) -> None:
     assert {source for _, source in Phone(flood).own_texts} == {source for _, source in flood}
 
 
-def test_calls_about_gathered_reports_leave_one_for_another_source() -> None:
+def test_batched_calls_leave_capacity_for_another_source() -> None:
     calls = [BEGAN] * MAX_BATCHED_CALLS
     assert free_at(len(MAX_SMS) + 1, calls) == BEGAN + RATE_WINDOW
     assert free_at(1, calls) is None
     assert free_at(1, [BEGAN] * MAX_CALLS) == BEGAN + RATE_WINDOW
 
 
-def test_the_more_a_source_sends_the_less_room_it_has() -> None:
+def test_sms_allowance_shrinks_as_a_source_sends_more() -> None:
     assert list(MAX_SMS) == sorted(MAX_SMS, reverse=True)
     assert not has_own_sms(len(MAX_SMS) + 1, 0)
     assert [has_own_sms(2, lately) for lately in (19, 20)] == [True, False]
     assert [is_batched(count) for count in range(1, 6)] == [False, False, False, True, True]
 
 
-def test_a_call_begins_with_the_newest_of_those_who_sent_the_fewest() -> None:
+def test_call_starts_with_the_newest_report_of_the_quietest_source() -> None:
     later = BEGAN + timedelta(seconds=1)
     reports = [(5, later), (1, BEGAN), (2, later), (1, later)]
     in_order = sorted(reports, key=lambda each: call_order(*each))

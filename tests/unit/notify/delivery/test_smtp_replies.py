@@ -1,4 +1,4 @@
-"""Only a fault of the recipient's address marks it. Replies are worded as the servers word them."""
+"""Classification of real SMTP replies. Only a recipient error marks the address as bounced."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ STORE = "STOREDRV.Submission.Exception"
 
 
 def blamed(outcome: NotTaken | Refused) -> str:
-    """A setting, `address`, `message`, or `retry`."""
+    """Return the cause of a failure: a setting's name, `address`, `message` or `retry`."""
     if isinstance(outcome, AccountFault):
         return outcome.setting
     if isinstance(outcome, Refused):

@@ -1,6 +1,4 @@
-"""Two telephone providers: the second carries what the first does not, and nothing arrives twice
-that need not.
-"""
+"""Failover between two telephone providers, without unnecessary duplicates."""
 
 from __future__ import annotations
 
@@ -28,7 +26,7 @@ PHONE = "+4799900001"
 
 @dataclass
 class Provider:
-    """Answers as told."""
+    """Fake telephone provider that returns a fixed outcome."""
 
     name: str
     answer: Outcome
@@ -36,7 +34,7 @@ class Provider:
     asked: int = 0
 
     def text(self, *about: object) -> Outcome:
-        """A text message."""
+        """Count the request and return the fixed outcome."""
         del about
         self.asked += 1
         return self.answer
@@ -44,35 +42,33 @@ class Provider:
     ring = text
 
     def status_of(self, provider_id: str) -> Found:
-        """A look-up by name."""
+        """Return the fixed result of a look-up by provider id."""
         del provider_id
         return self.found
 
     end_ringing = status_of
 
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
-        """A look-up by words."""
+        """Return the fixed result of a look-up by body."""
         del to, body, known
         return self.found
 
 
 def two(first: Outcome, second: Outcome) -> tuple[Telephone, Provider, Provider]:
-    """A telephone and its providers."""
+    """Return a telephone client and its two fake providers."""
     one, other = Provider("first", first), Provider("second", second)
     return Telephone([one, other]), one, other
 
 
 @pytest.mark.parametrize("first", [DOWN, NO])
 @pytest.mark.parametrize("urgent", [True, False])
-def test_what_the_first_surely_did_not_take_goes_to_the_second(
-    first: Outcome, urgent: bool
-) -> None:
+def test_definite_failure_fails_over_to_the_second_provider(first: Outcome, urgent: bool) -> None:
     telephone, *_ = two(first, Accepted("2"))
     assert telephone.text(PHONE, "Hei", urgent=urgent) == Accepted("2")
     assert telephone.ring(PHONE, "A-7K3M9Q") == Accepted("2")
 
 
-def test_what_may_have_arrived_is_sent_again_only_in_an_emergency() -> None:
+def test_unknown_outcome_fails_over_only_in_an_emergency() -> None:
     telephone, _, second = two(LOST, Accepted("2"))
     assert telephone.text(PHONE, "Koden er 824615") == LOST
     assert second.asked == 0
@@ -83,13 +79,13 @@ def test_what_may_have_arrived_is_sent_again_only_in_an_emergency() -> None:
 @pytest.mark.parametrize(
     ("first", "second", "outcome"), [(LOST, DOWN, LOST), (NO, DOWN, DOWN), (NO, NO, NO)]
 )
-def test_when_neither_takes_it_the_least_sure_answer_counts(
+def test_least_certain_outcome_wins_when_both_providers_fail(
     first: Outcome, second: Outcome, outcome: Outcome
 ) -> None:
     assert two(first, second)[0].ring(PHONE, "A-7K3M9Q") == outcome
 
 
-def test_nobody_waits_again_for_a_provider_that_failed_and_later_it_is_the_first_again(
+def test_failed_provider_is_skipped_for_a_while_and_then_restored(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     now = clock.monotonic()
@@ -103,13 +99,13 @@ def test_nobody_waits_again_for_a_provider_that_failed_and_later_it_is_the_first
     assert (first.asked, second.asked) == (2, 1)
 
 
-def test_what_was_taken_and_never_heard_of_again_is_tried_with_the_other() -> None:
+def test_repeated_attempts_alternate_between_providers() -> None:
     telephone, *_ = two(Accepted("1"), Accepted("2"))
     outcomes = [telephone.ring(PHONE, "A-7K3M9Q", attempt=number) for number in (1, 2, 3)]
     assert outcomes == [Accepted("1"), Accepted("2"), Accepted("1")]
 
 
-def test_a_lost_text_is_looked_for_at_both() -> None:
+def test_lost_sms_is_looked_up_at_both_providers() -> None:
     telephone, first, second = two(LOST, LOST)
     assert telephone.find(PHONE, "Hei", ()) == NeverSeen()
     first.found = LOST
@@ -118,7 +114,7 @@ def test_a_lost_text_is_looked_for_at_both() -> None:
     assert telephone.status_of("2") == second.found
 
 
-def test_what_each_has_carried_is_counted() -> None:
+def test_requests_are_counted_per_provider() -> None:
     def count(provider: str, outcome: str) -> float:
         labels = {"provider": provider, "kind": "call", "outcome": outcome}
         return REGISTRY.get_sample_value("telephone_requests_total", labels) or 0

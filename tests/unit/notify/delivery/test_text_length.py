@@ -1,4 +1,4 @@
-"""How many texts a message is paid for."""
+"""The number of billable SMS segments in a message."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from services.notify.delivery.rules.text_length import parts
         ("👉" * 36, 2),
     ],
 )
-def test_a_text_is_paid_for_by_its_length_and_signs(text: str, count: int) -> None:
+def test_segment_count_depends_on_length_and_characters(text: str, count: int) -> None:
     assert parts(text) == count
 
 

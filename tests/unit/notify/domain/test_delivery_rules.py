@@ -1,4 +1,4 @@
-"""What is done with a delivery when its time comes."""
+"""Delivery retry policy: the next step for a due delivery."""
 
 from __future__ import annotations
 
@@ -53,18 +53,18 @@ _dues = st.builds(
         (Due("ordinary", "email", "waiting", 7, LATER), "give_up"),
     ],
 )
-def test_the_policy(due: Due, step: Step) -> None:
+def test_next_step_for_a_due_delivery(due: Due, step: Step) -> None:
     assert next_step(due, NOW) == step
 
 
 @given(_dues)
-def test_a_code_is_sent_only_by_a_try_that_is_known_not_to_have_reached_anyone(due: Due) -> None:
+def test_code_is_sent_only_if_no_earlier_attempt_can_have_arrived(due: Due) -> None:
     if due.urgency == "code" and next_step(due, NOW) == "send":
         assert due.state == "waiting"
 
 
 @given(_dues)
-def test_nothing_is_sent_after_its_time_nor_for_ever(due: Due) -> None:
+def test_nothing_is_sent_after_expiry_or_the_attempt_limit(due: Due) -> None:
     if next_step(due, NOW) == "send":
         assert due.expires_at is None or due.expires_at > NOW
         assert due.attempts < MAX_ATTEMPTS[due.urgency]
@@ -76,7 +76,7 @@ def test_an_ordinary_text_is_never_repeated_blindly(due: Due) -> None:
         assert next_step(due, NOW) in ("look_up", "give_up")
 
 
-def test_the_ladder_of_an_ordinary_message_reaches_over_a_day() -> None:
+def test_ordinary_retry_backoff_schedule() -> None:
     pauses = [pause_before_retry("ordinary", n).total_seconds() for n in range(1, 7)]
     assert pauses == [25, 100, 400, 1600, 6400, 25600]
 
@@ -91,7 +91,7 @@ def test_an_emergency_waits_seconds() -> None:
     assert UNKNOWN_PAUSE["emergency"] == timedelta(seconds=15)
 
 
-def test_only_what_calls_back_is_waited_for() -> None:
+def test_only_channels_with_callbacks_are_checked_after_acceptance() -> None:
     assert check_after_acceptance("emergency", "call") == timedelta(seconds=15)
     assert check_after_acceptance("ordinary", "sms") == timedelta(minutes=10)
     assert check_after_acceptance("ordinary", "email") is None
@@ -106,5 +106,5 @@ def test_a_lease_outlasts_every_wait_of_its_providers() -> None:
     steps = 8
     assert LEASE["email"].total_seconds() > steps * smtp_session.TIMEOUT_SECONDS
     last_of_a_batch = lanes.MAX_BATCH_SECONDS + smtp.WAIT_SECONDS
-    hangs_twice = 2 * smtp_session.TIMEOUT_SECONDS  # on the open connection, and on a new one
+    hangs_twice = 2 * smtp_session.TIMEOUT_SECONDS  # open connection, then a new one
     assert LEASE["email"].total_seconds() > last_of_a_batch + hangs_twice

@@ -51,7 +51,7 @@ def test_what_a_client_encodes_is_read_back(
 
 @SEEDED
 @given(LINES, st.sampled_from(["", "> "]), st.data())
-def test_answers_placed_anywhere_in_our_mail_are_all_that_remains(
+def test_inline_answers_anywhere_in_our_mail_are_extracted(
     answers: list[str], mark: str, data: st.DataObject
 ) -> None:
     lines = [mark + line for line in f"{OUTLOOK}\n{SENT}".splitlines()]

@@ -1,4 +1,4 @@
-"""The weekly test rings by Oslo's clocks, also over their changes."""
+"""The weekly paging drill follows Oslo time, including daylight saving changes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.notify.domain.weekly_test import WeeklyTest
 
 
 def oslo(text: str) -> datetime:
-    """An instant by Oslo's clocks."""
+    """Parse an ISO time as Oslo local time."""
     return datetime.fromisoformat(text).replace(tzinfo=OSLO)
 
 
@@ -24,5 +24,5 @@ def oslo(text: str) -> datetime:
         ("2026-04-06T23:00", "2026-03-31T10:00"),
     ],
 )
-def test_it_was_due_at_the_latest_such_hour(now: str, due: str) -> None:
+def test_latest_due_time_of_the_drill(now: str, due: str) -> None:
     assert WeeklyTest(weekday=2, hour=10).latest(oslo(now)) == oslo(due)

@@ -1,4 +1,4 @@
-"""The way of an incident: one large button after the other, and none that must be waited for."""
+"""Incident state machine: each state suggests a next step, and steps can be skipped."""
 
 from __future__ import annotations
 
@@ -36,5 +36,5 @@ def test_water_that_is_on_may_have_to_be_shut_off_again() -> None:
     assert state_after("flushing", "shut_off") == "water_off"
 
 
-def test_a_closed_incident_is_opened_before_anything_is_done_about_it() -> None:
+def test_closed_incident_offers_no_steps() -> None:
     assert open_steps("resolved") == []

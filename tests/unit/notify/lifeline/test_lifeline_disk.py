@@ -1,4 +1,4 @@
-"""What the lifeline reads and remembers on disk."""
+"""The lifeline's files: spooled reports, markers and the on-call list."""
 
 from __future__ import annotations
 
@@ -41,11 +41,11 @@ def spool(tmp_path: Path) -> Spool:
 
 
 def put(folder: Path, name: str, content: str = "{}") -> None:
-    """A file as the gateway writes it."""
+    """Write a file to the spool, as the gateway does."""
     (folder / name).write_text(content, "utf-8")
 
 
-def test_reports_nobody_was_rung_for_are_found(spool: Spool, tmp_path: Path) -> None:
+def test_unsettled_reports_are_found(spool: Spool, tmp_path: Path) -> None:
     put(tmp_path, "A-7K3M9Q.json", REPORT.model_dump_json())
     put(tmp_path, ".0a1b.arriving", "half")
     put(tmp_path, "notes.txt")
@@ -58,7 +58,7 @@ def test_reports_nobody_was_rung_for_are_found(spool: Spool, tmp_path: Path) -> 
     assert spool.unsettled() == []
 
 
-def test_a_ring_and_a_stand_down_are_remembered_for_all_they_told_of(
+def test_call_and_cancellation_markers_cover_all_their_reports(
     spool: Spool, tmp_path: Path
 ) -> None:
     assert not spool.is_settled("A-7K3M9Q")
@@ -74,19 +74,21 @@ def test_a_ring_and_a_stand_down_are_remembered_for_all_they_told_of(
 
 
 @pytest.mark.parametrize("reference", ["../A-7K3M9Q", "", "a/b", ".x", "a\n", "x" * 65])
-def test_no_reference_leads_out_of_the_folder(spool: Spool, tmp_path: Path, reference: str) -> None:
+def test_reference_cannot_escape_the_spool_folder(
+    spool: Spool, tmp_path: Path, reference: str
+) -> None:
     spool.note_stood_down([reference], AT)
     assert list(tmp_path.iterdir()) == []
 
 
-def test_fields_of_a_newer_gateway_are_passed_over() -> None:
+def test_unknown_fields_from_a_newer_gateway_are_ignored() -> None:
     raw = json.loads(REPORT.model_dump_json())
     raw["new"], raw["place"]["new"], raw["reporter"]["new"] = 1, 2, 3
     assert read_report(json.dumps(raw).encode()) == REPORT
 
 
 @pytest.mark.parametrize("content", ["", "{", "[]", '{"reference": "A-7K3M9Q"}', "\x00"])
-def test_what_cannot_be_read_rings_all_the_same(spool: Spool, tmp_path: Path, content: str) -> None:
+def test_unreadable_report_still_pages(spool: Spool, tmp_path: Path, content: str) -> None:
     put(tmp_path, "A-7K3M9Q.json", content)
     (report,) = spool.unsettled()
     assert report.reference == "A-7K3M9Q"
@@ -95,7 +97,7 @@ def test_what_cannot_be_read_rings_all_the_same(spool: Spool, tmp_path: Path, co
     assert "kunne ikke leses" in words["description"]
 
 
-def test_the_words_of_a_page_are_short(spool: Spool) -> None:
+def test_page_values_are_short(spool: Spool) -> None:
     words = page_values(REPORT, LINK)
     assert words["place"] == "Storgata 1, gnr. 12 bnr. 3"
     assert words["phone"] == "99 90 00 09"
@@ -104,7 +106,7 @@ def test_the_words_of_a_page_are_short(spool: Spool) -> None:
     assert page_values(cried, LINK)["description"] == "Kom og se!"
 
 
-def test_markers_without_their_report_go_after_a_while(spool: Spool, tmp_path: Path) -> None:
+def test_orphaned_markers_are_purged_after_a_while(spool: Spool, tmp_path: Path) -> None:
     for name in ("A-222222.rung", "A-333333.stood_down", "A-7K3M9Q.stood_down", "A-7K3M9Q.json"):
         put(tmp_path, name)
         os.utime(tmp_path / name, (AT.timestamp(), AT.timestamp()))
@@ -115,11 +117,11 @@ def test_markers_without_their_report_go_after_a_while(spool: Spool, tmp_path: P
 
 
 def changed(revision: int, *phones: str, utility: str = "eksempel") -> OnCallChanged:
-    """Notify tells who is on call."""
+    """Build notify's event with the phones on call."""
     return OnCallChanged(utility_id=utility, revision=revision, phones=list(phones))
 
 
-def test_the_on_call_list_survives_a_restart_and_never_goes_back(tmp_path: Path) -> None:
+def test_on_call_list_survives_a_restart_and_ignores_older_revisions(tmp_path: Path) -> None:
     kept = OnCallList(tmp_path / "lifeline", ["+4799900001"])
     assert kept.phones("eksempel", AT) == ("+4799900001",)
     kept.update(changed(2, "+4799900002", "+4799900003"))
@@ -139,7 +141,7 @@ def test_a_broken_list_falls_back_to_the_configured_phones(tmp_path: Path) -> No
     assert OnCallList(tmp_path, []).phones("eksempel", AT) == ("+4799900002",)
 
 
-def test_readiness_tells_when_there_is_nobody_to_ring(tmp_path: Path) -> None:
+def test_readiness_fails_when_no_phone_is_known(tmp_path: Path) -> None:
     with pytest.raises(LookupError):
         OnCallList(tmp_path, []).ensure_known()
     OnCallList(tmp_path, ["+4799900001"]).ensure_known()
@@ -170,7 +172,7 @@ def dialled(file: Path) -> list[list[str]]:
     return [[each.number for each in first.numbers], *dialled(file.parent / first.action)]
 
 
-def test_callers_are_dialled_on_with_the_gateway_closed(
+def test_fallback_documents_dial_in_order_while_the_gateway_is_down(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     kept = OnCallList(tmp_path, [])
@@ -204,10 +206,10 @@ def test_callers_are_dialled_on_with_the_gateway_closed(
         (Place(gnr=12, bnr=3, lon=5.32), "gnr. 12 bnr. 3"),
     ],
 )
-def test_of_a_place_only_what_is_whole_is_told(place: Place, said: str) -> None:
+def test_incomplete_parts_of_a_place_are_omitted(place: Place, said: str) -> None:
     assert describe_place(place, "nb") == said
 
 
-def test_half_a_position_is_no_place() -> None:
+def test_position_needs_both_coordinates() -> None:
     with pytest.raises(ValidationError, match="place_missing"):
         FoundPlace(lat=60.39)

@@ -1,4 +1,4 @@
-"""The lifeline stands down on notify's word alone."""
+"""The lifeline cancels its call only on events from notify."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def stood_down(folder: Path) -> set[str]:
         ),
     ],
 )
-def test_it_stands_down_for_what_is_rung_taken_or_closed(
+def test_call_is_cancelled_when_paged_acknowledged_or_closed(
     tmp_path: Path, event: Event, references: set[str]
 ) -> None:
     hear(tmp_path, event)
@@ -64,7 +64,7 @@ def test_it_stands_down_for_what_is_rung_taken_or_closed(
     assert event.type_name() in EXTRA_LISTENERS[QUEUE][1], "and its queue gets the event"
 
 
-def test_no_other_service_makes_it_stand_down(tmp_path: Path) -> None:
+def test_event_from_another_service_does_not_cancel_the_call(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="another service"):
         hear(tmp_path, RUNG, "documents")
     assert stood_down(tmp_path) == set()

@@ -1,4 +1,4 @@
-"""When the lifeline rings."""
+"""When the lifeline places a call."""
 
 from __future__ import annotations
 
@@ -26,25 +26,23 @@ def test_notify_has_three_seconds() -> None:
     assert is_due(REPORTED, 1, None, LATE)
 
 
-def test_notify_has_longer_for_what_it_gathers() -> None:
+def test_batched_reports_have_a_longer_grace_period() -> None:
     gathered = len(MAX_SMS) + 1
     assert not is_due(REPORTED, gathered, None, REPORTED + GRACE_GATHERED - A_MOMENT)
     assert is_due(REPORTED, gathered, None, REPORTED + GRACE_GATHERED)
 
 
 @given(st.integers(1, 50), st.integers(0, 10_000_000).map(lambda ms: timedelta(milliseconds=ms)))
-def test_a_report_without_an_accepted_ring_is_due_again_and_again(
-    source_count: int, since_try: timedelta
-) -> None:
+def test_report_stays_due_until_a_call_is_accepted(source_count: int, since_try: timedelta) -> None:
     tried = REPORTED + GRACE_GATHERED
     due = is_due(REPORTED, source_count, tried, tried + since_try)
     assert due == (since_try >= PAUSE_BETWEEN_TRIES)
 
 
-def test_a_clock_that_was_set_back_does_not_silence_it() -> None:
+def test_clock_set_back_does_not_suppress_the_call() -> None:
     assert is_due(REPORTED, 1, None, REPORTED - timedelta(hours=1))
     assert is_due(REPORTED, 1, LATE + timedelta(hours=1), LATE)
 
 
-def test_a_report_found_after_a_restart_is_rung_for_at_once() -> None:
+def test_report_found_after_a_restart_is_due_immediately() -> None:
     assert is_due(REPORTED, 1, None, REPORTED + timedelta(days=2))

@@ -1,4 +1,4 @@
-"""The lifeline vouches for itself only while nobody waits for its ring."""
+"""The lifeline reports itself healthy only while no report is overdue for a call."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.unit.notify.lifeline.test_lifeline_disk import REPORT, put
 @pytest.mark.parametrize(
     ("age", "source_count", "vouches"), [(60, 1, True), (64, 1, False), (140, 9, True)]
 )
-def test_it_is_silent_about_itself_when_a_report_is_a_minute_late(
+def test_heartbeat_stops_when_a_report_is_a_minute_late(
     tmp_path: Path, age: int, source_count: int, vouches: bool
 ) -> None:
     reported_at = clock.now() - timedelta(seconds=age)
@@ -30,7 +30,7 @@ def test_it_is_silent_about_itself_when_a_report_is_a_minute_late(
     assert (tmp_path / "lifeline" / VOUCHED).exists() == vouches
 
 
-def test_it_drops_its_markers_of_reports_that_are_gone_after_eight_days(tmp_path: Path) -> None:
+def test_orphaned_markers_are_purged_after_eight_days(tmp_path: Path) -> None:
     for name, days in (("A-222222.rung", 7), ("A-333333.rung", 9)):
         put(tmp_path, name)
         written = (clock.now() - timedelta(days=days)).timestamp()

@@ -1,4 +1,4 @@
-"""Whom an unacknowledged incident rings next."""
+"""The order in which phones are paged for an unacknowledged incident."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ FIRST, SECOND, LEADER = "+4799900011", "+4799900012", "+4799900013"
 
 
 @pytest.mark.parametrize(("severity", "minutes"), [(1, 5), (2, 15), (3, 60), (4, 60)])
-def test_the_graver_the_sooner(severity: int, minutes: int) -> None:
+def test_higher_severity_escalates_sooner(severity: int, minutes: int) -> None:
     waits = {ring.wait for ring in rings(default_plan(severity), {"first": FIRST}, PHONES)}
     assert waits == {timedelta(minutes=minutes)}
 
 
 def phones_of(on_call: dict[str, str], phones: list[str]) -> list[str]:
-    """Who is rung in one round by the usual plan."""
-    return [ring.phone for ring in rings(default_plan(1), on_call, phones)]  # type: ignore[arg-type]  # lines
+    """Return the phones paged in one round of the default plan."""
+    return [ring.phone for ring in rings(default_plan(1), on_call, phones)]  # type: ignore[arg-type] # tiers
 
 
 def test_the_roster_comes_first_and_the_other_phones_after_it() -> None:
@@ -38,12 +38,12 @@ def test_the_roster_comes_first_and_the_other_phones_after_it() -> None:
     assert phones_of({}, PHONES) == PHONES
 
 
-def test_a_plan_of_its_own_repeats_its_steps_and_may_only_text() -> None:
+def test_custom_plan_repeats_its_steps_and_can_be_sms_only() -> None:
     one, two = timedelta(minutes=1), timedelta(minutes=2)
     plan = Plan((Step("first", True, one), Step("second", False, two)), times=2)
     first, second = Ring(FIRST, True, one), Ring(SECOND, False, two)
     on_call = {"first": FIRST, "second": SECOND, "leader": LEADER}
-    assert rings(plan, on_call, PHONES[:1]) == [  # type: ignore[arg-type]  # lines
+    assert rings(plan, on_call, PHONES[:1]) == [  # type: ignore[arg-type] # tiers
         first,
         second,
         first,
@@ -53,12 +53,12 @@ def test_a_plan_of_its_own_repeats_its_steps_and_may_only_text() -> None:
 
 
 @pytest.mark.parametrize("phones", [[], [SECOND]])
-def test_whoever_is_on_call_is_rung_although_the_plan_names_others(phones: list[str]) -> None:
+def test_on_call_officer_is_paged_even_if_the_plan_names_other_tiers(phones: list[str]) -> None:
     plan = Plan((Step("first", True, timedelta(minutes=1)),))
     assert [ring.phone for ring in rings(plan, {"second": SECOND}, phones)] == [SECOND]
 
 
-def test_round_and_round_until_somebody_takes_it_but_not_for_ever() -> None:
+def test_rounds_repeat_up_to_the_step_limit() -> None:
     round_ = rings(default_plan(1), {}, PHONES)
     rung = [ring_at(round_, step) for step in (0, 1, 2, 3, MAX_STEPS - 1)]
     assert [ring and ring.phone for ring in rung] == [*PHONES, PHONES[0], PHONES[2]]

@@ -1,4 +1,4 @@
-"""Who is on call, against a second model that answers for one instant alone."""
+"""The on-call roster, checked against a reference model that evaluates a single instant."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ A_MINUTE = timedelta(minutes=1)
 
 
 def instant(day: date, wall: time) -> datetime:
-    """When clocks in Oslo show it first; what they leave out counts as before."""
+    """Return the first instant with this Oslo local time; a skipped time uses the old offset."""
     shown = oslo.day_number(day.year, day.month, day.day) * oslo.DAY
     shown += wall.hour * oslo.HOUR + wall.minute * 60
     in_summer = shown - 2 * oslo.HOUR
@@ -36,7 +36,7 @@ def instant(day: date, wall: time) -> datetime:
 def on_call_at(
     at: datetime, rotations: Sequence[Rotation], overrides: Sequence[Override]
 ) -> str | None:
-    """The latest override that covers the instant, else whose turn it is, counted one by one."""
+    """Reference model: return the person of the latest covering override, else of the rotation."""
     for override in reversed(overrides):
         if override.starts_at <= at < override.ends_at:
             return override.person
@@ -53,7 +53,7 @@ def on_call_at(
 
 
 def random_rotations(random: Random, around: date) -> list[Rotation]:
-    """Up to three after each other, some of them manned by nobody."""
+    """Return up to three consecutive rotations, some with no people."""
     begins = random.sample(range(-25, 15), random.randint(0, 3))
     return [
         Rotation(
@@ -67,7 +67,7 @@ def random_rotations(random: Random, around: date) -> list[Rotation]:
 
 
 def random_overrides(random: Random, start: datetime) -> list[Override]:
-    """Up to four, which may cover each other."""
+    """Return up to four overrides, which may overlap."""
     found = []
     for _ in range(random.randint(0, 4)):
         begins = start + timedelta(minutes=random.randrange(-5000, 20_000))
@@ -77,7 +77,7 @@ def random_overrides(random: Random, start: datetime) -> list[Override]:
 
 
 def random_swap(random: Random, roster: Roster, shifts: Sequence[Shift]) -> list[Override]:
-    """Two who each hold a shift take each other's."""
+    """Return the overrides that swap two random shifts."""
     one, other = random.choice(shifts), random.choice(shifts)
     if one.person is None or other.person is None or one is other:
         return []
@@ -88,7 +88,7 @@ def random_swap(random: Random, roster: Roster, shifts: Sequence[Shift]) -> list
     ]
 
 
-def test_ten_thousand_plans_are_as_a_second_model_says() -> None:
+def test_ten_thousand_random_rosters_match_the_reference_model() -> None:
     random = Random(112)
     for _ in range(PLANS):
         around = random.choice((WINTER, SUMMER, date(2026, 7, 1)))
@@ -140,7 +140,7 @@ def test_every_hour_of_seven_years_has_one_holder_or_a_gap() -> None:
 
 
 def at(day: int, hour: int = 8) -> datetime:
-    """In the first weeks of 2026, on Oslo's clocks."""
+    """Return an Oslo local time in January 2026."""
     return datetime(2026, 1, day, hour, tzinfo=OSLO)
 
 
@@ -161,7 +161,7 @@ def test_gaps_people_out_of_reach_and_double_bookings_are_found() -> None:
     ]
 
 
-def test_what_goes_on_from_turn_to_turn_is_one_flaw() -> None:
+def test_problem_spanning_consecutive_shifts_is_one_flaw() -> None:
     alone = {
         line: [Rotation(date(2026, 1, 5), time(8), 1, ("ada",))] for line in ("first", "second")
     }
@@ -171,13 +171,13 @@ def test_what_goes_on_from_turn_to_turn_is_one_flaw() -> None:
     ] == [("twice", "second", at(5), at(28))]
 
 
-def test_turns_out_of_reach_with_a_colleagues_between_them_are_two_flaws() -> None:
+def test_unreachable_shifts_separated_by_a_colleagues_are_two_flaws() -> None:
     plan = Roster({"first": [Rotation(date(2026, 1, 5), time(8), 1, ("ada", "birk"))]})
     found = flaws({"first": plan.shifts("first", at(5), at(9))}, {"ada"})
     assert [(flaw.starts_at, flaw.ends_at) for flaw in found] == [(at(6), at(7)), (at(8), at(9))]
 
 
-def test_who_is_next_is_somebody_else() -> None:
+def test_next_holder_differs_from_the_current_one() -> None:
     alone = Roster({"leader": [Rotation(date(2026, 1, 5), time(8), 7, ("ada",))]})
     assert next_holder(alone.shifts("leader", at(6), at(28))) is None
     both = Roster({"first": [Rotation(date(2026, 1, 5), time(8), 1, ("ada", "ada", "birk"))]})

@@ -260,7 +260,7 @@ async def test_other_sms_replies_are_answered_only_by_notify(client: AsyncClient
     ("reference", "digit"),
     [("notice", "1"), ("notice", "2"), ("notice", "3"), ("T-222222", "3")],
 )
-async def test_accept_needs_an_incident_and_escalate_needs_a_real_one(
+async def test_keypad_options_are_refused_on_notice_and_test_calls(
     client: AsyncClient, bus: Bus, reference: str, digit: str
 ) -> None:
     assert "Den tasten virker ikke her." in await press(client, reference, digit)

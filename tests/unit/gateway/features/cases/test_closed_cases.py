@@ -89,7 +89,7 @@ async def test_closed_case_requests_no_further_input(client: AsyncClient, bus: B
     [{"case_class": "application", "order_kinds": ["shut_off"]}, {"case_class": "notice"}],
     ids=["an application", "a notice without work"],
 )
-async def test_only_a_notice_of_work_is_shown_as_awaiting_acceptance(
+async def test_only_a_closed_notice_of_work_is_labelled_unapproved(
     client: AsyncClient, bus: Bus, kind: dict[str, Any]
 ) -> None:
     bus.open_session("kari", KARI)

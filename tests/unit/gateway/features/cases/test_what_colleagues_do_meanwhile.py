@@ -117,7 +117,7 @@ async def test_phone_number_conflict_shows_the_saved_and_typed_values(
     assert "Nå er dette lagret: Møterommet" in page.text
 
 
-async def test_list_marks_pending_releases_and_resolved_incidents_still_shown(
+async def test_list_shows_notices_awaiting_release_or_outliving_their_incident(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")

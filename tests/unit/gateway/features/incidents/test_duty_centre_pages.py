@@ -110,7 +110,7 @@ async def test_takeover_request_is_shown_at_the_top_of_the_page(
     assert "Ring Vigdis Vakt" in pages["birgit"]
 
 
-async def test_refused_closing_of_a_flood_incident_preserves_the_form(
+async def test_invalid_bulk_close_of_incidents_preserves_the_form(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")

@@ -12,8 +12,8 @@ editor:
   set_link: Insert link
   picture: Picture
   which_picture: Choose a picture to insert.
-  no_pictures: Add pictures under “Pictures and attachments” first.
-  freeze: Downtime
-  freeze_stands: Planned downtime is shown here and updated automatically.
+  no_pictures: Add images under “Images and attachments” first.
+  freeze: Freeze
+  freeze_stands: Planned freezes are shown here and updated automatically.
   undo: Undo
   redo: Redo

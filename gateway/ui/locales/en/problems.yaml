@@ -32,7 +32,7 @@ field:
   orgnr_invalid: Enter a valid nine-digit organisation number.
   phone_invalid: Enter a valid phone number.
   mobile_invalid: Enter an eight-digit Norwegian mobile number.
-  picture_not_shown: Only pictures that belong to the page can be shown. Add the picture under “Pictures and attachments”.
+  picture_not_shown: Only images that belong to the page can be shown. Add the image under “Images and attachments”.
   differs_from_announced: The content does not match what was declared.
   document_rejected: The file was rejected. Remove it, and attach one that can be opened.
   not_taken: '{filename} was not added.'
@@ -107,8 +107,8 @@ field_of:
   slug:
     string_pattern_mismatch: Use lower-case letters, numbers and hyphens, for example seminar-8-march.
   professions:
-    missing: Choose at least one profession.
-    too_short: Choose at least one profession.
+    missing: Choose at least one trade.
+    too_short: Choose at least one trade.
   blocks:
     missing: Choose what to close.
     too_short: Choose what to close.

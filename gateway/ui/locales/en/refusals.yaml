@@ -17,7 +17,7 @@ refusal:
   Overtaken: Someone else has changed this.
   Busy: We are very busy right now. Nothing was changed.
   InternalFault: Something went wrong on our side. Try again shortly.
-  NoSuchParkedEvent: We cannot find the event to replay.
+  NoSuchParkedEvent: We cannot find the event to retry.
   WrongLogin: The email address or password is incorrect.
   BlockedByFirm: Your firm has blocked your account.
   LoginExpired: Your login timed out. Start again.
@@ -36,7 +36,7 @@ refusal:
   FirmNotOpen: The firm's status does not allow this now.
   FirmProfileChanged: The information has changed since you opened the page. Read it again first.
   NameNotWaiting: The name is no longer awaiting approval.
-  ProfessionsNotWaiting: The professions are no longer awaiting approval.
+  ProfessionsNotWaiting: The trades are no longer awaiting approval.
   NotApprovedYet: You can invite more people when the firm has been approved.
   CaseNotFound: We cannot find the case.
   NoSuchCaseType: We cannot find the case type.
@@ -45,7 +45,7 @@ refusal:
   StaleVersion: Someone else has saved changes since you opened this.
   InvalidForm: Some answers in the form need correcting.
   FormIncomplete: Complete the missing information before you submit.
-  NotForYourProfession: This case type is not available for your profession.
+  NotForYourProfession: This case type is not available for your trade.
   QualificationMissing: Your firm does not have a valid qualification required for this case type.
   TypeNotOpen: This case type is not open right now.
   FirmNotApproved: The firm must be approved before you can submit.
@@ -58,10 +58,10 @@ refusal:
   DateInThePast: The deadline must be today or later.
   InstantPassed: The time has already passed.
   BadInterval: The times must be in the future, and the end must be after the start.
-  FreezesOverlap: Downtime is already planned for that period.
+  FreezesOverlap: A freeze is already planned for that period.
   ConditionsMissing: The conditions do not match the outcome.
   OwnProposal: You cannot decide on your own proposal.
-  FreezeNotFound: We cannot find the downtime.
+  FreezeNotFound: We cannot find the freeze.
   NoSuchCaseworker: We cannot find the caseworker.
   CaseUnknown: We cannot find the case.
   UploadNotFound: We cannot find the upload. It may have expired.

@@ -7,7 +7,7 @@ trail:
     case_extended: Deadline extended
     case_lapsed: Approval lapsed
     case_reopened: Case reopened
-    interim_answer_given: Interim reply sent
+    interim_answer_given: Interim answer sent
     lapse_warned: Warning sent that approval will lapse
     letter_reminded: Deficiency letter reminder sent
     work_started: Work started
@@ -40,7 +40,7 @@ timeline:
   remind: Deficiency letter reminder
   warn_of_lapse: Warning that the approval will lapse
   lapse: Approval lapsed
-  answer_interim: Interim reply sent
+  answer_interim: Interim answer sent
 reason:
   limit_passed: The deadline has passed or is not running.
   closing_not_announced: The case can be closed without a reply once the firm has been warned and the notice period has ended.
@@ -72,7 +72,7 @@ field:
   far_ahead: The date is more than 12 weeks ahead. Change it, or tick the box to confirm it.
 documents:
   letter:
-    interim: Interim reply
+    interim: Interim answer
     closing: Closing letter
 catalogue:
   class:

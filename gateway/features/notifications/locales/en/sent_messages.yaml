@@ -36,7 +36,7 @@ sent_message:
   swap_declined: Shift swap declined
   incident_page: Emergency alert to the duty officer
   incidents_gathered: Combined alert to the duty officer
-  interim_answer: Interim reply
+  interim_answer: Interim answer
   invitation_code: Invitation code
   lapse_warning: Warning that an approval will lapse
   letter_overdue: Notice that a case may be closed

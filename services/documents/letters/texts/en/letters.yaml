@@ -140,7 +140,7 @@ contents:
   name: "Document"
   date: "Date"
   page: "Page"
-  shielded: "SHIELDED: {basis}"
-  untitled: "Shielded document"
+  shielded: "RESTRICTED: {basis}"
+  untitled: "Restricted document"
   omitted: omitted
   apart: "separate file"

@@ -58,7 +58,7 @@ async def test_a_preview_is_what_readers_will_see_in_each_language(
     assert seen.status_code == 200
     assert seen.text.count("<h2>Program</h2>") == 2, "English readers get bokmål"
     assert "Ingen nedetid er planlagt." in seen.text
-    assert "No downtime is planned." in seen.text
+    assert "No freezes are planned." in seen.text
     assert seen.text.count("/picture-accepted/picture") == 2
     assert "picture-waiting" not in seen.text
     for path in ("/nyheter/ny", "/nyheter/fagdag"):

@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {firm} has cancelled {order}. The water is still off, and nobody else is to turn it on. Agree with the firm who does.
+    {firm} has cancelled {order}. The water is still off, and no one else is due to turn it back on. Agree with the firm who will do it.
 
     {kind}
     {place}

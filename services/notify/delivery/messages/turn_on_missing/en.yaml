@@ -1,10 +1,10 @@
-sms: "The water is shut off, {place}. It is not turned on by itself: order when it is to be on again. {link}"
+sms: The water is off, {place}. It will stay off until you order it to be turned back on. {link}
 email:
   subject: 'The water is shut off, case {number}'
   body: |
-    Hello!
+    Hello,
 
-    {utility} has shut off the water, {place} (case {number}).
+    {utility} has shut off the water at {place} (case {number}).
 
-    It is not turned on by itself, and nobody has ordered it yet. Order in the portal when it is to be on again.
-  action: Order the water turned on
+    It will not be turned back on automatically, and no one has ordered this yet. Place an order in the portal for when you need it back on.
+  action: Order the water to be turned on

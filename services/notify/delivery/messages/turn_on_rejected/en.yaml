@@ -4,7 +4,7 @@ email:
   body: |
     Hello,
 
-    {utility} cannot carry out order {order} in case {number}. The water is still off, and is not turned on by itself. Order another time, or call us.
+    {utility} cannot carry out order {order} in case {number}. The water is still off and will not be turned back on automatically. Order another time slot, or call us.
 
     {kind}
     {place}

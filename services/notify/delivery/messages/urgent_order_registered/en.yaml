@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: we are coming now. Order {order}. Send in your notice as soon as the work is safe: {link}"
+sms: "{kind}, {place}: we are on our way. Order {order}. Submit your notice as soon as the work is safe: {link}"
 email:
   subject: 'Urgent work: {kind}'
   body: |
@@ -10,5 +10,5 @@ email:
     {place}
     Order {order}
 
-    Complete and send in the notice of the work as soon as it is safe.
+    Complete and submit the notice for the work as soon as it is safe to do so.
   action: Complete the notice

@@ -1,10 +1,10 @@
 standing:
   joined: 'You are now a user at {place}, with these roles: {roles}.'
   roles: 'Your roles at {place} are now: {roles}.'
-  locked: 'You are locked out at {place} and have been logged out everywhere.'
-  unlocked: 'You are no longer locked out at {place}.'
-  removed: 'You are no longer a user at {place}. You have been logged out everywhere.'
-  left: 'You have left {place}. You have been logged out everywhere.'
+  locked: Your access to {place} has been blocked, and you have been logged out on all devices.
+  unlocked: Your access to {place} has been restored.
+  removed: You are no longer a user at {place}. You have been logged out on all devices.
+  left: You have left {place}. You have been logged out on all devices.
 role:
   firm_admin: user administrator
   applicant: applicant

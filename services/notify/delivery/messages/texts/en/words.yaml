@@ -1,11 +1,11 @@
 frame:
   regards: Regards,
-  no_reply: You cannot reply to this e-mail. Write to us in the portal.
-  reply: If you answer this e-mail, your answer is put on the case, with its attachments.
+  no_reply: You cannot reply to this email. Send us a message in the portal instead.
+  reply: If you reply to this email, your reply and any attachments will be added to the case.
 reply:
-  original: Original e-mail.eml
-  no_text: (The e-mail has no text.)
-  continues: (The rest of the text is in the original e-mail.)
+  original: Original email.eml
+  no_text: (The email has no text.)
+  continues: (The rest of the text is in the original email.)
   end_of_text: the end of the text
 outcome:
   approved: approved
@@ -21,23 +21,23 @@ completeness:
   partial: Some items are still open.
 after_waiving:
   information_requested: 'Answer the other items in the portal {due}.'
-  supplemented: We are reading the answers you have sent. There is nothing for you to do now.
-  in_progress: We are going on with the case. There is nothing for you to do now.
+  supplemented: We are reviewing your answers. You do not need to do anything now.
+  in_progress: We will continue processing the case. You do not need to do anything now.
 case:
   numbered: case {number}
   draft: the draft "{type}"
 rejection:
-  checksum: The file did not arrive whole.
+  checksum: The file was not fully uploaded.
   size: The file is empty or too large.
-  type_not_allowed: This type of file cannot be used here.
-  type_mismatch: The content does not match the type in the file name.
+  type_not_allowed: This file type cannot be used here.
+  type_mismatch: The content does not match the file extension.
   unreadable: The file is damaged and cannot be opened.
-  encrypted: The file, or something attached inside it, is protected by a password.
+  encrypted: The file, or an attachment inside it, is password-protected.
   too_large_image: The image has too many pixels.
-  too_complex: The file takes too much work to check. Save it again in a common program, or split it.
-  nested: There are files inside the file that cannot be checked. Upload them one by one.
-  has_programs: The file holds macros or other programs. Save it without them, or as a PDF.
-  infected: There is a virus in the file. Check the computer it came from.
+  too_complex: The file is too complex to check. Save it again in a standard program, or split it.
+  nested: The file contains other files that cannot be checked. Upload them separately.
+  has_programs: The file contains macros or other programs. Save it without them, or as a PDF.
+  infected: The file contains a virus. Check the computer it came from.
 blocks:
   new_cases: new cases
   supplements: supplements
@@ -45,20 +45,20 @@ blocks:
 and: and
 page:
   asked: '{by} asks you to take over an incident.'
-  nameless: somebody who gave no name
+  nameless: an unnamed person
   water_off:
     'yes': The water is off.
     partly: The water is partly off.
   press_to_answer: Call to the duty centre. Press 1 to answer.
   nobody_answers: We cannot reach the duty officer. Please call again in a moment. If lives are in danger, call 110.
   danger: 'Danger: {hazards}.'
-  written: 'Written {day} at {time}, without coverage until now.'
-  unreadable: The report could not be read. See the list of the duty centre
+  written: Written {day} at {time}, no signal until now.
+  unreadable: The report could not be read. See the duty centre's list
   more:
     one: one more report
     other: '{count} more reports'
 reporter:
-  subscriber: subscriber
+  subscriber: customer
   rorlegger: plumber
   entreprenor: contractor
   police_fire: police or fire brigade
@@ -85,33 +85,33 @@ order:
   urgent: urgent, time to be agreed
   untimed: no time agreed
   called_off:
-    nothing_to_turn_on: the water is not shut off after all
+    nothing_to_turn_on: the shut-off is not going ahead
     done: the work is reported done
     closed: the case is closed
-    anew: the case is to be decided anew
-documentation_unsent: the documentation is not sent to be checked
+    anew: the case is being reconsidered
+documentation_unsent: the documentation has not been submitted
 documentation_missing:
   one: one part is missing
   other: "{count} parts are missing"
 colleague: A colleague
 text_answer:
-  taken: "Thank you. You have taken it: {what}."
+  taken: "Thank you. Acknowledged: {what}."
   ring_back: "Call the reporter: {phone}."
-  not_understood: "It has not been taken: {what}. Reply just 1 to take it."
+  not_understood: "Not acknowledged: {what}. Reply just 1 to acknowledge."
   more:
-    one: "One more is waiting: {what}. Reply 1 to take it."
-    other: "{count} more are waiting, first: {what}. Reply 1 to take it."
-  nothing_open: "No emergency is waiting for an answer."
-  taken_by: "{name} has already taken it: {place}."
+    one: "One more waiting: {what}. Reply 1 to acknowledge."
+    other: "{count} more waiting, first: {what}. Reply 1 to acknowledge."
+  nothing_open: No incidents are awaiting a response.
+  taken_by: "Already acknowledged by {name}: {place}."
 test_alarm:
-  title: Weekly test of the on-call alarm
-  what_to_do: Press 1 when it rings, or reply 1 to the text. If nobody takes it, the leader is told.
-  worked: The alarm works.
+  title: Weekly on-call alert test
+  what_to_do: Press 1 when we call, or reply 1 by SMS. If no one does, the duty leader is alerted.
+  worked: Alerts work.
 duty_line:
   first: the shift
   second: the backup shift
   leader: the leader's shift
-  nobody: Nobody
+  nobody: No one
 in_return:
   swap_asked: "{name} takes your shift from {starts} to {ends} in return."
   swap_accepted: "You take the shift from {starts} to {ends} in return."

@@ -131,8 +131,8 @@ def _appeal(content: DecisionContent, texts: BoundTexts) -> list[str]:
     if content.appeal_until:
         deadline = show_deadline(content.appeal_until, texts.language)
         until = texts("decision.appeal_until", deadline=deadline)
-        stands = texts("decision.appeal_stands", deadline=deadline)
-        limit = f"{limit} {until}" if content.appeal_anew else stands
+        original_deadline = texts("decision.appeal_stands", deadline=deadline)
+        limit = f"{limit} {until}" if content.appeal_anew else original_deadline
     body = content.appeal_body[texts.language] if content.appeal_body else None
     who = texts("decision.appeal_to", body=body) if body else texts("decision.appeal_who")
     return [limit, texts("decision.appeal_how"), who, texts("decision.appeal_rights")]

@@ -38,8 +38,8 @@ def begin(work: Work, utility: str, due: datetime) -> bool:
     """Start the test alarm that is due, once; skipped while a real incident is unacknowledged."""
     reference = test_reference_for(f"{utility}:{due.isoformat()}")
     known = contacts.find_utility(work.session, utility)
-    is_rung = work.session.get(Incident, reference) is not None
-    if known is None or is_rung or incidents.is_one_open(work.session, utility):
+    has_started = work.session.get(Incident, reference) is not None
+    if known is None or has_started or incidents.is_one_open(work.session, utility):
         return False
     phones = _phones(work, utility)
     if not phones:

@@ -32,13 +32,13 @@ from services.notify.on_call.rules.escalation import (
     AFTER_A_CALL,
     ESCALATE_AFTER,
     NO_PHONE_RETRY,
-    Ring,
-    ring_at,
+    EscalationStep,
+    step_at,
 )
 from services.notify.on_call.store import escalation
 
 log = logger(__name__)
-Rounds = Mapping[tuple[str, int], Sequence[Ring]]
+Rounds = Mapping[tuple[str, int], Sequence[EscalationStep]]
 """The current escalation sequences, by utility and severity."""
 
 
@@ -74,7 +74,7 @@ def page_first(work: Work, incident: Incident) -> None:
 def note_first_page(work: Work, incident: Incident) -> None:
     """Record that the first page was made elsewhere, and schedule escalation to the next phone."""
     round_ = escalation.rounds(work.session, [incident.utility], work.now)
-    ring = ring_at(round_[incident.utility, incident.severity], 0)
+    ring = step_at(round_[incident.utility, incident.severity], 0)
     incident.rung_steps = incident.texted_steps = 1
     incident.escalate_at = work.now + (ring.wait if ring else ESCALATE_AFTER[incident.severity])
 
@@ -89,7 +89,7 @@ def page(work: Work, waiting: Sequence[Incident]) -> int:
     due: defaultdict[tuple[str, str], list[Incident]] = defaultdict(list)
     for incident in waiting:
         round_ = rounds[incident.utility, incident.severity]
-        if ring := ring_at(round_, incident.rung_steps):
+        if ring := step_at(round_, incident.rung_steps):
             due[ring.phone, incident.utility].append(incident)
         else:
             log.error("no_phone_to_page", reference=incident.reference, step=incident.rung_steps)
@@ -120,7 +120,7 @@ def _page_phone(work: Work, phone: str, due: list[Incident], rounds: Rounds) -> 
     return len(due)
 
 
-def _current_step(incident: Incident, rounds: Rounds) -> Ring:
+def _current_step(incident: Incident, rounds: Rounds) -> EscalationStep:
     """Return the incident's current escalation step. The caller has checked that one exists."""
     round_ = rounds[incident.utility, incident.severity]
     return round_[incident.rung_steps % len(round_)]
@@ -157,7 +157,7 @@ def _call(work: Work, phone: str, due: Sequence[Incident], rounds: Rounds) -> li
     waits = {
         severity: ring.wait
         for (utility, severity), round_ in rounds.items()
-        if utility == lead.utility and (ring := ring_at(round_, lead.rung_steps))
+        if utility == lead.utility and (ring := step_at(round_, lead.rung_steps))
         if ring.phone == phone
     }
     known = [each.reference for each in due]

@@ -186,7 +186,7 @@ def _log(session: Session, reports: Sequence[Incident]) -> list[LogEntry]:
                 ),
             )
     entries = list(once.values())
-    rings = [ring for each in reports for ring in incident_log.rings(session, each)]
+    rings = [ring for each in reports for ring in incident_log.logged_pages(session, each)]
     names = incident_log.names_of(session, whole.utility, {ring.phone for ring in rings})
     for ring in dict.fromkeys(rings):
         name = names.get(ring.phone, "")

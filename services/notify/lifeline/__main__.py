@@ -12,7 +12,7 @@ from services.notify.delivery.providers.telephone import open_telephone
 from services.notify.lifeline.fallback import Fallback
 from services.notify.lifeline.listener import Listener
 from services.notify.lifeline.on_call import OnCallList
-from services.notify.lifeline.ringing import Ringer
+from services.notify.lifeline.ringing import Dialler
 from services.notify.lifeline.settings import LifelineSettings
 from services.notify.lifeline.spool import Spool
 from services.notify.lifeline.watch import Watch
@@ -31,7 +31,7 @@ def main() -> None:
     spool = Spool(settings.spool_dir)
     on_call = OnCallList(settings.lifeline_dir, settings.lifeline_phones)
     telephone = open_telephone(pooled=False, timeout=RING_TIMEOUT_SECONDS)
-    watch = Watch(spool, Ringer(spool, on_call, telephone), settings.lifeline_dir)
+    watch = Watch(spool, Dialler(spool, on_call, telephone), settings.lifeline_dir)
     listener = Listener(settings.amqp_uri, spool, on_call)
     twilio = twilio_settings()
     secret = twilio.twilio_auth_token.get_secret_value()

@@ -23,7 +23,7 @@ TRIES_TO_TEXT = 3
 
 
 @dataclass
-class Ringer:
+class Dialler:
     """Pages about one utility's reports at a time, and tracks which SMS each phone has received."""
 
     spool: Spool
@@ -67,7 +67,7 @@ class Ringer:
         if isinstance(answer, Accepted):
             faults.point("lifeline-between-ring-and-mark")
             references = [report.reference for report in reports]
-            self.spool.note_rung(references, clock.now(), answer.provider_id)
+            self.spool.mark_called(references, clock.now(), answer.provider_id)
         elif not isinstance(answer, Unknown):
             self.use.not_called(phone, at)
         log.warning(

@@ -65,7 +65,7 @@ class Spool:
             log.error("report_unreadable", file=name, problem=type(problem).__name__)
             return bare_report(file)
 
-    def note_rung(self, references: Sequence[str], at: datetime, sid: str) -> None:
+    def mark_called(self, references: Sequence[str], at: datetime, sid: str) -> None:
         """Mark reports as covered by a lifeline call that the provider accepted."""
         self._note("rung", references, {"at": at.isoformat(), "sid": sid})
 

@@ -17,7 +17,7 @@ from services.notify.contract.types.on_call import VOUCHED
 from services.notify.delivery.rules.call_limits import call_order
 from services.notify.lifeline.metrics import PENDING
 from services.notify.lifeline.policy import KEEP_MARKERS, is_due, is_late
-from services.notify.lifeline.ringing import Ringer
+from services.notify.lifeline.ringing import Dialler
 from services.notify.lifeline.spool import Spool
 
 log = logger(__name__)
@@ -44,7 +44,7 @@ class _Tries:
 class Watch:
     """The spool watcher. Calls run in a thread pool, so a hung provider does not block the scan."""
 
-    def __init__(self, spool: Spool, ringer: Ringer, folder: Path) -> None:
+    def __init__(self, spool: Spool, ringer: Dialler, folder: Path) -> None:
         """Create a watcher that writes its heartbeat file in `folder`."""
         self._vouched, self._vouched_at = folder / VOUCHED, float("-inf")
         self._spool = spool

@@ -22,7 +22,7 @@ from services.notify.domain.access import NOTICE_AUTHORS
 from services.notify.on_call.store import roster
 from services.notify.public_notices.model import PublicNotice
 
-RING_AFTER = timedelta(minutes=5)
+CALL_AFTER = timedelta(minutes=5)
 """The delay before the first reminder call, and between calls."""
 MAX_CALLS = 6
 CHANNELS: tuple[Literal["call", "sms"], ...] = ("call", "sms")
@@ -64,7 +64,7 @@ def ring(work: Work, draft: PublicNotice) -> bool:
     """
     if draft.written_at is None:
         return False
-    calls = min((work.now - draft.written_at) // RING_AFTER, MAX_CALLS)
+    calls = min((work.now - draft.written_at) // CALL_AFTER, MAX_CALLS)
     on_call = roster.roster(work.session, draft.utility, work.now).holders(work.now).values()
     may = {each.person_id: each.phone for each in releasers(work.session, draft)}
     phones = [may[person] for person in dict.fromkeys([*on_call, *may]) if person in may]
@@ -83,7 +83,7 @@ def ring(work: Work, draft: PublicNotice) -> bool:
             language="nb",
             values={**values, "reference": NOTICE},
             trace=work.trace,
-            expires_at=work.now + RING_AFTER,
+            expires_at=work.now + CALL_AFTER,
         )
         for channel in CHANNELS
     ]

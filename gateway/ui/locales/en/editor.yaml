@@ -1,4 +1,4 @@
-# The buttons of the editor.
+# The text editor's buttons.
 editor:
   tools: Formatting
   heading: Heading

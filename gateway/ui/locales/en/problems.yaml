@@ -1,4 +1,4 @@
-# What is wrong with a field: `field` always fits, `field_detail` when the rule's limit is known.
+# Validation errors: `field` is generic, and `field_detail` includes the limit.
 field:
   other: This value is not valid.
   missing: Fill in this field.
@@ -89,7 +89,7 @@ field_detail:
   greater_than_equal: The number must be at least {ge}.
   less_than: The number must be less than {lt}.
   less_than_equal: The number must be {le} or less.
-# Where a field that is often wrong deserves better words: the field, then the code.
+# Specific messages for fields that are often wrong, by field and then by code.
 field_of:
   picture:
     string_too_long: The picture must be 100 kB or smaller.

@@ -1,3 +1,3 @@
-# What is wrong with a name.
+# Validation errors for names.
 field:
   name_link: Skriv navnet uten nettadresse.

@@ -1,4 +1,4 @@
-# What is wrong with a field: `field` always fits, `field_detail` when the rule's limit is known.
+# Validation errors: `field` is generic, and `field_detail` includes the limit.
 field:
   other: Verdien kan ikke brukes.
   missing: Dette må fylles ut.
@@ -89,7 +89,7 @@ field_detail:
   greater_than_equal: Tallet må være minst {ge}.
   less_than: Tallet må være mindre enn {lt}.
   less_than_equal: Tallet kan være høyst {le}.
-# Where a field that is often wrong deserves better words: the field, then the code.
+# Specific messages for fields that are often wrong, by field and then by code.
 field_of:
   picture:
     string_too_long: Bildet er for stort. Det kan være på høyst 100 kB.

@@ -1,4 +1,4 @@
-# Why something was refused: `refusal` for the headline, `refusal_detail` for what to do about it.
+# Domain errors: `refusal` is the heading, and `refusal_detail` says what to do.
 refusal_kind:
   invalid: Noe i det du sendte, kan ikke brukes.
   unauthenticated: Du må logge inn.

@@ -1,4 +1,4 @@
-# Kva som er gale med eit felt: `field` passar alltid, `field_detail` når grensa er kjend.
+# Validation errors: `field` is generic, and `field_detail` includes the limit.
 field:
   other: Verdien kan ikkje brukast.
   missing: Dette må fyllast ut.
@@ -89,7 +89,7 @@ field_detail:
   greater_than_equal: Talet må vere minst {ge}.
   less_than: Talet må vere mindre enn {lt}.
   less_than_equal: Talet kan vere høgst {le}.
-# Where a field that is often wrong deserves better words: the field, then the code.
+# Specific messages for fields that are often wrong, by field and then by code.
 field_of:
   picture:
     string_too_long: Biletet er for stort. Det kan vere på høgst 100 kB.

@@ -1,4 +1,4 @@
-# Kvifor noko vart avvist: `refusal` er overskrifta, `refusal_detail` kva ein kan gjere.
+# Domain errors: `refusal` is the heading, and `refusal_detail` says what to do.
 refusal_kind:
   invalid: Noko i det du sende, kan ikkje brukast.
   unauthenticated: Du må logge inn.

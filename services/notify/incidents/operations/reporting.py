@@ -42,7 +42,7 @@ def report_emergency(request: ReportEmergency, work: Work) -> IncidentRow:
             note_first_page(work, incident)
         else:
             page_first(work, incident)
-    _note_ring_of_lifeline(incident, request, work)
+    _record_lifeline_call(incident, request, work)
     return public_view(incident)
 
 
@@ -114,7 +114,7 @@ def keep_recording(request: KeepRecording, work: Work) -> Nothing:
     return Nothing()
 
 
-def _note_ring_of_lifeline(incident: Incident, request: ReportEmergency, work: Work) -> None:
+def _record_lifeline_call(incident: Incident, request: ReportEmergency, work: Work) -> None:
     """Record the time of the lifeline's call, and publish `PageAccepted` to confirm receipt."""
     rung_at = request.paged_by_lifeline
     if rung_at is not None and incident.paged_at is None:

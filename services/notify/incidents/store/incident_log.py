@@ -20,7 +20,7 @@ PAGES = ("incident_page", "incidents_gathered", "test_alarm", "test_alarm_untake
 
 
 @dataclass(frozen=True)
-class Ring:
+class LoggedPage:
     """One page to a phone: a call, an SMS, or both."""
 
     phone: str
@@ -71,7 +71,7 @@ def is_water_off(session: Session, references: Collection[str]) -> bool:
     return session.scalar(steps.limit(1)) == "shut_off"
 
 
-def rings(session: Session, incident: Incident) -> list[Ring]:
+def logged_pages(session: Session, incident: Incident) -> list[LoggedPage]:
     """Return the pages that were actually sent about an incident, oldest first."""
     sent = (
         select(Delivery.recipient, Delivery.created_at, Delivery.channel, Delivery.state)
@@ -86,7 +86,9 @@ def rings(session: Session, incident: Incident) -> list[Ring]:
     states_by_page: defaultdict[tuple[str, datetime], dict[str, str]] = defaultdict(dict)
     for phone, at, channel, state in session.execute(sent):
         states_by_page[phone, at][channel] = state
-    return [Ring(phone, at, _answered(states)) for (phone, at), states in states_by_page.items()]
+    return [
+        LoggedPage(phone, at, _answered(states)) for (phone, at), states in states_by_page.items()
+    ]
 
 
 def _answered(states: Mapping[str, str]) -> bool | None:

@@ -94,9 +94,9 @@ def is_one_late(session: Session, before: datetime) -> bool:
 
     Batched reports are exempt from the first-page check.
     """
-    untold = and_(Incident.paged_at.is_(None), Incident.created_at < before, ~IS_BATCHED)
+    unpaged = and_(Incident.paged_at.is_(None), Incident.created_at < before, ~IS_BATCHED)
     waits = select(Incident.reference).where(Incident.escalate_at.is_not(None))
-    late = waits.where(or_(Incident.escalate_at < before, untold))
+    late = waits.where(or_(Incident.escalate_at < before, unpaged))
     return session.scalar(late.limit(1)) is not None
 
 

@@ -50,7 +50,7 @@ class Plan:
 
 
 @dataclass(frozen=True)
-class Ring:
+class EscalationStep:
     """An escalation step resolved to a phone number, with its time to acknowledge."""
 
     phone: str
@@ -63,20 +63,27 @@ def default_plan(severity: int) -> Plan:
     return Plan(tuple(Step(line, calls=True, wait=ESCALATE_AFTER[severity]) for line in LINES))
 
 
-def rings(plan: Plan, on_call: Mapping[Line, str], phones: Sequence[str]) -> list[Ring]:
+def escalation_steps(
+    plan: Plan, on_call: Mapping[Line, str], phones: Sequence[str]
+) -> list[EscalationStep]:
     """Return one escalation sequence: the plan's steps, then each fallback phone.
 
     `on_call` maps tiers to phones; unstaffed tiers are skipped. Without fallback phones, the tiers
     that the plan omits are called instead.
     """
     known = [step for step in plan.steps if step.line in on_call]
-    steps = [Ring(on_call[step.line], step.calls, step.wait) for step in known] * plan.times
+    steps = [
+        EscalationStep(on_call[step.line], step.calls, step.wait) for step in known
+    ] * plan.times
     paged = {ring.phone for ring in steps}
     others = [phone for phone in phones or on_call.values() if phone not in paged]
-    return [*steps, *(Ring(phone, calls=True, wait=plan.steps[-1].wait) for phone in others)]
+    return [
+        *steps,
+        *(EscalationStep(phone, calls=True, wait=plan.steps[-1].wait) for phone in others),
+    ]
 
 
-def ring_at(round_: Sequence[Ring], step: int) -> Ring | None:
+def step_at(round_: Sequence[EscalationStep], step: int) -> EscalationStep | None:
     """Return step number `step` (from 0), cycling; None if there are no phones or `MAX_STEPS` is
     reached.
     """

@@ -13,11 +13,11 @@ from services.notify.directory import store as contacts
 from services.notify.on_call.model import EscalationPlan
 from services.notify.on_call.rules.escalation import (
     ESCALATE_AFTER,
+    EscalationStep,
     Plan,
-    Ring,
     Step,
     default_plan,
-    rings,
+    escalation_steps,
 )
 from services.notify.on_call.store import phones as on_call
 from services.notify.on_call.store import roster
@@ -25,7 +25,7 @@ from services.notify.on_call.store import roster
 
 def rounds(
     session: Session, utilities: Iterable[str], at: datetime
-) -> dict[tuple[str, int], list[Ring]]:
+) -> dict[tuple[str, int], list[EscalationStep]]:
     """Return the escalation sequence at `at` for each utility and severity."""
     found = {}
     for utility in utilities:
@@ -33,7 +33,7 @@ def rounds(
         phones = roster.roster(session, utility, at).phones(at, mobiles)
         others = on_call.phones(session, utility)
         for severity, plan in plans(session, utility).items():
-            found[utility, severity] = rings(plan, phones, others)
+            found[utility, severity] = escalation_steps(plan, phones, others)
     return found
 
 

@@ -22,7 +22,7 @@ from services.notify.news import sweeps as news_sweeps
 from tests.storage.notify.case_events import FIRM_EMAIL, approved, registered
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.storage.notify.news.test_news import EDITOR, post
-from tests.storage.notify.seminars.helpers import firm
+from tests.storage.notify.seminars.builders import firm
 
 OLA = "Ola@hage.example"
 ASK = AskForNews(utility=UTILITY, email=OLA, language="nn")

@@ -21,7 +21,7 @@ from services.notify.contract.operations.issues import (
 from services.notify.contract.types.issues import Circumstances
 from services.notify.problem_reports import sweeps as problem_reports_sweeps
 from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
-from tests.storage.notify.seminars.helpers import firm
+from tests.storage.notify.seminars.builders import firm
 
 ADMINISTRATOR = staff("administrator")
 NORA = firm("muffe", user_id="nora", firm_name="Muffe Rør AS")

@@ -39,7 +39,7 @@ from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.seminars.operations.seminars import get_seminar
 from tests.storage.notify.case_events import approved, registered
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
-from tests.storage.notify.seminars.helpers import (
+from tests.storage.notify.seminars.builders import (
     ANSWER_BY,
     DAY,
     EDITOR,

@@ -31,7 +31,7 @@ from services.notify.delivery.rules.outcome import Refused
 from services.notify.seminars import sweeps as seminars_sweeps
 from tests.storage.notify.case_events import FIRM_EMAIL, approved
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
-from tests.storage.notify.seminars.helpers import (
+from tests.storage.notify.seminars.builders import (
     DAY,
     EDITOR,
     MORNING,

@@ -31,7 +31,7 @@ from services.notify.contract.operations.sign_ups import (
 )
 from services.notify.contract.types.seminars import SeminarView, WhichSeminars
 from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
-from tests.storage.notify.seminars.helpers import (
+from tests.storage.notify.seminars.builders import (
     AFTERNOON,
     ANSWER_BY,
     DAY,

@@ -62,7 +62,7 @@ def test_call_and_cancellation_markers_cover_all_their_reports(
     spool: Spool, tmp_path: Path
 ) -> None:
     assert not spool.is_settled("A-7K3M9Q")
-    spool.note_rung(["A-7K3M9Q", "A-888888"], AT, "CA1")
+    spool.mark_called(["A-7K3M9Q", "A-888888"], AT, "CA1")
     for reference in ("A-7K3M9Q", "A-888888"):
         facts = json.loads((tmp_path / f"{reference}.rung").read_text())
         assert facts == {"at": AT.isoformat(), "sid": "CA1"}

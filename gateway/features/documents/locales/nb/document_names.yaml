@@ -1,4 +1,4 @@
-# What a document is, by the code of its kind; one without a name here goes by its title.
+# Display names by document kind. A kind without one is shown by its title.
 document_kind:
   SITUASJONSPLAN: Situasjonsplan
   LEDNINGSKART: Ledningskart

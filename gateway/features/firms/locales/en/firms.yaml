@@ -1,4 +1,4 @@
-# Firms: found, chosen, and where private persons go instead.
+# Firm search and selection, and the referral for private individuals.
 private:
   heading: Are you a private individual?
   words: The portal is for firms. Forms for private individuals are available from {utility}.

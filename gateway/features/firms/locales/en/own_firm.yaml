@@ -1,4 +1,4 @@
-# The firm itself: profile, utilities, proven qualifications.
+# A firm's own profile, utilities and qualifications.
 own_firm:
   name_waits: The new name is awaiting approval. Until then, your name is {name}.
   professions_wait: "The new trades are awaiting approval. Until then, you are registered for: {professions}."

@@ -1,4 +1,4 @@
-# While a firm registers.
+# Firm registration.
 registering:
   warnings: "The business register says:"
   decides: "You may still apply. {utility} decides."

@@ -1,4 +1,4 @@
-# The firm itself: profile, utilities, proven qualifications.
+# A firm's own profile, utilities and qualifications.
 own_firm:
   name_waits: Det nye navnet venter på godkjenning. Fram til da heter dere {name}.
   professions_wait: 'Nye fagområder venter på godkjenning. Fram til da er dere registrert med: {professions}.'

@@ -1,4 +1,4 @@
-# While a firm registers.
+# Firm registration.
 registering:
   warnings: "Enhetsregisteret sier:"
   decides: "Dere kan likevel søke. {utility} avgjør."

@@ -1,4 +1,4 @@
-# Firms: found, chosen, and where private persons go instead.
+# Firm search and selection, and the referral for private individuals.
 private:
   heading: Er du privatperson?
   words: Portalen er for føretak. Skjema for privatpersonar finn du hos {utility}.

@@ -1,4 +1,4 @@
-# The firm itself: profile, utilities, proven qualifications.
+# A firm's own profile, utilities and qualifications.
 own_firm:
   name_waits: Det nye namnet ventar på godkjenning. Fram til då heiter de {name}.
   professions_wait: 'Nye fagområde ventar på godkjenning. Fram til då er de registrerte med: {professions}.'

@@ -1,4 +1,4 @@
-# While a firm registers.
+# Firm registration.
 registering:
   warnings: "Einingsregisteret seier:"
   decides: "De kan likevel søkje. {utility} avgjer."

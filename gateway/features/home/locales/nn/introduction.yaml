@@ -1,4 +1,4 @@
-# For whoever is new to a portal.
+# The introduction for new users.
 introduction:
   title: Velkomen
   step: Steg {at} av {of}

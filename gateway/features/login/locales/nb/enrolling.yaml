@@ -1,4 +1,4 @@
-# A mobile is registered at login, and the link is opened elsewhere.
+# Enrolling a mobile number at login.
 enrolling:
   elsewhere: Åpne lenken der du logget inn
   elsewhere_words: Lenken virker bare i nettleseren der du skrev passordet. Kopier den dit, eller logg inn her og bruk den nye lenken du får.

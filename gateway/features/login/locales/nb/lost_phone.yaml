@@ -1,4 +1,4 @@
-# A lost phone of somebody who is in several firms.
+# A lost phone of a user who belongs to several firms.
 refusal:
   InOtherFirms: Personen er bruker i flere foretak.
 refusal_detail:

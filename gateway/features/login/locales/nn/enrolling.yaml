@@ -1,4 +1,4 @@
-# A mobile is registered at login, and the link is opened elsewhere.
+# Enrolling a mobile number at login.
 enrolling:
   elsewhere: Opne lenkja der du logga inn
   elsewhere_words: Lenkja verkar berre i nettlesaren der du skreiv passordet. Kopier henne dit, eller logg inn her og bruk den nye lenkja du får.

@@ -1,4 +1,4 @@
-# The editor's part of the manual.
+# Editing the user manual.
 manual_desk:
   title: Help pages
   place: The help pages, and searches that found nothing.

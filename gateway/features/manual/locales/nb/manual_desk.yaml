@@ -1,4 +1,4 @@
-# The editor's part of the manual.
+# Editing the user manual.
 manual_desk:
   title: Hjelpesider
   place: Det folk leser når de trenger hjelp, og det de ikke fant.

@@ -1,4 +1,4 @@
-# The editor's part of the manual.
+# Editing the user manual.
 manual_desk:
   title: Hjelpesider
   place: Det folk les når dei treng hjelp, og det dei ikkje fann.

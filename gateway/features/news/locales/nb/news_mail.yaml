@@ -1,4 +1,4 @@
-# News by mail: the pages that ask, confirm and end.
+# Subscribing to and unsubscribing from news by email.
 news_mail:
   title: Nyheter på e-post
   email: E-postadresse

@@ -1,4 +1,4 @@
-# How somebody wants to hear of what happens.
+# Notification preferences.
 notifications:
   title: Notifications
   lead: Choose how you are notified about your cases.

@@ -1,4 +1,4 @@
-# What the portal sends, as staff look at it, and what did not arrive.
+# Staff pages for message previews and failed deliveries.
 sent_texts:
   title: Messages we send
   lead: Preview the SMS messages and emails that the portal sends.

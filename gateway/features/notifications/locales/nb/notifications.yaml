@@ -1,4 +1,4 @@
-# How somebody wants to hear of what happens.
+# Notification preferences.
 notifications:
   title: Varsler
   lead: Velg hvordan du vil høre om det som skjer i sakene.

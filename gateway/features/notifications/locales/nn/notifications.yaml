@@ -1,4 +1,4 @@
-# How somebody wants to hear of what happens.
+# Notification preferences.
 notifications:
   title: Varsel
   lead: Vel korleis du vil høyre om det som skjer i sakene.

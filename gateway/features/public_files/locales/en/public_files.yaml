@@ -1,4 +1,4 @@
-# Pictures and attachments of what the utility publishes.
+# Pictures and attachments on published pages.
 public_files:
   title: Images and attachments
   back: Back to the text

@@ -1,4 +1,4 @@
-# Bilder og vedlegg til det vannverket publiserer.
+# Pictures and attachments on published pages.
 public_files:
   title: Bilder og vedlegg
   back: Tilbake til teksten

@@ -1,4 +1,4 @@
-# Bilete og vedlegg til det vassverket publiserer.
+# Pictures and attachments on published pages.
 public_files:
   title: Bilete og vedlegg
   back: Tilbake til teksten

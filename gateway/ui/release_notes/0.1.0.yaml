@@ -2,7 +2,7 @@ day: 2026-12-24
 title:
   nb: Meld feil, og se hvordan portalen virker
   nn: Meld feil, og sjå korleis portalen verkar
-  en: Report faults, and see how the portal is doing
+  en: Report problems and check the portal's status
 text:
   nb: |
     - **Meld en feil** står nederst på hver side. Skjemaet vet hvilken side du kom fra, og du kan legge ved et skjermbilde.
@@ -13,6 +13,6 @@ text:
     - **Status** viser kva som verkar akkurat no, når portalen skal vere nede, og kva feil vi kjenner til.
     - **Nytt i portalen** er denne sida. Vi seier frå når det er kome noko sidan sist.
   en: |
-    - **Report a fault** is at the bottom of every page. The form knows which page you came from, and you can add a screenshot.
-    - **Status** shows what works right now, when the portal will be down, and which faults we know of.
-    - **What is new** is this page. We tell you when there is something you have not seen.
+    - **Report a problem** is at the bottom of every page. The form records which page you came from, and you can attach a screenshot.
+    - **Status** shows what is working, planned freezes and known issues.
+    - **What's new** is this page. We let you know when there are updates you have not seen.

@@ -10,8 +10,8 @@ editor:
   link: Link
   address: Address
   set_link: Insert link
-  picture: Picture
-  which_picture: Choose a picture to insert.
+  picture: Image
+  which_picture: Choose an image to insert.
   no_pictures: Add images under “Images and attachments” first.
   freeze: Freeze
   freeze_stands: Planned freezes are shown here and updated automatically.

@@ -92,7 +92,7 @@ field_detail:
 # Specific messages for fields that are often wrong, by field and then by code.
 field_of:
   picture:
-    string_too_long: The picture must be 100 kB or smaller.
+    string_too_long: The image must be 100 kB or smaller.
   email:
     string_pattern_mismatch: Enter an email address like name@firm.no
   post:

@@ -93,7 +93,7 @@ refusal:
   BodyTooLarge: What you sent is too large.
   BodyTooSlow: The rest of what you sent did not arrive in time. Try again.
   TooManyFields: The content has too many fields.
-  PublicFileNotFound: We cannot find the picture or attachment.
+  PublicFileNotFound: We cannot find the image or attachment.
   PublicNoticeNotFound: We cannot find the public notice.
   PublicNoticeMisplaced: This is not consistent with the previous notice.
   PublicNoticeOvertaken: Someone else has changed the notice or published an update. Read it again.
@@ -109,7 +109,7 @@ refusal:
   NotADutyOfficer: Only staff with the duty officer role and a mobile number can be on the on-call roster.
   RosterEntryNotFound: "This is no longer on the roster."
   ShiftNotHeld: The shift now belongs to someone else. Check the roster and ask again.
-  CriticalIsCalled: Critical incidents always require a call. Choose "Call and text".
+  CriticalIsCalled: Critical incidents always require a call. Choose "Call and SMS".
   NoMobileKnown: We do not have a mobile number for you.
   AnswerLate: The request timed out.
 wait:
@@ -135,7 +135,7 @@ refusal_detail:
   IntakeFrozen: Submissions reopen on {ends_at}. Your draft has been saved.
   TypeNotOpen: It opens on {opens_at}.
   FileTooLarge: The maximum size is {limit}.
-  FileEmpty: Choose the file again, or take the picture once more.
+  FileEmpty: Choose the file again, or retake the photo.
   BodyTooLarge: The maximum size is {limit}.
   TooManyFields: The maximum is {most}.
   FileTypeNotAllowed: "Allowed file types: {allowed}. Save other documents as PDF first."

@@ -176,7 +176,7 @@ async def test_problem_type_url_documents_the_code(client: AsyncClient) -> None:
     answer = await client.get("/api/v1/problems/IntakeFrozen", headers={"Accept-Language": "en"})
     assert answer.json() == {
         "code": "IntakeFrozen",
-        "title": "Submissions are closed for the moment.",
+        "title": "Submissions are temporarily closed.",
     }
 
 

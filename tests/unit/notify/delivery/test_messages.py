@@ -146,7 +146,7 @@ def test_an_unbroken_message_loads(copy: Path) -> None:
         ("message.yaml", "orgnr, ", "", "uses {orgnr} without naming it"),
         ("nb.yaml", "sms:", "text:", "no sms"),
         ("en.yaml", "subject:", "suject:", "en email.subject: missing"),
-        ("en.yaml", "of the firm", "of {firm}", "not trusted in a subject"),
+        ("en.yaml", "Your firm's", "The {firm}", "not trusted in a subject"),
     ],
 )
 def test_a_broken_message_keeps_the_process_from_starting(

@@ -5,4 +5,4 @@ email:
 
     Someone logged in to your account on {at} from a new device: {device}.
 
-    If this was you, you do not need to do anything. If not, change your password immediately and log out everywhere under Security on My page.
+    If this was you, you do not need to do anything. If not, change your password immediately and log out everywhere under Security on My account.

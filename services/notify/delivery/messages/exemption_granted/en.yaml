@@ -3,7 +3,7 @@ email:
   body: |
     Hello,
 
-    {utility} has exempted you from the downtime for {what}, until {until}.
+    {utility} has exempted you from the freeze for {what}, until {until}.
 
     Reason: {reason}
   action: Open the portal

@@ -1,6 +1,6 @@
 email:
-  subject: The professions have been approved
+  subject: The trades have been approved
   body: |
     Hello,
 
-    {utility} has approved the professions you asked for. The firm is now registered with: {professions}.
+    {utility} has approved the trades you asked for. The firm is now registered with: {professions}.

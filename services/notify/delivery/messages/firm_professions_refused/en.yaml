@@ -1,8 +1,8 @@
 email:
-  subject: The professions have not been approved
+  subject: The trades have not been approved
   body: |
     Hello,
 
-    You asked to be registered with: {professions}. {utility} has not approved this. Your existing professions are unchanged.
+    You asked to be registered with: {professions}. {utility} has not approved this. Your existing trades are unchanged.
 
     Reason: {reason}

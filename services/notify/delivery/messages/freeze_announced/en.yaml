@@ -1,5 +1,5 @@
 email:
-  subject: Entreprenørportalen downtime from {starts}
+  subject: Entreprenørportalen submission freeze from {starts}
   body: |
     Hello,
 

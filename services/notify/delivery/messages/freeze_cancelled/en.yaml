@@ -1,7 +1,7 @@
 email:
-  subject: Entreprenørportalen downtime cancelled
+  subject: Entreprenørportalen submission freeze cancelled
   body: |
     Hello,
 
-    The downtime planned from {starts} to {ends} has been cancelled. Any deadlines that were moved have returned to their original dates.
+    The freeze planned from {starts} to {ends} has been cancelled. Any deadlines that were moved have returned to their original dates.
   action: Open the portal

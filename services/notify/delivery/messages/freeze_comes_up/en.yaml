@@ -1,4 +1,4 @@
-sms: "We need your reply in case {number}. The portal is closed to supplements from {starts}. Reply before then: {link}"
+sms: "We need your reply in case {number}. The portal is closed to supplements from {starts}. Reply first: {link}"
 email:
   subject: Reply in case {number} before the portal closes
   body: |

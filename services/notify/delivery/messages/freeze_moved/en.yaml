@@ -1,9 +1,9 @@
 email:
-  subject: "Entreprenørportalen downtime has changed: {starts}"
+  subject: "Entreprenørportalen submission freeze has changed: {starts}"
   body: |
     Hello,
 
-    The downtime we told you about has changed.
+    The freeze we told you about has changed.
 
     From {starts} to {ends}, Entreprenørportalen will not accept {blocks}.
 

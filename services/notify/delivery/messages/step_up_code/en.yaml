@@ -1,1 +1,1 @@
-sms: "{code} is your code to confirm your identity in Entreprenørportalen. Valid until {until}. Do not share it."
+sms: "{code} is your code to confirm it is you in Entreprenørportalen. Valid until {until}. Do not share it."

@@ -50,7 +50,7 @@ bench:  ## run the benchmarks
 proofs:  ## run the reliability checks
 	@$(LOCAL) proofs $(ARGS)
 
-manual-pictures:  ## take the manual's pictures of screens anew, from a demo of its own
+manual-pictures:  ## retake the user manual's screenshots from a temporary demo
 	@$(LOCAL) manual-pictures
 
 images:  ## build the images, run them, and do the main job with the containers; as root
@@ -59,8 +59,8 @@ images:  ## build the images, run them, and do the main job with the containers;
 browsers:  ## the main job in Firefox and in Safari's engine
 	@BROWSERS=firefox $(LOCAL) test tests/browsers $(ARGS)
 
-fuzz:  ## generated requests over the whole description of the API, as people of each role
+fuzz:  ## send requests generated from the OpenAPI description, as each role
 	@$(LOCAL) fuzz $(ARGS)
 
-faults:  ## put 60 faults into a copy of the code, one at a time, and see how many the tests notice; ARGS="--seed 1"
+faults:  ## mutation testing with 60 faults; ARGS="--seed 1"
 	@$(LOCAL) faults $(ARGS)

@@ -1,7 +1,7 @@
 # What this software is, for catalogues of public code (https://yml.publiccode.tools).
 publiccodeYmlVersion: "0.4"
 name: Entreprenørportalen
-# Whoever publishes the repository writes its address here.
+# Replace this with the repository's public URL.
 url: "https://code.example/entreprenorportalen.git"
 softwareVersion: 0.1.0
 platforms: [web]
@@ -27,12 +27,12 @@ description:
     shortDescription: One way in to a municipal water and wastewater utility for plumbers, contractors and consultants.
     longDescription: >
       Firms register, log in with two factors, apply, follow their cases and deliver final documentation. The utility's staff answer in a
-      portal of their own. An emergency report always reaches whoever is on call, with no login and with any one part of the system
-      down. Utilities run it themselves, and one installation can serve several.
+      portal of their own. Anyone can report an emergency, and an accepted report reaches the person on call even if one process
+      is down. Utilities run it themselves, and one installation can serve several.
     features:
       - Applications, notices and orders with guidance for each type of case
       - A journal by the Noark standard, letters as PDF/UA, virus control of attachments
-      - Emergency reports that ring the person on call
+      - Emergency reports that page the person on call
       - Bokmål, nynorsk and English
 legal:
   license: EUPL-1.2

@@ -1,1 +1,1 @@
-"""The four services and the chassis they stand on."""
+"""The four services and their shared library, the chassis."""

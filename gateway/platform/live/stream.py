@@ -14,7 +14,7 @@ MAX_PENDING = 500
 
 @dataclass(eq=False)
 class Stream:
-    """A queue of notes for one browser. A newer note replaces a pending one with the same key.
+    """Pending live updates (notes) for one browser; a newer one replaces one with the same key.
 
     If the browser reads too slowly, the queue is replaced by one `resync` note.
     """

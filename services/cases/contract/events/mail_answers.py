@@ -21,5 +21,5 @@ class MailAnswerSettled(Event):
     delivery_id: str
     taken: bool
     files_left_out: list[str] = []
-    """Copied from `MailAnswered`, like `text_shortened`, for the confirmation to the sender."""
+    """Names of attachments that were not added to the case, for the confirmation to the sender."""
     text_shortened: bool = False

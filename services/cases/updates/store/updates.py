@@ -54,7 +54,7 @@ def find_of_firm(session: Session, firm: KnownFirm, after: str | None) -> Sequen
 
 
 def _find_of_renamed(session: Session, firm: KnownFirm, after: str | None) -> Sequence[str]:
-    """Find open cases with the old name; `after` skips the cases already processed."""
+    """Find open cases that still show a renamed firm's old name, starting after `after`."""
     query = select(Case.id).where(
         _is_of(firm),
         Case.waiting_on != "nobody",

@@ -49,7 +49,7 @@ class Provider:
     end_ringing = status_of
 
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
-        """Return the fixed result of a look-up by body."""
+        """Return the preset result of looking up an SMS by its text."""
         del to, body, known
         return self.found
 

@@ -21,7 +21,10 @@ from services.chassis.messages.trail import (
 TRIES = ("login_refused", "trail_read", "data_exported", "document_read")
 """Tag prefixes of the "tries" stream: failed logins, reads and exports, as opposed to changes."""
 MAX_VERIFIED = 3000
-"""Maximum entries verified per page, across its chains; the longest chains stay unchecked."""
+"""Maximum audit log entries whose hashes are verified for one page of results.
+
+Hash chains that do not fit in this budget are reported as unchecked.
+"""
 Names = Callable[[Session, str, Sequence[str]], Mapping[str, str]]
 """A service's function that maps audit chains to display names, omitting unknown chains."""
 
@@ -100,7 +103,7 @@ def _conditions(request: ListTrailRequest) -> list[ColumnElement[bool]]:
 def _states(
     session: Session, chains: Sequence[str], names: Mapping[str, str], *, alone: bool
 ) -> list[Chain]:
-    """Verify the chains, shortest first, so that a long chain does not use up the page's budget."""
+    """Verify the hash chains, shortest first, so that a long one does not use up the budget."""
     heads = select(AuditHead).where(AuditHead.chain.in_(chains))
     lengths = {head.chain: head.position for head in session.scalars(heads)}
     states, checked = [], 0

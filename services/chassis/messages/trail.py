@@ -73,7 +73,7 @@ class ListTrailRequest(Query[TrailPage]):
     tag: str = Field(default="", max_length=100)
     """Only tags with this prefix, such as `session_` or `standing_changed`."""
     chain: str = Field(default="", max_length=200)
-    """Only this chain, such as `case:...`; it is then verified regardless of its length."""
+    """Return only this subject's audit hash chain, such as `case:...`, and verify all of it."""
     stream: TrailStream | None = None
     since: datetime | None = None
     until: datetime | None = None

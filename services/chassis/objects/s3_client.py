@@ -23,7 +23,7 @@ _REASONS: dict[str, Reason] = {
     "InvalidAccessKeyId": "denied",
     "RequestTimeTooSkewed": "denied",
     "SignatureDoesNotMatch": "denied",
-    "QuotaExceeded": "full",  # Ceph
+    "QuotaExceeded": "full",  # Ceph's code for a full quota
     "XMinioAdminBucketQuotaExceeded": "full",
     "XMinioStorageFull": "full",
     "AuthorizationHeaderMalformed": "wrong_region",

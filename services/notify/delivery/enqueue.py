@@ -1,4 +1,4 @@
-"""Queue messages as deliveries, one per recipient and channel, for the lanes to send."""
+"""Queue messages as deliveries, one per recipient and channel, for the delivery workers."""
 
 from __future__ import annotations
 
@@ -85,7 +85,9 @@ def event_id(work: Work) -> str:
 
 
 def send(work: Work, new: Sequence[NewDelivery], *, unless_cause: str = "") -> int:
-    """Store deliveries and wake their lane after commit; return the number of new ones."""
+    """Store deliveries and wake their queue's worker after commit; return the number of new
+    ones.
+    """
     added = deliveries.add(work.session, new, work.now, unless_cause=unless_cause)
     if added:
         work.after_commit.append(lambda: wake(LANES[new[0].urgency], added))

@@ -1,4 +1,4 @@
-"""Send due deliveries, with one lane (worker loop) per urgency so that bulk mail delays nothing.
+"""Send due deliveries, with one queue and worker per urgency so that bulk mail delays nothing.
 
 Each delivery is claimed in one transaction, sent outside any, and finished in another. For e-mail,
 each of the two is a single statement.
@@ -82,7 +82,7 @@ def _close_idle_connections() -> int:
 
 
 def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
-    """Claim and send the lane's next deliveries; return the number claimed."""
+    """Claim and send the queue's next deliveries; return the number claimed."""
     tasks = claim(urgency, at_once)
     claimed_at, mailed, untried = clock.monotonic(), [], list(tasks)
     while untried and clock.monotonic() <= claimed_at + MAX_BATCH_SECONDS:
@@ -114,9 +114,7 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
 
 
 def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
-    """Claim a lane's next tasks, ending any that have expired, are unwanted or have no attempts
-    left.
-    """
+    """Claim a queue's next tasks, ending any that are expired, unwanted or out of attempts."""
     paging.hooks()  # without the hooks, fail before anything is sent
     while found := deliveries.take_next(urgency, clock.now(), at_once):
         tasks = [task for each in found if (task := _decide(each))]

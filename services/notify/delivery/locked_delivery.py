@@ -310,7 +310,7 @@ class LockedDelivery:
     def _reschedule(self, pause: timedelta) -> None:
         """Reschedule the delivery.
 
-        Codes and emergencies also wake their lane at that exact time.
+        For one-time codes and emergencies, also wake the queue's worker at that exact time.
         """
         row, seconds = self.row, pause.total_seconds()
         row.execute_after = self.work.now + pause

@@ -13,7 +13,7 @@ from typing import Literal
 
 Channel = Literal["sms", "email", "call"]
 Urgency = Literal["code", "emergency", "ordinary", "bulk"]
-"""The urgency of a delivery. Each has its own lane, so bulk mail does not delay receipts."""
+"""The urgency of a delivery. Each has its own queue, so bulk mail does not delay receipts."""
 State = Literal["waiting", "sending", "sent", "delivered", "failed", "expired"]
 Step = Literal["send", "look_up", "expire", "give_up"]
 

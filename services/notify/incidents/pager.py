@@ -222,7 +222,7 @@ def note_answered(work: Work, reference: str, phone: str) -> None:
 def cancel_calls(work: Work, references: Collection[str]) -> None:
     """Cancel unanswered calls about these incidents, unless they cover another that is still open.
 
-    The calls are made due again, and the emergency lane ends them as unwanted.
+    The calls are made due again, and the emergency queue's worker ends them as unwanted.
     """
     ringing = ringing_calls(work.session, references)
     unwanted = [each for each in ringing if not is_wanted(work, each)]

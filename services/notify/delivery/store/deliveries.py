@@ -165,14 +165,14 @@ _THIS = "WITH due AS (SELECT %(id)s AS delivery_id, true AS is_ready, now() AS d
 
 
 def is_one_due(urgency: Urgency, now: datetime) -> bool:
-    """Return whether the lane has a delivery that was due by `now`, ignoring paused channels."""
+    """Return whether the queue has a delivery that was due by `now`, ignoring paused channels."""
     with plain_connection() as connection:
         asked = {"urgency": urgency, "now": now}
         return bool(connection.exec_driver_sql(_IS_ONE_DUE, asked).scalar_one())
 
 
 def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | str]:
-    """Fetch a lane's most overdue deliveries, skipping rows that other workers have locked.
+    """Fetch a queue's most overdue deliveries, skipping rows that other workers have locked.
 
     Most mails and codes depend only on the time, and are returned as claimed tasks. For all others,
     including those of a practice (whose utility code has a hyphen), only the id is returned, and

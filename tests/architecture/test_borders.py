@@ -55,7 +55,7 @@ def test_every_classified_route_exists(gateway: FastAPI) -> None:
 
 
 def test_routes_open_to_api_keys_have_a_scope() -> None:
-    """Outside `make proofs`, only some routes are requested with an API key."""
+    """Check every route statically, since only `make proofs` requests all of them with a key."""
     open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
     closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
     none_of(

@@ -1,4 +1,4 @@
-"""The public interface still contains that of every release; see docs/compatibility.md."""
+"""The public interface is backward compatible with every release; see docs/compatibility.md."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ KNOWN_BREAKS = {
         "setting VIRUS_SCANNER: newly required",
     }
 }
-"""Irreversible breaks that predate this test. docs/compatibility.md gives the reasons."""
+"""Accepted breaking changes that predate this test. docs/compatibility.md gives the reasons."""
 
 
 @cache
@@ -80,7 +80,7 @@ setting PORT: value
 
 
 def after(old: str, new: str) -> list[str]:
-    """The breaks that replacing text in `RELEASE` causes."""
+    """Return the breaking changes detected when `old` is replaced with `new` in `RELEASE`."""
     assert old in RELEASE
     return breaks(loads(RELEASE), loads(RELEASE.replace(old, new)))
 

@@ -71,7 +71,9 @@ def modules_of(place: str) -> list[str]:
 
 
 def test_the_dependencies_are_exactly_what_the_product_imports() -> None:
-    used = imported("services", "gateway", "deploy") - {"packaging"}  # only in an image build
+    used = imported("services", "gateway", "deploy") - {
+        "packaging"
+    }  # imported only in an image build
     assert declared(PROJECT["dependencies"]) == used | LOADED_BY_OTHERS
 
 

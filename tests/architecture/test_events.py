@@ -105,7 +105,7 @@ def test_every_subscription_is_to_a_published_event() -> None:
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_service_consumes_session_ended(service: str) -> None:
-    if service != SessionEnded.publisher():  # identity revokes it in the same transaction
+    if service != SessionEnded.publisher():  # the publisher revokes the session directly
         assert SessionEnded in subscriptions(service)
 
 

@@ -22,7 +22,7 @@ deploy/ and tests/ are not checked: the sandbox simulates external systems with 
 supervisor waits in real time, and tests compare against real time.
 """
 MAY_BE_RANDOM = ("tests/bench", "tests/support/s3_server.py")
-"""Queue names and row ids in benchmarks, and the credentials of a real server."""
+"""Paths that may use random values: for benchmark queues and rows, and S3 server credentials."""
 HOLDS_VIOLATIONS = "tests/architecture/test_hygiene.py"
 
 

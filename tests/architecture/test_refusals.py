@@ -17,7 +17,7 @@ NEVER_RAISED = {
 
 
 def refusals() -> dict[str, Source]:
-    """Every refusal of the product, and the file that defines it."""
+    """Map each domain error (`Refusal` subclass), except `NEVER_RAISED`, to its source file."""
     found = meanings.descendants(python("services", "gateway"), "Refusal")
     return {name: source for name, source in found.items() if name not in NEVER_RAISED}
 

@@ -256,7 +256,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "seminars.state.": frozenset(get_args(SeminarState)),
     "setup.policy.": frozenset(get_args(TransferPolicy)),
 }
-"""The gateway's key prefixes and the contract values that complete them, each with a text."""
+"""The gateway's translation key prefixes, each with the suffixes that need a translation."""
 
 SENT_BY_PURPOSE = frozenset(
     {"qualification_verified", "qualification_refused"}

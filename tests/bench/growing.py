@@ -1,4 +1,4 @@
-"""Run `lists` and `submit` on one utility at three sizes; `BENCH_SIZES` sets other sizes."""
+"""Run the list and submit benchmarks at three database sizes, or those in `BENCH_SIZES`."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.bench.people import logged_in
 from tests.bench.report import Result
 
 SIZES = [int(size) for size in os.environ.get("BENCH_SIZES", "10000,100000,1000000").split(",")]
-# Lists come first at each size: submitting adds cases of its own.
+# The list benchmark runs first at each size, because the submit benchmark adds cases.
 MEASURED: dict[str, Any] = {"lists": lists, "submit": submit}
 
 

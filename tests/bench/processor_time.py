@@ -9,7 +9,7 @@ from deploy.local.description import Description
 
 TICK_MS = 1000 / os.sysconf("SC_CLK_TCK")
 _USER, _CHILDREN_END = 11, 15
-"""The slice of /proc/PID/stat after the name with utime, stime, cutime and cstime (proc(5))."""
+"""The indexes of utime, stime, cutime and cstime in /proc/PID/stat, counted after the name."""
 
 
 def descendants(pid: int) -> list[int]:

@@ -204,7 +204,7 @@ def at(bed: Description, size: int) -> Submitted:
 
 
 def results(by_size: dict[int, Submitted]) -> list[Result]:
-    """Compare each of the three targets with the worst result over all sizes."""
+    """Compare the worst latency ratio, throughput and queue drain time with their targets."""
     sizes = [f"{size:,}" for size in by_size]
     found = list(by_size.values())
     said = f"at {' / '.join(sizes)} cases"

@@ -25,7 +25,7 @@ LONGEST = 20_000
 
 @dataclass
 class Town:
-    """API clients that accompany the browser windows, and the current case."""
+    """API clients for a firm, a caseworker and an approver, and the id of the case under test."""
 
     firm: Visitor
     caseworker: Visitor
@@ -33,7 +33,7 @@ class Town:
     case: str = ""
 
     def begin(self, *, draft: bool, asked: bool) -> None:
-        """Create a draft or an assigned case, with a deficiency letter if `asked`."""
+        """Create a draft or an assigned case; with `asked`, send the latter a deficiency letter."""
         if draft:
             self.case = self.firm.post("/cases", {"type": "RORM", "title": "Avbrutt"})["case_id"]
             return

@@ -1,4 +1,4 @@
-"""The dialogue on the case pages, with scripts and without."""
+"""Messages between firm and staff on the case pages, with and without JavaScript."""
 
 from __future__ import annotations
 

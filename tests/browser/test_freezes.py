@@ -119,7 +119,7 @@ def open_to_change(window: Window, reason: str) -> None:
 
 
 def exempt(enter: Enter, reason: str, firm: Window, case_id: str) -> None:
-    """Exempt the case as zone staff and check that the firm sees it, at phone width."""
+    """As zone staff, exempt the case from the freeze window; check that the firm sees it."""
     zone = enter("operator")
     zone.log_in(*ZONE)
     firm.open(f"/saker/{case_id}")

@@ -11,7 +11,10 @@ MINUTE = 60_000
 
 
 def open_start_page(enter):
-    """The page and its session's remaining milliseconds, which depend on earlier tests' use."""
+    """Open the start page; return it and the session's remaining milliseconds.
+
+    The remaining time varies, because earlier tests may have used the same session.
+    """
     window = enter("operator")
     window.log_in(*STAFF["caseworker"])
     window.page.clock.install()

@@ -1,4 +1,4 @@
-"""Change how an import file is read, without JavaScript and without choosing the file again."""
+"""Change an import's column mapping without JavaScript and without choosing the file again."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Staff add and shield documents, and the firm's open page updates accordingly."""
+"""Staff add documents and hide them from the firm, whose open page updates accordingly."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
 
 
 def shield(desk: Window, basis: str) -> None:
-    """Shield the document with the form on its page."""
+    """Hide the document from firms with the form on its page, citing `basis`."""
     desk.page.select_option("[name=basis]", basis)
     desk.page.fill("[name=reason]", "Skal ikke ut.")
     if desk.page.get_by_label("Ja, ta det fra foretaket").count():

@@ -75,7 +75,10 @@ def send_to_the_appeal_body(caseworker: Window, case_id: str) -> None:
 def test_two_colleagues_answering_one_letter_lose_nothing(
     bed: Description, enter: Enter, inputs: dict[str, Path]
 ) -> None:
-    """A rejected answer retains its text and files; overwriting a colleague's needs confirming."""
+    """A rejected answer retains its text and files.
+
+    Overwriting a colleague's answer requires confirmation.
+    """
     with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])

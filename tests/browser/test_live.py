@@ -30,7 +30,7 @@ def test_open_case_page_makes_no_requests_until_something_changes(
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering", timeout=60_000)
     asked: list[str] = []
     firm.page.on("request", lambda request: note(request, asked))
-    caseworker.page.goto(caseworker.url)  # time passes elsewhere
+    caseworker.page.goto(caseworker.url)  # allow time for any polling
     caseworker.open(f"/saker/{case_id}")
     assert asked == []
 

@@ -1,4 +1,4 @@
-"""A new user practises both sides of a case on a phone, without any message being sent."""
+"""A new user practises a case as both firm and staff on a phone; no message is sent."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """A seminar from invitation and sign-up to thanks and feedback.
 
-08:00-11:00 for plumbers and contractors, 12:30-15:30 for consultants, 150 seats, an answer by the
-Friday before.
+The seminar has 150 seats and two sessions: 08:00-11:00 for plumbers and contractors, and
+12:30-15:30 for consultants. Sign-up closes on the Friday before.
 """
 
 from __future__ import annotations

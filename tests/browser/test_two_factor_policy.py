@@ -67,7 +67,7 @@ def test_policy_is_announced_and_grants_no_exemption(enter: Enter) -> None:
         expect(stranger.page.locator("main")).to_contain_text("logger alle inn i to trinn")
 
         colleague = enter("operator")
-        colleague.log_in(*STAFF["caseworker"])  # needs a code despite the future date
+        colleague.log_in(*STAFF["caseworker"])  # SMS code still required
         colleague.open("/oppsett")
         expect(colleague.page.locator("main")).to_contain_text("Innføres fra")
         expect(colleague.page.locator("a[href='/oppsett/to-trinn']")).to_have_count(0)

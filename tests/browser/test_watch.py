@@ -188,7 +188,10 @@ def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
 
 
 def is_stale_in_a_while(board: Page) -> bool:
-    """One step is not always enough: a refresh that was in flight restarts the board's timer."""
+    """Advance the clock 32 seconds; return whether the wall board shows its stale-data warning.
+
+    One call is not always enough: a refresh that was in flight restarts the board's timer.
+    """
     board.clock.run_for(32_000)
     return board.locator("#alder").is_visible()
 

@@ -186,7 +186,7 @@ def order_first_free(page: Page) -> None:
 
 
 def deliver_all(firm: Window, inputs: dict[str, Path], state: str = "Mangler") -> None:
-    """Deliver every checklist item in that state: photos by camera button, documents by form."""
+    """Upload a photo or document for every checklist item whose status label is `state`."""
     page = firm.page
     tag = f":is(.tag, .ds-tag):has-text('{state}')"
     missing = page.locator(f"li.item:has({tag})")

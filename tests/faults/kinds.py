@@ -74,7 +74,7 @@ def dropped_guard(node: ast.AST) -> Changes:
 def dropped_condition(node: ast.AST) -> Changes:
     """Drop one condition of an `and` expression or a `where` clause."""
     match node:
-        case ast.BoolOp(op=ast.And(), values=[_, *later]):  # the first often only guards the rest
+        case ast.BoolOp(op=ast.And(), values=[_, *later]):  # skip the first, often a guard
             yield from ((each, "True") for each in later)
         case ast.Call(func=ast.Attribute(attr="where"), args=[_, _, *_] as conditions):
             yield from ((each, "True") for each in conditions if not isinstance(each, ast.Starred))

@@ -1,4 +1,4 @@
-"""As root, the servers store data in a folder that their system users cannot traverse to."""
+"""Started as root, the servers work even if their system users cannot enter the data folder."""
 
 import os
 import subprocess

@@ -61,7 +61,9 @@ def test_with_letters_decides_whether_the_receipt_is_shielded_too(
     assert firm_admin.refused("GET", f"/documents/{attachment['document_id']}")[0] == 404
     assert (the_letter(firm_admin, case_id, "receipt") is None) == with_letters
 
-    caseworker.post(f"/operator/documents/{receipt['document_id']}/shield", body)  # without `sure`
+    caseworker.post(
+        f"/operator/documents/{receipt['document_id']}/shield", body
+    )  # no confirmation flag
     assert the_letter(firm_admin, case_id, "receipt") is None
 
 

@@ -35,7 +35,8 @@ UPDATE attempt SET started_at = started_at - interval '2 min' WHERE outcome IS N
 def rested_phone(bed: Description) -> None:
     """Reset the on-call phone's limit of three calls a minute.
 
-    Notify's recent calls are backdated. The lifeline counts in memory, so a restart resets it.
+    The notify service's recent calls are backdated. The lifeline (the fallback process that places
+    emergency calls) counts in memory, so it is restarted.
     """
     engine = create_engine(bed.database_urls["notify"], isolation_level="AUTOCOMMIT")
     with engine.connect() as database:
@@ -89,7 +90,7 @@ def test_with_everything_running_the_phone_rings_once(bed: Description, people: 
 
 
 def stood_down(spool: str) -> bool:
-    """Return whether the lifeline has cancelled its fallback call."""
+    """Return whether the lifeline process has cancelled its fallback call to the on-call phone."""
     return Path(f"{spool}.stood_down").exists()
 
 

@@ -1,4 +1,4 @@
-"""An anonymous emergency report triggers a call that reads it out and is acknowledged by key."""
+"""An anonymous emergency report is read out in a call and acknowledged with a key press."""
 
 from __future__ import annotations
 

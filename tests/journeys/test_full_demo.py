@@ -48,7 +48,10 @@ PROBLEM = re.compile(r'"level": "(error|critical)"|Traceback')
 
 @pytest.fixture(scope="module")
 def demo() -> Iterator[Description]:
-    """The archivist's page shows today's entries, so the date must not change during the tests."""
+    """Start a testbed with the full demo data, moving its clock back if midnight is near.
+
+    The archivist's page shows today's entries, so the date must not change during the tests.
+    """
     offset = timedelta(seconds=float(os.environ.get("CLOCK_OFFSET") or 0))
     begins = datetime.now(OSLO) + offset
     with pytest.MonkeyPatch.context() as patch:
@@ -61,7 +64,7 @@ def demo() -> Iterator[Description]:
 
 @pytest.fixture(scope="module")
 def sent_at_start(demo: Description) -> list[dict[str, Any]]:
-    """What the sandbox had received before the first login."""
+    """Return the messages that the sandbox had received before the first login."""
     return list(httpx.get(f"{demo.sandbox_url}/api/messages").raise_for_status().json())
 
 

@@ -35,7 +35,10 @@ def run(*command: str | Path, cwd: Path, env: dict[str, str] | None = None) -> s
 
 
 def install(folder: Path) -> Path:
-    """Return a new virtual environment with the wheel. It borrows our third-party packages."""
+    """Build the wheel and return a new virtual environment with it installed.
+
+    Third-party packages come from the current environment, through a `.pth` file.
+    """
     build = (sys.executable, "-m", "hatchling", "build", "-d", folder, "-t")
     run(*build, "sdist", cwd=ROOT)
     with tarfile.open(next(folder.glob("*.tar.gz"))) as sdist:

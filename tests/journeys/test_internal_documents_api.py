@@ -1,4 +1,4 @@
-"""Visibility of the utility's outgoing, internal and shielded documents."""
+"""Visibility of the utility's outgoing, internal and shielded (hidden from firms) documents."""
 
 from __future__ import annotations
 

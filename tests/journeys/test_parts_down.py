@@ -33,7 +33,7 @@ def test_code_is_not_resent_if_notify_crashes_after_sending(
         come(bed, people).post("/sessions", {"email": email, "password": PASSWORD})
         until(lambda: phones.ids(mobile) - before, within=RECOVERY_SECONDS, what="the code")
     officer = come(bed, people, "operator")
-    officer.log_in_anew(*STAFF["duty"])  # a later SMS has been delivered
+    officer.log_in_anew(*STAFF["duty"])  # waits for a later SMS
     assert len(phones.ids(mobile) - before) == 1
 
 
@@ -50,7 +50,7 @@ def test_stopped_service_gives_a_timely_503_and_the_rest_works(
         assert int(answer.headers["retry-after"]) >= 1
         assert answer.json()["title"]
         assert admin.get("/me")["firms"]
-    assert took < 5.0  # the call's own deadline, not a measurement
+    assert took < 5.0  # the RPC timeout, not a performance target
     until(
         lambda: admin.ask("GET", "/cases").status_code == 200, within=RECOVERY_SECONDS, what="cases"
     )

@@ -1,4 +1,4 @@
-"""From an approval to a closed case, over the API: order, trench photos, completion, check."""
+"""From approval to a closed case over the API: ordering, trench photos and completion review."""
 
 from __future__ import annotations
 

@@ -83,7 +83,7 @@ class PhonesAndMailboxes(Phones):
 
 @contextmanager
 def real_site(folder: Path) -> Iterator[RealSite]:
-    """Start the demo on RabbitMQ 4.2, then restart its processes on the other servers."""
+    """Start the demo on RabbitMQ 4.2, then switch it to Caddy, SeaweedFS, Postfix and Dovecot."""
     assert is_free(HTTPS), f"Caddy needs root, and port {HTTPS} of 127.0.0.1 to be free"
     program = conda_program("caddy", "caddy")
     with ExitStack() as stack:
@@ -101,7 +101,7 @@ def real_site(folder: Path) -> Iterator[RealSite]:
             "TRUSTED_PROXIES": "127.0.0.1",
             "OBJECT_STORE": store.address,
             "SSL_CERT_FILE": str(caddy.root_certificate),  # for the sandbox's webhooks
-            "REQUESTS_CA_BUNDLE": str(caddy.root_certificate),  # for the doctor
+            "REQUESTS_CA_BUNDLE": str(caddy.root_certificate),  # for the `doctor` command
         }
         bed = replace(demo, base_url=PUBLIC_URL, operator_url=OPERATOR_URL)
         site = RealSite(bed, caddy, store, mail, changes)

@@ -50,7 +50,7 @@ def expected() -> Iterator[Expected]:
 
 def one_each(asking: list[Expected]) -> Iterator[Expected]:
     """Pick a different caller for each route, since these routes end the caller's session."""
-    gone = {"firm_registrar"}  # needed until the end
+    gone = {"firm_registrar"}  # this caller's session is needed until the end
     for door in dict.fromkeys(door for door, _, _ in asking):
         who = next(who for asked, who, _ in reversed(asking) if asked is door and who not in gone)
         gone.add(who)

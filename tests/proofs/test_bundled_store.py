@@ -1,4 +1,4 @@
-"""The bundled SeaweedFS: its open ports, volumes of earlier releases, and what is synced."""
+"""The bundled SeaweedFS: its open ports, volumes of earlier releases, and fsync behaviour."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def test_a_folder_syncs_the_file_and_its_directory_before_a_put_returns(tmp_path
 
 
 def test_seaweedfs_acknowledges_a_put_without_syncing_it(tmp_path: Path) -> None:
-    """The limit that docs/reliability.md states. If this fails, a new version has lifted it."""
+    """This durability limit is in docs/reliability.md; a failure means that SeaweedFS fixed it."""
     debian.install(debian.STRACE)
     server, log = SeaweedFS(tmp_path), tmp_path / "calls.log"
     with server.running() as process:

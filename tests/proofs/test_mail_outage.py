@@ -68,7 +68,7 @@ def is_alarm_raised(system: Description) -> bool:
 def test_the_process_sends_and_reads_a_bounce_with_oauth(
     system: Description, mail_server: MailServers
 ) -> None:
-    """The process runs under eventlet, which replaces the `ssl` module."""
+    """Covers OAuth over TLS in the real process, where eventlet replaces the `ssl` module."""
     restart(system, mail_server.environment(oauth=True, implicit_tls=True))
     queue(["gone@muffe.example"])
     until(lambda: states() == [("failed", 1, 1)], within=60, what="the bounce")

@@ -24,7 +24,7 @@ pytestmark = [
 
 
 def only_loopback(route: Route) -> None:
-    """The provider's pages link to a web font."""
+    """Block requests to external hosts, because the SSO provider's pages load a web font."""
     if urlsplit(route.request.url).hostname in ("127.0.0.1", "operator.localhost"):
         route.continue_()
     else:

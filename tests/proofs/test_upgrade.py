@@ -71,7 +71,7 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
 
 
 def write_and_read(clients: data.Users, offers: Snapshot) -> Before:
-    """Fill the old release, and record what it returns."""
+    """Create test data in the old release; record its API responses, audit log and cookies."""
     stored = data.write(clients, offers)
     responses = data.read_back(clients, stored)
     audit_log = data.audit_log(clients["administrator"])
@@ -90,7 +90,10 @@ def migrate(folder: DataFolder) -> None:
 
 
 def leave_an_event_unconsumed(system: Description, clients: data.Users) -> str:
-    """Order a letter that only the next version can write, and return the id of its case."""
+    """Request a deficiency letter while the documents service is stopped; return the case id.
+
+    The event stays queued, so the upgraded version has to write the letter.
+    """
     case_id = data.received(clients["firm"])
     for process in ("documents", "documents-inspector"):
         system.control.stop(process)
@@ -99,7 +102,7 @@ def leave_an_event_unconsumed(system: Description, clients: data.Users) -> str:
 
 
 def assert_opens_whole(system: Description, before: Before) -> None:
-    """Responses, files and audit entries are unchanged, read in the sessions opened before."""
+    """Assert that responses, files and audit entries are unchanged, using pre-upgrade sessions."""
     with data.users(system, before.cookies) as clients:
         responses = data.read_back(clients, before.stored)
         assert list(data.differences(before.responses, responses)) == []
@@ -113,7 +116,7 @@ def assert_opens_whole(system: Description, before: Before) -> None:
 
 
 def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:
-    """Old cases can be changed and new ones submitted, and the audit chains grow intact."""
+    """Assert that old cases can be changed, new ones submitted, and audit hash chains verify."""
     firm = clients["firm"]
     draft = firm.get(f"/cases/{stored.cases['draft']}")
     body = {"version": draft["version"], "values": {"description": "Bytte av vannmåler."}}
@@ -134,8 +137,8 @@ def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:
 def assert_backup_restores(
     bed: Testbed, backups: Path, release: Path, before: Before, later: str
 ) -> None:
-    """`release` restores the old release's backup, which predates the case `later`."""
-    # The stand-ins' message log is in no backup, and an old release cannot read a newer one.
+    """Assert that `release` can restore the old backup, which lacks the case with id `later`."""
+    # The sandbox's message log is not backed up, and an old release cannot read a newer one.
     shutil.rmtree(bed.data.root / "sandbox")
     assert "0 differences" in make("restore", bed.data, backups, release=release)
     bed.start(release)

@@ -1,4 +1,4 @@
-"""The data of the upgrade test: written through a release's own API, and read back from any."""
+"""Write upgrade test data through an old release's API, and read it back from any version."""
 
 from __future__ import annotations
 
@@ -47,10 +47,10 @@ Cookies = dict[str, dict[str, str]]
 
 @dataclass
 class Stored:
-    """The identifiers of what was written."""
+    """The identifiers of the test data created in the old release."""
 
     cases: dict[str, str] = field(default_factory=dict)
-    """Case ids by what each case is an example of."""
+    """Case ids by scenario name, such as `draft` or `decided`."""
     api_key: str = ""
     previews: list[str] = field(default_factory=list)
     """Paths of the page previews and maps that the release has served."""
@@ -125,7 +125,10 @@ def request_information(caseworker: Visitor, case_id: str) -> list[Any]:
 
 
 def _transfer(clients: Users, case_id: str) -> None:
-    """The previous firm's view of the case is stored as JSON, in the release's own field names."""
+    """Transfer the case to a newly registered firm.
+
+    This stores the previous firm's view of the case as JSON, in the release's own field names.
+    """
     other, caseworker = NewFirm.made_up(), clients["caseworker"]
     with Visitor(caseworker.bed, compares=False) as newcomer:
         register(newcomer, other, Phones(caseworker.bed.sandbox_url))
@@ -156,7 +159,7 @@ def _survey_and_previews(firm: Visitor, stored: Stored) -> list[str]:
 
 
 def wait_for_preview(firm: Visitor, path: str) -> None:
-    """A preview is drawn in the background after its first request."""
+    """Poll until the preview exists; it is rendered in the background after the first request."""
     until(lambda: firm.ask("GET", path).status_code == 200, within=60, what=path)
 
 

@@ -32,7 +32,7 @@ def main() -> None:
     parser.add_argument("commit", help="the release's commit, abbreviated to eight digits")
     commit = parser.parse_args().commit
     with tempfile.TemporaryDirectory() as folder:
-        # Without the release's own `tests`, which would shadow this package.
+        # Omit the release's own `tests` package, which would shadow this one.
         tree = export(commit, Path(folder) / "release", *PACKAGES, "Makefile")
         (FOLDER / f"{commit}.txt").write_text(snapshot_of(tree), "utf-8")
 

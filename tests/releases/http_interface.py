@@ -41,7 +41,7 @@ def from_openapi(document: Schema) -> Snapshot:
 
 
 def _unnamed(path: str) -> str:
-    """A client never sends the name of a path parameter."""
+    """Strip the names of path parameters, since clients never send them."""
     return re.sub(r"\{[^}]*\}", "{}", path)
 
 

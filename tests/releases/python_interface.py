@@ -111,7 +111,7 @@ def _literals(annotation: Any) -> frozenset[str]:
 
 
 def _settings(model: type[BaseSettings]) -> Snapshot:
-    """One subject per environment variable; the keys of a JSON value are its members."""
+    """Snapshot each environment variable of the settings, including the keys of JSON values."""
     prefix = model.model_config.get("env_prefix", "")
     found: Snapshot = {}
     for name, field in model.model_fields.items():

@@ -45,7 +45,7 @@ def runnable(commit: str, folder: Path) -> Path:
     version = f"python{sys.version_info.major}.{sys.version_info.minor}"
     packages = folder / ".venv/lib" / version / "site-packages"
     (packages / "checkout.pth").write_text(sysconfig.get_path("purelib"))
-    # Without any stamp the release would rebuild the environment from nothing.
+    # Without this marker file, the release would rebuild the virtual environment from scratch.
     (folder / ".venv/installed.json").write_text('{"checkout": ""}')
     (folder / "node_modules").symlink_to(REPOSITORY / "node_modules")
     with (folder / "deploy/local/setup.py").open("a") as installer:

@@ -1,4 +1,4 @@
-"""Find the fields of pydantic models that accept typed values unchecked."""
+"""Find text and date fields of pydantic models that accept user input without validation."""
 
 from __future__ import annotations
 

@@ -155,7 +155,7 @@ class UnknownUtility(Refusal):
 
 
 class FirmElsewhere(Refusal):
-    """The organisation number cannot be changed, since other utilities also know the firm."""
+    """The organisation number cannot be changed: the firm is also registered at other utilities."""
 
 
 class SameFirm(Refusal):
@@ -308,7 +308,7 @@ class NoSuchLogo(Refusal):
 
 
 class ExplanationMissing(Refusal):
-    """The two-factor explanation lacks the required bokmål version."""
+    """The utility's text that explains two-factor login lacks the required bokmål version."""
 
     kind = "invalid"
 

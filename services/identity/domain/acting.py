@@ -43,8 +43,9 @@ def may_act_as_staff(utility: str, *, vouched_by: str, given_by_login: Collectio
 
 
 def initial_utility(utilities: Sequence[str], utility: str) -> Acting:
-    """Choose a staff session's utility: the login's if the user works there, else their first.
+    """Choose a staff session's utility: the one logged in to if the user works there, else their
+    first.
 
-    A user who is only invited has no position yet and gets the login's utility.
+    A user who is invited but has no staff position yet gets the utility that they logged in to.
     """
     return Acting(utility if utility in utilities or not utilities else utilities[0])

@@ -24,7 +24,10 @@ KNOWN_DEVICE = timedelta(days=400)
 STEP_UP_WINDOW = timedelta(minutes=10)
 """How long after a second-factor check sensitive operations need no step-up (ASVS 7.5)."""
 MOBILE_CHANGE_HOLD = timedelta(hours=24)
-"""Block on sensitive operations after a mobile change, giving the owner time to react."""
+"""How long sensitive operations are blocked after a mobile number change.
+
+The delay gives the account's owner time to react.
+"""
 
 
 @dataclass(frozen=True)
@@ -40,7 +43,7 @@ SESSION: dict[Portal, SessionLimits] = {
     "operator": SessionLimits(idle=timedelta(minutes=15), total=timedelta(hours=8)),
 }
 DUTY_SHIFT = SessionLimits(idle=timedelta(hours=13), total=timedelta(hours=13))
-"""Session limits for duty officers: a twelve-hour shift plus handover (decision 25)."""
+"""Session limits for duty officers, long enough for a twelve-hour shift plus handover."""
 PRIVILEGED_ROLES: frozenset[StaffRole] = frozenset({"administrator", "approver", "firm_registrar"})
 """Privileged roles that always get the short idle timeout, even for a duty officer."""
 

@@ -45,7 +45,7 @@ class LoginProvider(BaseModel):
     roles: dict[str, tuple[StaffRole, ...]] = {}
     """Maps each value of that claim to a list of portal roles."""
     required_role: str = ""
-    """A value that the claim must contain, if not empty."""
+    """A value that the roles claim must contain; empty means no such requirement."""
     trusted_amr: frozenset[str] = frozenset()
     """`amr` values (RFC 8176) that replace the portal's own second factor."""
     trusted_acr: frozenset[str] = frozenset()

@@ -11,7 +11,7 @@ from services.identity.contract.types.invitations import InvitationState
 INVITATION_LIFETIME = timedelta(hours=48)
 """Lifetime of an invitation link."""
 PHONE_RELEASE_LIFETIME = timedelta(hours=24)
-"""How long a staff lost-phone request waits for a second administrator."""
+"""How long a request to remove a staff member's lost phone waits for a second administrator."""
 FIRM_MANAGERS = ("administrator", "firm_registrar")
 HANDLERS = ("caseworker", "approver", "zone_operator", "duty_officer")
 READERS = (*FIRM_MANAGERS, "auditor")

@@ -58,7 +58,10 @@ LINK_PAGES: dict[FirmLinkPurpose, str] = {
 
 
 class FirmRecord:
-    """A firm at one utility. `firm` is shared by all utilities; `known` is private to this one."""
+    """A firm at one utility.
+
+    `firm` holds the data shared by all utilities; `known` holds this utility's own data about it.
+    """
 
     def __init__(self, work: Work, firm: Firm, known: FirmAtUtility) -> None:
         self.work = work
@@ -153,7 +156,7 @@ class FirmRecord:
     def rename(self, name: str) -> bool:
         """Rename the firm or queue the name for approval; return whether the name changed now.
 
-        An admitted firm is publicly searchable by name, so a new name needs the registrar's
+        Once a firm has been approved its name is public, so a new name needs the registrar's
         approval unless it matches Enhetsregisteret. Passing the current name cancels a pending
         change. Raises InvalidRequest for a name with a URL that is not the registered name.
         """
@@ -182,8 +185,8 @@ class FirmRecord:
     def set_professions(self, professions: list[str]) -> bool:
         """Set the firm's professions or queue them for approval; return whether they changed now.
 
-        Professions give access to case types, so adding one to an admitted firm needs the
-        registrar's approval. A list with no additions cancels a pending change.
+        Professions give access to case types, so adding one to an approved or suspended firm needs
+        the registrar's approval. A list with no additions cancels a pending change.
         """
         known = self.known
         if known.status in ADMITTED and not set(professions) <= set(known.professions):

@@ -93,7 +93,7 @@ class FactorChallenge:
 
     @property
     def passkey(self) -> PasskeyExchange:
-        """The passkey exchange for this challenge."""
+        """The WebAuthn challenge and response handler for this login attempt or step-up."""
         return PasskeyExchange(self.work, self.person, self.portal, self.purpose, self.bound_to)
 
     def verify(self, method: FactorMethod, answer: str) -> None:

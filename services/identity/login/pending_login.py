@@ -207,7 +207,10 @@ class PendingLogin:
         return name
 
     def _send_first_code(self, *, alone: bool) -> None:
-        """Send the SMS code unprompted. A rate limit is ignored if the user has another factor."""
+        """Send the login's first SMS code automatically.
+
+        If the send is rate-limited, the login continues provided that the user has another factor.
+        """
         try:
             self.challenge.phone_code.send()
         except TooManySends:

@@ -87,7 +87,10 @@ def link_account(work: Work, person: Person, link: ProviderLink) -> None:
 
 
 def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None:
-    """Apply the provider's response to a refresh. Only a stated removal removes the position."""
+    """Apply the SSO provider's response to a token refresh.
+
+    The staff position is removed only if the provider explicitly reports that access has ended.
+    """
     if result == "removed":
         deprovision(work, account, "gone")
     elif isinstance(result, Renewed):
@@ -104,7 +107,7 @@ def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None
 
 
 def deprovision(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
-    """Remove the staff position, with its sessions, invitations and calendar addresses."""
+    """Remove the staff position, with its sessions, invitations and calendar feed URLs."""
     people.leave_staff(work.session, account.person_id, account.utility)
     _end_sessions(work, account, "locked")
     calendars.delete_for_membership(work.session, account.person_id, account.utility, firm_id="")
@@ -123,7 +126,7 @@ def token_owner(issuer: str, subject: str) -> str:
 def _end_sessions(work: Work, account: ProviderAccount, why: EndReason) -> None:
     """End the person's sessions at the utility.
 
-    The position remains, so a duty officer is still paged.
+    Their staff position is retained, so a duty officer is still paged.
     """
     account.sealed_token, account.checked_at = "", work.now
     for session in sessions.of_person(work.session, account.person_id, work.now):
@@ -145,7 +148,7 @@ def _read_email(provider: LoginProvider, identity: VerifiedIdentity) -> str:
 def _ensure_roles_listed(
     work: Work, provider: LoginProvider, identity: VerifiedIdentity, account: ProviderAccount | None
 ) -> None:
-    """Deny access, but retain the position, when the claims do not list the roles."""
+    """Deny the login, but retain the staff position, if the claims do not list the user's roles."""
     if provider.lists_roles(identity.claims):
         return
     overage = provider.has_overage(identity.claims)

@@ -62,7 +62,7 @@ class Firm(Base):
     firm_id: Mapped[str] = mapped_column(primary_key=True)
     orgnr: Mapped[str] = mapped_column(unique=True)
     main_orgnr: Mapped[str | None]
-    """The main unit's number, when this is a sub-unit (underenhet)."""
+    """The organisation number of the main unit, if the firm is a sub-unit (underenhet)."""
     address: Mapped[str]
     """The address in Enhetsregisteret; empty until the first lookup."""
     checked_at: Mapped[datetime | None]
@@ -94,7 +94,7 @@ class FirmAtUtility(Base):
     status: Mapped[FirmStatus]
     name: Mapped[str]
     wanted_name: Mapped[str | None]
-    """An admitted firm's requested name, awaiting the registrar's approval."""
+    """The new name requested by an approved firm, awaiting the registrar's approval."""
     municipality: Mapped[str]
     phone: Mapped[str]
     email_post: Mapped[str]
@@ -102,7 +102,7 @@ class FirmAtUtility(Base):
     email_contact: Mapped[str | None]
     professions: Mapped[list[str]]
     wanted_professions: Mapped[list[str] | None] = mapped_column(JSONB(none_as_null=True))
-    """An admitted firm's full requested list of professions, awaiting the registrar's approval."""
+    """The full list of professions requested by an approved firm, awaiting the registrar."""
     language: Mapped[Language]
     language_chosen: Mapped[bool]
     """Whether the firm chose its language; otherwise it follows Enhetsregisteret's målform."""

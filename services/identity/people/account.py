@@ -32,7 +32,7 @@ EndReason = Literal["logged_out", "ended_elsewhere", "expired", "credentials_cha
 class Account:
     """A user account being changed.
 
-    Changes are published, and the owner's existing contacts are notified.
+    Changes are published, and the owner is notified at their existing email address or mobile.
     """
 
     def __init__(self, work: Work, person: Person) -> None:

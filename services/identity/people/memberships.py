@@ -28,7 +28,7 @@ class Memberships:
 def usable_positions(work: Work, person_id: str, vouched_by: str) -> list[Staff]:
     """Return the staff positions that a session may use.
 
-    `vouched_by` is its SSO utility, or empty.
+    `vouched_by` is the utility whose SSO opened the session, or empty for a password login.
     """
     given = provider_logins.utilities_of(work.session, person_id)
     return [

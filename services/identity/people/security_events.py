@@ -29,7 +29,7 @@ _TAGS: dict[type[Event], str] = {
     MobileEnrolled: "mobile_changed",
     RecoveryCodeUsed: "recovery_code_used",
 }
-"""Event types that always map to the same security tag."""
+"""Audit log event types that always map to the same type of security event."""
 _BY_FACT: dict[type[Event], tuple[str, dict[str, str]]] = {
     SessionEnded: (
         "why",
@@ -56,7 +56,7 @@ _BY_FACT: dict[type[Event], tuple[str, dict[str, str]]] = {
         },
     ),
 }
-"""Event types whose tag depends on a field.
+"""Audit log event types whose type of security event depends on the value of one field.
 
 Unlisted values, such as an idle logout, are not shown.
 """

@@ -23,8 +23,8 @@ from services.identity.store import people, utilities
 def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
     """Return a login ticket for the caller's practice sandbox, creating the sandbox if needed.
 
-    Also called from inside the sandbox to switch sides. Raises NoTraining and TooManyPractices,
-    which leave the existing sandbox running.
+    Also called from inside the sandbox to switch between the contractor and staff roles. Raises
+    NoTraining and TooManyPractices, which leave the existing sandbox running.
     """
     actor, session = work.actor, work.session
     inside = is_practice(actor.utility)

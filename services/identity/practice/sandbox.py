@@ -80,7 +80,7 @@ def end(work: Work, practice: Practice) -> None:
 
 
 def _make_utility(work: Work, code: str) -> None:
-    """Create the sandbox's utility as a copy of the training utility, named as a practice."""
+    """Create the sandbox's utility as a copy of the training utility, with a prefixed name."""
     training = configured_view(utilities.get_training(work.session))
     columns = configured_columns(training)
     columns |= {"utility": code, "name": f"{rules.NAME_PREFIX} {training.name}"}

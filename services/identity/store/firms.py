@@ -149,8 +149,8 @@ def page(
 def next_unchecked(session: Session, at: datetime, *, skip: list[str]) -> str | None:
     """Return the next number to look up in Enhetsregisteret: unchecked first, then oldest.
 
-    Pending firms are rechecked daily, and admitted firms before their cached lookup is deleted.
-    Firms in practice sandboxes are skipped.
+    Pending firms are rechecked daily, and approved or suspended firms before their cached lookup is
+    deleted. Firms in practice sandboxes are skipped.
     """
     waits = FirmAtUtility.status == "waiting"
     lives = FirmAtUtility.status.in_(("waiting", "approved", "suspended"))

@@ -79,9 +79,10 @@ def unlock_user(request: UnlockUser, work: Work) -> UserRow:
 
 
 def remove_user(request: RemoveUser, work: Work) -> Nothing:
-    """Remove a user from the firm. The account remains, for other firms and for what it has signed.
+    """Remove a user from the firm.
 
-    Raises RoleMissing, UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
+    The account is retained, since other firms and signed documents may refer to it. Raises
+    RoleMissing, UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
     """
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_not_self(work.actor, request.person_id)

@@ -35,7 +35,8 @@ class ApiKeyExpiring(ApiKeyEvent):
 class ApiKeyRevoked(ApiKeyEvent):
     """A firm administrator revoked an API key.
 
-    Services act on the accompanying `session_ended.v1`.
+    This event is only audited; services reject the key's tokens on the accompanying
+    `session_ended.v1`.
     """
 
     audit_only: ClassVar[bool] = True

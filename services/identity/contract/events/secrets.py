@@ -51,7 +51,7 @@ class LinkIssued(PersonEvent):
 class MobileEnrolled(PersonEvent):
     """A person's mobile number was registered or changed.
 
-    The previous contact details are notified.
+    The notification goes to the person's email address and previous mobile number.
     """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"email", "old_mobile"})

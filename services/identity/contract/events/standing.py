@@ -48,5 +48,5 @@ class PhoneReleased(PersonEvent):
     email: str
     old_mobile: str | None
     checked: str
-    """How the person's identity was checked."""
+    """How the administrator verified the identity of the person who lost the phone."""
     language: Language

@@ -82,7 +82,10 @@ class ApproveFirm(Command[FirmView]):
 
     firm_id: str
     edition: str = Field(default="", max_length=40)
-    """The `FirmView.edition` that the registrar saw, used to detect later changes."""
+    """The version of the firm's data (`FirmView.edition`) that the registrar reviewed.
+
+    Used to detect changes made since then.
+    """
     note: FreeText = ""
 
 
@@ -120,8 +123,9 @@ class MergeFirm(Command[FirmView]):
 class CorrectFirm(Edit[FirmView]):
     """Correct a firm's name or mistyped organisation number (registrar).
 
-    `seen` is the firm's `edition`. Raises StepUpNeeded, FirmElsewhere, Overtaken, and
-    InvalidRequest if another firm has the number (merge them instead).
+    `seen` is the version of the firm's data (`edition`) that the registrar loaded. Raises
+    StepUpNeeded, FirmElsewhere, Overtaken, and InvalidRequest if another firm has the number (merge
+    them instead).
     """
 
     firm_id: str

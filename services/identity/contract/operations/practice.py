@@ -1,4 +1,4 @@
-"""Requests for practice sandboxes, where a user plays both firm and utility."""
+"""Requests for practice sandboxes, where a user trains as both contractor and utility staff."""
 
 from __future__ import annotations
 

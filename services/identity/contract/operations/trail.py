@@ -7,7 +7,7 @@ from typing import Literal
 from services.chassis.messages.trail import ListTrailRequest
 
 TrailOf = Literal["identity", "cases", "documents", "notify"]
-"""A service that has its own audit log."""
+"""The name of a service whose audit log can be searched."""
 
 
 class ListTrail(ListTrailRequest):

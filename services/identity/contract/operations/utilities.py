@@ -82,7 +82,8 @@ class SetTwoFactorPolicy(Edit[TwoFactorPolicy]):
 
     This only changes the notice shown to users. Every login requires a second factor regardless.
 
-    `seen` is the utility's version. Raises RoleMissing, ExplanationMissing, Overtaken.
+    `seen` is the version of the utility's settings that the caller loaded. Raises RoleMissing,
+    ExplanationMissing, Overtaken.
     """
 
     since: Instant | None = None

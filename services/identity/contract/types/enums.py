@@ -77,4 +77,7 @@ SecretText = Annotated[str, Field(min_length=1, max_length=200)]
 
 SHORTEST_PASSWORD, LONGEST_PASSWORD = 10, 128
 NewPassword = Annotated[str, Field(min_length=SHORTEST_PASSWORD, max_length=LONGEST_PASSWORD)]
-"""A password chosen in a larger form, so that its length is validated with the other fields."""
+"""A new password in a registration or invitation form.
+
+Its length is validated here so that the error is reported together with those of other fields.
+"""

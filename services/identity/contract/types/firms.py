@@ -40,7 +40,7 @@ Plain `FirmEmails` also accepts values stored by earlier releases.
 
 
 class FirmDetails(Message):
-    """A firm's own description, as stored with a pending registration."""
+    """A firm's self-reported details, as stored with a pending registration."""
 
     name: FirmName
     municipality: Annotated[str, Field(min_length=2, max_length=60), NoNationalId, OneLine]
@@ -97,7 +97,7 @@ class FirmPage(Message):
 
 
 class FirmPerson(Message):
-    """A firm's user as shown to the registrar."""
+    """A user who belongs to a firm, as shown to the registrar."""
 
     name: str
     email: str
@@ -126,7 +126,7 @@ class FirmView(FirmRow):
     """Why the firm was rejected or suspended."""
     language: Language = "nb"
     main_orgnr: str | None = None
-    """The main unit's number, when the firm is a sub-unit."""
+    """The organisation number of the main unit (hovedenhet), if the firm is a sub-unit."""
     merged_into: str | None = None
     """Id of the firm that this one was merged into at this utility."""
     similar: list[SimilarFirm] = []

@@ -21,7 +21,7 @@ class RegistryAnswer(Message):
     municipality: str = ""
     language: Language = "nb"
     main_orgnr: str = ""
-    """The main unit (hovedenhet) when this is a sub-unit (underenhet)."""
+    """The organisation number of the main unit (hovedenhet) of a sub-unit (underenhet)."""
     main_name: str = ""
     warnings: list[
         Literal["unknown", "deleted", "bankrupt", "winding_up", "not_in_foretaksregisteret"]

@@ -12,7 +12,9 @@ from services.chassis.norway import NoNationalId
 from services.identity.contract.types.enums import FirmRole, StaffRole
 
 AccountWarning = Literal["shared_mailbox", "mobile_in_use"]
-"""A non-blocking warning about a shared mailbox, or a mobile that another account also has."""
+"""A non-blocking warning: the address is a shared mailbox, or another account has the mobile
+number.
+"""
 UserState = Literal["active", "locked"]
 FirmRoles = Annotated[list[FirmRole], Field(min_length=1, max_length=4)]
 StaffRoles = Annotated[list[StaffRole], Field(min_length=1, max_length=9)]

@@ -60,8 +60,9 @@ def get_firm_profile(request: GetFirmProfile, work: Work) -> FirmProfile:
 def update_firm(request: UpdateFirm, work: Work) -> FirmProfile:
     """Update the firm's profile and mark it as confirmed, even if nothing changed.
 
-    An admitted firm's new name or profession needs the registrar's approval. Raises FirmNotFound,
-    RoleMissing, TooManySends, and InvalidRequest for an unknown profession or a name with a URL.
+    An approved or suspended firm's new name or profession needs the registrar's approval. Raises
+    FirmNotFound, RoleMissing, TooManySends, and InvalidRequest for an unknown profession or a name
+    with a URL.
     """
     record = FirmRecord.own(work, lock=True, administrator=True)
     changed = _update_plain_fields(request, record.known)

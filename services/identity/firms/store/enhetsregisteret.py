@@ -151,7 +151,7 @@ def _unit(orgnr: str, unit: dict[str, Any], *, is_branch: bool) -> RegistryAnswe
         return RegistryAnswer(source="enhetsregisteret", orgnr=orgnr, warnings=["deleted"])
     place: dict[str, Any] = next((unit[kind] for kind in ADDRESS_FIELDS if unit.get(kind)), {})
     town = f"{place.get('postnummer', '')} {place.get('poststed', '')}".strip()
-    # A main unit in the public sector has `overordnetEnhet` too, but is a firm of its own.
+    # A public-sector main unit also has a parent (`overordnetEnhet`), but is not a sub-unit.
     main_orgnr = unit["overordnetEnhet"] if is_branch else ""
     return RegistryAnswer.model_validate(
         {

@@ -59,9 +59,9 @@ _SIMILAR = text(
         OR firm.orgnr = :main OR firm.main_orgnr = :main)
     """
 )
-"""Duplicate query.
+"""SQL query that finds possible duplicates of a firm.
 
-The `%` operator prefilters by index, with a looser threshold (0.3) than `alike`.
+The `%` operator prefilters by index, with a looser threshold (0.3) than the `alike` column uses.
 """
 
 

@@ -41,7 +41,7 @@ def merge(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[
 def _move_people(session: Session, source: FirmAtUtility, into: FirmAtUtility) -> list[str]:
     """Move memberships to the surviving firm.
 
-    A member of both gets both sets of roles and any lock.
+    A member of both firms gets both sets of roles, and is locked out if locked out of either.
     """
     memberships = session.scalars(
         select(Membership)

@@ -112,9 +112,9 @@ class ProviderLogin(Base):
 
 
 class ProviderAccount(Base):
-    """The link from an SSO subject to a person.
+    """The link from an SSO account (the `sub` claim) to a person.
 
-    The provider controls the staff position it granted.
+    A staff position granted through SSO is managed by the provider.
     """
 
     __tablename__ = "provider_account"

@@ -24,9 +24,9 @@ from services.identity.store.guards import PasswordGiven, password_subject
 def change_password(request: ChangePassword, work: Work) -> Nothing:
     """Verify the current password, set a new one and end other sessions.
 
-    Failures are throttled as at login. Allowed during the hold after a mobile change, so that an
-    owner can always secure the account. Raises StepUpNeeded, TooManyTries, WrongPassword,
-    WeakPassword.
+    Failures are throttled as at login. Allowed during the 24-hour block that follows a mobile
+    number change, so that an owner can always secure the account. Raises StepUpNeeded,
+    TooManyTries, WrongPassword, WeakPassword.
     """
     ensure_stepped_up(work, as_owner=True)
     person = people.get(work.session, work.actor.user_id)

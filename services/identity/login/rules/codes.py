@@ -28,7 +28,7 @@ def normalise_code(code: str) -> str:
 
 
 def bound(bound_to: str, code: str) -> str:
-    """Return the string to hash, which binds a code to one attempt."""
+    """Return the string to hash for a one-time code, which makes it valid for one attempt only."""
     return f"{bound_to}:{code}"
 
 

@@ -67,7 +67,7 @@ class VerifiedIdentity:
 
 @dataclass(frozen=True)
 class Renewed:
-    """The provider renewed the grant but sent no valid ID token, so the roles are unknown."""
+    """A successful token refresh without a valid ID token, so the user's roles are unknown."""
 
     refresh_token: str
 

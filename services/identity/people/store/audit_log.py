@@ -1,4 +1,4 @@
-"""Audit log queries: a person's entries, and display names for audit chains."""
+"""Audit log queries: a person's entries, and display names for the subjects of entries."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ def of_person(
 
 
 def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """Map audit chains of people, firms and API keys to current names.
+    """Map the audit log's hash chain ids (of people, firms and API keys) to current display names.
 
-    An erased person is a dash.
+    An erased person is shown as a dash.
     """
     people, firms, keys = (ids_of(chains, kind) for kind in ("person", "firm", "api_key"))
     asked = (

@@ -1,8 +1,8 @@
-"""Backup of the state outside the databases: the emergency report spool and lifeline files.
+"""Backup of the state outside the databases: emergency reports and the lifeline service's files.
 
-Each report has marker files (see the gateway's spool). Two markers record that notify has received
-something, so they must not be newer than notify's database. All other files may be newer, and a
-restore preserves them.
+Each report in the gateway's spool has marker files. The markers `.handed` and `.told` record
+receipt by the notify service, so they must not be newer than that service's database. All other
+files may be newer, and a restore preserves them.
 """
 
 from __future__ import annotations
@@ -16,7 +16,10 @@ KNOWN_TO_NOTIFY = (".handed", ".told")
 
 
 def known_to_notify(spool: Path) -> set[str]:
-    """Return the markers that record receipt by notify. Call this before the database snapshot."""
+    """Return the marker files that record receipt by the notify service.
+
+    Call this before taking the database snapshot.
+    """
     return {file.name for file in spool.iterdir() if file.suffix in KNOWN_TO_NOTIFY}
 
 

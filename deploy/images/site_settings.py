@@ -1,4 +1,4 @@
-"""The environment of each container: the local process table with a site's production values."""
+"""Each container's environment: the local process definitions plus a site's production values."""
 
 from collections.abc import Mapping
 from pathlib import Path

@@ -92,7 +92,10 @@ def arguments() -> argparse.ArgumentParser:
 
 
 def dependencies_of(command: str, rest: list[str]) -> Needs:
-    """Return the dependency set that a command needs. Named tests may be system tests."""
+    """Return the dependency set that a command needs.
+
+    `test` with arguments gets the system test dependencies, as it may select system tests.
+    """
     if command == "test" and not rest:
         return "tests"
     if command in (*TEST_COMMANDS, "images"):

@@ -60,7 +60,7 @@ def _site_path(root: Path, source: Path) -> Path:
 
 
 def _page(root: Path, source: Path) -> tuple[str, list[Path]]:
-    """Return the page's Markdown with its links moved, and the files that it links to."""
+    """Return the page's Markdown with links rewritten for the site, and the linked files."""
     folder = source if source.is_dir() else source.parent
     linked: list[Path] = []
 

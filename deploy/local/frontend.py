@@ -28,7 +28,10 @@ def ensure() -> None:
 
 
 def _ensure_made(name: str, sources: Sequence[Path], step: Sequence[str], title: str) -> None:
-    """Run a build step if its sources changed. The stamp is written last, so a failure reruns."""
+    """Run a build step if the checksum of its sources has changed.
+
+    The checksum is stored only after success, so a failed step runs again next time.
+    """
     stamp = ROOT / "node_modules" / name
     checksum = hashlib.sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()
     with PACKAGES[0].open() as lock:

@@ -8,7 +8,10 @@ from pathlib import Path
 
 SAMPLES, SAMPLE_SECONDS = 30, 0.1
 BUSY_SHARE = 0.5
-"""An instance that only polls is busy in fewer samples than this, also on a loaded machine."""
+"""The share of samples in which a process must be busy for start-up to count as progressing.
+
+An instance that only polls stays below this, even on a loaded machine.
+"""
 _BUSY_STATES = ("R", "D")
 """Running or waiting for a processor, and waiting for the disk."""
 

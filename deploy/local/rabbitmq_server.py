@@ -37,7 +37,7 @@ class RabbitmqServer:
         if prefix := conda.selected_rabbitmq():
             self._server = prefix / "lib" / "rabbitmq" / "sbin" / "rabbitmq-server"
             self._path = os.pathsep.join([str(prefix / "bin"), self._path])
-            # Neither version can open the other's files.
+            # Debian's and conda-forge's RabbitMQ versions cannot open each other's data files.
             self._store = f"store-{conda.RABBITMQ_SERIES}"
         if self.home.moved:
             console.say(

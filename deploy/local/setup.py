@@ -8,7 +8,10 @@ from deploy.local import conda, debian, frontend, venv
 from deploy.local.paths import IN_CHECKOUT, PYTHON, ROOT, VENV
 
 Needs = Literal["run", "tools", "tests", "system tests"]
-"""Each includes those before it. `tools` are the linters and other development packages."""
+"""A set of dependencies to install; each set includes the ones listed before it.
+
+`tools` are the linters and other development packages.
+"""
 
 
 def prepare(needs: Needs) -> None:

@@ -102,7 +102,7 @@ class Testbed:
                 "PORT": str(ports["port"]),
                 "SANDBOX_PORT": str(ports["sandbox"]),
                 "ONLY": self._only,
-                # Not `--small-demo`, which earlier releases would refuse.
+                # An environment variable, because earlier releases reject `--small-demo`.
                 "DEMO": self._demo,
             },
             stdin=subprocess.DEVNULL,

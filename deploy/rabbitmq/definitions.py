@@ -44,8 +44,9 @@ def _service(name: str) -> User:
 
 _GATEWAYS_OWN = r"reply\.gateway\..*|gateway\.events\..*"
 _PEERS = r"gateway\.peers"
-# The gateway counts their consumers with a passive declare, which needs some permission on the
-# queue from RabbitMQ 4.2.7 and 4.3.1. `write` is the one that allows no consume, purge or delete.
+# The gateway counts the consumers of the RPC queues with a passive declare. Since RabbitMQ 4.2.7
+# and 4.3.1 that needs a permission on the queue, and `write` is the only one that does not allow
+# consuming, purging or deleting.
 _CALL_QUEUES = rf"rpc-({'|'.join(SERVICES)})"
 
 USERS: dict[str, User] = {

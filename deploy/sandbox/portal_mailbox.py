@@ -15,7 +15,7 @@ class StoredMail:
 
     @property
     def is_flagged(self) -> bool:
-        """The portal flags a mail that it has set aside."""
+        """Whether the IMAP Flagged flag is set; the portal sets it on mail that it sets aside."""
         return "\\Flagged" in self.flags
 
 

@@ -45,7 +45,10 @@ class Rejected(Refused):
 
 
 async def _admit(world: World, to: str) -> Fault | None:
-    """Raise Vonage's error for a bad recipient, low balance or fault; return any later fault."""
+    """Raise Vonage's error for a bad recipient, low balance or injected request failure.
+
+    Otherwise return the injected fault, if any, for the caller to apply to the delivery.
+    """
     if not NUMBER.fullmatch(to):
         raise Rejected(422, "messages-olympus#1430", "Invalid recipient", "to")
     if world.accounts.vonage_balance <= 0:

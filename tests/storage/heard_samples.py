@@ -37,9 +37,9 @@ APART: dict[str, dict[str, Any]] = {
     "PersonErased": {"person_id": "another"},
     "PracticeErased": {"utility_id": "ovingsvann-0123456789ab"},
 }
-"""Overrides that point erasure events at other ids.
+"""Field overrides that make erasure events refer to other ids than the remaining samples.
 
-An erased person gets no more notifications, so the result would depend on the order. Only a
+An erased person gets no more notifications, so the result would depend on the event order. Only a
 practice tenant can be erased.
 """
 PLAIN: dict[Any, Any] = {

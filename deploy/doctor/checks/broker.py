@@ -88,7 +88,10 @@ def _needs(service: str) -> list[Need]:
 
 
 def _read(queue: str) -> Need:
-    """Probe read access without consuming: the broker rejects the invalid priority last."""
+    """Probe read access to a queue without consuming a message.
+
+    The probe has an invalid consumer priority, which the broker rejects after checking permissions.
+    """
 
     def attempt(channel: BlockingChannel) -> None:
         channel.basic_consume(queue, lambda *_: None, arguments={"x-priority": "doctor"})

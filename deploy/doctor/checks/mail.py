@@ -63,7 +63,10 @@ def check_imap() -> Iterator[Problem]:
 
 
 def _token_problem(settings: MailSettings, password: SecretStr) -> Problem | None:
-    """Ask for the token first, so that its server's faults are not blamed on the mail server."""
+    """Request the OAuth token, if one is used, and return the problem if that fails.
+
+    This separates faults of the token server from those of the mail server.
+    """
     if not settings.uses_oauth(password):
         return None
     try:

@@ -21,7 +21,10 @@ _OLD_ADDRESS_HOST = "ws.geonorge.no"
 
 
 def check_firm_register() -> Iterator[Problem]:
-    """Look up a firm from the register's own list: a wrong URL and an unknown firm are both 404."""
+    """Check Enhetsregisteret by looking up a firm that it lists.
+
+    The firm must exist, because a wrong URL and an unknown firm both return 404.
+    """
     url = identity_settings().registry_url
     try:
         orgnr = _get(f"{url}/enheter", size=1)["_embedded"]["enheter"][0]["organisasjonsnummer"]
@@ -33,7 +36,7 @@ def check_firm_register() -> Iterator[Problem]:
 
 
 def check_addresses() -> Iterator[Problem]:
-    """Search once to diagnose the URL, then again within the portal's own time limit."""
+    """Check that Kartverket's address search responds, and does so within the portal's timeout."""
     settings = GatewaySettings()
     url = settings.addresses_url.rstrip("/")
     if urlsplit(url).hostname == _OLD_ADDRESS_HOST:

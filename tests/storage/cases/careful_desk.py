@@ -85,7 +85,7 @@ def moves_made() -> Counter[str]:
 
 
 class CarefulDesk(Desk):
-    """A `Desk` that first fails each action at every write, and records the actions covered."""
+    """A test client that fails each case action at every write, and records the actions covered."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         """Start with no actions covered."""
@@ -104,7 +104,10 @@ class CarefulDesk(Desk):
         return handled
 
     def break_at_each(self, move: Callable[[], Any]) -> Any:
-        """Run `move` with injected failures until it succeeds, and record its history actions."""
+        """Run the callable `move` with injected write failures until it succeeds.
+
+        The actions that it adds to the case history are recorded as covered.
+        """
         before = moves_made()
         done = nothing_or_all(self, move)
         self.broken |= set(moves_made() - before)
@@ -112,7 +115,7 @@ class CarefulDesk(Desk):
 
 
 def nothing_or_all(desk: Desk, move: Callable[[], Any]) -> Any:
-    """Fail `move` at each write and check the rollback, then let it succeed."""
+    """Fail each database write of the callable `move` in turn, check the rollback, then run it."""
     before = everything(desk)
     for number in range(1, MOST_STATEMENTS):
         try:

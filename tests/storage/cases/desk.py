@@ -62,7 +62,7 @@ class Desk:
             REACTIONS[type(event)](event, work)
 
     def sweep(self) -> int:
-        """Run the periodic task that announces freezes once."""
+        """Run the periodic task `announce_freezes` once, and return the number of items handled."""
         return self.swept("announce_freezes")
 
     def swept(self, name: str) -> int:
@@ -86,14 +86,14 @@ class Desk:
             return [{"told": row.type, **row.data} for row in rows if row.type.startswith(kind)]
 
     def recorded(self, tag: str) -> list[tuple[str, str, dict[str, Any]]]:
-        """Return the audit log entries with `tag` as (chain, actor, facts)."""
+        """Return the audit log entries with `tag` as (hash chain name, user id, details)."""
         with begin(SYSTEM) as work:
             found = select(Audit).where(Audit.tag == tag).order_by(Audit.chain, Audit.position)
             rows = work.session.scalars(found)
             return [(row.chain, row.actor["user_id"], row.facts) for row in rows]
 
     def noted(self, case: CaseView, action: str, actor: Actor = FIRM) -> list[dict[str, Any]]:
-        """Return the facts of each `action` entry on the case's timeline, oldest first."""
+        """Return the details of the case's timeline entries for this action, oldest first."""
         steps = self.ask(GetTimeline(case_id=case.case_id), actor).items
         return [step.facts for step in steps if step.action == action]
 
@@ -163,7 +163,7 @@ class Desk:
         return self.ask(AssignCase(case_id=case.case_id), CASEWORKER)
 
     def assigned_elsewhere(self, firm: Actor, staff: Actor) -> CaseView:
-        """Create an assigned notice at another utility."""
+        """Create a plumber's notice at another utility and assign it to `staff`."""
         case = self.submitted("RORM", firm)
         return self.ask(AssignCase(case_id=case.case_id), staff)
 

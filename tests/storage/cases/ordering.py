@@ -1,4 +1,4 @@
-"""Helpers that place orders on a Monday morning, for days after the lead time."""
+"""Helpers that place work orders on a Monday morning, for dates after the minimum lead time."""
 
 from __future__ import annotations
 

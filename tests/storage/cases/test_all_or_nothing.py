@@ -75,7 +75,7 @@ from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
 
 @pytest.fixture
 def careful(desk: Desk, request: pytest.FixtureRequest) -> Iterator[CarefulDesk]:
-    """A `CarefulDesk`; asserts afterwards that the test covered the actions it declares."""
+    """A test client that injects write failures, then checks that the declared actions were run."""
     careful = CarefulDesk(desk.monkeypatch)
     yield careful
     assert careful.broken == BROKEN[request.node.name]
@@ -283,7 +283,7 @@ def test_failed_commit_changes_nothing(desk: Desk, monkeypatch: pytest.MonkeyPat
 
 
 def test_every_lifecycle_action_is_covered_by_a_scenario() -> None:
-    """This includes both user actions and automatic ones."""
+    """Lifecycle actions include both user actions and automatic ones."""
     actions = {move.action for moves in LIFECYCLES.values() for move in moves}
     with_case = {"order_cancel", "issue_letter"}  # part of closing or submitting
     assert set().union(*BROKEN.values()) == actions | with_case

@@ -1,4 +1,4 @@
-"""Operations common to all services: the canary, and listing and replaying parked events."""
+"""Operations common to all services: the canary check, and listing and replaying failed events."""
 
 from __future__ import annotations
 

@@ -239,9 +239,7 @@ def _anything(desk: Desk, case: CaseView, dice: Random) -> None:
 
 
 def _say_the_same(desk: Desk, appeal: CaseView, decided: CaseView) -> None:
-    """Assert that the decided case has the appeal's state while the appeal is open, and only
-    then.
-    """
+    """Assert that an appeal case and the appealed case agree on the state of the appeal."""
     its, theirs = desk.look(appeal), desk.look(decided)
     if theirs.appeal is None or theirs.appeal.case_id != appeal.case_id:
         return
@@ -302,7 +300,10 @@ FORWARD = (
     "prepare_appeal",
     "reject_appeal",
 )
-"""The last action applies to a late appeal that was not admitted."""
+"""The actions that move a case towards its end.
+
+`reject_appeal` applies to a late appeal that was not admitted.
+"""
 
 
 def _finish(desk: Desk, case: CaseView) -> None:

@@ -64,7 +64,7 @@ def redacted(store: ObjectStore, document_id: str, title: str = "Plan uten navn"
 
 
 def at_once() -> Shield:
-    """Return a shielding that applies from the upload."""
+    """Return the `Shield` option that hides a document from firms as soon as it is uploaded."""
     return Shield(basis=BASIS, reason="Gjelder naboens helse.")
 
 

@@ -108,7 +108,10 @@ def configure(desk: Desk, **changes: object) -> None:
 
 
 def recheck(desk: Desk) -> None:
-    """Run the periodic check now. The clock is not moved, because the provider's is not."""
+    """Recheck the SSO accounts at the provider now.
+
+    The interval is set to zero instead of advancing the clock, which the provider does not share.
+    """
     desk.monkeypatch.setattr(sweeps, "RECHECK_INTERVAL", timedelta(0))
     sweeps.recheck_provider_accounts()
 

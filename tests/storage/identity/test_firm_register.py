@@ -1,4 +1,4 @@
-"""The Enhetsregisteret client: one odd firm affects no other, and a rate limit is obeyed."""
+"""The Enhetsregisteret client: one firm's bad response blocks no other; Retry-After is obeyed."""
 
 from __future__ import annotations
 

@@ -44,7 +44,7 @@ def healed(world: Outside) -> Iterator[Outside]:
 
 @pytest.fixture
 def known(desk: Desk) -> Desk:
-    """The driver with Nora, her firm and a caseworker known, and earlier messages cleared."""
+    """A test driver with Nora, her firm and a caseworker stored, and earlier messages cleared."""
     desk.know_nora()
     desk.hear(
         PersonChanged(

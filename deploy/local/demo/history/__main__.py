@@ -28,7 +28,7 @@ from services.identity.contract.operations.utilities import ListUtilities
 REMINDERS = ("remind_of_letters", "remind_of_documentation", "give_interim_answers")
 REMINDED_EVERY = 3
 ALL_SWEPT_EVERY = 21
-"""Intervals of the periodic tasks, in working days. This one is a multiple of REMINDED_EVERY."""
+"""How often all periodic tasks run, in working days. Must be a multiple of REMINDED_EVERY."""
 
 
 def sweeps(timeline: Timeline) -> Story:
@@ -45,7 +45,10 @@ def sweeps(timeline: Timeline) -> Story:
 
 
 def end_of_history(file: Path) -> datetime:
-    """Return the present as the first run saw it; the dates of all runs are relative to it."""
+    """Return the time at which the demo history ends, storing the current time on the first run.
+
+    A resumed run reads the stored time, so that it calculates the same dates.
+    """
     if not file.exists():
         written = file.with_suffix(".new")
         written.write_text(clock.now().isoformat())
@@ -54,7 +57,7 @@ def end_of_history(file: Path) -> datetime:
 
 
 def create_history(cluster: Cluster, data: DataFolder) -> None:
-    """Run all stories, then every periodic task once more, so that nothing is due at start-up."""
+    """Run all scenarios, then every periodic task, so that nothing is due at start-up."""
     timeline = Timeline(cluster, end_of_history(data.history_end))
     people = People(timeline)
     set_clock(timeline.at(FOUNDED, 5))

@@ -1,4 +1,4 @@
-"""The steps that a case can take in `cases.yaml`; each is a method of `CaseSteps`."""
+"""The steps that a demo case can take in `cases.yaml`; each is a method of `CaseSteps`."""
 
 from __future__ import annotations
 
@@ -80,7 +80,7 @@ class CaseSteps:
         self._move(sent_letters.AcceptSupplement, self.caseworker)
 
     def close_unanswered(self) -> None:
-        """Close the case after the reminders."""
+        """Close the case because the firm has not answered the deficiency letter."""
         self._move(deficiencies.CloseUnanswered, self.caseworker, reason=TEXTS["unanswered"])
 
     def propose(self, outcome: Outcome = "approved") -> None:
@@ -93,7 +93,7 @@ class CaseSteps:
         self._move(decisions.DecideCase, self.script.dice.choice(others))
 
     def accept_notice(self) -> None:
-        """Acknowledge a notice, which needs no decision."""
+        """Acknowledge the firm's notice of work, a case type that needs no decision."""
         self._move(endings.AcceptNotice, self.caseworker)
 
     def statement(self) -> None:
@@ -105,7 +105,7 @@ class CaseSteps:
         self._move(appeals.AppealDecision, self.firm, text=TEXTS["appeal"])
 
     def order(self) -> None:
-        """Order work from the utility, and add the order's own story to the timeline."""
+        """Order work from the utility, and schedule the work order's later steps."""
         self.script.timeline.add(orders.story(self.script, self.people, self.case, self.firm))
 
     def start(self) -> None:

@@ -1,4 +1,4 @@
-"""Turns the groups of `cases.yaml` into one story per case."""
+"""Generate one scenario per demo case from the groups in `cases.yaml`."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def _story(script: Script, people: People, group: dict[str, Any], code: str, ago
 
 
 def _schedule(script: Script, steps: list[str], last: int) -> list[int]:
-    """Return how many working days ago each step is taken, counting back from the last."""
+    """Return the day of each step, in working days before today, with random gaps between steps."""
     days = [last]
     for step in reversed(steps[1:]):
         shortest, longest = PLAN["waits"].get(step.split()[0], PLAN["waits"]["otherwise"])

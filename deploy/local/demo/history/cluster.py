@@ -1,4 +1,4 @@
-"""The four workers, and the routing of calls and events between them in place of the broker."""
+"""The four workers that create the demo history, and the routing of their calls and events."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The messages between the history's main process and its workers."""
+"""The messages between the demo history's main process and its worker processes."""
 
 from __future__ import annotations
 

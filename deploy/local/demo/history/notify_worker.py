@@ -52,7 +52,10 @@ class NotifyWorker(Worker):
             on_wake(LANES[lane.urgency], lane)
 
     def sweep(self, *names: str) -> None:
-        """Run periodic tasks, then drain all queues, since postponed deliveries wake none."""
+        """Run the periodic tasks, then mark every delivery queue as having work.
+
+        A postponed delivery does not signal its queue when it becomes due.
+        """
         super().sweep(*names)
         for lane in self._lanes:
             lane.wake_up()

@@ -1,4 +1,4 @@
-"""The story of a work order: placed, confirmed by the zone, and carried out on its date."""
+"""The demo scenario of a work order: placed, confirmed by zone staff and carried out."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ CONFIRMED_AFTER_DAYS = 2
 
 
 def story(parent: Script, people: People, case: CaseView, firm: Actor) -> Story:
-    """Place the order now; the steps that fall after the present are not taken."""
+    """Place the work order and run its later steps, skipping those dated in the future."""
     script, today = Script(parent.timeline, f"{parent.name}:order"), clock.today()
     kinds = [kind for kind in case.order_kinds if kind in DESCRIPTIONS]
     kind = script.dice.choice([kind for kind in kinds if kind != "meter"] or kinds)

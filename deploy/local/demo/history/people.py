@@ -1,4 +1,4 @@
-"""Sets up the utility, and imports the firms and people who act in the other stories."""
+"""Set up the demo utility, and import the firms and people that the other scenarios use."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ACCOUNTS = ("firms", "people", "staff")
 FOUNDED = 840
 """The utility's age in working days. One case must be old enough to lapse (three years)."""
 LAST_YEAR = 242
-"""The age of the current accounts in working days, too low for an inactivity warning."""
+"""The age of the active demo accounts in working days, below the inactivity warning limit."""
 
 
 class People:

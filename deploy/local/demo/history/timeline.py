@@ -36,7 +36,7 @@ def read_content(name: str) -> dict[str, Any]:
 
 
 class Timeline:
-    """The queue of stories with remaining steps. No step is later than `end`, the present."""
+    """The queue of scenarios with remaining steps. No step is later than `end`, the present."""
 
     def __init__(self, cluster: Cluster, end: datetime) -> None:
         self.cluster = cluster
@@ -50,7 +50,7 @@ class Timeline:
         return add_working_days(self.today, -ago)
 
     def at(self, ago: int, hour: int) -> datetime:
-        """Return that hour of a working day."""
+        """Return the time at the given hour on the given working day."""
         return at_local_time(self.day(ago), time(hour))
 
     def during(self, ago: int, dice: Random) -> datetime:
@@ -63,10 +63,13 @@ class Timeline:
         return start_of_day(self.day(ago)) + timedelta(hours=opens + (closes - opens) * share)
 
     def add(self, story: Story) -> None:
-        """Run the story to its next `yield`; schedule the rest unless it is in the future."""
+        """Run the scenario to its next `yield`, and queue it again unless that time is after
+        `end`.
+        """
         at = next(story, None)
         if at is not None and at <= self.end:
-            # Its letters and inspections run alongside other stories, but before its next step.
+            # The scenario's letters and file inspections run in the background, and must finish
+            # before its next step.
             documents_done = self.cluster.checkpoint("documents")
             heapq.heappush(self._waiting, (at, next(self._order), story, documents_done))
 
@@ -80,7 +83,7 @@ class Timeline:
 
 
 class Script:
-    """One story's calls and random choices: the same in every run, so a run can be resumed."""
+    """One scenario's calls and random choices, identical in every run so that runs can resume."""
 
     def __init__(self, timeline: Timeline, name: str) -> None:
         self.timeline = timeline
@@ -89,7 +92,7 @@ class Script:
         self._calls = count(1)
 
     def call(self, request: Request[Reply], actor: Actor) -> Reply:
-        """Run an operation under the story's next idempotency key."""
+        """Run an operation with the scenario's next idempotency key."""
         key = f"history:{self.name}:{next(self._calls)}"
         return self.timeline.cluster.call(request, actor, key)
 

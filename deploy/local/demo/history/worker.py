@@ -78,9 +78,10 @@ class Worker:
                 pass
 
     def finish(self) -> None:
-        """Mark the delivered events as published, so that the relay does not send them again.
+        """Mark the delivered events as published, so that the outbox relay does not resend them.
 
-        Until then a new run delivers all of them again, and the inboxes ignore the duplicates.
+        If the run is interrupted before this, the next run delivers them all again, and the
+        consumers ignore the duplicates.
         """
         delivered = Outbox.published_at.is_(None), Outbox.sequence <= self._last_sequence
         with begin(Actor.system(self.name)) as work:

@@ -114,7 +114,10 @@ def test_a_type_that_opens_later_may_be_drafted(desk: Desk) -> None:
 
 @pytest.mark.parametrize("code", ["PASL-OLJE", "PASL-FETT"])
 def test_form_becomes_available_in_the_portal_at_a_set_time(desk: Desk, code: str) -> None:
-    """«Vil fra mars kun bli å finne i portalen»: only professional firms, from 13 March 2023."""
+    """The forms open in the portal on 13 March 2023, for professional firms only.
+
+    The announcement says «Vil fra mars kun bli å finne i portalen».
+    """
     march = datetime(2023, 3, 13, 7, tzinfo=OSLO)
     desk.at(march - timedelta(days=30))
     source = next(source for source in read_types() if source["code"] == code)

@@ -43,7 +43,7 @@ def _last_days(desk: Desk, case: CaseView) -> dict[str, date]:
 
 
 def test_a_separator_is_reported_on_every_year_and_controlled_every_fifth(desk: Desk) -> None:
-    """Obligations outlive the case. The next one counts from the deadline, not the answer."""
+    """Obligations outlive the case; each new deadline counts from the last, not from the answer."""
     desk.at(MONDAY)
     case = desk.decided("PASL-OLJE", "approved")
     report, control = date(2027, 9, 7), date(2031, 9, 8)  # 7 September 2031 is a Sunday

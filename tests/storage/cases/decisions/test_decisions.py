@@ -225,7 +225,7 @@ def test_stale_page_cannot_take_a_case_from_a_colleague(desk: Desk) -> None:
 def test_clerical_correction_leaves_the_decision_in_force(desk: Desk) -> None:
     case = desk.decided(outcome="approved_with_conditions")
     assert case.decision is not None
-    desk.later(days=7)  # a smaller gap vanishes if both deadlines move past a weekend
+    desk.later(days=7)  # a shorter gap could give the same deadline after a weekend
     mend = CorrectDecision(
         case_id=case.case_id, conditions=["Meld fra til Sone nord"], reason="Feil sone"
     )

@@ -56,7 +56,7 @@ def test_edits_to_the_same_field_conflict(desk: Desk) -> None:
 
 
 def test_a_page_is_never_in_conflict_with_itself(desk: Desk) -> None:
-    """The page's last save may have succeeded although the response was lost."""
+    """A browser tab's last save may have succeeded although its response was lost."""
     parted = desk.ask(CreateCase(type="RORM"), FIRM)
     own = SaveForm(
         case_id=parted.case_id, version=parted.version, values={"description": "Mitt"}, page="a"

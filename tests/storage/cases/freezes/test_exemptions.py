@@ -1,4 +1,4 @@
-"""Freeze exemptions for single firms and cases, and reminders before a freeze.
+"""Exemptions from a submission freeze for single firms and cases, and reminders before it.
 
 The freeze lasts from Friday 24 February 2023 until Monday 13 March 2023.
 """

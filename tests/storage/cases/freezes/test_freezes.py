@@ -1,6 +1,6 @@
-"""Freeze boundaries, for a freeze from Friday 24 February until Monday 13 March 2023.
+"""Start and end of a submission freeze from Friday 24 February until Monday 13 March 2023.
 
-The dates apply, regardless of the week numbers in a headline.
+The dates determine what is blocked; the week numbers are for display only.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Tracking water that is shut off until it is ordered on again."""
+"""Tracking of water shut-offs until the firm orders the water turned on again."""
 
 from __future__ import annotations
 

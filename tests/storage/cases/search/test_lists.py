@@ -184,7 +184,7 @@ def test_deadline_filter_accepts_overdue_a_period_or_a_date(desk: Desk) -> None:
 def test_search_results_do_not_depend_on_the_query_strategy(
     desk: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The strategy affects only the cost, not the results or their order."""
+    """The query strategy affects only the cost of a search, not the results or their order."""
     sent = []
     for address in ("Aveien 7", "Bveien 7", "Aveien 8", "Aveien 7"):
         sent.append(desk.submitted(properties=[{**PROPERTY, "address": address}]).case_id)

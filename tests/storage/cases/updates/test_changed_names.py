@@ -97,7 +97,7 @@ def times_renamed(desk: Desk, case: CaseView) -> int:
 
 
 def test_rename_handler_updates_at_most_one_batch_of_cases(desk: Desk) -> None:
-    """The firm's own requests wait for at most that batch."""
+    """The firm's own requests are blocked for at most one batch of case updates."""
     cases = [desk.assigned() for _ in range(6)]
     desk.hear(renamed("Kran Nord AS", 2))
     desk.hear(person("nora", "Nora Ny", 2))

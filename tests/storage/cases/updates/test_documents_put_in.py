@@ -1,4 +1,4 @@
-"""Timeline entries when the utility adds a document, shields it or lifts the shielding."""
+"""Timeline entries when the utility adds a document, hides it from firms or unhides it."""
 
 from __future__ import annotations
 

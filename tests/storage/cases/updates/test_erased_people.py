@@ -48,7 +48,7 @@ def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(desk: Desk)
 
 
 def test_erased_person_leaves_no_trace_outside_submitted_cases(desk: Desk) -> None:
-    """A marker name must disappear from drafts, saved views, read receipts and received events."""
+    """The erased name must disappear from drafts, saved views, read receipts and inbox events."""
     marked = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
     draft = desk.draft(actor=marked)
     anothers = desk.draft()

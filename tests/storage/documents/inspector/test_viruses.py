@@ -307,7 +307,7 @@ def test_false_positive_is_reverted_by_newer_signatures(
 def test_unpublished_finding_is_published_by_the_next_run(store: ObjectStore) -> None:
     uploaded(store, PAPER)
     inspect_all()
-    with begin(SYSTEM) as work:  # the inspector was killed after the verdict
+    with begin(SYSTEM) as work:  # as if killed before publishing the finding
         work.session.execute(update(VirusCheck).values(reason="infected", finding="Late"))
 
     assert Rescanner().take_next() == 1

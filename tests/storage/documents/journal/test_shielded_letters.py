@@ -1,4 +1,4 @@
-"""A letter that names a shielded file is shielded with it."""
+"""A letter that mentions a file hidden from firms (shielded) is hidden from them too."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reissued letters replace the original; the documents that the appeal body receives."""
+"""Corrected decision letters replace the original, and the appeal body gets no internal files."""
 
 from __future__ import annotations
 

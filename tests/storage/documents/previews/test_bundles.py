@@ -1,4 +1,4 @@
-"""Shielded documents in the ZIP and PDF of a case: marked, or left out and listed."""
+"""Documents hidden from firms are marked, or omitted and listed, in a case's ZIP and PDF."""
 
 from __future__ import annotations
 

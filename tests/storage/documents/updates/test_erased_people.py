@@ -1,4 +1,4 @@
-"""Erasing a person: only the journal retains a document's sender."""
+"""After a person is erased, their name remains only as a sender in the case journal."""
 
 from __future__ import annotations
 

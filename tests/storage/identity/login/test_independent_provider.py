@@ -97,7 +97,10 @@ def test_a_missing_refresh_token_raises_the_alarm(server: OidcServer, desk: Desk
 def test_invalid_grant_ends_the_session_and_retains_the_role(
     server: OidcServer, desk: Desk, *, deleted: bool
 ) -> None:
-    """The provider's response is the same for both, so an administrator must remove a leaver."""
+    """An ended session and a deleted account both give `invalid_grant`.
+
+    An administrator must therefore remove the role of an employee who has left.
+    """
     opened = log_in(server, desk)
     if deleted:
         server.set_account("kari", None)

@@ -124,7 +124,7 @@ def test_malformed_assertion_is_rejected(desk: Desk, phone: Authenticator, answe
 
 
 def test_assertion_with_a_corrupt_field_is_rejected(desk: Desk, phone: Authenticator) -> None:
-    """Each field of a valid assertion is corrupted in turn; three attempts are unthrottled."""
+    """Each field of a valid passkey assertion is corrupted in turn."""
     attempt, options = asked(desk)
     for part in ("clientDataJSON", "authenticatorData", "signature"):
         for rubbish in ("", "AA", "%%%", 7, None):

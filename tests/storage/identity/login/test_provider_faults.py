@@ -1,4 +1,4 @@
-"""Only a removal at the login provider removes a role. Our own faults raise an alarm."""
+"""SSO faults: only a removal at the provider removes a role; misconfiguration raises an alarm."""
 
 from __future__ import annotations
 

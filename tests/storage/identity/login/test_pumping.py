@@ -112,7 +112,7 @@ def test_attack_would_continue_without_the_send_counter(
 def test_the_daily_budget_fails_closed_for_everybody(
     nora: Desk, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Nora's login has already used the day's budget of one."""
+    """Nora's login has already used the daily send limit, which this test sets to one."""
     for name in ("SENDS_DAY", "SENDS_DAY_BEFORE_PASSWORD"):
         monkeypatch.setenv(name, "1")
     identity_settings.cache_clear()

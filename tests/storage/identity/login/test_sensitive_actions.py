@@ -1,4 +1,4 @@
-"""Granting or revoking access needs a recent step-up and is held a day after a mobile change."""
+"""Access changes need recent re-authentication and are blocked for a day after a mobile change."""
 
 from __future__ import annotations
 

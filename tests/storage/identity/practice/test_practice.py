@@ -1,4 +1,7 @@
-"""Practice mode: a user plays both sides at a private utility and gains no rights elsewhere."""
+"""Practice mode: a user acts as both firm and staff at a private training utility.
+
+The user gains no rights at any other utility.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Wall screens: created by the duty centre, limited to the board, and valid until revoked."""
+"""Secret URLs for the duty centre's wall screens: limited to the board, valid until revoked."""
 
 from __future__ import annotations
 

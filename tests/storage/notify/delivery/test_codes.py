@@ -1,4 +1,7 @@
-"""One-time codes and links: sent once, never stored in plain text, never resent when in doubt."""
+"""One-time codes and links: sent once and never stored in plain text.
+
+They are not resent if the outcome of a delivery is unknown.
+"""
 
 from __future__ import annotations
 

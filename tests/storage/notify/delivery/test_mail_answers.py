@@ -53,7 +53,7 @@ def answer(
 
 
 def settled(known: Desk, *, taken: bool) -> list[str]:
-    """Settle the last reply as cases would; return the subjects of the resulting mails."""
+    """Have the cases service accept or reject the last reply; return the new mails' subjects."""
     told = known.emitted("mail_answered")[-1]
     facts = {name: told[name] for name in ("case_id", "answer_id", "delivery_id")}
     known.hear(MailAnswerSettled(taken=taken, **facts))

@@ -1,4 +1,7 @@
-"""Bounces are marked on their case and published to identity; replies get an automatic answer."""
+"""Bounced mail is marked on its case and reported to the identity service.
+
+Replies get an automatic answer.
+"""
 
 from __future__ import annotations
 

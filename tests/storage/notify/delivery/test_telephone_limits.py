@@ -1,4 +1,4 @@
-"""Errors that arrive in a status callback, Retry-After, and the pace of ordinary SMS."""
+"""Telephony limits: errors in status callbacks, Retry-After and the send rate of ordinary SMS."""
 
 from __future__ import annotations
 

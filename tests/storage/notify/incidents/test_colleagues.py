@@ -199,7 +199,7 @@ def test_passing_on_pages_the_next_officer_immediately(two: Desk) -> None:
 
 @pytest.fixture
 def joined(two: Desk) -> Desk:
-    """The driver with two joined reports of one leak; the first lists an electrical hazard."""
+    """The test driver with two merged reports of one leak; the first lists an electrical hazard."""
     two.ask(report(hazards=["electricity"], source="one"))
     two.later(minutes=1)
     two.ask(report(reference=OTHER, hazards=["ice"], source="other"))

@@ -196,7 +196,7 @@ def test_calls_the_provider_did_not_accept_do_not_count(watch: Desk) -> None:
 
 @pytest.mark.parametrize("are_taken", [True, False])
 def test_unsent_calls_do_not_count_towards_the_limit(watch: Desk, are_taken: bool) -> None:
-    """The incidents were acknowledged first, or the provider did not accept the calls."""
+    """No calls were placed: the incidents were acknowledged first, or the provider refused them."""
     for name in "ABC":
         report(watch, name, name)
         if are_taken:
@@ -257,7 +257,7 @@ def test_unacknowledged_flood_escalates_in_a_single_call(watch: Desk) -> None:
 def test_fourth_report_from_a_network_is_listed_first_and_escalates(
     watch: Desk,
 ) -> None:
-    """A hospital, a block of flats or a mobile operator appears as a single network."""
+    """Many reporters can share one IP network, as in a hospital or at a mobile operator."""
     send(watch, "CALM", "T", severity=3)
     flood(watch, "S", 3)
     for reference in ("CALM", "S-001", "S-002", "S-003"):

@@ -18,7 +18,7 @@ OTHER = "A-222222"
 
 
 def photo(reference: str, document_id: str, by: str = "") -> PhotoAccepted:
-    """Build the event by which documents reports that a photo passed inspection."""
+    """Build the documents service's event that a photo has passed inspection."""
     taken = Taken(at=clock.now(), lat=60.39, lon=5.32, accuracy=8)
     return PhotoAccepted(reference=reference, document_id=document_id, by=by, taken=taken)
 

@@ -52,7 +52,10 @@ def secret_of(desk: Desk) -> str:
 
 
 def publish(desk: Desk, slug: str, **how: object) -> None:
-    """Write and publish an article, immediately unless `how` gives a time."""
+    """Write and publish an article.
+
+    Keyword arguments, such as a later time, go to `PublishNews`.
+    """
     desk.ask(post(slug, title={"nb": slug}), EDITOR)
     desk.ask(PublishNews(slug=slug, **how), EDITOR)
 

@@ -38,7 +38,7 @@ PERSON = {
 }
 CHANGED = {name: value for name, value in FIRM.items() if name != "language"}
 SMS = "information_requested sms"
-"""The SMS that is sent unless only the firm was known when the event was handled."""
+"""The SMS that is omitted if notify knew only the firm, not the person, when handling the event."""
 KNOWLEDGE: tuple[type[Base], ...] = (Contact, FirmContact, FirmStanding, CaseParty)
 
 

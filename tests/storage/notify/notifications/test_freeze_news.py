@@ -1,4 +1,4 @@
-"""Freeze notifications: changes, cancellations, exemptions and reminders."""
+"""Notifications about submission freezes: changes, cancellations, exemptions and reminders."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Notifications about other firms' cases and about cases transferred between firms."""
+"""Notifications to firms about invitations to a case, removal from it and case transfers."""
 
 from __future__ import annotations
 

@@ -184,7 +184,7 @@ def test_erasure_spares_other_recipients_and_pending_mail_to_a_firm(
 
 
 def test_pending_inbox_event_is_not_scrubbed(desk: Desk) -> None:
-    """The event is still unhandled and precedes `PersonErased` in sequence."""
+    """An unhandled inbox event keeps its personal data when `PersonErased` arrives after it."""
     with begin(SYSTEM) as work:
         inbox.store(work.session, desk.told(person()), work.now)
     desk.hear(PersonErased(person_id=NORA, revision=2))

@@ -1,4 +1,7 @@
-"""Work order notifications: urgent orders page the on-call officer; new times cite the old."""
+"""Work order notifications.
+
+Urgent orders page the on-call officer, and a notice of a new time includes the old one.
+"""
 
 from __future__ import annotations
 
@@ -202,7 +205,7 @@ def test_firm_that_ordered_by_phone_is_asked_to_submit_its_notice(known: Desk) -
 
 
 def test_zone_mail_names_the_ordering_firm_and_the_change(known: Desk) -> None:
-    """The case is Muffe's; Sluk takes part in it."""
+    """The case belongs to the firm Muffe, and the firm Sluk is another party to it."""
     theirs = order(firm=FirmRef(firm_id="sluk", name="Sluk AS", orgnr="312124718"))
     for changed in (False, True):
         event = happened(OrderPlaced, order=theirs, zone_email=ZONE_EMAIL, changed=changed)

@@ -1,4 +1,4 @@
-"""Pictures and attachments of an article: described, shown after inspection, public with it."""
+"""An article's pictures and attachments: descriptions, inspection and public visibility."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ PICTURE: dict[str, Any] = {
 
 
 def inspected(document_id: str, reason: str | None = None) -> PublicFileInspected:
-    """Build documents' inspection event; a `reason` means that the file was rejected."""
+    """Build the documents service's inspection event; a `reason` means the file was rejected."""
     facts = {"filename": f"{document_id}.jpg", "size": 1200, "reason": reason}
     return PublicFileInspected(document_id=document_id, **facts)
 

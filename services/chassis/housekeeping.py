@@ -49,7 +49,7 @@ def replay_parked(request: ReplayParkedRequest, work: Work) -> Nothing:
 class Records:
     """A service's personal data export and audit log operations.
 
-    The identity service is always called first, and audits the export or the read.
+    Callers query the identity service first, which records the export or the read in its audit log.
     """
 
     sections: Sequence[own_data.Section]

@@ -95,7 +95,10 @@ def _fingerprint(entry: Mapping[str, Any]) -> str:
 
 
 def breaks(session: Session, chain: str) -> list[str]:
-    """Describe the changed, removed or added entries of an audit chain; empty if it is intact."""
+    """Describe the audit log entries of one object that were altered, removed or inserted.
+
+    The list is empty if the object's hash chain is intact.
+    """
     return [what for _position, what in faults(session, chain)]
 
 

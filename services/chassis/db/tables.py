@@ -113,7 +113,7 @@ class Audit(Base):
 
 
 class AuditHead(Base):
-    """The last position and hash of an audit chain, so that a deleted last entry is detected."""
+    """The last position and hash of one object's audit entries, to detect a deleted last entry."""
 
     __tablename__ = "audit_head"
 

@@ -19,14 +19,16 @@ from services.chassis.messages.trail import (
 )
 
 TRIES = ("login_refused", "trail_read", "data_exported", "document_read")
-"""Tag prefixes of the "tries" stream: failed logins, reads and exports, as opposed to changes."""
+"""Audit log tag prefixes of failed logins, reads and exports, which are listed apart from
+changes.
+"""
 MAX_VERIFIED = 3000
 """Maximum audit log entries whose hashes are verified for one page of results.
 
 Hash chains that do not fit in this budget are reported as unchecked.
 """
 Names = Callable[[Session, str, Sequence[str]], Mapping[str, str]]
-"""A service's function that maps audit chains to display names, omitting unknown chains."""
+"""A service's function that maps audit log subjects to display names, omitting unknown ones."""
 
 
 def page(
@@ -103,7 +105,10 @@ def _conditions(request: ListTrailRequest) -> list[ColumnElement[bool]]:
 def _states(
     session: Session, chains: Sequence[str], names: Mapping[str, str], *, alone: bool
 ) -> list[Chain]:
-    """Verify the hash chains, shortest first, so that a long one does not use up the budget."""
+    """Verify audit log hash chains, shortest first, until `MAX_VERIFIED` entries are checked.
+
+    The rest are reported as unchecked. With `alone`, there is no limit.
+    """
     heads = select(AuditHead).where(AuditHead.chain.in_(chains))
     lengths = {head.chain: head.position for head in session.scalars(heads)}
     states, checked = [], 0
@@ -139,6 +144,6 @@ def _entry(entry: Audit) -> TrailEntry:
 
 
 def ids_of(chains: Sequence[str], *kinds: str) -> dict[str, str]:
-    """Map each audit chain of the given kinds to the id of the object it is about."""
+    """Map each audit log subject (`kind:id`) of the given kinds to its object's id."""
     parted = {chain: chain.partition(":") for chain in chains}
     return {chain: id for chain, (kind, _, id) in parted.items() if kind in kinds}

@@ -18,11 +18,11 @@ def practice_code(training: str, id: str) -> str:
 
 
 def is_practice(utility: str) -> bool:
-    """Return whether the utility is a practice: no outgoing messages, calls or statistics."""
+    """Return whether the utility is a training environment: no messages, calls or statistics."""
     return _PRACTICE.fullmatch(utility) is not None
 
 
 def utility_shown(utility: str) -> str:
-    """Return a practice's training utility, whose name and portals it uses; else `utility`."""
+    """Return the utility whose name and portals a training environment uses; else `utility`."""
     practice = _PRACTICE.fullmatch(utility)
     return practice[1] if practice else utility

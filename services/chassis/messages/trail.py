@@ -12,7 +12,10 @@ from services.chassis.messages.wire import Message, Query
 TrailStream = Literal["changes", "tries"]
 """Audit log category: `changes`, or `tries` for reads, exports and failed attempts."""
 ChainState = Literal["whole", "broken", "unchecked"]
-"""Verification result of an audit chain; `unchecked` if it is too long for a shared page."""
+"""Verification result of an audit log hash chain.
+
+It is `unchecked` if the chain is too long to verify together with the others on the page.
+"""
 
 
 class TrailEntry(Message):

@@ -19,7 +19,7 @@ _DAY = timedelta(days=1)
 _SATURDAY = 5
 
 NEVER_CLOSED: Collection[date] = frozenset()
-"""The default for `closed`: no closed days other than weekends and public holidays."""
+"""The default for `closed`: no non-working days other than weekends and public holidays."""
 
 
 def is_public_holiday(day: date) -> bool:

@@ -100,7 +100,7 @@ class FolderStore:
     def _drop_unfinished(self) -> None:
         given_up = (clock.now() - timedelta(days=DAYS_TO_FINISH)).timestamp()
         for path in self._incoming.iterdir():
-            with suppress(FileNotFoundError):  # finished since the folder was read
+            with suppress(FileNotFoundError):  # the upload finished after the folder was listed
                 if path.stat().st_mtime < given_up:
                     path.unlink()
 

@@ -54,7 +54,7 @@ class S3Store:
                 cast(BinaryIO, Readable(measured)),
                 length=-1 if size is None else size,
                 part_size=PART,
-                num_parallel_uploads=1,  # each holds a part in memory
+                num_parallel_uploads=1,  # each parallel upload holds a part in memory
             )
         return measured.stored
 
@@ -116,7 +116,9 @@ class S3Store:
         except S3Error as problem:
             if problem.code not in {"BucketAlreadyOwnedByYou", "BucketAlreadyExists"}:
                 raise
-        with suppress(S3Error):  # a concurrent process, or no lifecycle support
+        with suppress(
+            S3Error
+        ):  # another process set the rule, or the server has no lifecycle rules
             self._connection.set_bucket_lifecycle(self._bucket, _drop_unfinished())
 
     def _find_bucket(self) -> bool:

@@ -71,7 +71,10 @@ def match_columns(header: Sequence[str], spec: ColumnSpec, chosen: Mapping[str, 
 
 
 def _candidates(header: Sequence[str], words: Sequence[str]) -> list[tuple[int, str, int]]:
-    """Return rank, digits and number of matching columns; "Telefon 1" precedes "Telefon 2"."""
+    """Return (header rank, digits in the header, column number) for each matching column, sorted.
+
+    The digits make "Telefon 1" precede "Telefon 2".
+    """
     return sorted(
         (words.index(word), "".join(filter(str.isdigit, cell)), number)
         for number, cell in enumerate(header, start=1)
@@ -80,7 +83,10 @@ def _candidates(header: Sequence[str], words: Sequence[str]) -> list[tuple[int, 
 
 
 def word_of(words: Mapping[str, Sequence[str]], written: str) -> str:
-    """Return the key whose words include the folded text, or an empty string."""
+    """Return the key in `words` that lists the text as a spelling, or an empty string.
+
+    The text is first reduced to lower-case letters with `folded`.
+    """
     plain = folded(written)
     return next((name for name, known in words.items() if plain in known), "")
 

@@ -28,7 +28,10 @@ log = logger(__name__)
 BACKLOG = "inbox"
 """Name of the loop that handles events from the inbox table, for use with `wake`."""
 POLL_SECONDS = 60.0
-"""Fallback poll interval; housekeeping detects other processes' leftovers within seconds."""
+"""Fallback inbox poll interval.
+
+The housekeeping task detects events left by other processes within seconds.
+"""
 
 
 class EventHandler(SharedExtension):
@@ -93,7 +96,11 @@ class EventHandler(SharedExtension):
         EVENTS_HANDLED.labels(envelope.type, "handled" if spec else "nobody").inc()
 
     def _store(self, envelope: Envelope, problem: Exception | None = None) -> None:
-        """Store an event with one attempt used, which counts as a crash without `problem`."""
+        """Store an event in the inbox with one attempt used.
+
+        The attempt is recorded as failed with `problem`, or counts as a process crash if there is
+        none.
+        """
         parked = False
         try:
             with begin(self._self_as_actor(), trace=envelope.trace) as work:

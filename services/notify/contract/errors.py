@@ -108,11 +108,13 @@ class PublicNoticeNotFound(Refusal):
 
 
 class PublicNoticeMisplaced(Refusal):
-    """This kind of notice cannot follow the latest notice on the same matter."""
+    """This kind of public notice cannot follow the latest notice about the same disruption."""
 
 
 class PublicNoticeOvertaken(Refusal):
-    """The draft was changed, or another notice on the matter was published, since it was read."""
+    """The draft changed, or another notice about the disruption was published, since it was
+    read.
+    """
 
 
 class SecondPersonNeeded(Refusal):

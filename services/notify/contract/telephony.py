@@ -27,6 +27,6 @@ def talk_actions(text: str) -> list[dict[str, Any]]:
 
 
 def fallback_name(auth_token: str, utility: str) -> str:
-    """Return the secret file name of a utility's fallback document."""
+    """Return the secret file name of the static TwiML that Twilio uses when the gateway is down."""
     proof = hmac.new(auth_token.encode(), f"fallback\0{utility}".encode(), hashlib.sha256)
     return f"{utility}-{proof.hexdigest()[:32]}.xml"

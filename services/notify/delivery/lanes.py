@@ -115,7 +115,7 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
 
 def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
     """Claim a queue's next tasks, ending any that are expired, unwanted or out of attempts."""
-    paging.hooks()  # without the hooks, fail before anything is sent
+    paging.hooks()  # raises before anything is sent if no paging hooks are registered
     while found := deliveries.take_next(urgency, clock.now(), at_once):
         tasks = [task for each in found if (task := _decide(each))]
         if tasks:
@@ -124,7 +124,7 @@ def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:
 
 
 def _decide(found: Task | str) -> Task | None:
-    """Apply the claim rules to a due delivery, unless the query has already claimed it."""
+    """Lock and claim a due delivery by id; return a task that is already claimed as it is."""
     if isinstance(found, Task):
         return found
     with begin(ACTOR) as work:

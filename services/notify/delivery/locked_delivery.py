@@ -135,7 +135,7 @@ class LockedDelivery:
         return replace(deliveries.take(work.session, row.id, "send", work.now), is_probe=True)
 
     def _simulate(self) -> None:
-        """Mark a practice delivery as delivered without contacting a provider."""
+        """Mark a delivery made in practice mode as delivered, without contacting a provider."""
         row, now = self.row, self.work.now
         self._paging.simulated(self.work, row)
         row.sent_at = now
@@ -253,9 +253,9 @@ class LockedDelivery:
             account_faults.requeue_probes(session, channel)
 
     def _finish_cancellation(self, outcome: Outcome | NeverSeen) -> None:
-        """Record an attempt to cancel a call.
+        """Record an attempt to cancel a ringing call.
 
-        No retry: the call then says who took the incident.
+        A failure is not retried: if answered, the call says who acknowledged the incident.
         """
         if self.row.state == "sent":
             self.row.execute_after = None
@@ -319,9 +319,10 @@ class LockedDelivery:
             self.work.after_commit.append(lambda: wake_later(lane, seconds))
 
     def bounce(self, outcome: AccountFault | Refused) -> None:
-        """Apply a bounce. If our sender is to blame, raise the alarm and send the mail again later.
+        """Apply a bounce. If our sender address was rejected, record an account fault and retry.
 
-        The queue is not paused: our server accepts such mail, so a probe would prove nothing.
+        The queue is not paused: our own server accepts such mail, so a test send would prove
+        nothing.
         """
         row, work = self.row, self.work
         if row.state != "sent":

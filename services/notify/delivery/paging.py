@@ -26,7 +26,7 @@ class PagingHooks(Protocol):
         """Record that the provider accepted the delivery."""
 
     def simulated(self, work: Work, delivery: Delivery) -> None:
-        """Record that a practice delivery was completed without contacting a provider."""
+        """Record that a delivery in practice mode was completed without contacting a provider."""
 
     def failed(self, work: Work, delivery: Delivery) -> None:
         """Record that the delivery failed permanently."""

@@ -91,7 +91,7 @@ class CaseParty(Base):
 
 
 class Freeze(Base):
-    """A freeze window, copied from the events of cases."""
+    """A freeze window, copied from the events that the cases service publishes."""
 
     __tablename__ = "freeze_window"
 

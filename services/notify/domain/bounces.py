@@ -15,7 +15,7 @@ from services.notify.domain.mail_parts import Part
 UNKNOWN_FAILURE = "5.0.0"
 """The RFC 3463 status of a permanent failure with no further detail."""
 _MAX_NOTICE, _MAX_PARTS = 8000, 12
-"""A server's notice comes first, so only that many characters and parts are searched."""
+"""How many characters and MIME parts of a bounce are searched; the error text comes first."""
 _REPORTS = ("message/delivery-status", "message/global-delivery-status")
 _OTHER_REPORTS = ("message/feedback-report", "message/disposition-notification")
 _ACTION = re.compile(r"^action ?: {0,9}(failed|expired|delayed|deliver|relayed|expanded)", re.M)
@@ -116,7 +116,7 @@ def _is_failure(mail: Part, notice: str, *, is_server: bool) -> bool:
 
 
 def _has_known_wording(mail: Part) -> bool:
-    """Ask Mailman's detectors, which know the wording of many older servers."""
+    """Return whether Mailman's bounce detectors, which know many older servers, find a failure."""
     first = next((part for part in mail.walk() if part.media_type == "text/plain"), mail)
     notice = Message()
     notice["From"] = "mailer-daemon@localhost"  # one detector requires the header

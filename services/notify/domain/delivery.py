@@ -86,8 +86,8 @@ def _is_expired(due: Due, now: datetime) -> bool:
 def pause_before_retry(urgency: Urgency, attempts: int) -> timedelta:
     """Return the back-off after an attempt that the provider certainly did not accept.
 
-    25 s, 100 s, 400 s, ... (seven attempts in about a day). Codes, which expire in minutes, and
-    emergencies are retried within seconds.
+    25 s, 100 s, 400 s, ... (seven attempts in about a day). One-time codes, which expire in
+    minutes, and emergencies are retried within seconds.
     """
     if urgency == "emergency":
         return timedelta(seconds=2)

@@ -37,7 +37,10 @@ class Part:
         return clean_line(decode_words(self.message.get(name, "")))
 
     def addresses(self, *headers: str) -> list[str]:
-        """Return the addresses in those headers. One in a display name comes before the real."""
+        """Return all e-mail addresses in the given headers, in order.
+
+        An address inside a display name is included, and precedes the actual address.
+        """
         lines = (line for name in headers for line in self.message.get_all(name, []))
         return [address for line in lines for address in addresses_in(line)]
 

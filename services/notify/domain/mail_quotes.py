@@ -172,8 +172,9 @@ class _Original:
         return f" {' '.join(_WORD.findall(_LINK.sub(self._unless_ours, text).lower()))} "
 
     def _unless_ours(self, link: re.Match[str]) -> str:
-        """Drop a link that is the portal's own, even if a scanner such as Safe Links has wrapped
-        it.
+        """Return a space for a `mailto:` link or one from the portal's mail, else the link itself.
+
+        The portal's links are recognised even if a scanner such as Safe Links has wrapped them.
         """
         target = unquote(link[0])
         is_ours = any(unquote(each) in target for each in self._links)

@@ -60,7 +60,7 @@ def _embedded_images(html: str) -> Iterator[tuple[str, str, bytes]]:
 
 
 def _body_parts(part: Part) -> list[Part]:
-    """Of alternative versions, choose the plain one unless it is blank."""
+    """Return the non-blank MIME parts of the body, preferring plain text among alternatives."""
     if part.media_type == "multipart/alternative":
         versions = sorted(part.children, key=lambda each: each.media_type != "text/plain")
         return next(filter(None, map(_body_parts, versions)), [])
@@ -117,7 +117,7 @@ def _is_unnamed_text(part: Part) -> bool:
 
 
 def _with_extension(name: str, media_type: str) -> str:
-    """The extension decides which format a file is inspected as, so add one where it is missing."""
+    """Add a missing file name extension, which decides the format that a file is inspected as."""
     extension = _EXTENSIONS.get(media_type) or mimetypes.guess_extension(media_type) or ""
     if extension == ".eml":  # named after its subject, which may contain a full stop
         return name if name.lower().endswith(extension) else name + extension

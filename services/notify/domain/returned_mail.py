@@ -58,7 +58,7 @@ class Answered:
         return own_words(self.body, self.sent_to, sent)
 
     def proven_by(self, delivery_of: Callable[[str], str]) -> str:
-        """Return the delivery whose reply address this was sent to; empty for none."""
+        """Return the id of the delivery whose signed reply address received this mail, or ""."""
         return next(filter(None, map(delivery_of, self.sent_to)), "")
 
 

@@ -31,7 +31,7 @@ class TextPace:
         if not self._interval or (reserved and now - reserved <= LATEST):
             return None
         if self._next is None or self._next < now - LATEST:
-            self._slots.clear()  # what remains belongs to cancelled deliveries
+            self._slots.clear()  # any remaining slots belong to cancelled deliveries
         start = max(self._next or now, now)
         self._next = start + self._interval
         slot = start - (BURST - 1) * self._interval

@@ -20,7 +20,7 @@ class IncidentPaging:
         pager.page_accepted(work, delivery)
 
     def simulated(self, work: Work, delivery: Delivery) -> None:
-        """Mark a practice incident as paged, without publishing an event."""
+        """Mark an incident in practice mode as paged, without publishing an event."""
         if delivery.subject is not None:
             by_call = delivery.channel == "call"
             incidents.note_paged(work.session, delivery.subject, work.now, by_call=by_call)

@@ -33,7 +33,9 @@ WATER = ("no", "partly", "yes")
 
 
 def view(incident: Incident, parts: Sequence[Incident] = (), same_source: int = 0) -> IncidentRow:
-    """Return an incident's list row, with its merged reports and the count from the same source."""
+    """Return an incident's list row, with its merged reports and the count from the same
+    network.
+    """
     report = _report(incident)
     dangers = [hazard for each in (incident, *parts) for hazard in _report(each).hazards]
     return IncidentRow(

@@ -29,11 +29,15 @@ LOOK_EVERY_SECONDS = 5.0
 ALL_RING_SECONDS = 60
 SECONDS_TO_ANSWER = 8
 LAST_STEP = MOST_AT_ONCE + 1
-"""Every step always has a file, so a call in progress survives a change to a shorter roster."""
+"""The number of the last fallback TwiML file.
+
+Every number up to it always has a file, so a call in progress survives a change to a shorter
+roster.
+"""
 
 
 def fallback_documents(name: str, phones: Sequence[str], caller_id: str) -> dict[str, str]:
-    """Return the documents by relative path. `name`, the first one, comes last.
+    """Return the fallback TwiML documents by relative path; the entry point, `name`, is last.
 
     They dial each phone in turn, then all at once, and then say that nobody answered.
     """
@@ -94,7 +98,7 @@ class Fallback:
         self._written: dict[str, str] = {}
 
     def file_of(self, utility: str) -> Path:
-        """Return the path of the first document. It changes only with the secret."""
+        """Return the path of the utility's first TwiML file. It changes only with the secret."""
         return self._folder / fallback_name(self._secret, utility)
 
     def write(self) -> None:

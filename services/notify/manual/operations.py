@@ -130,5 +130,5 @@ def _view(chapter: ManualChapter, work: Work, *, to_editor: bool = True) -> Chap
 
 
 def _page(chapter: ManualChapter) -> str:
-    """Return the chapter's `shown_on` key for public files."""
+    """Return the page key, `manual:<slug>`, that the chapter's files are stored under."""
     return f"manual:{chapter.slug}"

@@ -91,14 +91,14 @@ def _former_caseworker(work: Work, event: life.CaseAssigned) -> Sequence[Recipie
 
 
 def _is_taken(event: life.CaseAssigned) -> bool:
-    """Return whether this single case was taken from a caseworker by someone else."""
+    """Return whether someone else took the case from its caseworker, outside a bulk handover."""
     knows = {each.person_id for each in (event.assigned_by, event.caseworker) if each}
     alone = event.assigned_by and not event.with_others
     return bool(alone and event.former and event.former.person_id not in knows)
 
 
 def _is_given(event: life.CaseAssigned) -> bool:
-    """Return whether this single case was assigned to a new caseworker by someone else."""
+    """Return whether someone else gave the case to a new caseworker, outside a bulk handover."""
     knows = {each.person_id for each in (event.assigned_by, event.former) if each}
     alone = event.assigned_by and not event.with_others
     return bool(alone and event.caseworker and event.caseworker.person_id not in knows)

@@ -17,7 +17,7 @@ REPUBLISH_MARGIN = timedelta(weeks=4)
 
 
 def publish(work: Work, utility: str) -> None:
-    """Publish the utility's schedule as `OnCallChanged`. Does nothing for a practice.
+    """Publish the utility's schedule as `OnCallChanged`. Does nothing in practice mode.
 
     Call whenever the people on call may have changed, or the published schedule nears its end.
     """

@@ -118,7 +118,7 @@ def _issues(actor: Actor) -> Rows:
 
 
 def _chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """Map audit chains to display names: the reference of an incident, or the slug of a page."""
+    """Map audit log subjects to display names: an incident's reference, or a page's slug."""
     del session, utility
     pages = ids_of(chains, "public_files")
     addresses = {chain: page.partition(":")[2] for chain, page in pages.items()}

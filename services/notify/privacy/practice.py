@@ -1,4 +1,4 @@
-"""Delete the data of ended practices."""
+"""Delete the data of ended training environments (practice mode)."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.notify.incidents.model.incidents import Incident
 
 
 def erase(session: Session, utility: str) -> None:
-    """Delete a practice's deliveries, incidents, roster and firms."""
+    """Delete a training environment's deliveries, incidents, roster and firms."""
     references = session.scalars(select(Incident.reference).where(Incident.utility == utility))
     firms = session.scalars(select(FirmStanding.firm_id).where(FirmStanding.utility == utility))
     erase_practice(session, Base.metadata, utility, reference=references.all(), firm_id=firms.all())

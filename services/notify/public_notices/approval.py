@@ -43,7 +43,7 @@ def releasers(session: Session, notice: PublicNotice) -> list[Colleague]:
 
 
 def ask(work: Work, draft: PublicNotice) -> None:
-    """Ask the possible releasers by SMS and e-mail.
+    """Ask the staff who may release a draft notice to do so, by SMS and e-mail.
 
     Repeated after each edit, as the author may change.
     """
@@ -59,8 +59,9 @@ def ask(work: Work, draft: PublicNotice) -> None:
 
 
 def ring(work: Work, draft: PublicNotice) -> bool:
-    """Call and SMS the next possible releaser if a reminder is due; return whether one was
-    queued.
+    """If a reminder is due, queue a call and SMS to the next person who may release the draft.
+
+    Returns whether a reminder was queued.
     """
     if draft.written_at is None:
         return False

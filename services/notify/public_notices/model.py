@@ -33,7 +33,7 @@ class PublicNotice(Base):
     notice_id: Mapped[SortedId] = mapped_column(primary_key=True)
     utility: Mapped[str]
     matter: Mapped[str]
-    """The id of the first notice on the same matter; its own id if it is the first."""
+    """The id of the first notice about the same disruption; its own id if it is the first."""
     follows: Mapped[str | None]
     """The notice that this one follows up or corrects."""
     kind: Mapped[PublicNoticeKind] = mapped_column(Text)
@@ -54,9 +54,9 @@ class PublicNotice(Base):
     shown_until: Mapped[datetime | None]
     """When the notice expires from the front page."""
     followed_at: Mapped[datetime | None]
-    """When a later notice on the matter superseded this one."""
+    """When a later notice about the same disruption superseded this one."""
     incident: Mapped[str | None]
-    """The related incident, shared by all notices on the matter."""
+    """The related incident, shared by the first notice and all its follow-ups."""
     written_at: Mapped[datetime | None]
     """When the notice's text was last edited."""
     created_at: Mapped[datetime]

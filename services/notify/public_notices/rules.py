@@ -11,7 +11,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.types.public_notices import PublicNoticeKind
 
 FINAL_NOTICE_SHOWN = timedelta(days=1)
-"""How long a notice that ends a matter stays on the front page."""
+"""How long a notice that announces the end of a disruption stays on the front page."""
 FURTHEST = timedelta(days=366)
 """How far ahead a notice's times may be. A later time is rejected as a mistyped year."""
 _CLOSURES: frozenset[PublicNoticeKind] = frozenset(
@@ -21,7 +21,7 @@ _CLOSURES: frozenset[PublicNoticeKind] = frozenset(
 
 @dataclass(frozen=True)
 class Rule:
-    """The rules for one kind of notice. A kind with no `follows` starts a new matter."""
+    """The rules for one kind of notice. A kind with no `follows` announces a new disruption."""
 
     follows: frozenset[PublicNoticeKind] = frozenset()
     start: Literal["given", "now", "none"] = "none"
@@ -53,8 +53,9 @@ def follow_ups(kind: PublicNoticeKind) -> list[PublicNoticeKind]:
 
 
 def fits(kind: PublicNoticeKind, before: PublicNoticeKind | None, *, correction: bool) -> bool:
-    """Return whether `kind` may follow `before`, the matter's latest notice (None for a new
-    matter).
+    """Return whether a notice of `kind` may follow the latest one about a disruption.
+
+    `before` describes that latest notice, and is None for a new disruption.
     """
     if correction:
         return kind == before

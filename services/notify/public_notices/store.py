@@ -34,7 +34,7 @@ def get(session: Session, utility: str, notice_id: str, at: datetime) -> Found |
 
 
 def published_of(session: Session, utility: str, matter: str, at: datetime) -> list[Found]:
-    """Return the published notices on a matter, newest first."""
+    """Return the published notices about one disruption, newest first."""
     found = select(PublicNotice, _holds(at)).where(
         PublicNotice.utility == utility, PublicNotice.matter == matter, _IS_PUBLIC
     )
@@ -61,9 +61,7 @@ def list_page(
 
 
 def about_incidents(session: Session, references: Sequence[str], at: datetime) -> list[Found]:
-    """Return these incidents' drafts and the latest notice on each of their matters, newest
-    first.
-    """
+    """Return the incidents' drafts and latest notice about each disruption, newest first."""
     found = select(PublicNotice, _holds(at)).where(
         PublicNotice.incident.in_(references), or_(~_IS_PUBLIC, _IS_LATEST)
     )

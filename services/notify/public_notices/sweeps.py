@@ -8,7 +8,7 @@ from services.notify.public_notices.rules import RULES
 
 
 def ring_for_notices(work: Work) -> int:
-    """Call the next possible releaser of each draft that awaits a second person."""
+    """For each draft notice that awaits a second person's approval, call the next approver."""
     kinds = [kind for kind, rule in RULES.items() if rule.two_persons]
     waiting = store.unreleased(work.session, kinds, work.now - approval.CALL_AFTER)
     return sum(approval.ring(work, draft) for draft in waiting)

@@ -164,9 +164,9 @@ class LockedSeminar:
         return next((each for each in self.of_slot(slot) if each.firm_id == firm), None)
 
     def fill(self, slot: SeminarSlot, newcomer: SeminarSignUp | None = None) -> None:
-        """Give free seats to waiting firms and notify them, until the slot starts.
+        """Give a slot's free seats to waiting firms, notify them, and update the slot's totals.
 
-        Update its totals.
+        No seats are given once the slot has started.
         """
         every = self.of_slot(slot)
         is_ahead = self.work.now < slot.starts_at
@@ -198,7 +198,7 @@ class LockedSeminar:
         slot.came = slot.walk_ins + sum(each.came or 0 for each in every)
 
     def record(self, tag: str, **facts: Any) -> None:
-        """Add an entry to the seminar's audit chain."""
+        """Add an audit log entry about the seminar."""
         self.work.record(tag, chain=f"seminar:{self.row.slug}", facts=facts)
 
     def view(self) -> SeminarView:

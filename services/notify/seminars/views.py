@@ -26,7 +26,7 @@ from services.notify.seminars.store import invitations, remarks
 
 
 def page_of(seminar: Seminar) -> str:
-    """Return the seminar's `shown_on` key for public files."""
+    """Return the page key, `seminar:<slug>`, that the seminar's files are stored under."""
     return f"seminar:{seminar.slug}"
 
 
@@ -108,7 +108,9 @@ def _desk(
 
 
 def own(sign_up: SeminarSignUp, every: Sequence[SeminarSignUp]) -> OwnSignUp:
-    """Return the view of a sign-up. `every` sign-up is needed for its waiting list position."""
+    """Return the view of a sign-up, with its waiting list position among the sign-ups in
+    `every`.
+    """
     ahead = (
         each.slot == sign_up.slot and each.seated_at is None for each in _until(sign_up, every)
     )

@@ -8,9 +8,9 @@ from services.chassis.messages import Event
 
 
 class FileMailed(Event):
-    """One part of a file from a mailed reply, or of the original mail.
+    """One chunk of an attachment to an e-mail reply, or of the raw e-mail itself.
 
-    Only the sender can see the file until cases has accepted the reply.
+    Only the sender can see the file until the cases service has accepted the reply.
     """
 
     aggregate_kind: ClassVar[str] = "case"
@@ -32,7 +32,10 @@ class FileMailed(Event):
 
 
 class MailAnswered(Event):
-    """A reply to a case notification arrived by e-mail. Cases checks the sender's permission."""
+    """A reply to a case notification arrived by e-mail.
+
+    The cases service checks the sender's permission.
+    """
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"

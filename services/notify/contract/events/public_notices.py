@@ -18,7 +18,7 @@ class PublicNoticePublished(Event):
 
     notice_id: str
     matter: str
-    """The id of the first notice on the same matter."""
+    """The id of the first notice about the same disruption, such as one water shut-off."""
     kind: str
     correction: bool
     area: str

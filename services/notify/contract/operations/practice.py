@@ -9,6 +9,9 @@ from services.notify.contract.types.practice import PracticeMessages
 
 
 class ListPracticeMessages(Query[PracticeMessages]):
-    """List the messages that the caller's practice would have sent. Raises NotPractising."""
+    """List the messages that the caller's actions in practice mode would have sent.
+
+    Raises NotPractising.
+    """
 
     limit: int = Field(default=30, ge=1, le=100)

@@ -30,7 +30,7 @@ class ListPublicNotices(Query[PublicNotices]):
 
 
 class GetPublicNotice(Query[PublicNotices]):
-    """Get all published notices on the same matter as this one (public), or a single draft.
+    """Get all published notices about the same disruption as this one (public), or a single draft.
 
     Raises PublicNoticeNotFound.
     """
@@ -52,7 +52,7 @@ class WritePublicNotice(Edit[PublicNoticeView]):
     """The published notice that this one follows up or corrects; ignored for an existing draft."""
     correction: bool = False
     incident: str = Field(default="", max_length=20)
-    """The incident that a new matter is about."""
+    """The incident that the notice is about, when it is not a follow-up to another notice."""
     kind: PublicNoticeKind
     area: Area
     shapes: Annotated[list[Shape], Field(max_length=10)] = []

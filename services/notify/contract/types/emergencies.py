@@ -88,11 +88,11 @@ class EmergencyReport(Message):
     source: str = ""
     """A keyed hash of the reporter's network; empty if unknown."""
     source_count: int = Field(default=1, ge=1)
-    """How many reports the source had sent within ten minutes, this one included."""
+    """How many reports came from the reporter's network within ten minutes, this one included."""
 
 
 class ReportProgress(Message):
-    """The status of an emergency report for its reporter, plus its source for the gateway."""
+    """An emergency report's status for its reporter, and the network hash for the gateway."""
 
     reported_at: datetime
     acknowledged_at: datetime | None

@@ -20,6 +20,6 @@ class PracticeMessage(Message):
 
 
 class PracticeMessages(Message):
-    """The messages of a practice, newest first."""
+    """The messages that one user's practice mode would have sent, newest first."""
 
     items: list[PracticeMessage]

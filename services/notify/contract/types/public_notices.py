@@ -23,7 +23,7 @@ PublicNoticeKind = Literal[
     "flood",
 ]
 WhichNotices = Literal["holding", "latest", "published", "drafts"]
-"""Notice filters: in effect now; the latest on each matter; all published; drafts."""
+"""Notice filters: in effect now; the latest about each disruption; all published; drafts."""
 
 
 class Corner(Message):
@@ -48,8 +48,9 @@ class NoticeDesk(Message):
     needs_another: bool
     """Whether the caller wrote the notice and therefore needs a colleague to release it."""
     may_be_followed: bool
-    """Whether this is the latest notice on its matter, so that a follow-up or correction can be
-    added.
+    """Whether this is the latest notice about the disruption.
+
+    If so, a follow-up or correction can be added.
     """
     follow_ups: list[PublicNoticeKind]
     """The kinds of notice that can follow this one."""
@@ -62,7 +63,7 @@ class PublicNoticeView(Message):
 
     notice_id: str
     matter: str
-    """The id of the first notice on the same matter; its own id if it is the first."""
+    """The id of the first notice about the same disruption; its own id if it is the first."""
     kind: PublicNoticeKind
     correction: bool
     """Whether this notice corrects the previous one."""

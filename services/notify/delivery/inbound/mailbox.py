@@ -79,7 +79,7 @@ def _process_oldest(inbox: Inbox) -> int:
 
 
 def _process(inbox: Inbox, uid: str) -> Exception | None:
-    """Return the error if the mail is to be retried."""
+    """Process one mail and delete or flag it; return the error if it must be retried instead."""
     is_too_large = inbox.size(uid) > MAX_BYTES
     content = inbox.read(uid, only_headers=is_too_large)
     if content is None:

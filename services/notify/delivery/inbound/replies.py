@@ -22,7 +22,7 @@ from services.notify.domain.returned_mail import Answered
 ANSWERED_WITHIN = timedelta(days=30)
 """How long the reply address of a mail is valid."""
 MAX_TEXT_LENGTH, MAX_FILES = 4000, 19
-"""The limits of a message on a case, whose twentieth file is the original mail."""
+"""The text and file limits of a case message. The original mail is the twentieth file."""
 MAX_NAME_LENGTH = 150
 
 
@@ -32,7 +32,10 @@ def accepts_replies(work: Work, mail: Delivery) -> bool:
 
 
 def publish(work: Work, mail: Delivery, reply: Answered, original: bytes) -> None:
-    """Emit the events. Whatever exceeds a message's limits remains in the original mail."""
+    """Publish an e-mail reply's files and text as events for the cases service.
+
+    Text and files beyond a case message's limits remain only in the stored original mail.
+    """
     answer_id = hashlib.sha256(original).hexdigest()[:32]
     taken = [each for each in reply.files if each.content][:MAX_FILES]
     left_out = [each for each in reply.files if not any(each is file for file in taken)]

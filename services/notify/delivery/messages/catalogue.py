@@ -47,10 +47,11 @@ class Message(BaseModel):
     urgency: Urgency
     channels: tuple[Channel, ...]
     at_night: bool = False
-    """Whether the SMS ignores quiet hours, as for account takeovers and on-call matters."""
+    """Whether the SMS ignores quiet hours, as for account takeovers and on-call messages."""
     can_wait: bool = False
-    """Whether the message is optional, so that recipients may digest or mute it, or decline its
-    SMS.
+    """Whether the message is optional.
+
+    Recipients may then get it in the daily digest, mute it, or decline its SMS.
     """
     values: tuple[str, ...]
     """The template's placeholders. A sender must supply exactly these."""

@@ -22,9 +22,9 @@ HIDDEN = "••••••"
 
 
 def list_practice_messages(request: ListPracticeMessages, work: Work) -> PracticeMessages:
-    """List the practice's messages to all recipients, since one user plays them all.
+    """List the messages that practice mode would have sent. Raises NotPractising.
 
-    Raises NotPractising.
+    All recipients are included, because one user plays every role in practice mode.
     """
     utility = work.actor.utility
     if not is_practice(utility):

@@ -111,7 +111,10 @@ def _disconnect(server: imaplib.IMAP4) -> None:
 def _log_in(
     server: imaplib.IMAP4, account: MailboxAccount, settings: MailSettings, *, read_only: bool
 ) -> None:
-    """Exchange Online accepts a token without rights to the mailbox, and then refuses SELECT."""
+    """Log in to the IMAP server and select INBOX; a refusal of either is an account fault.
+
+    Exchange Online accepts a token without rights to the mailbox, and then refuses SELECT.
+    """
     user, password = account.user, account.password.get_secret_value()
     uses_oauth = settings.uses_oauth(account.password)
     setting = mail_oauth.SETTING if uses_oauth else SETTING

@@ -10,7 +10,7 @@ from services.notify.delivery.rules.outcome import AccountFault, NotTaken
 NO_ENCRYPTION = "no encryption"
 NOT_REACHED = NotTaken("not reached")
 _EXPIRED, _HOSTNAME_MISMATCH, _IP_ADDRESS_MISMATCH = 10, 62, 64
-"""OpenSSL's X509_V_ERR codes."""
+"""OpenSSL's X509_V_ERR codes for an expired certificate and for a host mismatch."""
 
 
 class LoginFailed(Exception):

@@ -67,7 +67,10 @@ def send_envelope(
 
 
 def _ask(server: smtplib.SMTP, *commands: str) -> Iterator[tuple[int, bytes]]:
-    """Read the replies one by one: a server may disconnect after a refusal (RFC 2920)."""
+    """Send SMTP commands, pipelined if the server supports it, and yield their replies.
+
+    Replies are read one by one, because a server may disconnect after a refusal (RFC 2920).
+    """
     if not server.has_extn("pipelining"):
         return (server.docmd(command) for command in commands)
     server.send("".join(f"{command}\r\n" for command in commands))

@@ -37,7 +37,7 @@ LONGEST_VALIDITY = 36_000
 
 
 class RateLimited(TwilioException):  # type: ignore[misc]  # the package has no types
-    """A 429. The package's own exception lacks the response's headers."""
+    """An HTTP 429 from Twilio. The library's own exception lacks the response's headers."""
 
     def __init__(self, headers: Mapping[str, str]) -> None:
         super().__init__()

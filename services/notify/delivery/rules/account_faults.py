@@ -16,12 +16,12 @@ bounces).
 
 SHORTEST_PAUSE = timedelta(seconds=15)
 LONGEST_PAUSE = timedelta(minutes=2)
-"""The longest pause between two probes.
+"""The longest interval between two test sends (probes) on a paused channel.
 
 Probes back off, as frequent failed logins lock an account.
 """
 OTHERS_FIRST = timedelta(seconds=10)
-"""A rejected delivery waits this long past the next probe, so that another one is tried."""
+"""Extra delay for a rejected delivery, so that a different one tests the paused channel next."""
 LONGEST_WAIT = timedelta(days=30)
 """The age after which a paused channel no longer extends a message's expiry."""
 ALERT_AFTER = timedelta(minutes=10)
@@ -31,7 +31,7 @@ SENDER_FAULT_LASTS = timedelta(hours=6)
 
 
 def pause_before_probe(lasted: timedelta) -> timedelta:
-    """Return the time until the next probe; it doubles while the fault lasts."""
+    """Return the time until a paused channel's next test send; it doubles while the fault lasts."""
     return min(max(lasted, SHORTEST_PAUSE), LONGEST_PAUSE)
 
 

@@ -28,7 +28,7 @@ BATCH_DELAY = timedelta(seconds=10)
 
 
 def is_batched(source_count: int) -> bool:
-    """Return whether a report is batched because its source has already sent several."""
+    """Return whether a report is paged in a batch because its network has already sent several."""
     return source_count > len(MAX_SMS)
 
 
@@ -48,5 +48,5 @@ def free_at(source_count: int, calls: Sequence[datetime]) -> datetime | None:
 
 
 def call_order(source_count: int, reported_at: datetime) -> tuple[int, float]:
-    """Return the sort key of a report within a call: least active source first, then newest."""
+    """Return a report's sort key in a call: networks with fewest reports first, then newest."""
     return source_count, -reported_at.timestamp()

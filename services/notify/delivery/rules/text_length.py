@@ -1,4 +1,4 @@
-"""The GSM-7 alphabet, and the number of parts that an SMS is billed as (3GPP TS 23.038)."""
+"""The GSM-7 alphabet, and the number of segments that an SMS is billed as (3GPP TS 23.038)."""
 
 from __future__ import annotations
 
@@ -23,9 +23,10 @@ _TO_GSM = {ord(each): plain for plain, lookalikes in _LOOKALIKES.items() for eac
 
 
 def with_gsm_punctuation(text: str) -> str:
-    """Replace typographic punctuation, since one such character more than doubles the parts.
+    """Replace typographic punctuation with its GSM-7 equivalent.
 
-    Letters are never replaced: a name stays as it is spelled.
+    One character outside GSM-7 can more than double the number of SMS segments. Letters are never
+    replaced: a name stays as it is spelled.
     """
     return without_invisible(text).translate(_TO_GSM)
 

@@ -33,7 +33,7 @@ def list_all(session: Session) -> Sequence[RejectedAccount]:
 
 
 def record(session: Session, account: Account, fault: AccountFault, now: datetime) -> datetime:
-    """Open a fault or update the open one; returns the time of the next probe."""
+    """Insert or update an account fault; return when the account is next tested with a send."""
     known = find(session, account)
     probe_at = now + pause_before_probe(now - (known.since if known else now))
     latest = {
@@ -57,7 +57,7 @@ def clear(session: Session, account: Account) -> bool:
 
 
 def take_probe(session: Session, fault: RejectedAccount, now: datetime, *, early: bool) -> bool:
-    """Reserve the next probe; False if it is not due or another worker has it.
+    """Reserve a paused channel's next test send; False if it is not due or already reserved.
 
     `early` is for a new one-time code, whose owner is waiting for it. `deliveries._IS_HELD` has the
     same condition.
@@ -75,7 +75,7 @@ def take_probe(session: Session, fault: RejectedAccount, now: datetime, *, early
 
 
 def probe_now(session: Session, now: datetime) -> int:
-    """Make every probe due; returns how many."""
+    """Make every rejected account due for a test send now; return the number of accounts."""
     due = update(RejectedAccount).values(probe_at=now).returning(RejectedAccount.account)
     return len(session.scalars(due).all())
 
@@ -87,7 +87,10 @@ def count_waiting(session: Session, utility: str, account: Account) -> int:
 
 
 def extend_waiting(session: Session, channel: Channel, now: datetime) -> None:
-    """Restart the default lifetime of waiting deliveries. Codes and other deadlines still hold."""
+    """Restart the default lifetime of the deliveries that waited for a paused channel.
+
+    Messages with a secret, such as one-time codes, and those with a shorter lifetime still expire.
+    """
     _update_waiting(
         session,
         channel,
@@ -99,7 +102,7 @@ def extend_waiting(session: Session, channel: Channel, now: datetime) -> None:
 
 
 def requeue_probes(session: Session, channel: Channel) -> None:
-    """Return the deliveries that served as probes to their original place in the queue."""
+    """Return the deliveries that tested a paused channel to their original place in the queue."""
     was_probe = (Delivery.attempts == 0) & Delivery.problem.is_not(None)
     _update_waiting(session, channel, was_probe, execute_after=Delivery.created_at)
 
@@ -116,8 +119,9 @@ def _waiting(account: Account) -> list[ColumnElement[bool]]:
 def _update_waiting(
     session: Session, channel: Channel, *conditions: ColumnElement[bool], **values: object
 ) -> None:
-    """Update waiting deliveries, skipping locked rows: their workers may be waiting for our fault
-    row.
+    """Update a channel's waiting deliveries, skipping locked rows to avoid a deadlock.
+
+    The workers that locked them may be waiting for this transaction's account fault row.
     """
     free = select(Delivery.id).where(*_waiting(channel), *conditions)
     changed = update(Delivery).where(Delivery.id.in_(free.with_for_update(skip_locked=True)))

@@ -25,7 +25,7 @@ class NewDelivery:
 
     cause: str
     to: str
-    """The recipient's key, which distinguishes the deliveries of one cause."""
+    """The recipient's key, which distinguishes the deliveries of one notification."""
     utility: str
     channel: Channel
     message: str
@@ -174,9 +174,9 @@ def is_one_due(urgency: Urgency, now: datetime) -> bool:
 def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | str]:
     """Fetch a queue's most overdue deliveries, skipping rows that other workers have locked.
 
-    Most mails and codes depend only on the time, and are returned as claimed tasks. For all others,
-    including those of a practice (whose utility code has a hyphen), only the id is returned, and
-    the caller applies the claim rules.
+    Most mails and one-time codes depend only on the time, and are returned as claimed tasks. For
+    all others, including those in practice mode (whose utility code has a hyphen), only the id is
+    returned, and the caller decides whether to claim them.
     """
     asked = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
     given = {**asked, "step": "send", "lease_ends": _lease_ends(now)}
@@ -255,7 +255,7 @@ def note_attempt(session: Session, delivery_id: str, number: int, **result: Any)
 def notified_keys(
     session: Session, causes: Sequence[str], *, before: datetime | None = None
 ) -> set[str]:
-    """Return the keys of the recipients notified of causes with these prefixes.
+    """Return the keys of the recipients of deliveries whose `cause` has one of these prefixes.
 
     Failed and expired deliveries are ignored, as are those created at or after `before`.
     """
@@ -268,7 +268,7 @@ def notified_keys(
 
 
 def count_by_cause(session: Session, cause: str) -> int:
-    """Return the number of deliveries, sent or queued, with this cause."""
+    """Count the sent or queued deliveries with this `cause` (message key and triggering event)."""
     matched = select(func.count()).select_from(Delivery).where(Delivery.cause == cause)
     return session.scalar(matched) or 0
 

@@ -40,14 +40,14 @@ class Incident(Base):
     report: Mapped[dict[str, Any]]
     source: Mapped[str]
     source_count: Mapped[int]
-    """The number of reports that the source had sent within ten minutes, including this one."""
+    """The number of reports from the reporter's network within ten minutes, including this one."""
     state: Mapped[IncidentState] = mapped_column(Text)
     rung_steps: Mapped[int]
     """The number of escalation steps that have been paged."""
     texted_steps: Mapped[int]
     """The latest escalation step for which the incident had its own SMS."""
     called_with: Mapped[str | None]
-    """The lead incident of the latest call that covered this one; itself if it was alone."""
+    """The main incident of the latest call about this one; its own reference if called alone."""
     paged_at: Mapped[datetime | None]
     """When a provider first accepted a call or SMS about the incident."""
     called_at: Mapped[datetime | None]

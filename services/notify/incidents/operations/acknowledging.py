@@ -107,8 +107,9 @@ def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
 
 
 def _paged_and_open(work: Work, phone: str) -> tuple[list[Incident], list[Incident]]:
-    """Return the incidents paged to the phone (latest first) and those it can take (most severe
-    first).
+    """Return the incidents paged to the phone, and those of them that it can acknowledge.
+
+    The first list is latest first, and the second most severe first.
     """
     paged = incidents.paged_to(work.session, phone, work.now - TEXTS_ANSWERED)
     waiting = [each for each in paged if each.state == incidents.OPEN or each.asked_phone == phone]
@@ -122,8 +123,10 @@ def _headline(incident: Incident) -> str:
 
 
 def _thanks(incident: Incident, left: list[Incident]) -> str:
-    """Compose the reply: what was acknowledged, whom to call back, and what another `1` would
-    take.
+    """Compose the SMS that confirms an acknowledgement.
+
+    It names the incident, the number to call back, and the incident that another `1` would
+    acknowledge.
     """
     if is_test(incident.reference):
         return word("test_alarm.worked", "nb")

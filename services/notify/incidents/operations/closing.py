@@ -1,4 +1,4 @@
-"""Close incidents, singly or by source, and reopen them."""
+"""Close incidents, singly or all those reported from one network, and reopen them."""
 
 from __future__ import annotations
 

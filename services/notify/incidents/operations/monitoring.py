@@ -16,10 +16,11 @@ URGENT: tuple[Urgency, ...] = ("emergency", "code")
 
 
 def check_watch(request: CheckWatch, work: Work) -> WatchState:
-    """Return the stages of paging that are late; any entry stops the heartbeat.
+    """Return the stages of emergency paging that are late; any entry stops the monitoring
+    heartbeat.
 
-    When both the mail and SMS accounts are rejected, the heartbeat is the only way to raise an
-    alarm.
+    When both the mail and SMS accounts are rejected, the missing heartbeat is the only way to raise
+    an alarm.
     """
     del request
     before = work.now - LATE

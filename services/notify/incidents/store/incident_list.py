@@ -39,7 +39,7 @@ def for_utility(session: Session, utility: str, *, open_only: bool) -> Sequence[
 
 
 def count_unresolved(session: Session, utility: str) -> dict[str, int]:
-    """Return the number of unresolved incidents per source. Merged reports count as one."""
+    """Count the unresolved incidents per reporter's network. Merged reports count as one."""
     counted = select(Incident.source, func.count()).where(
         Incident.utility == utility,
         Incident.source != "",

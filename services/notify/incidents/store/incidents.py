@@ -116,7 +116,10 @@ def taken_tests(session: Session) -> Sequence[Incident]:
 
 
 def unbatched(session: Session, references: Collection[str], most: int) -> Sequence[Incident]:
-    """Return up to `most` of these incidents that are not batched, least active source first."""
+    """Return up to `most` of these incidents that are paged individually, not in a batch.
+
+    Those whose reporter's network has sent the fewest reports come first.
+    """
     return session.scalars(
         select(Incident)
         .where(Incident.reference.in_(references), ~IS_BATCHED)
@@ -142,7 +145,7 @@ def notified_reporters(
 
 
 def called_with(reference: str) -> ColumnElement[bool]:
-    """Return an SQL condition for the incident and all others covered by the call that it leads."""
+    """Return an SQL condition for an incident and the others included in the call about it."""
     return or_(Incident.reference == reference, Incident.called_with == reference)
 
 
@@ -262,7 +265,7 @@ def acknowledge_call(
 
 
 def count_from(session: Session, utility: str, source: str, since: datetime) -> int:
-    """Return the number of incidents from a source after `since`."""
+    """Return the number of incidents reported from one network after `since`."""
     sent = select(func.count()).where(
         Incident.utility == utility, Incident.source == source, Incident.created_at > since
     )

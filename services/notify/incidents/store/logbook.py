@@ -57,7 +57,10 @@ def page(
     until: datetime,
     after: tuple[datetime, str] | None,
 ) -> Sequence[Incident]:
-    """Return a page of incidents plus one, oldest first, excluding merged reports."""
+    """Return up to `PAGE_SIZE` + 1 incidents, oldest first, excluding merged reports.
+
+    The extra row shows whether there is a next page.
+    """
     chosen = select(Incident).where(
         Incident.utility == utility,
         Incident.part_of.is_(None),

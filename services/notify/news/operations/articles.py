@@ -184,5 +184,5 @@ def _version(article: News) -> str:
 
 
 def _page(article: News) -> str:
-    """Return the article's `shown_on` key for public files."""
+    """Return the page key, `news:<slug>`, that the article's files are stored under."""
     return f"news:{article.slug}"

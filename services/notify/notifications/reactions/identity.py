@@ -307,5 +307,5 @@ def on_utility_configured(event: utilities.UtilityConfigured, work: Work) -> Non
 
 
 def on_practice_erased(event: PracticeErased, work: Work) -> None:
-    """Delete all of a practice's data except the audit log."""
+    """Delete all data of a user's training environment (practice mode) except the audit log."""
     practice.erase(work.session, event.utility_id)

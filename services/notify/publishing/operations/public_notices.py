@@ -62,10 +62,10 @@ def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices
 
 
 def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
-    """Return all published notices on the same matter, newest first, or a single draft to its
-    staff.
+    """Return all published notices about the same disruption, newest first.
 
-    Raises PublicNoticeNotFound.
+    For a draft, return only that draft, and only to staff who write notices. Raises
+    PublicNoticeNotFound.
     """
     found = store.get(work.session, request.utility, request.notice_id, work.now)
     writes = may_write_notices(work.actor, request.utility)
@@ -116,7 +116,7 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
 
 
 def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNoticeView:
-    """Publish and mail a draft, superseding the previous notice on the matter.
+    """Publish and mail a draft, superseding the previous notice about the same disruption.
 
     Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, and
     InvalidRequest if its end time has passed.
@@ -168,7 +168,7 @@ def _draft(work: Work, notice_id: str) -> PublicNotice:
 
 
 def _published(work: Work, notice_id: str) -> PublicNotice:
-    """Lock and return a published notice, which serialises follow-ups on its matter."""
+    """Lock and return a published notice, so that its follow-ups are written one at a time."""
     found = store.lock(work.session, work.actor.utility, notice_id)
     if found is None or found.published_at is None:
         raise PublicNoticeNotFound
@@ -233,7 +233,7 @@ def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
 
 
 def _chain(notice: PublicNotice) -> str:
-    """Return the name of the notice's audit chain."""
+    """Return the key under which the notice's audit log entries are grouped."""
     return f"public_notice:{notice.notice_id}"
 
 

@@ -64,7 +64,7 @@ def _wants_mail(utility: str) -> tuple[ColumnElement[bool], ...]:
 
 
 def cause(seminar: Seminar) -> str:
-    """Return the prefix of the delivery cause that all of a seminar's invitations share."""
+    """Return the deduplication key prefix that all of a seminar's invitation deliveries share."""
     return f"seminar_invitation:{seminar.seminar_id}:"
 
 

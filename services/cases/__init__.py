@@ -1,1 +1,1 @@
-"""The cases service: the catalogue and the life of a case."""
+"""The cases service: the catalogue of case types and the case lifecycle."""

@@ -81,7 +81,7 @@ def preview_appeal_letter(request: PreviewAppealLetter, work: Work) -> AppealPre
 
 
 def send_on_appeal(request: SendOnAppeal, work: Work) -> CaseView:
-    """Record that the appeal was forwarded to the appeal body, and stop the clock.
+    """Record that the appeal was forwarded to the appeal body, and stop the processing-time clock.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen until the cover letter is written, and
     AppealElsewhere for a late appeal.

@@ -39,7 +39,7 @@ def start_appeal(
     late = appeal_until is not None and appeal_until <= work.now
     case.apply("appeal", facts={"late": late})
     if appeal_case is not None:
-        row.expected_by = appeal_case.row.expected_by  # it is answered on the appeal case
+        row.expected_by = appeal_case.row.expected_by  # the separate case sets the deadline
     row.appeal = AppealView(
         text=text,
         document_ids=list(document_ids),
@@ -132,7 +132,8 @@ def handle_on_appealed_case(
     if row is None:
         return
     decided = LockedCase(case.work, row)
-    # The action comes from the appeal case, so that case being open must not block it.
+    # A pending separate appeal case normally blocks this action, but here it is the source of the
+    # action.
     decided.stored_context = replace(decided.stored_context, appeal_case_open=False)
     handle_appeal(decided, action, step, reason, **changes)
     if row.appeal is not None:

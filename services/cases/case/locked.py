@@ -1,4 +1,6 @@
-"""State changes of a case, which update its status, history and clock and publish events."""
+"""State changes of a case, which update its status, history and processing-time clock and publish
+events.
+"""
 
 from __future__ import annotations
 
@@ -99,11 +101,11 @@ class LockedCase(VisibleCase):
                 self.row.due_at = None  # clear the due date set by an open question
             self._set_turn()
             obligations.update_for_status(self, before)
-        elif transition.target and self.row.appeal:  # under appeal: update the status to resume
+        elif transition.target and self.row.appeal:  # under appeal: restored afterwards
             changes = {"status_before": transition.target}
             self.row.appeal = self.row.appeal.model_copy(update=changes)
         self._write_history(action, facts or {}, context.actor, internal=transition.internal)
-        self.refresh_names()  # a reopened case gets the current names
+        self.refresh_names()  # names were frozen if the case had ended
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, self.work.now)
@@ -135,10 +137,11 @@ class LockedCase(VisibleCase):
         self.update_waiting_on()
 
     def update_waiting_on(self) -> None:
-        """Set whose turn it is when the status itself waits on neither side.
+        """Set whether the firm or the utility must act next, if the status alone does not determine
+        it.
 
         In order of priority: the utility if a question is open, the firm if it must fix something,
-        and the utility if a redelivered item awaits another check.
+        and the utility if a redelivered documentation item awaits another check.
         """
         row = self.row
         if lifecycle.waiting_on(row.lifecycle, row.status) != "nobody":
@@ -222,7 +225,10 @@ class LockedCase(VisibleCase):
         self.remove_files(documents.list_unsent(self.work.session, self.row.id))
 
     def mark_unread_change(self, by: Actor) -> None:
-        """Flag an unread change for the other side; the system counts as the utility."""
+        """Flag the case as changed and unread for the utility if the firm acted, and vice versa.
+
+        The system counts as the utility.
+        """
         if by.audience == "contractor":
             self.row.utility_news_at = self.work.now
         else:

@@ -60,7 +60,10 @@ class VisibleCase(GuardedCase):
 
     @property
     def appeal(self) -> AppealView | None:
-        """The appeal of this case or, if this case is an appeal, of the appealed case."""
+        """The appeal filed against a decision, or None.
+
+        A separate appeal case returns the appeal stored on the case whose decision it contests.
+        """
         appealed = self.find_appealed_case()
         return appealed.appeal if appealed else self.row.appeal
 
@@ -209,7 +212,9 @@ class VisibleCase(GuardedCase):
         return [party.view() for party in others if sees_all or party.state == "active"]
 
     def _exemptions(self) -> list[ExemptionView]:
-        """Return the applicable freeze exemptions; a party's own are shown only to it."""
+        """Return the valid exemptions from an intake freeze for the actor's firm, or for the
+        applicant if the actor has no firm.
+        """
         firm_id = self.actor.firm_id or self.row.firm_id
         valid = exemptions.list_for_case(self.work.session, self.row, firm_id, self.work.now)
         return [exemption.view() for exemption in valid]

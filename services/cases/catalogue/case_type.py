@@ -121,7 +121,9 @@ class CaseType:
         return self.normalise(answers), {name: values[name] for name in values if name in typed}
 
     def outdated_as_typed(self, stored: Values) -> Values:
-        """Convert stored answers that fail a newer rule to text, which `read_draft` retains."""
+        """Convert stored answers that fail a newer validation rule to text, which `read_draft`
+        retains as unfinished input.
+        """
         try:
             self.normalise(stored)
         except InvalidForm as refusal:
@@ -214,7 +216,7 @@ class CaseType:
         answers = {part: shown.get(field) for part, field in source.items() if part != "kind"}
         given = {part: value for part, value in answers.items() if value}
         kind = source["kind"]
-        if kind not in {"business", "person"}:  # `kind` names the form field that holds the kind
+        if kind not in {"business", "person"}:  # `kind` is a form field's name
             kind = shown.get(kind, "person")
         return ClientView.model_validate({"kind": kind, **given}) if "name" in given else None
 

@@ -137,8 +137,9 @@ def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
 
 
 def _is_well_formed(rule: FormRule) -> bool:
-    """Return whether a rule has enough fields, with `days` exactly for `within` and `total` exactly
-    for `sum`.
+    """Return whether a form rule has enough fields and the right parameters.
+
+    Only a `within` rule has `days`, and only a `sum` rule has `total`; each requires its parameter.
     """
     enough = len(rule.fields) >= (1 if rule.kind in {"past", "sum"} else 2)
     two = rule.kind != "within" or len(rule.fields) == 2

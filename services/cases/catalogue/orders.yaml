@@ -1,8 +1,12 @@
 # Kinds of work that firms order from the utility's crews. Each utility can override the rules in the operator portal.
+#
 # `lead`: an order must be placed before `cutoff` on the nth working day before the requested day. The default, 10:00
 # three working days before, is a large municipality's rule (its example: Tuesday for Friday).
+#
 # `change`: the same limit for rescheduling or cancelling.
-# `asks`: the questions to answer: `permit` (building permit), `fee` (connection fee), `affected` (who loses water).
+#
+# `asks`: the questions on the order form: `permit` (building permit), `fee` (connection fee), `affected` (who loses
+# water).
 shut_off:
   label: {nb: Stenge vann, nn: Stengje vatn, en: Shut off water}
   help:

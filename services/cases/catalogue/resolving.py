@@ -100,8 +100,8 @@ class _Resolver:
         return at_same_lines(terms, {**terms, **whole})
 
     def _named_in(self, known: Mapping[str, Any], key: str, entry: Any, path: Path) -> Any:
-        """Merge an entry over the shared definition it names; return an entry without a reference
-        unchanged.
+        """Merge a YAML entry's keys over the shared definition that it refers to; return an entry
+        without a reference unchanged.
         """
         if not isinstance(entry, dict) or key not in entry:
             return entry

@@ -71,7 +71,10 @@ def lapse_approvals(work: Work) -> int:
 
 
 def _warn_of_lapse(work: Work, row: Case, warnings: int) -> None:
-    """Send a lapse warning. The last warning always leaves two weeks, even if it is late."""
+    """Warn the firm that its unused approval will lapse.
+
+    The last warning always leaves two weeks before the lapse, even if it is sent late.
+    """
     case = lock_as_system(work, row)
     case.apply("warn_of_lapse")
     row.lapse_warnings = warnings

@@ -24,7 +24,9 @@ class ActionNotOpen(Refusal):
 
 
 class StaleVersion(Refusal):
-    """Another save came first; facts: the current `version`, and `by` and `at` of that save."""
+    """The case was saved by someone else since it was read; facts: the current `version`, and `by`
+    and `at` of that save.
+    """
 
 
 class InvalidForm(Refusal):
@@ -186,7 +188,7 @@ class NothingToAppeal(Refusal):
 
 
 class AppealElsewhere(Refusal):
-    """The step is not allowed in the appeal's current state; facts: `state`."""
+    """The appeal action is not allowed in the appeal's current state; facts: `state`."""
 
 
 class UnknownTarget(Refusal):

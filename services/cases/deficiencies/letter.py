@@ -25,10 +25,10 @@ from services.chassis.norway import end_of_day, working_days_between
 def send(
     case: LockedCase, missing: Sequence[MissingItem], *, due_on: date | None, severity: Severity
 ) -> tuple[Letter, list[LetterItem]]:
-    """Send a numbered deficiency letter; "minor" pauses the clock and "major" resets it.
+    """Send a numbered deficiency letter; "minor" pauses the processing clock and "major" resets it.
 
-    The due date is postponed past any supplement freeze. Raises DateInThePast, UnknownTarget and
-    the errors of `LockedCase.apply`.
+    The due date is postponed past any freeze window that blocks answers. Raises DateInThePast,
+    UnknownTarget and the errors of `LockedCase.apply`.
     """
     row, session, now = case.row, case.work.session, case.work.now
     case.ensure_open("request_information")
@@ -53,7 +53,9 @@ def publish(case: LockedCase, letter: Letter, items: Sequence[LetterItem]) -> No
 
 
 def _name_targets(case: LockedCase, items: Sequence[LetterItem]) -> dict[str, Texts]:
-    """Return the label of each item's target by item id, omitting files hidden from the firm."""
+    """Return, by deficiency item id, the label of the field or file that the item refers to,
+    omitting files hidden from the firm.
+    """
     fields, session = case.type.fields, case.work.session
     files = documents.find(session, case.row.id, {each.target for each in items if each.target})
     names: dict[str, Texts] = {}

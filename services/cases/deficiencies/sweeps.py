@@ -21,7 +21,8 @@ from services.chassis.db.work import Work
 
 
 def remind_of_letters(work: Work) -> int:
-    """Remind firms before a deficiency letter is due, and announce closing once it is overdue.
+    """Remind firms before a deficiency letter is due, and warn that the case may be closed once it
+    is overdue.
 
     Each is sent once per due date, so a changed date gets a new reminder.
     """

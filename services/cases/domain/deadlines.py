@@ -72,8 +72,9 @@ class DeadlineRule(Message):
 
 
 Owner = Literal["utility", "firm", "nobody"]
-"""The side whose clock is running; `nobody` before receipt, after the end, and while another body
-decides.
+"""The party whose response time is being counted.
+
+`nobody` applies before receipt, after the case has ended, and while another body decides.
 """
 
 

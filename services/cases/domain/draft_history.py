@@ -41,8 +41,8 @@ def form_before(form: Mapping[str, Any], changes: Sequence[Change]) -> dict[str,
 def form_on_page(
     form: Mapping[str, Any], changes: Sequence[C], page: str
 ) -> tuple[dict[str, Any], list[C]]:
-    """Return the answers that a browser page shows, and the saves from other pages since it
-    loaded.
+    """Return the draft's answers as one browser page shows them, and the saves made from other
+    pages since it loaded.
     """
     shown = form_before(form, changes)
     own = [change for change in changes if page and change.page == page]

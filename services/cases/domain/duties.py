@@ -31,9 +31,10 @@ def begins(terms: DutyTerms, before: Status, after: Status) -> bool:
 
 
 def first_day(terms: DutyTerms, begun: date, counted_from: date | None) -> date:
-    """Return the first due date, not yet moved out of a weekend or holiday.
+    """Return an obligation's first due date, not yet moved out of a weekend or holiday.
 
-    Earlier releases stored answers such as 9999-12-31, from which no later date can be computed.
+    The start is capped, because earlier releases stored form answers such as 9999-12-31, from which
+    no later date can be computed.
     """
     since = min(max(begun, counted_from or begun), LAST_DAY)
     return add_weeks(add_months(since, terms.due_months), terms.due_weeks)

@@ -168,7 +168,7 @@ def _decided(context: GuardContext) -> Refusal | None:
 def _appeal(*states: AppealState) -> Check:
     """Build a check that the appeal is in one of `states`.
 
-    An appeal case with no linked decided case always passes.
+    A separate appeal case passes if it is not linked to the case whose decision it contests.
     """
 
     def check(context: GuardContext) -> Refusal | None:
@@ -178,7 +178,9 @@ def _appeal(*states: AppealState) -> Check:
 
 
 def _appeal_prepared(context: GuardContext) -> Refusal | None:
-    """Require the letter to the appeal body, unless the appeal has no linked decided case."""
+    """Require the letter to the appeal body, unless the appeal is not linked to the case whose
+    decision it contests.
+    """
     if context.appeal is None or context.appeal_prepared:
         return None
     return ActionNotOpen(action="send_on_appeal", status=context.status, reason="not_prepared")

@@ -65,9 +65,10 @@ def _candidate_dates(written: str) -> Iterator[date]:
 def find_month_first(
     rows: Iterable[tuple[int, Mapping[LegacyColumn, str]]],
 ) -> tuple[int, str] | None:
-    """Return the line and text of a date like 3/25/2024, unless another proves day first.
+    """Return the line and text of a month-first date such as 3/25/2024, unless another date in the
+    file can only be day first.
 
-    In such a file, 3/1/2024 would silently become 3 January.
+    In a month-first file, 3/1/2024 would silently be read as 3 January.
     """
     month_first = None
     for line, cells in rows:

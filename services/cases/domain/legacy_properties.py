@@ -25,9 +25,10 @@ class AmbiguousProperty(ValueError):
 
 
 def split_property(written: str, kommunenr: str) -> dict[str, str]:
-    """Return the parts by name; anything unrecognised is returned as the `gnr`, to be refused.
+    """Split a cadastral number into its components (`gnr`, `bnr` and so on), keyed by name.
 
-    `kommunenr` is the row's municipality, if known. Raises AmbiguousProperty.
+    Unrecognised text is returned whole as `gnr`, so that validation rejects it. `kommunenr` is the
+    row's municipality, if known. Raises AmbiguousProperty.
     """
     if len(written) > MAX_LENGTH:
         return {"gnr": written}

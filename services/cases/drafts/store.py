@@ -15,7 +15,10 @@ MAX_DUPLICATES = 5
 
 
 def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplicate]:
-    """Return the firm's own duplicates, plus one anonymous entry for others' (decision 13)."""
+    """Return the open cases of the same type on the same property.
+
+    The firm's own are listed; other firms' cases appear as one anonymous entry (decision 13).
+    """
     keys = sorted({place.plot for place in case_type.properties(case.form)})
     if not keys:
         return []

@@ -15,9 +15,11 @@ BATCH_SIZE = 50
 
 
 def lock_due(session: Session, at: datetime) -> list[tuple[FreezeWindow, Letter, Case]]:
-    """Lock the cases with an unanswered letter that an upcoming supplement freeze will block.
+    """Lock the cases with an unanswered deficiency letter whose answer an upcoming freeze will
+    block.
 
-    The condition is read in the reminding transaction, and notify checks it again before sending.
+    The condition is read in the transaction that records the reminder, and the notify service
+    checks it again before sending.
     """
     reminded = and_(
         FreezeReminder.freeze_id == FreezeWindow.id,

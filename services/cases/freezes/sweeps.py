@@ -11,7 +11,10 @@ from services.chassis.db.work import Work
 
 
 def announce_freezes(work: Work) -> int:
-    """Publish the state changes of freeze windows. Guards check the times, not this state."""
+    """Publish the state changes of freeze windows.
+
+    Submissions are blocked by a window's start and end times, not by this published state.
+    """
     windows = freezes.lock_changed(work.session, work.now)
     for window in windows:
         publish_state(work, window)

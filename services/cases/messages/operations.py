@@ -51,7 +51,8 @@ def settle_question(request: SettleQuestion, work: Work) -> CaseView:
 
 
 def read_messages(request: ReadMessages, work: Work) -> Nothing:
-    """Mark messages as read, and cancel the pending notification once the side has read all.
+    """Mark messages as read, and cancel the pending notification once the caller's side (firm or
+    utility) has read them all.
 
     Staff who cannot reply leave no read receipt, which would suggest to the firm that the message
     is being handled. Raises CaseNotFound.

@@ -19,7 +19,7 @@ BATCH_SIZE = 100
 
 
 def schedule(session: Session, case: Case, side: Side, at: datetime) -> None:
-    """Schedule, or postpone, a notification to a side about unread messages."""
+    """Schedule, or postpone, the notification of unread messages to the firm or the utility."""
     session.execute(
         insert(MessageNotice)
         .values(case_id=case.id, side=side, first_at=at, last_at=at)
@@ -28,7 +28,7 @@ def schedule(session: Session, case: Case, side: Side, at: datetime) -> None:
 
 
 def cancel(session: Session, case: Case, side: Side) -> None:
-    """Cancel a side's pending notification because it has read the messages."""
+    """Cancel the pending notification to the firm or the utility, which has read the messages."""
     session.execute(delete(MessageNotice).filter_by(case_id=case.id, side=side))
 
 

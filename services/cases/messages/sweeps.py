@@ -10,7 +10,9 @@ from services.chassis.db.work import Work
 
 
 def tell_of_messages(work: Work) -> int:
-    """Notify each side of its unread messages, with one notification per burst of messages."""
+    """Notify the firm or the utility of unread messages, with one notification per burst of
+    messages.
+    """
     notices = store.lock_due(work.session, work.now)
     for notice, row in notices:
         count = dialogue.count_unread_by_side(work.session, row, notice.side)

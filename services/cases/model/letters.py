@@ -42,8 +42,10 @@ class Letter(Base):
 
     @property
     def closing_announced_for(self) -> datetime | None:
-        """The announced closing time; None if the deadline has since moved past it, which voids the
-        warning.
+        """The announced time after which the case may be closed as unanswered.
+
+        None if the firm was not warned, or if the deadline has since moved past that time, which
+        voids the warning.
         """
         if self.closes_after is None or self.closes_after < self.due_at:
             return None

@@ -245,7 +245,8 @@ class LockedOrder(VisibleOrder):
         }
 
     def open_book(self) -> OrderBook:
-        """Lock the order rules and return an `OrderBook` for rescheduling.
+        """Lock the utility's order rules and return the bookable time windows (`OrderBook`) for
+        rescheduling this order.
 
         Raises KindNotOffered.
         """

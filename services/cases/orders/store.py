@@ -44,7 +44,9 @@ def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[t
 
 
 def list_owing(work: Work, first: date, last: date) -> list[Case]:
-    """Return the firm's cases with a letter answer or final documentation due in the period."""
+    """Return the firm's cases for which an answer to a deficiency letter, or the final
+    documentation, is due in the period.
+    """
     owing = or_(
         Case.status == "information_requested",
         and_(Case.status.in_(BUILDING), Case.waiting_on == "firm"),
@@ -88,5 +90,10 @@ def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
 
 
 def _shared_flags(work: Work) -> Sequence[bool]:
-    """Return the `shared` values to query: a firm's own and shared cases use separate indexes."""
+    """Return the values of the `shared` list filter to query: both for a firm, only False for
+    staff.
+
+    A firm's own cases and those it is a party to are queried separately, because they use separate
+    indexes.
+    """
     return (False, True) if side_of(work.actor) == "firm" else (False,)

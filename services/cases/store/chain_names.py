@@ -1,4 +1,6 @@
-"""Display names and visibility for the audit log's chains (one chain per audited object)."""
+"""Display names and visibility for the audit log's hash chains (one chain of entries per audited
+object).
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,9 @@ def submitted_cases_only() -> ColumnElement[bool]:
 
 
 def names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """Map audit chains to display names: the number of a case, or the firm of an exemption."""
+    """Map the audit log's hash chains to display names: the number of a case, or the firm of a
+    freeze exemption.
+    """
     cases = ids_of(chains, "case")
     exemptions = ids_of(chains, "exemption")
     numbered = select(Case.id, Case.number).where(

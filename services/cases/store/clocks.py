@@ -1,4 +1,6 @@
-"""The processing clock of a case, stored as intervals of whose turn it was, not as days left."""
+"""The processing clock of a case, stored as the intervals in which it waited on the firm or the
+utility, not as days left.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +86,9 @@ def extend(work: Work, case: Case, rule: DeadlineRule, until: date, reason: str)
 
 
 def undo_reset(session: Session, case: Case) -> None:
-    """Turn the current clock reset into a pause, after the request proved unnecessary."""
+    """Turn the processing clock's current reset into a pause, after a deficiency letter proved
+    unnecessary.
+    """
     intervals = _intervals(session, case)
     if intervals:
         intervals[-1].resets = False

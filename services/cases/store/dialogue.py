@@ -160,7 +160,9 @@ def _unread_by_case(audience: Audience) -> Select[str, int]:
 
 
 def count_unread_by_side(session: Session, case: Case, side: Side) -> int:
-    """Count the messages from the other side that no user on `side` has read."""
+    """Count the case messages that no user on `side` (firm or utility) has read, excluding those
+    that this side wrote.
+    """
     reading = aliased(MessageReading)
     read = exists().where(reading.message_id == CaseMessage.id, reading.side == side)
     return (

@@ -1,4 +1,4 @@
-"""Queries for exemptions, which let a firm or a case through a freeze window."""
+"""Queries for exemptions, which allow a firm or a case to submit during a freeze window."""
 
 from __future__ import annotations
 

@@ -46,7 +46,8 @@ def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmRestrictions:
 def frozen_until(
     session: Session, case: Case, firm_id: str, at: datetime
 ) -> dict[Switch, datetime]:
-    """Return the functions frozen for a firm on a case at `at`, each with the end of its freeze.
+    """Return the actions that freeze windows block for a firm on a case at `at`, each with the end
+    of its freeze.
 
     Windows that the firm or the case is exempt from are ignored.
     """

@@ -119,7 +119,9 @@ def _changed_at(order: type[WorkOrder]) -> ColumnElement[datetime]:
 
 
 def _leaves_water_off(now: datetime) -> ColumnElement[bool]:
-    """Match completed shut-offs with no open or later turn-on order; mirrors `Water`."""
+    """Match completed shut-offs with no open or later turn-on order; the SQL equivalent of
+    `domain.water.Water`.
+    """
     on = aliased(WorkOrder)
     done_since = and_(on.status == "done", _changed_at(on) > _changed_at(WorkOrder))
     turned_on = select(on.id).where(

@@ -77,7 +77,9 @@ _LOAD_LIST_COLUMNS = load_only(*LIST_COLUMNS, raiseload=True)
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
 Conditions = list[ColumnElement[bool]]
 FREQUENT, FIRST = 0.01, 4000
-"""A term in more than `FREQUENT` of all cases should fill a page from the first `FIRST` cases."""
+"""Thresholds for searching by scanning in list order: a term that occurs in more than the share
+`FREQUENT` of all cases is expected to fill a page within the first `FIRST` cases.
+"""
 MAX_ID_LOOKUPS = 300
 """Maximum hits that are fetched by id, without narrowing by firm or date first."""
 _EXCERPTS = """
@@ -172,8 +174,10 @@ def _find_few(work: Work, q: str) -> Sequence[str]:
 
 
 def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
-    """Select hits from the list's first half-year, then the next, then the rest, until the page is
-    full. Each of the three groups is sorted separately.
+    """Select search hits in three groups by last update until the page is full: the half-year in
+    which the list starts, the next half-year, then all others.
+
+    Each group is sorted separately.
     """
     at, descending = SORTS[wanted.sort]
     order = _order(wanted, at, Case.id)
@@ -183,7 +187,9 @@ def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditio
         select(Case.id)
         .where(
             in_index(work.session, wanted.q, marks.c.mark),
-            and_(*conditions, matching(wanted.q, *SEARCHED)).is_(True),  # forces the word index
+            and_(*conditions, matching(wanted.q, *SEARCHED)).is_(
+                True
+            ),  # forces use of the full-text index
         )
         .order_by(*order)
         .limit(wanted.limit + 1)

@@ -104,7 +104,8 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     """Deliver a final documentation item, at any time between approval and the end of the case.
 
     The utility is notified immediately of a redelivered item, because the trench may still be open.
-    After completion it is notified only of the whole documentation.
+    Once the work is reported as completed, the utility is notified only when the whole
+    documentation is submitted.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, NoSuchItem, EmptyDelivery,
     DocumentNotReady.

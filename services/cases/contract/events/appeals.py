@@ -45,7 +45,9 @@ class AppealPrepared(CaseEvent):
 
 
 class AppealHandled(CaseEvent):
-    """An appeal advanced by one step; `reason` is the explanation shown to the firm."""
+    """An appeal's state changed, for example by admission or forwarding; `reason` is the
+    explanation shown to the firm.
+    """
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"reason"})
     step: AppealStep

@@ -1,4 +1,4 @@
-"""Events about freeze exemptions, and warnings to firms about upcoming freezes."""
+"""Events about exemptions from intake freezes, and warnings to firms about upcoming freezes."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class ExemptionRevoked(Event):
 
 
 class FreezeComesUp(CaseEvent):
-    """A freeze window will soon block answers while the firm has an unanswered deficiency
+    """A freeze window will soon block answers to deficiency letters, and the firm has an unanswered
     letter.
     """
 

@@ -1,4 +1,4 @@
-"""Events about freeze windows."""
+"""Events about freeze windows, the periods in which a utility blocks submissions."""
 
 from __future__ import annotations
 

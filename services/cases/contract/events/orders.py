@@ -104,7 +104,9 @@ class OrderCancelled(OrderEvent):
     nothing_to_turn_on: bool = False
     """Whether a turn-on order was cancelled because the water will not be shut off."""
     turn_on_missing: bool = False
-    """Same meaning as `OrderRejected.turn_on_missing`."""
+    """Whether the order was to restore water that is still shut off, and no other order will do
+    so.
+    """
 
 
 class OrderReopened(OrderEvent):

@@ -18,9 +18,9 @@ class ApplicationOwed(CaseEvent):
 
 
 class DocumentationOwed(Event):
-    """A firm did emergency work that another firm must report.
+    """A firm did emergency work that another firm must report to the utility.
 
-    It must retain its documentation and hand it to that firm.
+    The firm that did the work must retain its documentation and hand it to the reporting firm.
     """
 
     aggregate_kind: ClassVar[str] = "incident"

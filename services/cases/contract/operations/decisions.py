@@ -23,7 +23,7 @@ class ProposeDecision(StaffMove):
     outcome: Outcome
     conditions: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
     undocumented: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
-    """Conditions the firm does not have to document."""
+    """Conditions of the decision for which the firm need not deliver documentation."""
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
     sure: bool = False
     """Confirms the action although the firm awaits an answer or no approver is available yet."""

@@ -11,7 +11,9 @@ from services.chassis.norway import Day
 
 
 class GetOrderRules(Query[OrderRules]):
-    """Return the order rules: lead times and time windows per kind, closed days, and crews."""
+    """Return the work order rules: lead times and time windows per kind, crews, and the days on
+    which crews do not work.
+    """
 
 
 class SetOrderRules(Edit[OrderRules]):

@@ -33,7 +33,8 @@ class DraftComparison(Message):
     """The caller's unsaved changes, compared with what others have saved since the caller's
     version.
 
-    `mine` can be saved on top of `version` immediately; the user must resolve each conflict.
+    `mine` holds the caller's changes that do not conflict, which can be saved on top of `version`
+    immediately. The user must resolve each of `conflicts`.
     """
 
     version: int

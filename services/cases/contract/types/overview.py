@@ -40,7 +40,9 @@ class CaseFilters(Message):
     @model_validator(mode="before")
     @classmethod
     def _mirror_ball(cls, data: Any) -> Any:
-        """Set both names from either; `waiting_on` takes precedence."""
+        """Copy `waiting_on` to its deprecated name `ball`, or the reverse if only `ball` is
+        given.
+        """
         if not isinstance(data, dict):
             return data
         if data.get("waiting_on") in get_args(WaitingOn):

@@ -47,7 +47,9 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
 
 
 def _left_open(case: LockedCase) -> list[str]:
-    """Return warning codes for the outstanding matters that closing the case would cut off."""
+    """Return a warning code for each thing still outstanding on the case, such as shut-off water or
+    a pending order.
+    """
     placed = orders.list_of_case(case.work.session, case.row.id)
     coming = any(each.status in HOLDS_A_CREW and each.kind != "turn_on" for each in placed)
     matters = {

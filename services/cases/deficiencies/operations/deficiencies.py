@@ -213,7 +213,8 @@ def _submission_view(
     names = case_type.attachment_fields
     old_files = files_of(before.form, (), names) if before else {}
     files = files_of(version.form, version.beside, names)
-    # An answer to a hidden question is stored in its own version only; the next did not remove it.
+    # Compare with visible answers only: a hidden field's answer is stored only in the version that
+    # submitted it, so its absence from the next version is not a removal.
     shown_before = case_type.visible(before.form if before else {})
     changed = changed_fields(shown_before, version.form, case_type.fields, names) if before else []
     removed = [(each, old_files[each], "removed") for each in old_files if each not in files]

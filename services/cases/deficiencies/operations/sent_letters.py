@@ -89,9 +89,9 @@ def _waive(
 def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
     """Change the due date of the open deficiency letter.
 
-    A later date voids an announced closing. Raises CaseNotFound, RoleMissing, ActionNotOpen,
-    DateInThePast, and InvalidRequest for a date very near or far ahead, unless confirmed with
-    `sure`.
+    A later date cancels any warning that the case will be closed. Raises CaseNotFound, RoleMissing,
+    ActionNotOpen, DateInThePast, and InvalidRequest for a date very near or far ahead, unless
+    confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("set_answer_date")

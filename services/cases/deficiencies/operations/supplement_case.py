@@ -67,9 +67,10 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
 def _answer_letter(
     case: LockedCase, answers: Sequence[Answer]
 ) -> tuple[int, list[LetterItem], dict[str, str], str]:
-    """Return the letter's number, the answered items, the replaced files and the outcome.
+    """Apply the firm's answers to the open deficiency letter.
 
-    The number is 0 and the outcome `free` when there are no answers to a letter.
+    Returns the letter's number, the answered items, the replaced files and the transition outcome.
+    Without answers, the number is 0 and the outcome is `free` (an unsolicited supplement).
     """
     if not answers:
         return 0, [], {}, "free"
@@ -120,7 +121,9 @@ def _ensure_not_answered_meanwhile(
 def _corrected(
     case_type: CaseType, form: dict[str, Any], item: LetterItem, answer: Answer, position: int
 ) -> dict[str, Any]:
-    """Return the form with the answer's files and corrected value applied to the item's target."""
+    """Return the form with an answer's files and corrected value applied to the field or file that
+    its deficiency item refers to.
+    """
     target, files = item.target, case_type.attachment_fields
     instead = item.code == "replace_document"
     form = dict(with_files(form, target, answer.document_ids, files, instead=instead))

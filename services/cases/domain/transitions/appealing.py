@@ -103,6 +103,8 @@ APPEAL_AS_CASE: tuple[Transition, ...] = (
     _staff("overturn_decision", "appealed", "closed", OVERTURNING, "stop"),
     _staff("uphold_decision", "appealed", "closed", ("handles_cases", "appeal_sent_on"), "stop"),
 )
-"""Transitions of an appeal submitted as a separate case; the decided case mirrors them
-(`appeals.steps.handle_on_appealed_case`).
+"""Transitions of an appeal submitted as a separate case.
+
+`appeals.steps.handle_on_appealed_case` applies the same actions to the case whose decision is
+contested.
 """

@@ -57,7 +57,7 @@ def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     row.number = cases.next_number(work.session, row.utility, work.now)
     case.apply("receive", facts={"number": row.number, "zone": row.zone}, actor=by)
     row.received_at = row.complete_at = work.now
-    case.note("issue_letter", {"letter": "receipt"}, actor=by)  # rendered by documents
+    case.note("issue_letter", {"letter": "receipt"}, actor=by)  # the documents service renders it
     row.firm_news_at = None  # the automatic receipt is not an unread change
     if followed is not None:
         _refer(followed, case)
@@ -83,7 +83,9 @@ def _lock_followed_case(case: LockedCase) -> LockedCase | None:
 
 
 def _refer(followed: LockedCase, case: LockedCase) -> None:
-    """Link the new case from the case it refers to, and publish the reference or the appeal."""
+    """Record the new case in the timeline of the case that it refers to, and start an appeal there
+    or publish `CaseFollowed`.
+    """
     row = case.row
     facts = {"case_id": row.id, "number": row.number, "type_title": row.type_title}
     followed.note("refer", facts)

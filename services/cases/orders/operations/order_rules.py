@@ -1,4 +1,6 @@
-"""Operations for a utility's order rules: lead times, windows, closed days and crews."""
+"""Operations for a utility's work order rules: lead times, time windows, crews, and the days on
+which crews do not work.
+"""
 
 from __future__ import annotations
 

@@ -77,7 +77,9 @@ def _capped_count(
 
 
 def _contributes(work: Work) -> ColumnElement[bool]:
-    """Match cases where the actor's firm contributes; a reader has nothing to answer."""
+    """Match cases on which the actor's firm is a party with the `contribute` right; a read-only
+    party has nothing to answer.
+    """
     return Case.parties.contains({work.actor.firm_id: "contribute"})
 
 

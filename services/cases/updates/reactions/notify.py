@@ -1,4 +1,6 @@
-"""Handlers for events from notify: incidents handled by a firm, and email replies to cases."""
+"""Handlers for events from the notify service: incidents handled by a firm, and email replies to
+cases.
+"""
 
 from __future__ import annotations
 

@@ -10,7 +10,9 @@ from services.cases.model.base import Base
 from services.chassis.db.erasing import erase_practice
 
 SPARED = ("case_type_version",)
-"""Tables that are skipped: published versions are permanent, and a practice publishes none."""
+"""Tables that are not erased: published case type versions are permanent, and a practice utility
+publishes none.
+"""
 
 
 def erase(session: Session, utility: str) -> None:

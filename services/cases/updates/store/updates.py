@@ -24,7 +24,9 @@ BY_TURN = (Case.waiting_on, Case.due_order, Case.id)
 def schedule(
     session: Session, changed: Changed, subject_id: str, utility: str, at: datetime
 ) -> CaseUpdate:
-    """Schedule an update of all affected cases, restarting any in progress; the row is locked."""
+    """Schedule an update of all cases of a changed firm or person, restarting any in progress; the
+    `CaseUpdate` row is locked.
+    """
     start: dict[str, Any] = {"since": at, "next_at": at, "after": None}
     return session.scalars(
         insert(CaseUpdate)

@@ -29,7 +29,8 @@ def list_zones(request: ListZones, work: Work) -> Zones:
 
 
 def set_zone(request: SetZone, work: Work) -> ZoneSetup:
-    """Create or replace a zone. Existing cases stay; new cases are routed by the new areas.
+    """Create or replace a zone. Existing cases are not rerouted; new cases are routed by the new
+    areas.
 
     Raises RoleMissing, NoSuchCaseworker, ZoneRangeTaken, Overtaken.
     """

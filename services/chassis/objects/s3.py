@@ -116,9 +116,7 @@ class S3Store:
         except S3Error as problem:
             if problem.code not in {"BucketAlreadyOwnedByYou", "BucketAlreadyExists"}:
                 raise
-        with suppress(
-            S3Error
-        ):  # another process set the rule, or the server has no lifecycle rules
+        with suppress(S3Error):  # set concurrently, or the server has no lifecycle rules
             self._connection.set_bucket_lifecycle(self._bucket, _drop_unfinished())
 
     def _find_bucket(self) -> bool:

@@ -18,10 +18,13 @@ from threading import Lock
 from deploy.local.description import VARIABLE
 
 LETTERS = "bcdfghjkmnpqrtvwxz"
-"""No digits, which the product may take for personal data, and no vowels, so never a real word."""
+"""The alphabet of generated words.
+
+It has no digits, which could be mistaken for personal data, and no vowels, to avoid real words.
+"""
 
 _NO_TEST = os.urandom(16).hex()
-"""Replaces the test's id in benchmarks and scripts, which may run twice against one system."""
+"""A random seed for benchmarks and scripts, which have no test id and may reuse a system."""
 _SHARED_SYSTEM = os.environ.get(VARIABLE, "")
 _drawn: Counter[str] = Counter()
 _lock = Lock()

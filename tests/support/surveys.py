@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 Measured = tuple[str, float, float, float | None]
 """An object's code, easting, northing and height."""
 EAST, NORTH = 297_750.0, 6_700_950.0
-"""In zone 32, beside the property of `PLACE`."""
+"""An easting and northing in UTM zone 32, next to the property at `PLACE`."""
 PLACE = (60.3941, 5.3291)
 MANHOLE: Measured = ("KUM", EAST, NORTH, 12.345)
 PIPE: tuple[Measured, ...] = (

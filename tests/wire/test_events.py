@@ -121,7 +121,7 @@ def test_event_that_crashes_the_process_is_parked(
 ) -> None:
     probe.kill("service")
     probe.start("service", **QUICK_RETRIES)
-    probe.kill("relay")  # so that all of them arrive at once
+    probe.kill("relay")  # so that all events arrive at once
     probe.call(WriteNote(text="deadly", then="kill"))
     for number in range(5):
         probe.call(WriteNote(text=f"innocent {number}"))

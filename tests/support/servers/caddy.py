@@ -25,7 +25,10 @@ TEST_OPTIONS = """
 
 
 class Caddy:
-    """A Caddy server. `folder` persists certificates; `lifeline` replaces that volume."""
+    """A Caddy server that stores its certificates in `folder`.
+
+    `lifeline` is the local folder to use in place of the Compose volume of that name.
+    """
 
     def __init__(
         self, program: Path, folder: Path, lifeline: Path, gateway_port: int, https: int = 0

@@ -41,7 +41,10 @@ HOST = "localhost"
 PORTS = ("mx", "submission", "submissions", "imap", "imaps")
 QUEUES = ("active", "bounce", "corrupt", "defer", "deferred", "hold", "incoming", "trace")
 UNTIL_STDIN_CLOSES = '"$@" & read -r _; kill $!; wait'
-"""Ends a server with the test process. A parent-death signal would not survive its `seteuid`."""
+"""A shell wrapper that stops a server when the test process closes its stdin.
+
+A parent-death signal would not survive the server's `seteuid`.
+"""
 
 
 @dataclass(frozen=True)
@@ -157,7 +160,7 @@ def _configure(servers: MailServers) -> None:
     for name, template in files.items():
         text = template.format(tokens=servers.tokens.port, **facts, **servers.ports)
         (folder / name).write_text(text, encoding="utf-8")
-        os.utime(folder / name, (0, 0))  # Postfix waits for a file that has just changed
+        os.utime(folder / name, (0, 0))  # Postfix delays reading a newly changed file
 
 
 @contextmanager

@@ -69,7 +69,7 @@ def _error(status: int, error: str, code: int) -> Answer:
 
 @contextmanager
 def token_server(mailbox: str, tls: ssl.SSLContext) -> Iterator[Tokens]:
-    """Serve HTTPS on loopback until the block ends. Its tokens open `mailbox`."""
+    """Serve an OAuth token endpoint for `mailbox` over HTTPS on loopback during the block."""
     tokens = Tokens(mailbox)
 
     class Handler(BaseHTTPRequestHandler):

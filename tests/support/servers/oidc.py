@@ -16,7 +16,7 @@ from deploy.local.paths import ROOT
 
 CLIENT_ID = "portal"
 CLIENT_SECRET = "made+up%2Fsecret:with reserved characters"
-"""A client must form-encode it for HTTP Basic (RFC 6749, 2.3.1)."""
+"""Contains reserved characters, which clients must encode for HTTP Basic (RFC 6749, 2.3.1)."""
 MOST_STEPS = 10
 
 

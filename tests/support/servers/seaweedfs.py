@@ -18,14 +18,14 @@ from tests.support.servers.daemon import conda_program, daemon
 from tests.support.waiting import until
 
 CONTAINER = "127.0.0.2"
-"""Replaces the address at which other containers reach the server."""
+"""A loopback address that stands in for the server's address on the container network."""
 IMAGE_FLAGS = ("-volume.max=0", "-master.volumeSizeLimitMB=1024")
-"""The image's entrypoint adds these."""
+"""The flags that the SeaweedFS container image's entrypoint adds to the command."""
 PORT_FLAGS = [
     f"{part}.port{kind}" for part in ("master", "volume", "filer", "s3") for kind in ("", ".grpc")
 ]
 LISTENING = "0A"
-"""The state's code in /proc/net/tcp."""
+"""The code of the TCP LISTEN state in /proc/net/tcp."""
 
 
 class SeaweedFS:

@@ -55,7 +55,7 @@ OPENS: dict[str, AppealState] = {"appeal_late": "late", "appeal_sent_on": "sent_
 
 
 def open_for(move: Transition, lifecycle: LifecycleName, status: Status) -> GuardContext:
-    """Return a context in which every guard of `move` passes."""
+    """Return a context in which every guard of the transition `move` passes."""
     now = open_context(lifecycle, status, move.by)
     states = [OPENS[guard] for guard in move.guards if guard in OPENS]
     return replace(now, appeal=states[0]) if states else now

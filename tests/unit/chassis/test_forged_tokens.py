@@ -23,7 +23,7 @@ def mint(tmp_path: Path) -> Mint:
 
 
 def test_unmodified_token_is_valid(mint: Mint) -> None:
-    """Otherwise the refusals below would prove nothing."""
+    """A control: if valid tokens were rejected too, the forgery tests would prove nothing."""
     assert TokenVerifier(str(mint.public)).verify(mint.right()) == STAFF
 
 

@@ -56,7 +56,7 @@ def test_setup_times_out(connection: Connection) -> None:
         pytest.raises(ConsumerSetupTimeout),
         RawQueueConsumer().establish_connection(),
     ):
-        Event().wait()  # for `basic.consume-ok`
+        Event().wait()  # simulates waiting for `basic.consume-ok`
     assert connection.dropped
 
 

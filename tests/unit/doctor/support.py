@@ -1,4 +1,4 @@
-"""Run one of the doctor's checks as the command does."""
+"""Run a single diagnostic check the way the `doctor` command does."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The doctor's report, its stored copy, and checks that cannot run."""
+"""The `doctor` command's report, its stored copy, and checks that cannot run."""
 
 from __future__ import annotations
 

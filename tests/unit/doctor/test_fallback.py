@@ -1,4 +1,7 @@
-"""The fallback check, against an HTTPS server with a private CA."""
+"""The `doctor` check of the static TwiML that Twilio uses when the gateway is down.
+
+It runs against an HTTPS server with a private CA.
+"""
 
 from __future__ import annotations
 

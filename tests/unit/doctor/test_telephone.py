@@ -1,4 +1,4 @@
-"""The doctor names each mistake in the set-up at Twilio and Vonage."""
+"""The `doctor` command reports each configuration mistake at Twilio and Vonage."""
 
 from __future__ import annotations
 

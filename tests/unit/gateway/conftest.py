@@ -62,7 +62,7 @@ def settings(tmp_path: Path) -> GatewaySettings:
 
 @pytest.fixture
 async def app(settings: GatewaySettings, bus: Bus) -> AsyncIterator[FastAPI]:
-    app = build_app(settings, lambda: build_gateway(settings, bus))  # type: ignore[arg-type]  # a bus in memory
+    app = build_app(settings, lambda: build_gateway(settings, bus))  # type: ignore[arg-type]  # fake RPC client
     async with app.router.lifespan_context(app):
         app.state.gateway.portals.learn(Utilities(items=[VESTVIK]))
         app.openapi_schema = _described.get("api")

@@ -1,1 +1,1 @@
-"""Unit tests for the rules of notify and the lifeline."""
+"""Unit tests of the notify service and the lifeline (its fallback for emergency calls)."""

@@ -183,7 +183,7 @@ class Sandbox:
 
 
 class _Rerouted(TwilioHttpClient):  # type: ignore[misc] # twilio is untyped
-    """Twilio's own HTTP client with the host names swapped, as the portal's settings do."""
+    """Twilio's own HTTP client, with Twilio's host names replaced by the sandbox's URL."""
 
     def __init__(self, base: str, timeout: float) -> None:
         super().__init__(pool_connections=False, timeout=timeout)

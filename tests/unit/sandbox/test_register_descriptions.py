@@ -28,7 +28,10 @@ def description(name: str) -> dict[str, Any]:
 
 
 def without_nulls(value: Any) -> Any:
-    """Swagger 2 cannot mark a field as nullable, but in Kartverket's source most are."""
+    """Remove null values recursively before validation.
+
+    Swagger 2 cannot mark a field as nullable, but most are in Kartverket's source code.
+    """
     if isinstance(value, dict):
         return {name: without_nulls(each) for name, each in value.items() if each is not None}
     return [without_nulls(each) for each in value] if isinstance(value, list) else value

@@ -1,4 +1,4 @@
-"""The real gateway on a loopback port, with an in-memory bus, and a sandbox that calls it."""
+"""The real gateway on a loopback port, with a fake RPC client, and a sandbox that calls it."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def running_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         url, bus = f"http://localhost:{listener.getsockname()[1]}", Bus()
         settings = _settings(url, folder)
-        app = build_app(settings, lambda: build_gateway(settings, bus))  # type: ignore[arg-type]  # a bus in memory
+        app = build_app(settings, lambda: build_gateway(settings, bus))  # type: ignore[arg-type]  # fake RPC client
         server = uvicorn.Server(uvicorn.Config(app, log_config=None, ws="none"))
         thread = threading.Thread(target=server.run, args=([listener],))
         thread.start()
@@ -42,7 +42,7 @@ def running_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 @pytest.fixture
 def site(running_site: Site) -> Site:
-    """The site with no faults set and no calls recorded."""
+    """The running gateway and sandbox, with injected faults and recorded RPC calls cleared."""
     running_site.sandbox.fault("all", "none")
     running_site.accounts()
     running_site.bus.asked.clear()

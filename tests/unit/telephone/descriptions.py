@@ -17,7 +17,7 @@ MISSPELT = {"message", "details"}
 
 
 class Description:
-    """One file. Each method returns the violations that it finds."""
+    """A vendor's OpenAPI file, with methods that return the violations they find."""
 
     def __init__(self, file: Path) -> None:
         self.document = _as_json_schema(json.loads(file.read_text()))

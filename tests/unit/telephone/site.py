@@ -59,7 +59,7 @@ class Site:
         return Vonage(VonageAccount.model_validate(account), self.url, timeout=10)
 
     def accounts(self, **state: object) -> None:
-        """Set the state of the accounts; the rest is as in a correct set-up."""
+        """Override the sandbox's provider account state; omitted values keep valid defaults."""
         self.sandbox.http.put("/api/accounts", json=state).raise_for_status()
 
     def ring(self, caller: str, **more: str) -> str:
@@ -76,13 +76,13 @@ class Site:
         return [each for each in self.sandbox.messages() if each.get("parent") == call_id][::-1]
 
     def answered_leg(self, call_id: str, number: int) -> Any:
-        """Wait until the caller's leg of that number, from 0, waits for a key."""
+        """Wait until a forwarded call, from index `number` on, awaits a key press; return it."""
         return until(
             lambda: next((leg for leg in self.legs(call_id)[number:] if leg["listening"]), None)
         )
 
     def hang_up(self, call_id: str) -> None:
-        """Hang up as the person."""
+        """Hang up the call from the phone's side."""
         self.sandbox.http.post("/api/hangup", json={"call": call_id}).raise_for_status()
 
     def ended(self, call_id: str) -> Any:

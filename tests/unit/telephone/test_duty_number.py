@@ -46,7 +46,7 @@ def test_a_caller_is_recorded_once_and_thanked(site: Site) -> None:
 
 
 class Proxy(SimpleHTTPRequestHandler):
-    """Serves the folder with the rule of deploy/proxy/Caddyfile."""
+    """Serves static TwiML like deploy/proxy/Caddyfile: a call already connected gets a hang-up."""
 
     def do_GET(self) -> None:
         if "DialBridged=true" in self.path:
@@ -59,7 +59,7 @@ class Proxy(SimpleHTTPRequestHandler):
 
 @pytest.fixture
 def fallback(site: Site, tmp_path: Path) -> Iterator[tuple[Site, str]]:
-    """A site whose gateway is down, and the URL of its fallback document."""
+    """Yield a site whose gateway is down, and the URL of the static TwiML that Twilio then uses."""
     on_call = OnCallList(tmp_path, [])
     on_call.update(changed(1, *ON_CALL))
     files = Fallback(tmp_path / "fallback", on_call, "secret", PORTAL_NUMBER)

@@ -1,4 +1,4 @@
-"""A provider's error is a fault of our account, a reason to retry, or the recipient's fault."""
+"""Provider errors are classified as account faults, retryable failures or recipient faults."""
 
 from __future__ import annotations
 

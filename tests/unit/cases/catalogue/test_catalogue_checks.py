@@ -281,7 +281,7 @@ def test_every_catalogue_file_is_valid() -> None:
 def test_no_block_list_or_number_is_unused() -> None:
     texts = "".join(file.read_text() for file in HERE.glob("*/*.yaml"))
     listed = [*_keys("choices.yaml"), *_keys("numbers.yaml")]
-    listed.remove("appeal_body")  # types name one body, not the list
+    listed.remove("appeal_body")  # case types name an entry, not this list
     blocks = [file.stem for file in (HERE / "blocks").glob("*.yaml")]
     unused = [name for name in listed if f": {name}" not in texts and f"={name}" not in texts]
     unused = [name for name in unused if f"{{{name}}}" not in texts]

@@ -1,4 +1,4 @@
-"""Visibility of case history entries to each side."""
+"""Visibility of case history entries to the firm and to staff."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The legal bases for shielding a document, and the duration of a shielding."""
+"""The legal bases for shielding (restricting access to) a document, and how long it lasts."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def test_every_legal_basis_has_a_restriction_and_a_reference() -> None:
 
 
 def changed(how: Callable[[dict[str, Any]], None]) -> dict[str, Any]:
-    """Return the legal bases table as modified by `how`."""
+    """Return the legal bases table as a dict, after the callback `how` has mutated it."""
     data = legal_bases.table().model_dump()
     how(data)
     return data

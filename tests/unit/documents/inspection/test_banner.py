@@ -1,4 +1,4 @@
-"""The notice above a shielded page."""
+"""The banner added to the pages of a shielded (access-restricted) document."""
 
 from __future__ import annotations
 

@@ -98,7 +98,10 @@ def test_rendering_is_deterministic(kind: LetterKind) -> None:
 
 
 def test_released_layouts_are_unchanged() -> None:
-    """Queued letters may use them. Copy a layout to the next number and update `LAYOUT`."""
+    """Queued letters may still use a released layout.
+
+    To change a layout, copy it to the next number and update `LAYOUT`.
+    """
     digests = {
         file.stem: hashlib.sha256(file.read_bytes()).hexdigest()[:16]
         for file in [*LAYOUTS.glob("[0-9]*.typ"), LAYOUTS / "wrapping.typ"]
@@ -249,7 +252,7 @@ def test_the_decision_names_the_appeal_body() -> None:
 
 
 def test_decision_names_the_client_and_its_org_number() -> None:
-    """The client business is the party; the letter goes to the firm that applied for it."""
+    """The firm's client is the legal party, but the letter goes to the firm that applied."""
     client = {"kind": "business", "name": "Fisk og Frityr AS", "orgnr": "312124718"}
     for language, words in (
         ("nb", "Fjell & Fjord Rør AS har søkt på vegne av Fisk og Frityr AS."),

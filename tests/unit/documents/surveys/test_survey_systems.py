@@ -1,4 +1,4 @@
-"""Coordinate systems: the definitions agree with EPSG, and surveys are transformed or assumed."""
+"""Coordinate systems: agreement with EPSG, transformations, and the default for a survey."""
 
 from __future__ import annotations
 

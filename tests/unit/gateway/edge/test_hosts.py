@@ -47,7 +47,7 @@ async def test_loopback_address_does_not_redirect_in_production(
 ) -> None:
     real = {"environment": "production", "trusted_proxies": "127.0.0.1"}
     there = GatewaySettings.model_validate(settings.model_dump() | real)
-    app = build_app(there, lambda: build_gateway(there, bus))  # type: ignore[arg-type]  # a bus in memory
+    app = build_app(there, lambda: build_gateway(there, bus))  # type: ignore[arg-type]  # fake RPC client
     async with app.router.lifespan_context(app):
         transport = ASGITransport(app)
         async with AsyncClient(transport=transport, base_url="http://127.0.0.1:8000") as one:

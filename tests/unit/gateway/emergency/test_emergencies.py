@@ -73,7 +73,7 @@ def kept(settings: GatewaySettings) -> EmergencyReport:
 def lane_for(spool: Spool, bus: Bus) -> EmergencyLane:
     """Build an emergency intake whose rate limit never delays a response."""
     late = Tarpit(Rate(at_once=1000, a_minute=1000))
-    return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1))  # type: ignore[arg-type]  # a bus in memory
+    return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1))  # type: ignore[arg-type]  # fake RPC client
 
 
 @pytest.fixture

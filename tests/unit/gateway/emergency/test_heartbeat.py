@@ -36,7 +36,7 @@ async def test_heartbeat_stops_while_any_stage_is_a_minute_late(
     bus: Bus, told: Mock, tmp_path: Path
 ) -> None:
     lane, vouched = lane_for(Spool(tmp_path / "spool"), bus), tmp_path / VOUCHED
-    beating = Heartbeat(WATCHER, lane.drain, bus, tmp_path)  # type: ignore[arg-type]  # a bus in memory
+    beating = Heartbeat(WATCHER, lane.drain, bus, tmp_path)  # type: ignore[arg-type]  # fake RPC client
     assert await beating.late() == ["lifeline", "notify"]
     await beating.beat()
     told.assert_not_called()
@@ -62,11 +62,11 @@ async def test_unreachable_monitor_raises_no_error(bus: Bus, told: Mock, tmp_pat
     (tmp_path / VOUCHED).touch()
     bus.answer(CheckWatch, WatchState(late=[]))
     drain = lane_for(Spool(tmp_path / "spool"), bus).drain
-    await Heartbeat(WATCHER, drain, bus, tmp_path).beat()  # type: ignore[arg-type]  # a bus in memory
+    await Heartbeat(WATCHER, drain, bus, tmp_path).beat()  # type: ignore[arg-type]  # fake RPC client
 
 
 async def test_heartbeat_is_disabled_without_a_url(bus: Bus, told: Mock, tmp_path: Path) -> None:
     drain = lane_for(Spool(tmp_path / "spool"), bus).drain
-    await Heartbeat("", drain, bus, tmp_path).run()  # type: ignore[arg-type]  # a bus in memory
+    await Heartbeat("", drain, bus, tmp_path).run()  # type: ignore[arg-type]  # fake RPC client
     assert bus.asked == []
     told.assert_not_called()

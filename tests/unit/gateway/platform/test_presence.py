@@ -1,4 +1,7 @@
-"""The consumer check when the broker refuses a passive declare, as RabbitMQ 4.2.6 and 4.3.0 do."""
+"""The check that a queue has consumers, when the broker refuses a passive declare.
+
+RabbitMQ 4.2.6 and 4.3.0 refuse it.
+"""
 
 from __future__ import annotations
 

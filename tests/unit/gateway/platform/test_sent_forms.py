@@ -1,4 +1,4 @@
-"""Posted forms: idempotency across logins, the cookie of accepted forms, and GET on form URLs."""
+"""Posted forms: idempotency across logins, the cookie that lists accepted forms, and GETs."""
 
 from __future__ import annotations
 

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.anyio
 @pytest.fixture
 def check(bus: Bus) -> SessionCheck:
     bus.open_session("kari", KARI)
-    check = SessionCheck(bus)  # type: ignore[arg-type]  # a bus in memory
+    check = SessionCheck(bus)  # type: ignore[arg-type]  # fake RPC client
     bus.events(check.on_event)
     return check
 

@@ -74,7 +74,7 @@ async def test_former_firm_receives_only_its_removal(gateway: Gateway, bus: Bus)
 async def test_former_firms_view_is_not_cached_as_the_case_owner(
     gateway: Gateway, bus: Bus
 ) -> None:
-    """A former firm's view of the case names that firm, although another now owns it."""
+    """A firm that lost a case still sees itself named on it, although another firm now owns it."""
     kari = await stream_of(gateway, bus, KARI)
     seen = {"standing": "former", "firm": OWN, "utility": "fjordby", "status": "in_progress"}
     bus.answer(GetCase, CaseView.model_construct(**seen))

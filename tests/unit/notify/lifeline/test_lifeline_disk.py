@@ -1,4 +1,4 @@
-"""The lifeline's files: spooled reports, markers and the on-call list."""
+"""Files of the lifeline (the fallback pager): spooled reports, markers and the on-call list."""
 
 from __future__ import annotations
 
@@ -165,7 +165,7 @@ OURS = "+4759440000"
 
 
 def dialled(file: Path) -> list[list[str]]:
-    """Follow the fallback documents from `file`, and return the phones of each step."""
+    """Follow the chain of fallback TwiML files from `file`; return the numbers each one dials."""
     first = twiml.parse(file.read_text())[0]
     if not isinstance(first, twiml.Dial):
         return []

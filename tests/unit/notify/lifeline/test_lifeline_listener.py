@@ -1,4 +1,4 @@
-"""The lifeline cancels its call only on events from notify."""
+"""The lifeline (the fallback pager) cancels its call only on events from the notify service."""
 
 from __future__ import annotations
 

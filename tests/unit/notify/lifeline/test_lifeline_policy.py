@@ -1,4 +1,4 @@
-"""When the lifeline places a call."""
+"""When the lifeline (the fallback pager) calls the on-call phone about an emergency report."""
 
 from __future__ import annotations
 

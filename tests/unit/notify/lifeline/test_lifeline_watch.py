@@ -1,4 +1,4 @@
-"""The lifeline reports itself healthy only while no report is overdue for a call."""
+"""The lifeline (the fallback pager) is healthy only while no report is overdue for a call."""
 
 from __future__ import annotations
 

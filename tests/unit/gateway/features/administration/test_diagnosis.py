@@ -1,4 +1,4 @@
-"""The readiness page shows what the doctor stored."""
+"""The readiness page shows the results that the `doctor` command last stored."""
 
 from __future__ import annotations
 

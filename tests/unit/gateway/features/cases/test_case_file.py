@@ -111,7 +111,7 @@ async def test_failure_during_export_aborts_the_stream() -> None:
     bus = Bus()
     bus.answer(ExportCases, ServiceUnavailable("cases"))
     caller = Caller(
-        services=bus,  # type: ignore[arg-type]  # a bus in memory
+        services=bus,  # type: ignore[arg-type]  # fake RPC client
         portal="contractor",
         default_utility="fjordby",
         language="nb",

@@ -29,7 +29,7 @@ async def served(settings: GatewaySettings) -> AsyncIterator[int]:
     here = settings.model_copy(
         update={"port": 0, "strangers_writes_at_once": FEW, "strangers_writes_a_minute": FEW}
     )
-    server = server_for(here, Bus())  # type: ignore[arg-type]  # a bus in memory
+    server = server_for(here, Bus())  # type: ignore[arg-type]  # fake RPC client
     serving = asyncio.create_task(server.serve())
     while not server.started:
         assert not serving.done()

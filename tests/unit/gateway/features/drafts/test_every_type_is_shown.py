@@ -61,9 +61,10 @@ def test_each_field_is_rendered_with_its_label(kind: CaseType, language: Languag
 def test_a_step_gives_its_script_enough_to_agree_with_the_server(
     kind: CaseType, choose: Choose
 ) -> None:
-    """The script sees only the step's own answers and `answers_from_other_steps`.
+    """The browser script sees only the step's own answers and `answers_from_other_steps`.
 
-    If they lead to another result than the whole form, it hides a question the server requires.
+    If conditions evaluate differently on those than on the whole form, the script could hide a
+    question that the server requires.
     """
     values = complete(kind, choose, more=lambda _: True)
     for step in kind.view(clock.now()).steps:

@@ -1,4 +1,4 @@
-"""Seed data of a new practice utility."""
+"""Seed data of a new practice utility, the training tenant in which users try the portal."""
 
 from __future__ import annotations
 

@@ -187,9 +187,7 @@ def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditio
         select(Case.id)
         .where(
             in_index(work.session, wanted.q, marks.c.mark),
-            and_(*conditions, matching(wanted.q, *SEARCHED)).is_(
-                True
-            ),  # forces use of the full-text index
+            and_(*conditions, matching(wanted.q, *SEARCHED)).is_(True),  # forces the text index
         )
         .order_by(*order)
         .limit(wanted.limit + 1)

@@ -70,7 +70,7 @@ def main() -> None:
     # FastAPI suppresses this warning only while it builds body validators; ours are built lazily.
     warnings.filterwarnings("ignore", category=UnsupportedFieldAttributeWarning)
     settings = gateway_settings()
-    health.serve(settings.metrics_port, {})  # own port, because the portals' port is public
+    health.serve(settings.metrics_port, {})  # a separate port for metrics; the main one is public
     server = server_for(settings, Services(settings.amqp_uri))
     garbage.freeze_what_is_loaded()
     server.run()

@@ -121,7 +121,10 @@ def _parent_page(request: Request) -> str:
 
 
 async def _error_page_caller(request: Request, problem: Problem) -> Caller:
-    """Return the caller for an error page's menu, authenticating if a 404 or 403 preempted that."""
+    """Return the caller for an error page's menu.
+
+    If a 404 or 403 was raised before authentication ran, authenticate the request here.
+    """
     if problem.code in ("PageNotFound", "RoleMissing") and "caller" not in request.scope:
         with suppress(Refusal, CallFailed):
             gateway = gateway_of(request)

@@ -37,9 +37,7 @@ def policy(map_tiles_from: str) -> str:
 
 
 class SecurityHeaders:
-    """Middleware that adds the security headers that a route has not set itself, as downloads
-    do.
-    """
+    """Middleware that adds security headers, except those that the route has already set."""
 
     def __init__(self, app: ASGIApp, *, production: bool, map_tiles_from: str = "") -> None:
         self._app = app

@@ -1,4 +1,4 @@
-"""The background task that forwards spooled emergency reports to notify."""
+"""The background task that forwards spooled emergency reports to the notify service."""
 
 from __future__ import annotations
 
@@ -157,7 +157,7 @@ class Drain:
 
     async def _forward_recordings(self, reference: str) -> None:
         for name, url in (await asyncio.to_thread(self._spool.recordings, reference)).items():
-            # The key is derived from the URL: an earlier release may have used `name` for another.
+            # The idempotency key uses the URL: an earlier release may have reused the file name.
             key = f"{reference}.recorded.{hashlib.sha256(url.encode()).hexdigest()[:16]}"
             request = KeepRecording(reference=reference, recording=url)
             await self._services.call(request, key=key, trace=reference)

@@ -47,7 +47,7 @@ class ForwardingQueue:
         return heapq.heappop(self._order)[2] if self._order else None
 
     def done(self, reference: str) -> None:
-        """Remove a report that notify has received."""
+        """Remove a report from the queue once the notify service has received it."""
         self._known.pop(reference, None)
         self._failures.pop(reference, None)
 

@@ -116,7 +116,7 @@ class EmergencyLane:
         return report
 
     async def spool_recording(self, reference: str, recording: str) -> None:
-        """Spool the URL of a caller's recording for notify. Raises OSError."""
+        """Spool the URL of a caller's voice recording for the notify service. Raises OSError."""
         report = await asyncio.to_thread(self.spool.report, reference)
         if report is None:
             log.error("recording_without_report", reference=reference)

@@ -11,7 +11,10 @@ from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 async def record(
     http: Request, *, provider_id: str, delivery_id: str, status: str, error: str
 ) -> None:
-    """Store the status in notify. Raises CallFailed, which the provider receives as a 5xx."""
+    """Store a delivery status in the notify service.
+
+    Raises CallFailed, which the provider receives as a 5xx.
+    """
     if provider_id and status:
         request = RecordDeliveryStatus(
             provider_id=provider_id[:64],

@@ -4,8 +4,8 @@ The call is forwarded to the person on call, then to the next, then to everyone.
 for a backend service.
 
 Configure three URLs for the number at Twilio: `/hooks/twilio/voice/incoming?utility=` for incoming
-calls, `/hooks/twilio/voice/incoming/ended?utility=` for status changes, and the file that the
-lifeline writes as the fallback.
+calls, `/hooks/twilio/voice/incoming/ended?utility=` for status changes, and, as the fallback for
+when the gateway is down, the static TwiML file that the lifeline writes.
 """
 
 from __future__ import annotations
@@ -31,9 +31,10 @@ router = APIRouter(prefix=answering.PATH, include_in_schema=False)
 Utility = Annotated[str, Query(pattern="^[a-z0-9-]{1,40}$")]
 CallId = Annotated[str, Query(pattern="^CA[0-9a-zA-Z]{1,62}$")]
 Caller = Annotated[str, Query(max_length=256)]
-"""The caller's number, as `From` on a forwarded leg is the portal's.
+"""Query parameter with the original caller's phone number.
 
-Older releases' URLs lack it.
+It is needed because Twilio's `From` on a forwarded call is the portal's own number. URLs issued by
+older releases lack it.
 """
 SEVERITY = {"answered": 3, "given_up": 2, "unanswered": 1}
 """Incident severity by call outcome (1 is highest). An unanswered call could be about anything."""

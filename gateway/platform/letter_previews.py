@@ -1,7 +1,7 @@
 """PDF previews of letters that have not been sent.
 
-For a case, the cases service returns the event that it would publish and documents renders the
-letter from it. A letter about a firm needs only the firm and the decision.
+For a case, the cases service returns the event that it would publish, and the documents service
+renders the letter from it. A letter about a firm needs only the firm and the decision.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ PREVIEWS: dict[type[Move], type[Query[Any]]] = {
 async def preview_letter(caller: Caller, move: Move) -> Response:
     """Return an inline PDF of the letter that a case action would send.
 
-    Fails as the action would.
+    Raises the same errors as the action itself.
     """
     event: Event = await caller.call(PREVIEWS[type(move)].model_validate({"move": move}))
     facts = event.model_dump(mode="json")

@@ -1,6 +1,7 @@
 """The portal URLs of each utility.
 
-They are cached in the gateway, so that pages with the emergency number load while identity is down.
+They are cached in the gateway, so that pages with the emergency number load while the identity
+service is down.
 """
 
 from __future__ import annotations
@@ -28,8 +29,8 @@ _FILE = TypeAdapter(Addresses)
 class PortalAddresses:
     """The mapping between utilities and portal URLs.
 
-    The default URLs come from the settings, and each utility's own from identity. The latter are
-    cached on disk for the next start.
+    The default URLs come from the settings, and each utility's own from the identity service. The
+    latter are cached on disk for the next start.
     """
 
     def __init__(self, settings: GatewaySettings) -> None:
@@ -63,7 +64,7 @@ class PortalAddresses:
         return (self._urls.get(utility, {}).get(portal) or configured or ours).rstrip("/")
 
     def is_for_training(self, utility: str) -> bool:
-        """Return whether this is the training utility. Works while identity is down."""
+        """Return whether this is the training utility. Works while the identity service is down."""
         return "training" in self._urls.get(utility, {})
 
     def login_url(self, firm_id: str, utility: str) -> str:

@@ -113,7 +113,11 @@ def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
 
 
 def _detail(refusal: Refusal | RemoteRefusal, language: Language) -> str:
-    """Return the detail text for the refusal's `why` fact if there is one, else its general one."""
+    """Return an error's translated detail text.
+
+    A text for the specific cause (`facts["why"]`) takes precedence over the general text for the
+    error code.
+    """
     why = f"refusal_why.{refusal.code}.{refusal.facts.get('why', '')}"
     general = f"refusal_detail.{refusal.code}"
     facts = dict(refusal.facts)
@@ -235,7 +239,7 @@ def _case_type_message(error: FieldError, language: Language) -> str:
 
 
 def _text_or_empty(key: str, language: Language, facts: dict[str, Any]) -> str:
-    """Return the translated text; empty if the key is missing or the facts lack a placeholder."""
+    """Return the translated text; empty if the key or a placeholder's value is missing."""
     if not texts().has(key, language):
         return ""
     shown = {name: _shown(name, value, language) for name, value in facts.items()}

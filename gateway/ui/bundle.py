@@ -9,12 +9,12 @@ Sources = Mapping[str, bytes]
 
 ROOT = Path(__file__).resolve().parents[2]
 VENDOR = Path(__file__).parent / "vendor"
-"""The part of `node_modules` that a wheel or sdist carries (`deploy/build_hook.py`)."""
+"""The npm package files shipped in a wheel or sdist (see `deploy/build_hook.py`)."""
 PACKAGES = VENDOR if VENDOR.exists() else ROOT / "node_modules"
 OWN = Path(__file__).parent / "static"
 THEME = "@digdir/designsystemet-theme/brand/digdir.css"
 COMPONENTS = "@digdir/designsystemet-css/dist/src"
-# The design system components that the pages use, in the order of its own index.
+# The design system components that the pages use, in the order that its index file lists them.
 BASE = ("base", "heading", "label", "paragraph", "validation-message")
 PARTS = (
     "data-size-workaround", "link", "button", "alert", "skip-link", "list", "divider", "badge",

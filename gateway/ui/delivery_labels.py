@@ -7,7 +7,7 @@ from gateway.ui.audit_labels import tag_label
 from services.chassis.i18n import Language
 
 WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")
-"""Error sources whose messages are a name and a code. The code is shown for troubleshooting."""
+"""Prefixes of delivery errors that carry a provider's code, which is shown for troubleshooting."""
 
 
 def sent_message(key: str, language: Language) -> str:

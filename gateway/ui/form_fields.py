@@ -15,7 +15,7 @@ from services.documents.contract.types import DocumentView
 
 PROPERTY_PARTS = (*NUMBERS, "fnr", "snr", "address", POINT, POSITION, FOUND)
 VISIBLE_PARTS = tuple(part for part in PROPERTY_PARTS if part not in (POINT, FOUND))
-"""The parts of a property row that the user can see and edit."""
+"""The subfields of a property row that the user can see and edit."""
 MAX_ROWS = 20
 Values = dict[str, Any]
 
@@ -30,7 +30,7 @@ class ShownField:
     needed: bool
     error: str = ""
     row_errors: dict[str, str] = field(default_factory=dict)
-    """Error messages inside a repeating field, keyed by row and part, such as `0.gnr`."""
+    """Error messages inside a repeating field, keyed by row and subfield, such as `0.gnr`."""
     files: list[DocumentView | str] = field(default_factory=list)
     """The attached documents; only the ID for one that the documents service does not list yet."""
 
@@ -62,7 +62,7 @@ def answered_rows(kind: FieldType, rows: list[dict[str, str]]) -> list[dict[str,
 
 
 def filled_rows(rows: list[dict[str, str]]) -> list[dict[str, str]]:
-    """Return the non-empty property rows, with coordinates resolved and empty parts removed."""
+    """Return the non-empty property rows, with coordinates resolved and empty subfields removed."""
     return [
         {part: value for part, value in with_point(row).items() if value}
         for row in rows

@@ -108,7 +108,9 @@ class PostedForm:
         return list(dict.fromkeys(self.data.keys()))
 
     def typed(self) -> dict[str, Any]:
-        """Return the input to redisplay, including emptied fields but never passwords or codes."""
+        """Return the input to redisplay, including emptied fields but no passwords or one-time
+        codes.
+        """
         return {
             name: values if len(values := self.all(name)) > 1 else "".join(values)
             for name in self.names()
@@ -136,8 +138,8 @@ async def submit(
 ) -> Reply:
     """Validate a form's values and call a service. Submitting the same form twice is idempotent.
 
-    For an `Edit`, the `seen` field is passed on to detect concurrent changes. Raises InvalidRequest
-    or CallFailed.
+    For an `Edit` request, the form's `seen` field (the version that the user edited) is passed on
+    to detect concurrent changes. Raises InvalidRequest or CallFailed.
     """
     form = await read_form(request)
     if issubclass(operation, Edit):

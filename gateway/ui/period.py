@@ -23,9 +23,9 @@ class Period(BaseModel):
     async def count(
         self, caller: Caller, counting: type[Query[Counted]]
     ) -> tuple[Counted, Problem | None]:
-        """Run a statistics query for the period.
+        """Run a statistics query for the period, and return its result and any problem.
 
-        On failure, return the past year and the problem.
+        If the query fails, return the statistics for the past year instead, with the problem.
         """
         chosen = {"since": self.since or None, "until": self.until or None}
         try:

@@ -55,7 +55,10 @@ def _degrees(degrees: str, minutes: str | None, seconds: str | None) -> str:
 
 
 def _signed(angles: Mapping[str, str], positive: str, negative: str) -> str | None:
-    """Return the angle that has one of the compass letters of an axis."""
+    """Return the latitude or longitude from angles keyed by compass letter; None if it is absent.
+
+    An angle whose letter is in `negative` gets a minus sign.
+    """
     for letter, angle in angles.items():
         if letter in positive + negative:
             return angle if letter in positive else f"-{angle.removeprefix('-')}"

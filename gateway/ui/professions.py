@@ -11,7 +11,7 @@ from services.identity.contract.types.trades import ListedProfession
 
 
 async def professions(caller: Caller) -> list[ListedProfession]:
-    """Return the professions in display order; empty while identity is unavailable."""
+    """Return the professions in display order; empty while the identity service is unavailable."""
     trades = await or_none(caller.call(ListTrades(utility=caller.utility)))
     return trades.professions if trades else []
 

@@ -19,7 +19,7 @@ from services.chassis.norway import Property
 POINT, POSITION, FOUND = "point", "position", "found"
 NUMBERS = ("kommunenr", "gnr", "bnr")
 OF_ADDRESS = (*NUMBERS, "fnr", "snr", POINT, POSITION)
-"""The row parts that an address lookup fills in, and that are valid for that address only."""
+"""The property subfields that an address lookup fills in, valid for that address only."""
 Row = dict[str, str]
 
 

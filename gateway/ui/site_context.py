@@ -1,4 +1,4 @@
-"""Data shown on every page of a utility: name, duty number, freezes and contact points.
+"""Data shown on every page of a utility: name, duty number, planned downtime and contacts.
 
 It is cached briefly, and the last known value is used while a service is down, so that error pages
 still show the emergency number.

@@ -22,7 +22,7 @@ from services.documents.contract.surveys import (
 from services.documents.contract.types import DocumentView
 
 _FAMILIES = {"utm": 25800, "wgs84_utm": 32600, "ed50_utm": 23000, "ntm": 5100, "ngo": 27390}
-"""Families of coordinate systems; the EPSG code is this base plus the zone or axis."""
+"""Base EPSG code of each family of coordinate systems; add the zone or axis number to it."""
 _DEGREES = (4326, 4258)
 _MAX_PLACES = 20
 
@@ -40,7 +40,10 @@ class FaultOfLines:
 async def check_survey(
     caller: Caller, filename: str, content: bytes, case: SurveyCase | None
 ) -> SurveyView:
-    """Check a survey file and return its faults with translated messages. Fails as CheckSurvey."""
+    """Check a survey file and return its faults with translated messages.
+
+    Errors from the `CheckSurvey` call propagate.
+    """
     asked = CheckSurvey(
         filename=(filename or "fil")[-200:], content=base64.b64encode(content).decode(), case=case
     )
@@ -50,7 +53,7 @@ async def check_survey(
 async def survey_case(caller: Caller, case_id: str) -> SurveyCase:
     """Return the case's type and property coordinates, for a survey check.
 
-    Fails with CaseNotFound.
+    Raises RemoteRefusal (CaseNotFound).
     """
     case = await caller.call(GetCase(case_id=case_id))
     places = [SurveyPlace(lat=p.lat, lon=p.lon) for p in case.properties if p.lat and p.lon]

@@ -33,10 +33,10 @@ async def upload_file(
     answers: str | None = None,
     entry: Entry | None = None,
 ) -> DocumentView:
-    """Upload a posted file to a case for inspection. Fails as StartUpload and CompleteUpload.
+    """Upload a posted file to a case for inspection.
 
-    The caller's idempotency key must be specific to the file, so that a double submit creates no
-    duplicate.
+    Errors from `StartUpload` and `CompleteUpload` propagate. The caller's idempotency key must be
+    specific to the file, so that a double submit creates no duplicate.
     """
     announcement = StartUpload(
         case_id=case_id,

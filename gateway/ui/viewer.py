@@ -147,7 +147,7 @@ class ViewedDocument:
 
 
 async def viewed_document(request: Request, caller: Caller, case_id: str) -> ViewedDocument | None:
-    """Return the document open on a case's page, if any. Fails as `GetDocument` does.
+    """Return the document open on a case's page, if any. Errors from `GetDocument` propagate.
 
     After a rejected form the state is read from `Referer`, so that the document stays open.
     """
@@ -165,9 +165,9 @@ async def viewed_document(request: Request, caller: Caller, case_id: str) -> Vie
 
 
 async def viewed_firm_document(request: Request, caller: Caller) -> ViewedDocument:
-    """Return the firm's own document that is open.
+    """Return the firm's own document that is open in the viewer.
 
-    Raises PageNotFound, or fails as `GetDocument`.
+    Raises PageNotFound; errors from `GetDocument` propagate.
     """
     look = ViewerState.of(PAPERS, request.query_params)
     if look is None:

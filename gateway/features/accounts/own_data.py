@@ -48,7 +48,7 @@ class MissingPart(Message):
 
 
 class WholeExport(PersonExport):
-    """A personal data export: identity data, the other services' data, and missing parts."""
+    """A personal data export: each service's data, and a list of the services that are missing."""
 
     utility: str
     portal: str

@@ -1,4 +1,4 @@
-"""Maps each service to the contract module of its canary and parked-event requests."""
+"""Maps each service to the contract module with its health-check and failed-event requests."""
 
 from __future__ import annotations
 

@@ -51,7 +51,10 @@ REQUIRED_STAFF: dict[PointName, tuple[StaffRole, int]] = {
     "approvers": ("approver", 1),
     "registrars": ("firm_registrar", 1),
 }
-"""Minimum staff per role. Two administrators are needed so that each can help the other."""
+"""Minimum staff per role.
+
+Two administrators are needed so that each can restore the other's login.
+"""
 CONTACTS = {"emergency", "portal_help", "firm_registration"}
 """Contact points required before go-live, because firms look for them first."""
 MAX_CLOCK_DRIFT_SECONDS = 20.0
@@ -104,7 +107,7 @@ async def last_diagnosis(gateway: Gateway, utility: str) -> Diagnosis | None:
     try:
         stored = await to_thread.run_sync(lambda: b"".join(gateway.objects.get(LAST_DIAGNOSIS)))
         diagnosis = Diagnosis.model_validate_json(stored)
-    except Exception:  # never run, or an error of the store's client, which `files` reports
+    except Exception:  # never run, or a storage error (the `files` check reports those)
         return None
     if utility == gateway.settings.utility:
         return diagnosis

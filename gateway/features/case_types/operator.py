@@ -61,7 +61,10 @@ async def choose_types(request: Request, caller: Administrator) -> Response:
 @router.post("/katalog/gamle-skjema")
 @on_refusal(show_versions)
 async def set_old_forms(request: Request, caller: Administrator) -> Response:
-    """Save the old-form redirects. Each line holds a form's address and a case type code."""
+    """Save the redirects from a previous portal's form URLs to case types.
+
+    Each posted line holds an old form's address and a case type code.
+    """
     text = (await read_form(request)).text("old_forms")
     lines = [line.split() for line in text.splitlines() if line.strip()]
     forms = [{"address": " ".join(words[:-1]), "code": words[-1]} for words in lines]

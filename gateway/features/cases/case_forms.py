@@ -62,7 +62,10 @@ def row_of(item: MissingItem) -> dict[str, str]:
 
 
 def _item(row: dict[str, str]) -> dict[str, Any]:
-    """Convert a form row to a letter item. `mark` is "document page x y", from the top left."""
+    """Convert a form row to a deficiency letter item.
+
+    `mark` is a position on a drawing, as "document page x y", measured from the top left.
+    """
     placed = dict(zip(("document_id", "page", "x", "y"), row["mark"].split(), strict=False))
     return {**row, "mark": placed or None}
 
@@ -72,7 +75,7 @@ def _nothing(_form: PostedForm) -> dict[str, Any]:
 
 
 def _taking(form: PostedForm) -> dict[str, Any]:
-    """Read the current assignee as the page showed it."""
+    """Read `instead_of`: the assignee that the page showed when the user took over the case."""
     return form.texts("instead_of")
 
 
@@ -182,6 +185,9 @@ FORMS.update({action: (move, _reason) for action, move in REASON_ONLY_MOVES.item
 
 
 def read_move(move: type[Move], read: Read, form: PostedForm) -> dict[str, Any]:
-    """Read an action's fields from the form. A `Judgement` also gets the case version seen."""
+    """Read a case action's fields from the form.
+
+    For a `Judgement` action, also read `seen`: the case version that the user's page showed.
+    """
     seen = {"seen": form.text("seen") or None} if issubclass(move, Judgement) else {}
     return {**read(form), **seen}

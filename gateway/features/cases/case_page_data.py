@@ -69,9 +69,7 @@ class CasePageData:
 
     @property
     def _sent_later(self) -> list[TimelineEntry]:
-        """Timeline entries for unsolicited supplements and for later cases that refer to this
-        one.
-        """
+        """Timeline entries for material sent unasked and for later cases that refer to this one."""
         appeal_case = self.case.appeal.case_number if self.case.appeal else None
         return [
             entry
@@ -82,7 +80,7 @@ class CasePageData:
 
     @property
     def _asked_by(self) -> str:
-        """The side that asked the latest unanswered question, or an empty string."""
+        """Who asked the latest unanswered question (firm or utility), or an empty string."""
         entries = self.dialogue.items if self.dialogue else []
         said = [each for each in entries if each.kind != "internal_note"]
         if not said or said[-1].kind != "question":

@@ -1,4 +1,4 @@
-"""Uploading, downloading, viewing and shielding case documents, and the document journal.
+"""Uploading, downloading and viewing case documents, and the document journal.
 
-Imports the `cases` feature.
+Also covers shielding, which withholds a document from firms. Imports the `cases` feature.
 """

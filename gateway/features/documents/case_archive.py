@@ -69,7 +69,7 @@ def _entry(name: str, at: datetime) -> ZipInfo:
 
 
 def _unique(name: str, taken: Container[str]) -> str:
-    """Number a file name until it is unique, ignoring case as Windows does.
+    """Add a counter to a file name until it is unique, ignoring case as Windows does.
 
     Names can clash because redacted editions share a journal number.
     """

@@ -85,7 +85,7 @@ class FrontPageCache:
             asked.seminars.expire()
 
     async def get(self, utility: str) -> FrontPage:
-        """Return a utility's front page, with stale or empty parts if a service is down."""
+        """Return a utility's front page, with stale or empty sections if a service is down."""
         utility = utility_shown(utility)
         if utility not in self._asked:
             self._asked[utility] = _CachedQueries(self._services, utility)

@@ -29,7 +29,10 @@ from services.chassis.tables import Columns, NoTable, Table, match_columns, read
 
 BATCH = 500
 LONGEST_CELL = 10_000
-"""The contract's cell length limit. A case stores less, and its row then gets a remark."""
+"""Maximum characters per cell that the cases service accepts.
+
+A case stores shorter values than this; a row whose value does not fit gets a remark.
+"""
 Rows = list[tuple[int, list[str]]]
 
 
@@ -49,10 +52,10 @@ async def stage_file(
     replaces: str = "",
     dry_run: bool = False,
 ) -> StagedFile:
-    """Stage the file's rows. The call is idempotent.
+    """Send the file's rows to the cases service for a later import. The call is idempotent.
 
-    The remaining rows of the upload `replaces` are then discarded; they would otherwise stay if the
-    case number column changed. Raises InvalidRequest or UnreadableLegacyFile.
+    `replaces` is the ID of an earlier upload. Its remaining rows are then discarded; they would
+    otherwise stay if the case number column changed. Raises InvalidRequest or UnreadableLegacyFile.
     """
     if not content:
         raise InvalidRequest(errors=[FieldError(field="file", code="missing")])
@@ -89,7 +92,7 @@ async def stage_file(
 async def _stage(
     caller: Caller, upload: str, columns: Columns, table: Table, batch: Rows
 ) -> AsyncIterator[StagedRows]:
-    """Send `batch` and the rest of the table, with the mapped columns only."""
+    """Stage `batch` and the table's remaining rows, sending only the mapped columns."""
     fields = list(columns.mapping)
     while batch:
         values = (columns.values(cells) for _, cells in batch)

@@ -93,7 +93,10 @@ async def read_layout(
 def explained_facts(
     facts: Mapping[str, Any], layout: TableLayout | None, labels: str, language: Language
 ) -> dict[str, Any]:
-    """Add the layout, and the fields' `names` from the text keys that start with `labels`."""
+    """Return an import error's facts with the file layout and translated field `names` added.
+
+    `labels` is the prefix of the fields' translation keys.
+    """
     explained = dict(facts)
     if fields := facts.get("missing") or facts.get("fields"):
         explained["names"] = [

@@ -75,7 +75,7 @@ async def send_photo(
 
 
 async def _existing(gateway: Gateway, stated: str | None, here: str) -> str:
-    """Return the utility whose duty centre to page: the stated one, or else `here`.
+    """Return the utility whose duty centre to alert: the one `stated`, or else the current one.
 
     Unknown and training utilities are ignored, because they have no one on call.
     """

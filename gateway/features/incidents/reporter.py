@@ -31,7 +31,10 @@ class KnownReporter:
 
 
 async def find_reporter(request: Request, anonymous: Caller) -> KnownReporter:
-    """Return the reporter details found within one second; anonymous if identity is down."""
+    """Return the reporter's details, waiting at most one second.
+
+    The reporter is anonymous if the identity service is down.
+    """
     found = KnownReporter(anonymous)
     with suppress(CallFailed, Refusal, TimeoutError):
         async with asyncio.timeout(LONGEST_WAIT):

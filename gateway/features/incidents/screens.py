@@ -1,4 +1,4 @@
-"""Wall screens: the identity service verifies the secret and notify supplies the board."""
+"""Wall screens: the identity service verifies the secret URL, and notify lists the incidents."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ from services.notify.contract.types.manual import ManualChapters
 
 CACHE_SECONDS = 60.0
 LONGEST_WAIT = 1.0
-"""Seconds to wait for an unanswered search to be recorded before giving up."""
+"""Seconds to wait for a search without results to be recorded before giving up."""
 MAX_QUESTION_LENGTH = 200
 CHANGES = {ManualChanged.type_name(), PublicFilesChanged.type_name()}
 

@@ -36,7 +36,7 @@ class Manual:
         return self._index.search(question)
 
     def parts_for(self, roles: frozenset[str]) -> list[Part]:
-        """Return the manual's parts, with those relevant to the given roles first."""
+        """Return the chapter groups, with those relevant to the given roles first."""
         return sorted(
             self.parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles)
         )

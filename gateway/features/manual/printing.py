@@ -35,7 +35,10 @@ class Printer:
         self._making = asyncio.Lock()
 
     async def print(self, caller: Caller, manual: Manual, sender: str, home: str) -> bytes:
-        """Return a PDF of the parts relevant to the caller. Documents service errors propagate."""
+        """Return a PDF of the chapter groups relevant to the caller.
+
+        Errors from the documents service propagate.
+        """
         parts = [part for part in manual.parts if _concerns(part, caller)]
         asked = PrintManual(
             language=caller.language,
@@ -65,7 +68,7 @@ class Printer:
             return self._kept[version]
 
     async def _pictures(self, caller: Caller, parts: Iterable[Part]) -> dict[str, str]:
-        """Return the parts' pictures as base64 by name, omitting unavailable ones."""
+        """Return the chapters' pictures as base64 by name, omitting unavailable ones."""
         found = {name: await self._picture(caller, name) for name in _pictures_in(parts)}
         return {name: base64.b64encode(one).decode() for name, one in found.items() if one}
 
@@ -82,7 +85,7 @@ class Printer:
 
 
 def _concerns(part: Part, caller: Caller) -> bool:
-    """Return whether a part is relevant to the caller's roles. Anonymous callers get all parts."""
+    """Return whether a chapter group suits the caller's roles. Anonymous callers get all groups."""
     roles = caller.actor.roles
     return not part.roles or not roles or not roles.isdisjoint(part.roles)
 

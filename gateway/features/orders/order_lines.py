@@ -1,4 +1,7 @@
-"""Parses and formats the order rule text areas: one time window, closed day or crew per line."""
+"""Parses and formats the text areas of the order rules form.
+
+Each line holds one time window, one date that is closed for orders, or one crew.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,7 @@ def crews(text: str) -> list[dict[str, object]]:
 
 
 def days(text: str) -> list[str]:
-    """Return the closed days, one per non-empty line."""
+    """Return the dates that are closed for orders, one per non-empty line."""
     return _lines(text)
 
 

@@ -50,7 +50,7 @@ class _FictionalUser:
     token: str
 
     async def call(self, request: Request[Reply]) -> Reply:
-        """Call a service, retrying while it lags behind events. Raises CallFailed."""
+        """Call a service, retrying until it has consumed earlier events. Raises CallFailed."""
         key = new_id()
         for _ in range(TRIES):
             try:
@@ -63,7 +63,7 @@ class _FictionalUser:
 
 
 class PracticeFilling:
-    """Runs a gateway process's practice seeding tasks.
+    """Runs this process's tasks that fill practices (training sandboxes) with sample data.
 
     If the process dies, the practice has fewer cases and the user can reset it.
     """

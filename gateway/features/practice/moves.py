@@ -1,4 +1,4 @@
-"""The case actions, with sample text, that are used to seed a practice."""
+"""The case actions, with sample text, that create a training sandbox's sample cases."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Operator portal page for counting and ending the practices of the utility's users."""
+"""Operator portal page for counting and ending users' practices (training sandboxes)."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ HOME = "/oppsett/oving"
 
 @router.get(HOME)
 async def show_practices(request: Request, caller: Administrator) -> Response:
-    """Show the number of active practices. Their content is private."""
+    """Show the number of active training sandboxes. Their content is private."""
     going_on = (await caller.call(CountPractices())).count
     return await page(request, caller, "operator/practices.html", going_on=going_on)
 
 
 @router.post(HOME)
 async def end_practices(request: Request, caller: Administrator) -> Response:
-    """End all the practices of the utility's users."""
+    """End the training sandboxes of all the utility's users."""
     await submit(request, caller, EndPractices)
     return redirect(HOME)

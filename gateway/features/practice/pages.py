@@ -1,4 +1,4 @@
-"""Pages for a user's practice ("Øving"): entering it, its tasks, and its unsent messages."""
+"""Pages for a user's training sandbox ("Øving"): entering it, its tasks and unsent messages."""
 
 from __future__ import annotations
 
@@ -32,7 +32,10 @@ Path = Annotated[str, Query(max_length=200)]
 
 @router.get(HOME)
 async def show_practice(request: Request, caller: SignedIn) -> Response:
-    """Show the practice's tasks and messages, first entering it if on a real utility's portal."""
+    """Show the training sandbox's tasks and messages.
+
+    On a real utility's portal, open the user's sandbox and redirect to it instead.
+    """
     if not is_practice(caller.utility):
         return await _open_practice(request, caller, OpenPractice())
     progress, sent = await asyncio.gather(
@@ -51,9 +54,9 @@ async def show_practice(request: Request, caller: SignedIn) -> Response:
 async def enter_practice(
     request: Request, caller: Arriving, billett: Path = "", til: Path = HOME
 ) -> Response:
-    """Exchange a ticket for a session.
+    """Exchange a one-time ticket for a session in the user's training sandbox.
 
-    Only on the training host, so no real session is replaced.
+    This works only on the training host, so no real session is replaced.
     """
     if not gateway_of(request).portals.is_for_training(caller.default_utility):
         raise PageNotFound
@@ -71,7 +74,10 @@ async def enter_practice(
 async def change_sides(
     request: Request, caller: SignedIn, til: Path = HOME, kollega: Path = ""
 ) -> Response:
-    """Switch to the other portal in the practice, or with `kollega` to another staff member."""
+    """Switch between the contractor and operator portals of the training sandbox.
+
+    With `kollega`, switch to another staff member instead.
+    """
     if not is_practice(caller.utility):
         raise PageNotFound
     portal = "operator" if kollega else OTHER_SIDE[caller.portal]
@@ -81,7 +87,7 @@ async def change_sides(
 
 @router.get(f"{HOME}/ut")
 async def leave(request: Request, caller: SignedIn) -> Response:
-    """Return to the real portal. The practice remains until the nightly cleanup."""
+    """Return to the real portal. The training sandbox remains until the nightly cleanup."""
     if not is_practice(caller.utility):
         raise PageNotFound
     return RedirectResponse(gateway_of(request).portals.url_of(caller.portal), SEE_OTHER)
@@ -90,7 +96,7 @@ async def leave(request: Request, caller: SignedIn) -> Response:
 @router.post(f"{HOME}/nullstill")
 @on_refusal(show_practice)
 async def reset_practice(request: Request, caller: SignedIn) -> Response:
-    """Reset the practice to its initial cases."""
+    """Reset the user's training sandbox to its initial cases."""
     if not is_practice(caller.utility):
         raise PageNotFound
     return await _open_practice(request, caller, OpenPractice(afresh=True))
@@ -99,7 +105,7 @@ async def reset_practice(request: Request, caller: SignedIn) -> Response:
 async def _open_practice(
     request: Request, caller: Caller, asked: OpenPractice, til: str = HOME
 ) -> Response:
-    """Open a practice and redirect to the training utility's portal with a ticket.
+    """Open a training sandbox and redirect to the training portal with a one-time ticket.
 
     Other portals must link here with GET, because the CSP forbids cross-site form targets.
     """

@@ -39,7 +39,7 @@ class PlannedCase(Message):
 
 
 class Plan(Message):
-    """The seed data of a new practice."""
+    """The sample data of a new training sandbox."""
 
     practised: str
     forms: dict[str, Form]

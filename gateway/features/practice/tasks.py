@@ -1,4 +1,4 @@
-"""The guided exercise of a practice: a task list ticked off from a case's timeline."""
+"""The guided exercise of a training sandbox: a task list ticked off from a case's timeline."""
 
 from __future__ import annotations
 

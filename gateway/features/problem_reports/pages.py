@@ -36,7 +36,7 @@ async def show_issue_form(
 ) -> Response:
     """Show the problem report form, including the page URL and browser that will be sent.
 
-    A practice redirects to the real portal, where administrators read the reports.
+    The training portal redirects to the real portal, where administrators read the reports.
     """
     if is_practice(caller.utility):
         home = gateway_of(request).portals.url_of(caller.portal)

@@ -20,7 +20,7 @@ router = contractor_pages()
 async def show_notices(
     request: Request, caller: Public, cursor: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
-    """List the latest notice of each series, or render the front page's banners for htmx."""
+    """List public notices, the latest update of each. For htmx, render the front page's banners."""
     if request.headers.get("hx-request"):
         front = await gateway_of(request).part(FrontPageCache).get(caller.utility)
         template = "contractor/parts/public_notice_bars.html"

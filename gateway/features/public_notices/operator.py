@@ -25,7 +25,7 @@ from services.notify.contract.types.public_notices import PublicNoticeKind, Publ
 router = operator_pages()
 Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
 FIRST_KINDS = ("acute_closure", "planned_closure", "boil_water", "flood")
-"""The notice kinds that start a series. Other kinds follow a published notice."""
+"""The kinds of public notice that can be published first. Other kinds update an earlier notice."""
 LONGEST_AREA = 200
 
 
@@ -33,7 +33,7 @@ LONGEST_AREA = 200
 async def show_desk(
     request: Request, caller: Writer, cursor: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
-    """List draft notices and the latest published notice of each series."""
+    """List draft public notices, and the latest update of each published one."""
     utility = caller.utility
     drafts = await caller.call(ListPublicNotices(utility=utility, which="drafts", limit=100))
     found = await caller.call(ListPublicNotices(utility=utility, cursor=cursor))

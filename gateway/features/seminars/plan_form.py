@@ -12,7 +12,7 @@ from services.notify.contract.types.seminars import ProgrammeItem
 MAX_SLOTS = 8
 _PARTS = ("at", "title", "speaker")
 FIELDS = {f"slots.{place}.programme": f"slots.{place}.programme" for place in range(MAX_SLOTS)}
-"""Maps errors on any programme item to the slot's single programme text area."""
+"""Maps errors on any programme item to the text area that holds the time slot's programme."""
 
 
 def read_plan(form: PostedForm) -> dict[str, Any]:

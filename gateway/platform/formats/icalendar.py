@@ -52,7 +52,7 @@ class CalendarEvent:
 
 
 def global_uid(name: str, home: str) -> str:
-    """Make a name that is unique within one utility globally unique (3.8.4.7)."""
+    """Return a globally unique event UID, `name@host of home` (RFC 5545, 3.8.4.7)."""
     return f"{name}@{urlsplit(home).hostname}"
 
 
@@ -84,7 +84,8 @@ def _event(event: CalendarEvent) -> Iterator[str]:
     if isinstance(event.at, tuple):
         begins, ends = event.at
         yield f"DTSTART:{_instant(begins)}"
-        # DTEND must be after DTSTART (3.8.2.2), which can fail when summer time skips an hour.
+        # DTEND must be after DTSTART (RFC 5545, 3.8.2.2), which can fail when summer time skips an
+        # hour.
         if ends.astimezone(UTC) > begins.astimezone(UTC):
             yield f"DTEND:{_instant(ends)}"
     else:
@@ -104,7 +105,7 @@ def _instant(at: datetime) -> str:
 
 
 def _text(value: str) -> str:
-    """Escape a TEXT value and remove the control characters that it may not have (3.3.11)."""
+    """Escape a TEXT value and remove forbidden control characters (RFC 5545, 3.3.11)."""
     value = clean_text(value)
     for mark in ("\\", ";", ","):
         value = value.replace(mark, f"\\{mark}")

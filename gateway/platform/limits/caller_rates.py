@@ -11,8 +11,8 @@ from services.chassis.messages import Actor
 class CallerRates:
     """Rate limiters per anonymous address, user, firm and API key.
 
-    Identity limits one-time codes and messages separately, in its database. Emergency reports are
-    never limited.
+    The identity service limits one-time codes and messages separately, in its database. Emergency
+    reports are never limited.
     """
 
     def __init__(self, settings: GatewaySettings) -> None:

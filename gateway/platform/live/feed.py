@@ -21,7 +21,7 @@ RETRY_MILLISECONDS = 2000
 
 
 def as_text(note: Note) -> bytes:
-    """Encode a note as a server-sent event."""
+    """Encode a live update as a server-sent event."""
     return f"event: {note.name}\ndata: {json.dumps(note.body)}\n\n".encode()
 
 
@@ -52,7 +52,8 @@ async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
 async def _renew(gateway: Gateway, stream: Stream) -> None:
     """Recheck the stream's session, and end the stream if it has ended or changed firm or utility.
 
-    The stream also ends if identity is unavailable; the browser reconnects automatically.
+    The stream also ends if the identity service is unavailable; the browser reconnects
+    automatically.
     """
     caller = stream.caller
     try:
@@ -72,9 +73,10 @@ async def _renew(gateway: Gateway, stream: Stream) -> None:
 
 
 async def _resolve(gateway: Gateway, stream: Stream) -> None:
-    """Look up, as the subscriber, cases known only from document events, and push their updates.
+    """Push live updates for document events whose case's owner is not yet known.
 
-    Cases that the subscriber may not see are dropped. A failed lookup is retried next round.
+    Each case is fetched with the subscriber's rights, and dropped if they may not see it. A failed
+    lookup is retried next round.
     """
     while stream.unresolved:
         case_id, sequence = stream.unresolved.popitem(last=False)
@@ -86,7 +88,7 @@ async def _resolve(gateway: Gateway, stream: Stream) -> None:
             stream.unresolved.setdefault(case_id, sequence)
             return
         if case.standing == "former":
-            continue  # a former firm's view omits the current owner
+            continue  # a firm that has left the case cannot see who owns it now
         active = {party.firm.firm_id for party in case.parties if party.state == "active"}
         draft = case.status == "draft"
         concern = CaseAudience(case.firm.firm_id, case.utility, draft, frozenset(active))

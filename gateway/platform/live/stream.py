@@ -1,4 +1,4 @@
-"""One browser's event stream and its queue of pending notes."""
+"""One browser's event stream and its queue of pending live updates."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ MAX_PENDING = 500
 
 @dataclass(eq=False)
 class Stream:
-    """Pending live updates (notes) for one browser; a newer one replaces one with the same key.
+    """Pending live updates for one browser; a newer one replaces one with the same key.
 
-    If the browser reads too slowly, the queue is replaced by one `resync` note.
+    If the browser reads too slowly, the queue is replaced by one `resync` event.
     """
 
     caller: Caller
@@ -27,7 +27,7 @@ class Stream:
     _woken: asyncio.Event = field(default_factory=asyncio.Event)
 
     def push(self, note: Note) -> None:
-        """Queue a note for the browser."""
+        """Queue a live update for the browser."""
         self._waiting[note.key] = note
         self._waiting.move_to_end(note.key)
         if len(self._waiting) > MAX_PENDING:
@@ -51,7 +51,7 @@ class Stream:
         self._woken.set()
 
     def taken(self) -> list[Note]:
-        """Remove and return all pending notes."""
+        """Remove and return all pending live updates."""
         self._woken.clear()
         notes = list(self._waiting.values())
         self._waiting.clear()

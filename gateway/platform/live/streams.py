@@ -20,7 +20,7 @@ from services.identity.contract.events.sessions import SessionEnded
 
 MAX_CACHED_CASES = 50_000
 ENDINGS = frozenset({FirmChangedOnCase.type_name(), PartyEnded.type_name()})
-"""Events that remove a firm from a case. That firm gets a last note, so its open pages refresh."""
+"""Events that remove a firm from a case. It gets one last update, so its open pages refresh."""
 
 
 class Streams:

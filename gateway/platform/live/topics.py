@@ -1,4 +1,4 @@
-"""Mapping of service events to browser notes. Notes carry IDs; the browser fetches the content."""
+"""Mapping of service events to live updates, which carry only IDs for the browser to fetch."""
 
 from __future__ import annotations
 
@@ -104,16 +104,16 @@ class Note:
     name: str
     body: dict[str, Any]
     key: str
-    """A later note with the same key replaces an earlier one not yet sent."""
+    """A later update with the same key replaces an earlier one not yet sent."""
 
 
 def case_note(case_id: str, sequence: int) -> Note:
-    """Return the note announcing that a case has changed."""
+    """Return the live update announcing that a case has changed."""
     return Note("case", {"case_id": case_id, "sequence": sequence}, f"case:{case_id}")
 
 
 def topic_note(envelope: Envelope, actor: Actor) -> Note | None:
-    """Return the note for an event listed in `_TOPICS`; None if it does not concern the actor."""
+    """Return the live update for an event in `_TOPICS`; None if it does not concern the actor."""
     topic = _TOPICS.get(envelope.type)
     if topic is None or envelope.utility != actor.utility:
         return None

@@ -99,7 +99,7 @@ class AsyncChannel:
             self._pending.discard(finished)
 
     def _closed(self, _channel: Channel, reason: Exception) -> None:
-        if not self._pending:  # a refused publish has no caller to report it
+        if not self._pending:  # a refused publish has no waiting call to raise the error
             log_if_refused(reason)
         for future in self._pending:
             if not future.done():

@@ -47,7 +47,7 @@ class Presence:
         self._known.clear()
 
     def suspect(self, service: str) -> None:
-        """Mark a service as having timed out, so that it must pass a canary call first."""
+        """Mark a service as having timed out, so that it must first answer a no-op test call."""
         self._suspected.add(service)
         self._known.pop(service, None)
 

@@ -18,7 +18,7 @@ class AcceptedForms:
         self._unreported: OrderedDict[str, list[str]] = OrderedDict()
 
     def remember(self, session_id: str, key: str) -> None:
-        """Record an accepted form's key, in case the response does not reach the browser."""
+        """Record an accepted form's idempotency key, in case the browser misses the response."""
         self._unreported.setdefault(session_id, []).append(key)
         self._unreported.move_to_end(session_id)
         if len(self._unreported) > MAX_SESSIONS:

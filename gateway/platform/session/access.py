@@ -48,7 +48,7 @@ class Access:
     portal: Portal | None = None
     """The portal that serves the route, or None for both. The other portal returns 404."""
     look: bool = True
-    """Whether to look up the session. If False, the route works while identity is down."""
+    """Whether to look up the session. If False, the route works without the identity service."""
     any_origin: bool = False
     """Whether cross-origin requests are accepted."""
 

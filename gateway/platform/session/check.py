@@ -1,4 +1,4 @@
-"""Session validation against identity, cached for three seconds per session."""
+"""Session validation by the identity service, cached for three seconds per session."""
 
 from __future__ import annotations
 

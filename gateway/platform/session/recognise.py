@@ -33,8 +33,8 @@ async def recognise(
 ) -> Caller:
     """Authenticate the request and return its caller. With `look=False`, skip the session check.
 
-    The training utility always requires a session, and a session is valid either there or
-    elsewhere, never both, so that practice cannot be mistaken for real work. Raises CsrfFailed,
+    The training portal always requires a session. Training sessions are not valid on real portals,
+    nor the reverse, so that practice cannot be mistaken for real work. Raises CsrfFailed,
     MalformedRequest, SignInNeeded (if a session is `required`) or CallFailed.
     """
     portal, utility = request.scope["portal"], request.scope["utility"]

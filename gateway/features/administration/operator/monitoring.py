@@ -1,4 +1,4 @@
-"""The operations page ("Drift"): message deliveries, parked events and stored file health."""
+"""The operations page ("Drift"): message deliveries, failed events and stored file health."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ async def resend(request: Request, caller: Administrator, delivery_id: str) -> R
 
 @router.post("/drift/{service}/{event_id}/pa-nytt")
 async def replay(request: Request, caller: Administrator, service: str, event_id: str) -> Response:
-    """Replay a parked event with a new round of attempts."""
+    """Retry an event that was parked because every attempt to handle it had failed."""
     if service not in HOUSEKEEPING:
         raise PageNotFound
     await submit(request, caller, HOUSEKEEPING[service].ReplayParked, event_id=event_id)

@@ -39,7 +39,7 @@ async def show_parts(
     case_id: str,
     items: Annotated[str, Query(max_length=2000)] = "",
 ) -> Response:
-    """Render the page's live-updated parts, without replacing an answer being typed."""
+    """Render the case page's live-updated fragments, without replacing an answer being typed."""
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
     template = "contractor/parts/case_changed.html"

@@ -49,7 +49,7 @@ async def withdraw(request: Request, caller: Contractor, case_id: str) -> Respon
 @router.post("/saker/{case_id}/ettersend")
 @on_refusal(case_page)
 async def send_more(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Send an unsolicited supplement with text, files or both."""
+    """Send additional text, files or both that the utility has not asked for."""
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     documents = form.all("more_documents") + await upload_files(

@@ -51,7 +51,10 @@ async def show_parts(
     case_id: str,
     items: Annotated[str, Query(max_length=2000)] = "",
 ) -> Response:
-    """Render the page's live-updated parts. Action forms are replaced only if status changed."""
+    """Render the case page's live-updated fragments.
+
+    The action forms are replaced only if the case's status has changed.
+    """
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
     template = "operator/parts/case_changed.html"
@@ -91,7 +94,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
     values["rows"] = edited_rows(await read_form(request)) or values["rows"]
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
-        refused.typed["outcome"] = ""  # chosen before the case changed
+        refused.typed["outcome"] = ""  # the outcome was chosen for an older case version
     return await page(
         request,
         caller,

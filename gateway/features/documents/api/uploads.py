@@ -29,7 +29,7 @@ SERVER_FIELDS: Filled = {"survey_case": lambda _: None}
 
 @dataclass(frozen=True)
 class _SignedPart:
-    """The unverified parameters of a part's signed URL."""
+    """The unverified parameters of the signed URL for uploading one chunk of a file."""
 
     upload_id: PathId
     number: Annotated[int, Path(ge=1)]

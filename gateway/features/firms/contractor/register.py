@@ -153,7 +153,11 @@ async def _look_up(request: Request, caller: Caller, form: PostedForm) -> Respon
 
 
 def prefill(q: str) -> dict[str, str]:
-    """Return a failed search as a prefilled organisation number or firm name."""
+    """Return registration form defaults from a firm search `q` that found nothing.
+
+    Digits fill in the organisation number and other text the firm name. A national identity number
+    is ignored.
+    """
     if not q.strip() or is_national_id(q):
         return {}
     is_number = all(part.isdigit() for part in q.split())
@@ -199,7 +203,7 @@ async def _progress_page(
 
 
 def _cookie_values(receipt: RegistrationReceipt | None) -> dict[str, str]:
-    """Return the progress cookie's values from a receipt, except for its warnings."""
+    """Return the progress cookie's values from the registration reply, without its warnings."""
     if receipt is None:
         return {}
     return {

@@ -27,7 +27,7 @@ async def show_enrolment(
     if caller.session:
         return redirect("/")
     stage = "number" if bevis else "link"
-    if bevis and cookies.ATTEMPT not in request.cookies:  # needs the attempt cookie
+    if bevis and cookies.ATTEMPT not in request.cookies:  # login began in another browser
         stage = "elsewhere"
     return await page(request, caller, TEMPLATE, stage=stage, token=bevis)
 

@@ -41,7 +41,10 @@ LATE = "tid"
 """The logout reason for a login that timed out or was started in another browser."""
 _OWN_KEY = ids.secret().encode()
 _UNANSWERED: dict[str, Any] = {"next": "factor", "methods": ["sms", "totp", "recovery"], "hint": ""}
-"""The login step assumed when the identity service's reply is lost: offer every code method."""
+"""The login step assumed if the identity service's reply is lost.
+
+It offers every method of entering a one-time code.
+"""
 
 
 @router.get("/logg-inn")
@@ -63,7 +66,7 @@ async def show_login(
 
 @router.post("/logg-inn")
 async def begin_login(request: Request, caller: Public) -> Response:
-    """Check the password and send the code, or show the form again with the error."""
+    """Check the password and send a one-time code, or show the form again with the error."""
     form = await read_form(request)
     til = local_path(form.text("til"), HOME_PAGES[caller.portal])
     attempt = _attempt_of(with_idempotency_key(caller, form).key)
@@ -100,7 +103,7 @@ def _attempt_of(key: str) -> str:
 
 
 def _may_have_begun(failure: Exception) -> bool:
-    """Return whether the code may have been sent despite a timeout or a duplicate submission."""
+    """Return whether the one-time code may have been sent despite a timeout or a double submit."""
     return isinstance(failure, CallTimedOut) or getattr(failure, "code", "") == "AlreadyDone"
 
 
@@ -129,7 +132,7 @@ async def login_page(
 
 
 async def _provider_name(caller: Caller) -> str:
-    """Return the SSO provider's name, or an empty string if there is none or identity is down."""
+    """Return the SSO provider's name; empty if there is none or the identity service is down."""
     if caller.portal != "operator":
         return ""
     found = await or_none(caller.call(GetStaffLogin(utility=caller.default_utility)))

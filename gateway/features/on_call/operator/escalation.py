@@ -36,7 +36,7 @@ async def show_plans(request: Request, caller: DutyCentre) -> Response:
 @router.post(PAGE + "/{severity}")
 @on_refusal(show_plans, steps="steps")
 async def set_plan(request: Request, caller: DutyCentre, severity: str) -> Response:
-    """Save a severity's escalation plan, skipping steps with no on-call tier."""
+    """Save a severity's escalation plan, skipping form rows that name no on-call tier."""
     form = await read_form(request)
     steps = [_step(form, row) for row in range(MAX_STEPS) if form.text(f"line-{row}")]
     said = {"severity": severity, "steps": steps, "times": form.text("times")}

@@ -1,4 +1,7 @@
-"""Operator portal page for the order rules: lead times, time windows, closed days and crews."""
+"""Operator portal page for the rules for ordering crews.
+
+They cover lead times, time windows, days closed for orders, and the crews.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ async def show_rules(request: Request, caller: Planner) -> Response:
 @router.post("/bestillinger/regler")
 @on_refusal(show_rules)
 async def set_rules(request: Request, caller: Planner) -> Response:
-    """Save the posted section of the order rules: one order kind, closed days or crews."""
+    """Save one section of the order rules: an order kind, the days closed for orders, or crews."""
     form = await read_form(request)
     said: dict[str, Any] = {}
     if kind := form.text("kind"):

@@ -1,4 +1,4 @@
-// Countdown to the start or end of a freeze. The surrounding sentence comes from the page.
+// Countdown to the start or end of a freeze window (planned downtime). The surrounding sentence comes from the page.
 const language = document.documentElement.lang;
 const locale = language === "en" ? "en-GB" : "nb-NO";
 const LABELS = {

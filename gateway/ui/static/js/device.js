@@ -62,8 +62,9 @@ export async function takeOver(isWanted) {
   return taken;
 }
 
-// Delete entries that the server has accepted or that have expired. Text typed after the submit is retained, as is an
-// entry sent on leaving a page that is reopened at once: that page may have been rendered before the save arrived.
+// Delete saved form input that the server has accepted or that has expired. Text typed after the submit is retained. So
+// is input autosaved on leaving a page that is reopened at once: that page may have been rendered before the save
+// arrived.
 export function purgeAccepted() {
   const here = [...document.querySelectorAll("form[data-autosave]")].map(storageKeyOf);
   const taken = document.cookie.match(/(?:^|; )__Host-taken=([^;]*)/)?.[1].split(".") ?? [];

@@ -2,7 +2,7 @@
 // while the user is typing.
 export function removeHiddenDocuments() {
   document.body.addEventListener("htmx:oobAfterSwap", ({ detail }) => {
-    // The list of visible documents is swapped last; before that it lacks newly added ones.
+    // Wait for the list of visible documents, which htmx swaps in last. The old list lacks newly added documents.
     if (detail.target.id !== "synlige") return;
     const list = document.getElementById("synlige");
     const shown = new Set(list.dataset.shown.split(" "));

@@ -36,7 +36,7 @@ export function broadcastLogout() {
 }
 
 export function listen() {
-  watchAnswers(); // also without a session: the wall board refreshes on a timer
+  watchAnswers(); // runs without a session too: the wall board polls on a timer
   if (!document.body.hasAttribute("data-signed-in") || !window.EventSource) return;
   const channel = new BroadcastChannel(CHANNEL);
   channel.onmessage = ({ data }) => handleEvent(data.name, data.body);
@@ -55,7 +55,8 @@ export function listen() {
   }).then(() => takeTurns(broadcast));
 }
 
-// Compete for the stream's lock. A tab releases it when its stream ends, as another tab may have a new session.
+// Wait for the lock that lets one tab open the event stream. A tab releases it when its stream ends, as another tab may
+// have a new session.
 async function takeTurns(broadcast) {
   while (!hasSessionEnded) {
     await navigator.locks.request(CHANNEL, () => (hasSessionEnded ? undefined : runStream(broadcast)));

@@ -27,13 +27,14 @@ export function lookUpFirm(root) {
   if (!number || number.dataset.ready) return;
   number.dataset.ready = "1";
   const status = document.getElementById("oppslag");
-  // Letters and decisions use this name, so the register's replaces what is there; the user can edit it afterwards.
+  // Overwrite the typed name with the registered one, since letters and decisions use it. The user can edit it
+  // afterwards.
   const fill = (id, value) => {
     const input = document.getElementById(id);
     if (!input || (!value && input.value !== input.dataset.found)) return;
     input.value = value;
     input.dataset.found = value;
-    input.dispatchEvent(new Event("input", { bubbles: true })); // so that it is saved with the number
+    input.dispatchEvent(new Event("input", { bubbles: true })); // saves the value in browser storage
   };
   number.addEventListener("change", async () => {
     const digits = number.value.replace(/\D/g, "");

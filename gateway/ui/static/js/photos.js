@@ -44,7 +44,7 @@ function showIn(box, photo, state, words) {
   row.dataset.state = state;
   row.querySelector("[data-said]").textContent = words ?? box.dataset[state];
   row.querySelector("[data-drop]").hidden = ["sending", "delivered"].includes(state);
-  if (state === "delivered" && photo.person) setTimeout(() => row.remove(), CONFIRMATION_MS); // an anonymous reporter has no other list
+  if (state === "delivered" && photo.person) setTimeout(() => row.remove(), CONFIRMATION_MS); // stays for anonymous reporters, who see it nowhere else
 }
 
 const show = (photo, state, words) => boxesOf(photo).forEach((box) => showIn(box, photo, state, words));

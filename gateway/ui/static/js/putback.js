@@ -74,7 +74,7 @@ function restore(form) {
     remove(name);
     return;
   }
-  // Restore the original key or version, so that a submission that did arrive is not applied twice.
+  // Restore the original idempotency key or draft version, so that a submission that did arrive is not applied twice.
   const own = compared ? (changed ? ["version", "page"] : []) : ["key"];
   for (const each of own) if (entry[each] && form.elements[each]) form.elements[each].value = entry[each];
   if (refused) entry.sent = undefined;

@@ -1,4 +1,4 @@
-// Refetches live parts of the page when they change. A change announced during a fetch triggers another one, and a
+// Refetches live fragments of the page when they change. A change announced during a fetch triggers another one, and a
 // failed fetch is retried.
 const LONGEST_PAUSE = 30_000;
 const HELD_PAUSE = 3000;
@@ -35,7 +35,7 @@ function fetchLater(part, pause) {
 }
 
 function answered({ detail }) {
-  // Once the part has been replaced, the event is fired on a parent element.
+  // Once htmx has replaced the fragment, it fires the event on a parent element.
   const part = detail.requestConfig?.elt ?? detail.elt;
   if (!isLive(part)) return;
   const name = nameOf(part);
@@ -69,14 +69,14 @@ export function refresh(selector) {
   for (const part of document.querySelectorAll(selector)) if (isLive(part)) fetchPart(part);
 }
 
-// Whether the part holds input from a rejected form. It counts as unsaved, although the server rendered it.
+// Whether the fragment holds input from a rejected form. It counts as unsaved, although the server rendered it.
 function hasRejectedInput(part) {
   if (part.querySelector(".wrong, [aria-invalid='true'], :is([data-kept], [data-going]) .file")) return true;
   if (!document.querySelector("main [role='alert']")) return false;
   return [...part.querySelectorAll("textarea")].some((field) => field.value !== "");
 }
 
-// Whether the part holds unsaved input, in which case it must not be replaced.
+// Whether the fragment holds unsaved input, in which case it must not be replaced.
 function hasUnsavedInput(part) {
   if (part.matches("[data-kept], [data-kept] .file")) return false; // the server has the current state of files
   if (hasRejectedInput(part)) return true;

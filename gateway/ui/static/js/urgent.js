@@ -127,7 +127,7 @@ async function press(form) {
   await sendAll();
 }
 
-// Restore into its form a report that was rejected while another page was open.
+// Put a stored emergency report back in its form if the server rejected it while another page was open.
 async function restoreRefused(form) {
   const refused = (await waiting()).find(({ to, refused: isRefused }) => isRefused && to === form.getAttribute("action"));
   if (!refused) return;

@@ -1,4 +1,4 @@
-# Firm search and selection, and the referral for private individuals.
+# Firm search and selection, and the text that tells private individuals where to go instead.
 private:
   heading: Are you a private individual?
   words: The portal is for firms. Forms for private individuals are available from {utility}.

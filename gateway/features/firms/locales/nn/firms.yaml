@@ -1,4 +1,4 @@
-# Firm search and selection, and the referral for private individuals.
+# Firm search and selection, and the text that tells private individuals where to go instead.
 private:
   heading: Er du privatperson?
   words: Portalen er for føretak. Skjema for privatpersonar finn du hos {utility}.

@@ -98,7 +98,7 @@ class DocumentsEntered(Event):
 
 
 class LetterEvent(DocumentEvent):
-    """Base class of events for a letter from the utility being entered in the journal."""
+    """Base class of events published when a letter from the utility is entered in the journal."""
 
     letter: LetterKind
     title: str
@@ -110,9 +110,9 @@ class LetterIssued(LetterEvent):
 
 
 class ReceiptIssued(LetterEvent):
-    """A case's receipt was issued.
+    """The letter confirming that a case was received has been issued.
 
-    The timeline has already shown it since the case was received.
+    The case's timeline has already listed it since the case was received.
     """
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 _FIRM = "firm:"
 _INCIDENT = "A-"
-"""The prefix of incident references."""
+"""The prefix of an incident's reference number."""
 ISSUE = "F-"
-"""The prefix of references to problem reports about the portal."""
+"""The prefix of the reference number of a problem report about the portal."""
 _PUBLIC = "public:"
 
 

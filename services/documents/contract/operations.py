@@ -65,7 +65,8 @@ class StartUpload(Command[UploadView]):
     kind: str = Field(max_length=40)
     sha256: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
     answers: str | None = Field(default=None, max_length=100)
-    """The deficiency item id, or the name of the case form, that the file is attached to.
+    """The id of the requested correction (deficiency), or the name of the case form, that the file
+    is attached to.
 
     Used to restore the attachments when an unfinished form is reopened.
     """
@@ -302,7 +303,8 @@ class ListLegalBases(Query[LegalBases]):
 
 
 class ShieldDocument(Command[DocumentView], Shield):
-    """Hide a document from firms on a legal basis, or update an existing shielding's basis and end.
+    """Hide a document from firms on a legal basis, or change the basis and end date if already
+    hidden.
 
     Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis or an end date in
     the past.

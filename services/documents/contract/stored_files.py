@@ -27,7 +27,9 @@ class StoredFiles(Message):
     compared_at: datetime | None
     """When the latest check finished, or None if none has."""
     nights: int
-    """The number of nights over which every file is read in full once."""
+    """The length in nights of one verification cycle, in which every stored file is read in
+    full.
+    """
     faulty: list[FaultyFile]
     """The utility's missing or damaged files, newest first, at most 100."""
     unsent: int

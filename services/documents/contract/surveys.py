@@ -56,12 +56,18 @@ SurveyFaultCode = Literal[
     "far_away",
     "object_missing",
 ]
-"""`system_wrong` occurs only in reports stored before other systems were transformed."""
+"""The code of a survey validation finding.
+
+`system_wrong` occurs only in old reports; other coordinate systems are now transformed instead.
+"""
 MOST_SURVEY_BYTES = 8 * 1024 * 1024
-"""The limit of `CheckSurvey`, whose file travels in a message. Uploads have a higher one."""
+"""The size limit for `CheckSurvey`, which sends the file inside an RPC message.
+
+Uploaded surveys have a higher limit.
+"""
 SURVEY_ENDINGS = frozenset({".sos", ".sosi", ".kof", ".gmi", ".geojson"})
 STORED_SURVEY_ENDINGS = frozenset({".gml", ".xml", ".landxml"})
-"""Accepted as survey documents, but not parsed."""
+"""File extensions that are accepted as survey documents but are not parsed."""
 
 
 def is_survey(filename: str) -> bool:
@@ -79,7 +85,10 @@ class SurveyFault(Message):
     more: int = 0
     """The number of additional lines with the same fault."""
     severity: Literal["error", "notice"] = "error"
-    """A notice does not fail the survey: `system_missing` when the utility's system was assumed."""
+    """Only an `error` fails the survey.
+
+    `system_missing` is a `notice` if the utility's coordinate system could be assumed.
+    """
     message: str = ""
     """The finding in the caller's language, added by the gateway."""
 
@@ -90,16 +99,16 @@ class SurveyView(Message):
     ok: bool
     """Whether the survey has no fault of severity `error`."""
     coordinate_system: str | None
-    """The file's horizontal system, such as `EPSG:25832`; null if it names no supported one."""
+    """The file's coordinate system, such as `EPSG:25832`; null if it names no supported one."""
     checked_in: str | None = None
-    """The utility's system, which the coordinates were transformed to or assumed to be in."""
+    """The utility's coordinate system, which the points were transformed to or assumed to be in."""
     points: int
     lines: int
     objects: dict[SurveyObject, int]
     """The number of objects of each kind. A line counts as one object."""
     faults: list[SurveyFault] = Field(max_length=300)
     map_is_partial: bool = False
-    """The map shows only the first 5,000 vertices; the checks cover all."""
+    """Whether the map is cut off after 5,000 vertices. Validation always covers all vertices."""
 
     @classmethod
     def unread(cls, code: SurveyFaultCode) -> SurveyView:
@@ -109,7 +118,9 @@ class SurveyView(Message):
 
 
 class SurveyShape(Message):
-    """An object of a survey, in the system `checked_in`, or else in `coordinate_system`."""
+    """A surveyed object, in the report's `checked_in` coordinate system, else
+    `coordinate_system`.
+    """
 
     line: int
     code: str

@@ -140,7 +140,7 @@ class AppealContent(LetterContent):
     text: str = ""
     """The text of the appeal.
 
-    The dates below are unknown for a decision made outside the portal.
+    `received_at` and `decided_at` are unknown for a decision made outside the portal.
     """
     received_at: datetime | None = None
     decided_at: datetime | None = None

@@ -104,12 +104,12 @@ def _run(command: list[str], folder: Path) -> int:
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
-        close_fds=False,  # ours are not inheritable; closing needs privileges or is slow
+        close_fds=False,  # ours are close-on-exec; closing needs privileges or is slow
         timeout=TIMEOUT_SECONDS,
         preexec_fn=lambda: _confine(folder),
         check=False,
     )
-    for left in SOCKETS.glob("OSL_PIPE_SingleOfficeIPC_*"):  # a desktop's sockets include a user id
+    for left in SOCKETS.glob("OSL_PIPE_SingleOfficeIPC_*"):  # desktop socket names have a user id
         left.unlink(missing_ok=True)
     return done.returncode
 

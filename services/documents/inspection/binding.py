@@ -34,7 +34,9 @@ class Part:
 
 
 def count(file: BinaryIO, parts: Iterable[Part]) -> list[int]:
-    """Return the page count of each part, or 0 for an unreadable PDF."""
+    """Return the page count of each byte range (`Part`) of the input, or 0 for an unreadable
+    PDF.
+    """
     return [_pages(file, part) for part in parts]
 
 
@@ -59,7 +61,7 @@ def _open(file: BinaryIO, part: Part) -> pikepdf.Pdf:
 
 
 def bind(file: BinaryIO, parts: Iterable[Part], out: BinaryIO) -> None:
-    """Write the pages of all parts, in order, as one tagged PDF. Parser errors propagate."""
+    """Write the pages of all input files, in order, as one tagged PDF. Parser errors propagate."""
     whole = pikepdf.new()
     structure = Structure(whole)
     for part in parts:
@@ -102,7 +104,7 @@ def _add_picture(whole: pikepdf.Pdf, content: bytes) -> pikepdf.Page:
 
 
 class _Window(io.RawIOBase):
-    """A read-only file object over one part's byte range."""
+    """A read-only file object over one byte range of the input file."""
 
     def __init__(self, file: BinaryIO, part: Part) -> None:
         self._file, self._part, self._at = file, part, 0
@@ -126,7 +128,7 @@ class _Window(io.RawIOBase):
         return self._at
 
     def readinto(self, buffer: memoryview) -> int:  # type: ignore[override]  # any buffer
-        """Fill the buffer without reading past the end of the part."""
+        """Fill the buffer without reading past the end of this object's byte range."""
         room = min(memoryview(buffer).nbytes, max(0, self._part.length - self._at))
         self._file.seek(self._part.start + self._at)
         content = self._file.read(room)

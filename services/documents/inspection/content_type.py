@@ -1,6 +1,6 @@
-"""The content, the extension and the declared kind must agree on what a file is.
+"""Check that a file's content matches its extension and its declared document kind.
 
-A file must start with its format's signature (a PDF behind anything else is no PDF). Where
+A file must start with its format's signature, so a PDF preceded by other data is rejected. Where
 libmagic labels a format consistently, it must agree too. A survey is recognised by its parser.
 """
 
@@ -22,7 +22,7 @@ _HEIC_BRANDS = {b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b
 _PICTURE_BRANDS = {*_HEIC_BRANDS, b"avif", b"avis"}
 _DXF = re.compile(rb"(?:\xef\xbb\xbf)?(?:\s*999\r?\n[^\n]*\n)*\s*0\r?\nSECTION\r?\n")
 _MAIL = re.compile(rb"(?:\xef\xbb\xbf)?(?:From |[A-Za-z][!-9;-~]{0,200}[ \t]?:)")
-"""A header field (RFC 5322), or the separator line of an mbox file."""
+"""Matches the start of an email file: a header field (RFC 5322) or an mbox separator line."""
 _UNSURE = "application/octet-stream"
 _OPENXML = "application/vnd.openxmlformats-officedocument"
 _OFFICE = frozenset(
@@ -61,7 +61,7 @@ def _is_video(head: bytes) -> bool:
 
 
 def _is_quicktime(head: bytes) -> bool:
-    """Older QuickTime files have no `ftyp` box."""
+    """Return whether the bytes start a QuickTime video. Older ones have no `ftyp` box."""
     return _is_video(head) or head[_ISO_MEDIA] in (b"moov", b"mdat", b"wide")
 
 
@@ -71,7 +71,7 @@ def _is_dxf(head: bytes) -> bool:
 
 def _root_tag(head: bytes) -> bytes:
     """Return the start tag of an XML file's root element, without parsing the untrusted XML."""
-    rest = head.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe").lstrip()  # NUL: UTF-16
+    rest = head.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe").lstrip()  # strip UTF-16 NULs
     while rest.startswith((b"<?xml ", b"<!--")):
         rest = rest.partition(b"?>" if rest.startswith(b"<?") else b"-->")[2].lstrip()
     return rest.partition(b">")[0] if rest.startswith(b"<") else b""

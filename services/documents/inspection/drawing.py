@@ -44,7 +44,10 @@ def main() -> None:
 
 
 def _define_missing_layers(document: Drawing) -> None:
-    """A DXF need not have a layer table, and ezdxf draws an undefined layer in white."""
+    """Define each layer that is used but undefined, which ezdxf would otherwise draw in white.
+
+    A DXF file need not have a layer table.
+    """
     used = {each.dxf.layer for each in document.entitydb.values() if each.dxf.hasattr("layer")}
     for name in used:
         if name not in document.layers:
@@ -123,7 +126,7 @@ def _colour(properties: BackendProperties) -> str:
 def _pen(properties: BackendProperties) -> str:
     width = max(properties.lineweight, MIN_LINE_WIDTH) * POINTS_PER_MM
     colour = _colour(properties)
-    return f"{'0 0 0' if colour == WHITE else colour} RG {width:.2f} w"  # white is for dark UIs
+    return f"{'0 0 0' if colour == WHITE else colour} RG {width:.2f} w"  # draw white as black
 
 
 def _outline(path: BkPath2d) -> str:

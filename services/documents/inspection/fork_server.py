@@ -50,7 +50,7 @@ def main() -> None:
     os.nice(NICENESS)
     with socket.socket(fileno=int(sys.argv[1])) as requests:
         requests.setblocking(True)  # eventlet in the parent makes sockets non-blocking
-        keep_memory_private()  # or a compromised child could alter other files' verdicts
+        keep_memory_private()  # stops a compromised child altering other files' verdicts
         preload_parsers()
         requests.send(b"ready")
         while True:
@@ -129,7 +129,9 @@ def _convert(file: BinaryIO, reply: int, format: str) -> None:
 def _bind(
     file: BinaryIO, reply: int, parts: list[dict[str, Any]], *, only_count: bool = False
 ) -> None:
-    """Reply with each part's page count, or with the merged PDF followed by the end marker."""
+    """Reply with each input file's page count, or with the merged PDF followed by the end
+    marker.
+    """
     wanted = [binding.Part(**part) for part in parts]
     if only_count:
         _write(reply, json.dumps(binding.count(file, wanted)).encode())
@@ -156,7 +158,7 @@ def _survey(subject: Subject, expected: Expected) -> bytes:
     """Return the survey report as JSON, or the exception's class name on failure."""
     subject.file.seek(0)
     content = subject.file.read(survey.MAX_BYTES + 1)
-    gc.disable()  # a survey is many small objects without cycles, and this process ends soon
+    gc.disable()  # safe: parsing creates no reference cycles, and this process ends soon
     try:
         return json.dumps(survey.read_survey(content, subject.format or "", expected)).encode()
     except (MemoryError, RecursionError):

@@ -17,9 +17,10 @@ def largest_picture(file: BinaryIO) -> int:
 
 
 def has_rotation(file: BinaryIO) -> bool:
-    """Return whether the file has an `irot` or `imir` box, which libheif applies.
+    """Return whether the file has a rotation (`irot`) or mirror (`imir`) box, which libheif
+    applies.
 
-    Some apps write only EXIF.
+    Some apps record the orientation only in EXIF.
     """
     metadata = _metadata(file)
     return b"\x09irot" in metadata or b"\x09imir" in metadata

@@ -172,7 +172,7 @@ def copy_isolated(about: dict[str, Any], file: BinaryIO, out: IO[bytes], max_byt
 def _take_server() -> ForkServer:
     """Take a live fork server from the pool, or start a new one."""
     while not idle.empty():
-        with suppress(queue.Empty):  # another thread was faster
+        with suppress(queue.Empty):  # another thread took the last idle server
             server = idle.get_nowait()
             if server.process.poll() is None:
                 return server

@@ -101,7 +101,7 @@ def _render_image(file: BinaryIO, format: str, number: int, longest: int) -> Ren
     opened, pages = _open_image(file, format, number)
     width, height = opened.size
     opened.draft("RGB", (longest, longest))
-    opened.load()  # which rotates a TIFF, and clears its orientation
+    opened.load()  # loading rotates a TIFF and clears its orientation tag
     orientation = opened.getexif().get(ExifTags.Base.Orientation, 1)
     if format == "heic" and not heif.has_rotation(file):
         orientation = opened.info.get("original_orientation") or 1

@@ -1,4 +1,4 @@
-"""A PDF must be complete and open without a password."""
+"""Inspection step: a PDF must be complete and open without a password."""
 
 from __future__ import annotations
 

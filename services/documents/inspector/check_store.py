@@ -58,8 +58,8 @@ class Step:
     faults: Mapping[str, StoreFaultKind]
 
     def to_read(self, nights: int) -> list[str]:
-        """Return the hashes to verify: missing or faulty files, plus this round's share of the
-        rest.
+        """Return the hashes to verify: missing or faulty files, plus one in `nights` of the
+        others.
         """
         accepted = {sha256 for sha256, is_accepted in self.named.items() if is_accepted}
         doubtful = (accepted - self.stored.keys()) | (self.faults.keys() - self._unclaimed())

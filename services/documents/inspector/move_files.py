@@ -24,9 +24,9 @@ log = logger(__name__)
 PROGRESS_SECONDS = 1.0
 """The interval between progress updates."""
 PARTS = "uploads/"
-"""The key prefix of upload parts.
+"""The key prefix of the parts of multipart uploads.
 
-They are not migrated: they expire within a day and can be resent.
+Parts are not migrated: they expire within a day and can be resent.
 """
 
 

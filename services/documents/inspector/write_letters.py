@@ -69,7 +69,9 @@ def _claim_next() -> Claim | None:
 
 
 def _enter(claim: Claim, letter: Letter, sha256: str) -> bool:
-    """Journal the letter, complete the job and publish the event in one transaction."""
+    """Enter the letter in the journal, complete the job and publish the event in one
+    transaction.
+    """
     with begin(inspector(claim.job.utility)) as work:
         job = letters.lock_unwritten(work.session, claim.job.id)
         if job is None:

@@ -12,7 +12,7 @@ REPLACEMENT = "□"
 _MISSING = re.compile(r'the text `"([^`]+)"` could not be displayed')
 _ESCAPE = re.compile(r"\\u\{([0-9a-f]{1,6})\}")
 _VARIANT = re.compile(r"[\ufe00-\ufe0f\U0001f3fb-\U0001f3ff\U000e0020-\U000e01ef]")
-"""Variation selectors, skin tones and tags: the fonts have only the base glyph."""
+"""Matches Unicode variation selectors, skin tones and tags, for which the fonts have no glyphs."""
 
 
 def printable(text: str) -> str:

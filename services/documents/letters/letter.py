@@ -93,7 +93,7 @@ def compose(content: LetterContent, language: Language, sender: str) -> Letter:
 
 
 def marked_as_preview(sheet: dict[str, Any]) -> dict[str, Any]:
-    """Return a copy of the sheet with a "not sent" notice in the footer."""
+    """Return a copy of a letter's layout input with a "not sent" notice in the footer."""
     not_sent = catalogue().text("common.not_sent", sheet["language"])
     return {**sheet, "footer": f"{sheet['footer']} · {not_sent}"}
 

@@ -1,4 +1,4 @@
-"""Render a sheet with Typst as a tagged PDF that conforms to PDF/UA-1 and PDF/A-2a."""
+"""Render a layout's JSON input with Typst as a tagged PDF conforming to PDF/UA-1 and PDF/A-2a."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ LAYOUTS = Path(__file__).with_name("layouts")
 LAYOUT = 2
 """The layout version of new letters.
 
-Stored sheets name their layout, so add one instead of editing one.
+Stored letters refer to their layout version, so add a new layout instead of editing an old one.
 """
 CONTENTS, MANUAL = "contents", "manual"
 """Layouts whose input is never stored, and which may therefore be edited."""
@@ -32,7 +32,7 @@ class Typesetter:
 
     def __init__(self, font_folders: tuple[Path, ...] = ()) -> None:
         self._font_folders = [str(folder) for folder in font_folders]
-        # A compiler caches fonts and layouts, and renders one sheet at a time.
+        # A Typst compiler caches fonts and layouts, and renders one document at a time.
         self._idle: deque[typst.Compiler] = deque()
 
     def render(self, sheet: dict[str, Any], folder: Path) -> bytes:
@@ -57,7 +57,10 @@ class Typesetter:
         return cast(bytes, pdf)
 
     def render_with_squares(self, sheet: dict[str, Any], folder: Path) -> bytes:
-        """Return the PDF with a square for each missing glyph, which the standards forbid."""
+        """Return the PDF with a square in place of each character that no font has.
+
+        PDF/UA and PDF/A forbid missing glyphs.
+        """
         while True:
             try:
                 return self.render(sheet, folder)
@@ -73,10 +76,10 @@ _with_fallback_fonts = Typesetter(FALLBACK_FONTS)
 
 
 def typeset(sheet: dict[str, Any], folder: Path = LAYOUTS) -> bytes:
-    """Return the PDF of a sheet whose layout and pictures are in `folder`.
+    """Render the layout input `sheet` as a PDF, with the layout and images in `folder`.
 
-    The fallback fonts are loaded only for a sheet that needs them. Every other sheet gives the same
-    bytes on every machine.
+    The fallback fonts are loaded only if the text needs them. Any other input gives the same bytes
+    on every machine.
     """
     sheet = _apply(sheet, printable)
     try:
@@ -87,12 +90,12 @@ def typeset(sheet: dict[str, Any], folder: Path = LAYOUTS) -> bytes:
     try:
         return _with_fallback_fonts.render_with_squares(sheet, folder)
     except typst.TypstError:
-        # An installed font that the standards reject must not block the letter.
+        # An installed font that PDF/UA or PDF/A rejects must not block the letter.
         return _with_embedded_fonts.render_with_squares(sheet, folder)
 
 
 def _apply(value: Any, change: Callable[[str], str]) -> Any:
-    """Apply the function to every string in the sheet."""
+    """Apply the function to every string in the layout's JSON input."""
     if isinstance(value, str):
         return change(value)
     if isinstance(value, list | tuple):

@@ -37,9 +37,9 @@ class PagePicture(Base):
     page: Mapped[int] = mapped_column(primary_key=True)
     size: Mapped[PageSize] = mapped_column(primary_key=True)
     key: Mapped[str]
-    """The object store key.
+    """The preview image's object store key.
 
-    A smaller image's key if this size failed to render; empty if all did.
+    If this size failed to render, it is the key of a smaller size; empty if every size failed.
     """
     width: Mapped[int]
     height: Mapped[int]

@@ -31,9 +31,9 @@ RENDERED_TOGETHER: dict[PageSize, tuple[PageSize, ...]] = {
     "large": ("large",),
     "text": ("text",),
 }
-"""The sizes rendered together.
+"""For each requested preview size, the sizes that are rendered in the same pass.
 
-A thumbnail is usually opened next; zoom and text are rarely needed.
+A thumbnail is usually opened at reading size next; zoom and text are rarely needed.
 """
 
 

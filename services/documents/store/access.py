@@ -26,7 +26,10 @@ PUBLISHERS = ("editor", "administrator")
 PUBLISHED = "publisert"
 """The placeholder case number of a utility's folder of public files."""
 _IS_REPORT = CaseAccess.number == CaseAccess.case_id
-"""Matches the folders of incidents and problem reports, whose reference is both id and number."""
+"""SQL condition for the folders of incidents and problem reports.
+
+Their reference number is stored as both the case id and the case number.
+"""
 _IS_ISSUE = and_(_IS_REPORT, CaseAccess.case_id.startswith(ISSUE))
 
 
@@ -101,9 +104,7 @@ def is_unsent_of(actor: Actor) -> ColumnElement[bool]:
 
 
 def is_on_side_of(actor: Actor, firm_id: InstrumentedAttribute[str | None]) -> ColumnElement[bool]:
-    """Filter to the actor's side: firms' uploads for a firm user, the utility's uploads for
-    staff.
-    """
+    """Filter to uploads made by firms if the actor is a firm user, or by the utility if staff."""
     by_firm = firm_id.is_not(None)
     return by_firm if actor.audience == "contractor" else ~by_firm
 

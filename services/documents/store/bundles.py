@@ -29,7 +29,7 @@ def select_bundle(work: Work, request: OpenCaseFiles | BindCaseFiles) -> Bundle:
     )
     shieldings = documents.find_shieldings(work.session, [row.id for row in rows])
     for row in rows:
-        # A redacted copy is usually replaced because it revealed too much.
+        # Treat a superseded redacted copy as shielded: it usually revealed too much.
         if row.replaced_by and row.redacts in shieldings:
             shieldings.setdefault(row.id, shieldings[row.redacts])
     if not request.without_shielded:

@@ -178,7 +178,7 @@ def is_accepted() -> ColumnElement[bool]:
 def is_withdrawn() -> ColumnElement[bool]:
     """Filter to documents rejected after acceptance.
 
-    Only those have both that state and a media type.
+    They are the only rejected documents that have a media type.
     """
     return and_(Document.state == "rejected", Document.media_type.is_not(None))
 

@@ -67,7 +67,7 @@ def sent_cases_only() -> ColumnElement[bool]:
 
 
 def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """Map the audit chains of document changes and reads to their case numbers."""
+    """Map the ids of audit log hash chains for document changes and reads to their case numbers."""
     ids = ids_of(chains, "case", "reads")
     known = select(CaseAccess.case_id, CaseAccess.number).where(
         CaseAccess.case_id.in_(ids.values()), CaseAccess.utility == utility

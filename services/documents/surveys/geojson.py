@@ -117,7 +117,10 @@ def recognises(text: str) -> bool:
 
 
 def read(text: str, reading: Reading) -> None:
-    """Parse every feature; `not_json` at a syntax error, `cut_off` when the text ends early."""
+    """Parse every feature.
+
+    Reports the fault `not_json` for a syntax error, and `cut_off` if the text ends early.
+    """
     scanner = _Scanner(text, reading)
     try:
         while scanner.next_character():

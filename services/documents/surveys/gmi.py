@@ -56,7 +56,7 @@ class _GmiFile:
             self._take_property(name, "".join(value))
 
     def close_object(self) -> None:
-        """Add the current object to the reading; `no_coordinates` if it has none."""
+        """Add the current object to the parse result, or report `no_coordinates` if it has none."""
         done, self.current = self.current, None
         if done is None:
             return
@@ -101,7 +101,7 @@ def recognises(text: str) -> bool:
 
 
 def read(text: str, reading: Reading) -> None:
-    """Parse points, lines and polygons; `cut_off` when `[END]` is missing."""
+    """Parse points, lines and polygons. Reports the fault `cut_off` if `[END]` is missing."""
     file, lines = _GmiFile(reading), lines_of(text, reading)
     for at, raw in enumerate(lines, start=1):
         if line := raw.strip():

@@ -21,11 +21,11 @@ _GAPS = (23, 36, 48, 57)
 _SYSTEM = slice(30, 37)
 """The columns of the coordinate system in a header record (01)."""
 _HEADER_END = re.compile(r" [0-9]{8}\s{1,9}[0-9]{1,3}\s{1,9}([0-9]{1,7})\s{1,9}[0-9]{1,4} \$")
-"""Date, version, system and municipality of a header that ignores the columns."""
+"""Matches the date, version, coordinate system and municipality in a free-format KOF header."""
 _EAST_FIRST = " $2"
 _PROGRAM = re.compile(r" 09[\s_]{1,9}([0-9]{2})(?![0-9])")
 _SINGLE_POINT = "37"
-"""The calculation code of a point that is not part of the open line."""
+"""The KOF calculation code that marks a point as separate from the polyline being parsed."""
 _SAW, _WAVE = range(72, 80), range(82, 90)
 """Program codes that start 2 to 9 parallel lines, measured ABC ABC (saw) or ABC CBA (wave)."""
 _STRAIGHT, _SPLINE, _ARC, _SWARM, _CLOSE, _END = 91, 92, 93, 94, 96, 99
@@ -92,9 +92,9 @@ class _KofFile:
             self.open.points.append(point)
 
     def take_program(self, at: int, row: str) -> None:
-        """Handle a program record (09), which starts or ends lines.
+        """Handle a KOF program record (09), which starts or ends polylines.
 
-        Starting one ends the previous one.
+        Starting a polyline ends the previous one.
         """
         found = _PROGRAM.match(row)
         program = int(found[1]) if found else 0
@@ -105,7 +105,7 @@ class _KofFile:
             self.open = _OpenLines(at, program)
 
     def end_lines(self, *, is_closed: bool = False) -> None:
-        """Add the open lines to the reading."""
+        """Add the polylines being parsed to the parse result."""
         if self.open is not None:
             self.reading.lines += self.open.finish(is_closed=is_closed)
         self.open = None
@@ -151,7 +151,7 @@ def _rank(words: list[str], values: list[float | None], place: int, *, is_east_f
     east, north = (first, second) if is_east_first else (second, first)
     if north >= _LEAST_NORTH > east and abs(east) >= _ABOVE_CODES:
         return 3
-    if east >= _LEAST_NORTH > north >= _ABOVE_CODES:  # swapped, which the checks report
+    if east >= _LEAST_NORTH > north >= _ABOVE_CODES:  # axes swapped; validation reports it
         return 2
     return int(height is not None and all("." in word for word in words[place : place + 3]))
 
@@ -176,7 +176,10 @@ def recognises(text: str) -> bool:
 
 
 def read(text: str, reading: Reading) -> None:
-    """Parse points and lines; `cut_off` when the last line is never ended."""
+    """Parse points and polylines.
+
+    Reports the fault `cut_off` if the last polyline is never ended.
+    """
     file, lines = _KofFile(reading), lines_of(text, reading)
     remarked, has_observations = None, False
     for at, row in _rows(lines):

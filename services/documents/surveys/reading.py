@@ -77,14 +77,20 @@ class Reading:
     _counts: Counter[str] = field(default_factory=Counter)
 
     def name_system(self, named: str, epsg: int | None, line: int) -> None:
-        """Record a declared system; `systems_mixed` if it contradicts an earlier declaration."""
+        """Record a declared coordinate system; report `systems_mixed` if it contradicts an earlier
+        one.
+        """
         if self.coordinate_system is None and not self.unknown_system:
             self.coordinate_system, self.unknown_system = epsg, "" if epsg else named
         elif epsg != self.coordinate_system:
             self.add_fault("systems_mixed", line)
 
     def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
-        """List the fault, or only count it once enough lines with its code are listed."""
+        """Record a validation fault.
+
+        After `MAX_FAULTS_PER_CODE` faults with the same code, further ones are counted but not
+        listed.
+        """
         self._counts[code] += 1
         if self._counts[code] <= MAX_FAULTS_PER_CODE:
             self.faults.append(Fault(line, code, facts))

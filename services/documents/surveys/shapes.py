@@ -17,9 +17,9 @@ LONGEST_CODE = 40
 
 
 def shapes_of(reading: Reading, source: int, target: int) -> tuple[list[dict[str, Any]], bool]:
-    """Return the shapes, as `SurveyShape` of the contract, and whether the limit cut them short.
+    """Return the map shapes (`SurveyShape`) and whether they were truncated at the vertex limit.
 
-    Objects outside Norway are left out; the checks report them.
+    Objects outside Norway are left out; validation reports them.
     """
     shapes: list[dict[str, Any]] = []
     room, decimals = MAX_MAP_VERTICES, 8 if is_geographic(target) else 4

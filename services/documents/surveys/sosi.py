@@ -42,7 +42,7 @@ class _Element(NamedTuple):
 
 @dataclass(slots=True)
 class _Group:
-    """A group being read, with coordinates still in the file's unit."""
+    """A SOSI group (one object) being parsed, with coordinates still in the file's unit."""
 
     line: int
     kind: str
@@ -83,7 +83,7 @@ class _SosiFile:
                 group.attributes.setdefault(name, " ".join(values))
 
     def close_group(self) -> None:
-        """Add the group's object to the reading."""
+        """Add the current SOSI group's object to the parse result."""
         group, self.group = self.group, None
         if group is None:
             return
@@ -110,7 +110,7 @@ class _SosiFile:
             self.reading.add_fault("bad_number", at)
             group.pending = []
         elif not group.pending and len(numbers) in (2, 3):
-            # One point on the line, even if a height is missing or has no ..NØH to announce it.
+            # Two or three numbers on a line are one point, whether or not ..NØH declares a height.
             group.coordinates.append((at, group.current, numbers))
         else:
             pending, size = group.pending + numbers, _DIMENSIONS[group.current]
@@ -209,7 +209,7 @@ def recognises(text: str) -> bool:
 
 
 def read(text: str, reading: Reading) -> None:
-    """Parse every group that has geometry; `cut_off` when `.SLUTT` is missing."""
+    """Parse every group that has geometry. Reports the fault `cut_off` if `.SLUTT` is missing."""
     file, last = _SosiFile(reading), 1
     for at, line in enumerate(lines_of(text, reading), start=1):
         for element in _elements(line):

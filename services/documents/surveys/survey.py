@@ -21,7 +21,7 @@ class Parser(Protocol):
         """Return whether the text, which may be only the start of a file, is in this format."""
 
     def read(self, text: str, reading: Reading) -> None:
-        """Add the objects and syntax faults to the reading. Never raises on bad input."""
+        """Add the file's objects and syntax faults to `reading`. Never raises on bad input."""
 
 
 READERS: dict[str, Parser] = {"sosi": sosi, "kof": kof, "gmi": gmi, "geojson": geojson}

@@ -48,8 +48,8 @@ def load_character_sets() -> None:
 def decode(content: bytes, reading: Reading) -> str:
     """Return the text with LF line ends; undecodable bytes become U+FFFD.
 
-    The bytes decide the character set. A SOSI file that declares another one gets
-    `wrong_charset`, because the utility's pipe register will trust the declaration.
+    The character set is detected from the bytes. A SOSI file that declares another one gets the
+    fault `wrong_charset`, because the utility's pipe register will trust the declaration.
     """
     family = _family(content)
     codec = DEFAULT_CODECS[family]

@@ -18,7 +18,10 @@ def list_all(session: Session) -> Sequence[Utility]:
 
 
 def is_no_practice(utility: InstrumentedAttribute[str]) -> ColumnElement[bool]:
-    """Build the SQL condition that a utility is not a practice sandbox, whose code has a hyphen."""
+    """Build the SQL condition that a utility is not a practice sandbox.
+
+    Sandboxes are recognised by the hyphen in their utility code.
+    """
     return ~utility.contains("-")
 
 

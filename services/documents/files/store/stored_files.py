@@ -36,14 +36,18 @@ _REFERENCED_AFTER = text(
     GROUP BY sha256 ORDER BY sha256 USING ~<~ LIMIT :limit
     """
 )
-"""`~>~` and `~<~` compare bytewise. The Norwegian collation would sort `aa` after `z`."""
+"""Query for the next batch of content hashes that documents refer to.
+
+`~>~` and `~<~` compare bytewise. The Norwegian collation would sort `aa` after `z`.
+"""
 
 _FAULTS = text("SELECT sha256, fault FROM store_fault WHERE sha256 ~>~ :after AND sha256 ~<=~ :end")
 
 
 def claim_step(session: Session, now: datetime, until: datetime) -> tuple[int, str] | None:
-    """Lease the integrity check's next step and return its round and position, or None if not
-    due.
+    """Claim the integrity check's next batch until `until`, or return None if none is due.
+
+    Returns the number of the current round of the check and its position in that round.
     """
     found = session.execute(_CLAIM_STEP, {"now": now, "until": until}).one_or_none()
     return (found.round, found.position) if found else None
@@ -112,8 +116,9 @@ def count_faults(session: Session) -> Mapping[StoreFaultKind, int]:
 def faulty_documents(
     session: Session, actor: Actor
 ) -> tuple[list[tuple[Document, FileFault, datetime]], int]:
-    """Return the faulty documents the actor may read, newest first, and a count of the utility's
-    rest.
+    """Return the documents with missing or damaged files that the actor may read, newest first.
+
+    Also returns the number of the utility's other documents with such files.
     """
     readable = readable_by(actor)
     theirs = (

@@ -47,7 +47,11 @@ def lock(session: Session, actor: Actor, upload_id: str, now: datetime) -> Uploa
 
 
 def _is_seen_by(actor: Actor) -> ColumnElement[bool]:
-    """Filter to the actor's side's uploads, hiding from firms those whose document is shielded."""
+    """Build the SQL condition that an upload belongs to the actor's firm or, for staff, the
+    utility.
+
+    Firms do not see uploads whose document has been hidden from them (shielded).
+    """
     own = is_on_side_of(actor, Upload.firm_id)
     if actor.audience != "contractor":
         return own

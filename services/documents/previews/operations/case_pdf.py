@@ -40,7 +40,10 @@ CHUNK = 256 * 1024
 
 @dataclass(frozen=True)
 class Entry:
-    """A document in the table of contents; it has no parts if it cannot be rendered."""
+    """A document in the table of contents.
+
+    `parts` holds the byte ranges of its PDF or page images, and is empty if it cannot be rendered.
+    """
 
     row: Document
     parts: Sequence[Part]
@@ -118,7 +121,10 @@ def _pictures(work: Work, row: Document, file: BinaryIO, name: str) -> Iterator[
 
 
 def _count(file: BinaryIO, parts: list[Part]) -> Mapping[Part, int]:
-    """Return each part's page count, 0 if unreadable. Raises TooMuchForOnePdf."""
+    """Return the page count of each input PDF or image, 0 if unreadable.
+
+    Raises TooMuchForOnePdf.
+    """
     if len(parts) > MAX_PARTS:
         raise TooMuchForOnePdf
     file.flush()
@@ -130,7 +136,7 @@ def _count(file: BinaryIO, parts: list[Part]) -> Mapping[Part, int]:
 
 
 def _bind(file: BinaryIO, parts: list[Part], bound: BinaryIO) -> int:
-    """Merge the parts and return the size in bytes.
+    """Merge the input PDFs and images into one PDF and return its size in bytes.
 
     Raises TooMuchForOnePdf if the output is truncated.
     """

@@ -43,10 +43,11 @@ def on_incident_photo_removed(event: IncidentPhotoRemoved, work: Work) -> None:
 
 
 def on_file_mailed(event: FileMailed, work: Work) -> None:
-    """Store one part of an e-mail attachment, and quarantine the file once all parts have arrived.
+    """Store one chunk of an e-mail attachment, and quarantine the file once all chunks have
+    arrived.
 
-    Parts may arrive in any order. The file is treated as an upload for a message. Raises
-    CaseNotKnownYet until the case is known.
+    Chunks may arrive in any order. The file is treated like an upload attached to a case message.
+    Raises CaseNotKnownYet until the case is known.
     """
     if work.session.get(Document, event.document_id):  # the e-mail was processed twice
         return

@@ -130,7 +130,7 @@ async def _set_up_zone(colleague: _FictionalUser) -> None:
 
 
 async def _set_up_duty(player: _FictionalUser, cast: PracticeCast) -> None:
-    """Put the practising user on call and report a sample leak."""
+    """Put the trainee on call and report a sample leak."""
     since = clock.today() - timedelta(days=1)
     turns = SetRotation(
         line="first", begins_on=since, hand_over=HAND_OVER, days=7, people=[cast.player_id]

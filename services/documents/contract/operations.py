@@ -317,7 +317,7 @@ class ShieldDocument(Command[DocumentView], Shield):
     None hides them all. They become visible again with the file.
     """
     sure: bool = False
-    """Confirms shielding a document that was already sent to the firm, which then loses access."""
+    """Confirms restricting (shielding) a document that the firm already has; it loses access."""
     with_letters: bool | None = Field(
         default=None,
         description="Deprecated: use `letters` and `sure`. False hides no letter, and either "

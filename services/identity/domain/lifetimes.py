@@ -43,7 +43,7 @@ SESSION: dict[Portal, SessionLimits] = {
     "operator": SessionLimits(idle=timedelta(minutes=15), total=timedelta(hours=8)),
 }
 DUTY_SHIFT = SessionLimits(idle=timedelta(hours=13), total=timedelta(hours=13))
-"""Session limits for duty officers, long enough for a twelve-hour shift plus handover."""
+"""Duty officers' sessions last a twelve-hour shift plus handover (decision 25)."""
 PRIVILEGED_ROLES: frozenset[StaffRole] = frozenset({"administrator", "approver", "firm_registrar"})
 """Privileged roles that always get the short idle timeout, even for a duty officer."""
 

@@ -218,7 +218,7 @@ class Desk:
             return list(work.session.scalars(told))
 
     def trail(self, beginning: str) -> list[tuple[str, dict[str, Any]]]:
-        """Return tag and facts of the audit log entries with this tag prefix, oldest first."""
+        """Return the type and data of audit entries whose type has this prefix, oldest first."""
         found = self.ask(ListTrail(tag=beginning, limit=100), staff("auditor"))
         return [(entry.tag, entry.facts) for entry in reversed(found.items)]
 

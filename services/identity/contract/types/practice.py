@@ -15,11 +15,11 @@ class PracticeCast(Message):
     utility: str
     """Id of the sandbox's utility."""
     player_id: str
-    """The practising user's id within the sandbox."""
+    """The trainee's user id within their private training tenant."""
     firm: str
-    """Token of the practising user acting for their firm."""
+    """Service token of the trainee, acting for their firm."""
     staff: str
-    """Token of the practising user acting as staff."""
+    """Service token of the trainee, acting as staff."""
     colleague: str
     """Token of a fictional staff member, who sets up the sandbox."""
     neighbour: str

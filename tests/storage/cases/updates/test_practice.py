@@ -25,7 +25,7 @@ OF_A_CASE = ("case_history", "case_message", "submission", "letter_item", "clock
 def rows(table: str) -> int:
     """Count the table's rows."""
     with begin(SYSTEM) as work:
-        return int(work.session.execute(text(f"SELECT count(*) FROM {table}")).scalar_one())  # noqa: S608 - a name the test wrote
+        return int(work.session.execute(text(f"SELECT count(*) FROM {table}")).scalar_one())  # noqa: S608 - fixed table names
 
 
 def test_only_the_practice_tenants_data_is_erased(desk: Desk) -> None:

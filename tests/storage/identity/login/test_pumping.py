@@ -86,7 +86,7 @@ def repeated(desk: Desk, attack: Attack) -> int:
 
 @pytest.fixture
 def nora(desk: Desk) -> Desk:
-    """The driver with Nora logged in; further codes count towards her limits."""
+    """Test fixture: the service with Nora logged in; further codes count towards her limits."""
     desk.firm("312124718")
     desk.person(orgnr="312124718", mobile=NORAS_MOBILE)
     desk.tokens["nora"] = desk.actor(desk.log_in())

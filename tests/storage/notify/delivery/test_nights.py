@@ -21,7 +21,7 @@ NIGHTS = TextHours(texts_from_hour=7, texts_until_hour=21)
 
 @pytest.fixture
 def midnight(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
-    """The driver at 00:00:30 next night, with SMS held until 07:00."""
+    """Test fixture: the service at 00:00:30 next night, with SMS held until 07:00."""
     monkeypatch.setattr(locked_delivery, "text_hours", lambda: NIGHTS)
     known.telephone.texts.clear()
     wait_until(known, time(0, 0, 30))

@@ -25,7 +25,7 @@ __all__ = ["roster"]
 
 @pytest.fixture
 def weekly(roster: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
-    """The driver with the drill due in the current hour and Birk as leader."""
+    """Test fixture: the service with the drill due in the current hour and Birk as leader."""
     now = clock.now().astimezone(OSLO)
     rotate(roster, "leader", "birk", begins=now - timedelta(days=1))
     told(roster)

@@ -32,7 +32,7 @@ REFERENCE = "A-7K3M9Q"
 
 @pytest.fixture
 def watch(desk: Desk) -> Desk:
-    """The driver with two phones on call."""
+    """Test fixture: the service with two phones on call."""
     desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST, SECOND])), SEED)
     return desk
 

@@ -28,7 +28,7 @@ SLUKS_EMAIL = "post@sluk.example"
 
 @pytest.fixture
 def both(known: Desk) -> Desk:
-    """The driver with a second approved firm, Sluk AS."""
+    """Test fixture: the service with a second approved firm, Sluk AS."""
     emails = FirmEmails(post=SLUKS_EMAIL)
     said: dict[str, Any] = {"firm_id": "sluk", "name": "Sluk AS", "orgnr": SLUK.orgnr}
     known.hear(approved(emails=emails, language="nb", **said))

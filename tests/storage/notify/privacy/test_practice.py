@@ -41,7 +41,7 @@ def report(utility: str, reference: str) -> ReportEmergency:
 
 @pytest.fixture
 def practising(desk: Desk) -> Desk:
-    """The driver with a practice utility that has a phone on call and a reported leak."""
+    """Test fixture: the service with a practice utility that has a phone on call and a reported leak."""
     desk.know_nora()
     there = UtilityConfigured(
         utility_id=PRACTICE,
@@ -107,6 +107,6 @@ def stored(actor: Actor) -> str:
         rows = [
             row
             for table in ("delivery", "incident", "incident_entry", "duty_rotation", "utility")
-            for row in work.session.execute(text(f"SELECT {table}::text FROM {table}")).scalars()  # noqa: S608 - names the test wrote
+            for row in work.session.execute(text(f"SELECT {table}::text FROM {table}")).scalars()  # noqa: S608 - fixed table names
         ]
     return " ".join(rows)

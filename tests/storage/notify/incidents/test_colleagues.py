@@ -51,7 +51,7 @@ WAITING = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
 
 @pytest.fixture
 def two(watch: Desk) -> Desk:
-    """Test fixture: the service with duty officers Vera and Kolbein, who both have mobile numbers."""
+    """The service with duty officers Vera and Kolbein, who both have mobile numbers."""
     for who, mobile in ((DUTY, FIRST), (KOLBEIN, SECOND)):
         known = {"person_id": who.user_id, "name": who.name, "mobile": mobile}
         watch.know_nora(**known, staff_of=[UTILITY], staff_roles=["duty_officer"])

@@ -38,7 +38,7 @@ def colleague(person_id: str, *roles: str, utility: str = "eksempel") -> PersonC
 
 @pytest.fixture
 def office(known: Desk) -> Desk:
-    """Test fixture: the service with Sara (caseworker and approver), Geir (approver) and Rita (auditor)."""
+    """The service with Sara (caseworker and approver), Geir (approver) and Rita (auditor)."""
     known.hear(colleague("sara", "caseworker", "approver"))
     known.hear(colleague("geir", "approver"))
     known.hear(colleague("rita", "auditor"))

@@ -41,7 +41,7 @@ def report(utility: str, reference: str) -> ReportEmergency:
 
 @pytest.fixture
 def practising(desk: Desk) -> Desk:
-    """Test fixture: the service with a practice utility that has a phone on call and a reported leak."""
+    """The service with a practice utility that has a phone on call and a reported leak."""
     desk.know_nora()
     there = UtilityConfigured(
         utility_id=PRACTICE,

@@ -13,6 +13,7 @@ from tests.browser.conftest import Enter, Window
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 WRONG, RIGHT = "feil-motiv.jpg", "stoppekran.jpg"
@@ -107,6 +108,8 @@ def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     notice.attach(firm.page, "LEDNINGSKART", [false])
     rejected = firm.page.locator('[data-kind="LEDNINGSKART"] .file[data-state=rejected]')
     expect(rejected).to_contain_text("Avvist.", timeout=60_000)  # updated live
+    check = f"fetch('/api/v1/cases/{case_id}/check').then((answer) => answer.text())"
+    until(lambda: "document_rejected" in firm.page.evaluate(check), what="the rejection in cases")
     firm.press("Til oppsummering")
     problem = firm.page.locator(".summary")
     expect(problem).to_contain_text("Fjern falsk.pdf. Innholdet er ikke en PDF.")
@@ -116,3 +119,23 @@ def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     firm.press("Ja, slett utkastet")
     firm.page.wait_for_url("**/saker?vis=kladder")
     expect(firm.page.locator(f'a[href="/saker/{case_id}"]')).to_have_count(0)
+
+
+def test_a_verdict_that_precedes_the_upload_response_is_shown(enter: Enter, tmp_path: Path) -> None:
+    firm = enter()
+    firm.log_in(*FIRM_ADMIN)
+    case_id, page, held = notice.begin(firm), firm.page, []
+    page.route("**/api/v1/events", lambda route: route.abort())  # no later event refreshes the row
+    page.route("**/uploads/*/complete", lambda route: held.append((route, route.fetch())))
+    firm.open(f"/saker/{case_id}/skjema/attachments")
+    false = tmp_path / "falsk.pdf"
+    false.write_bytes(b"MZ er ikke en PDF")
+    box = page.locator('[data-kind="LEDNINGSKART"]')
+    box.locator("input[type=file]").set_input_files(false)
+
+    documents = f"fetch('/api/v1/cases/{case_id}/documents').then((answer) => answer.text())"
+    until(lambda: '"rejected"' in page.evaluate(documents) and held, within=60, what="the verdict")
+    [(route, response)] = held
+    route.fulfill(response=response)
+
+    expect(box.locator(".file[data-state=rejected]")).to_contain_text("Avvist.")

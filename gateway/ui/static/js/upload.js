@@ -1,4 +1,5 @@
 // Resumable uploads: files are sent in parts as soon as they are chosen, with a progress bar.
+import { refresh } from "./refreshing.js";
 import { call, newKey, Refused } from "./requests.js";
 
 const TRIES = 8;
@@ -120,6 +121,8 @@ async function take(box, { file, made }) {
     made.append(kept);
     made.id = `fil-${document_.document_id}`;
     box.querySelector("[data-kept]").append(made);
+    // The live update with the inspection's result may have arrived before this row was in the list.
+    refresh(`[data-field="${CSS.escape(box.dataset.field)}"] [data-kept]`);
     box.closest("form").dispatchEvent(new CustomEvent("save-now"));
   } catch (problem) {
     refuse(made, problem instanceof Refused ? `${problem.problem.title ?? ""} ${problem.problem.detail ?? ""}`.trim() : box.dataset.failed);

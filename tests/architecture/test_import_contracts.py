@@ -23,7 +23,7 @@ PLANTED = {
         "gateway/planted_database.py": "from services.chassis.db.work import Work",
         "gateway/planted_token.py": "from services.chassis import tokens",
     },
-    "services-below": {"services/identity/store/planted_page.py": "import gateway.texts"},
+    "services-below": {"services/identity/store/planted_page.py": "import gateway.settings"},
     "chassis-below": {"services/chassis/planted_case.py": "import services.cases.contract.types"},
     "notify": {
         "services/notify/delivery/planted_up.py": "import services.notify.incidents.pager",

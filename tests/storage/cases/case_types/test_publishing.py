@@ -40,7 +40,7 @@ SHIPPED: int = next(kind["version"] for kind in read_types() if kind["code"] == 
 ELSEWHERE = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
 ASKING = f"""
 import sys
-from services.cases.operations.catalogue import get_case_type
+from services.cases.case_types.operations.catalogue import get_case_type
 from services.cases.catalogue.files import read_types
 from services.cases.contract.operations.catalogue import GetCaseType
 from services.chassis.db.transaction import begin

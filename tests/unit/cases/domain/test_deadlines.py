@@ -147,7 +147,7 @@ def test_working_days_skip_weekends_and_holidays_and_pauses_count_in_them_too() 
 
 @pytest.mark.parametrize("said", [{}, {"weeks": 2, "working_days": 10}])
 def test_a_limit_is_in_weeks_or_in_working_days(said: dict[str, int]) -> None:
-    with pytest.raises(ValueError, match="one of weeks and working_days"):
+    with pytest.raises(ValueError, match="either in weeks or in working days"):
         DeadlineRule(**said)
 
 

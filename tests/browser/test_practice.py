@@ -13,6 +13,7 @@ from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PHONE: Any = {"width": 390, "height": 844}
@@ -34,7 +35,17 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
 
     firm.press("Begynn på nytt")
     page.get_by_role("link", name="Åpne saken").click(timeout=60_000)
-    firm.press("Send inn")
+    page.wait_for_url("**/oppsummering")
+    summary = page.url
+
+    def is_submitted() -> bool:
+        """The link appears once the draft exists; its answers and files follow a moment later."""
+        page.goto(summary)
+        with page.expect_navigation():
+            firm.press("Send inn")
+        return "/kvittering" in page.url
+
+    until(is_submitted, what="the sample draft to be complete")
     to_other_side(page, "Bytt til vannverket")
     staff = Window(page, f"http://operator.ovingsvann.localhost:{bed.port}", phones)
     expect(page).to_have_url(f"{staff.url}/oving")

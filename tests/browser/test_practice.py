@@ -35,17 +35,7 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
 
     firm.press("Begynn på nytt")
     page.get_by_role("link", name="Åpne saken").click(timeout=60_000)
-    page.wait_for_url("**/oppsummering")
-    summary = page.url
-
-    def is_submitted() -> bool:
-        """The link appears once the draft exists; its answers and files follow a moment later."""
-        page.goto(summary)
-        with page.expect_navigation():
-            firm.press("Send inn")
-        return "/kvittering" in page.url
-
-    until(is_submitted, what="the sample draft to be complete")
+    submit_sample_draft(firm)
     to_other_side(page, "Bytt til vannverket")
     staff = Window(page, f"http://operator.ovingsvann.localhost:{bed.port}", phones)
     expect(page).to_have_url(f"{staff.url}/oving")
@@ -131,3 +121,18 @@ def answer(firm: Window) -> None:
     firm.page.fill("[name^='answers.'][name$='.text']", "I kjelleren.")
     firm.press("Send svar")
     expect(firm.page.locator("#hode")).to_contain_text("Ettersendt")
+
+
+def submit_sample_draft(firm: Window) -> None:
+    """The link appears once the draft exists; its answers and files follow a moment later."""
+    page = firm.page
+    page.wait_for_url("**/oppsummering")
+    summary = page.url
+
+    def is_submitted() -> bool:
+        page.goto(summary)
+        with page.expect_navigation():
+            firm.press("Send inn")
+        return "/kvittering" in page.url
+
+    until(is_submitted, what="the sample draft to be complete")

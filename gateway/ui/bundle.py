@@ -28,6 +28,8 @@ OWN_STYLES = (
     "fonts", "frame", "elements", "forms", "lists", "case", "dialogue", "people", "security",
     "duty", "viewer", "small", "themes", "print",
 )  # fmt: skip
+STAFF_STYLES = ("staff",)
+"""The parts of `staff.css`, which only the operator portal loads."""
 
 
 def sources() -> Sources:
@@ -37,6 +39,7 @@ def sources() -> Sources:
     """
     return {
         "portal.css": b"\n".join(_styles()),
+        "staff.css": b"\n".join(_own_style(name) for name in STAFF_STYLES),
         "map.css": _own_style("map"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},

@@ -28,6 +28,7 @@ from gateway.ui.document_names import name_of
 from gateway.ui.emoji import with_hidden_emoji, without_emoji
 from gateway.ui.form_answers import answer_of
 from gateway.ui.icons import icon
+from gateway.ui.navigation import menu_for
 from gateway.ui.prose import as_html
 from services.cases.contract.types.catalogue import MOST_FILES
 from services.chassis import clock
@@ -96,6 +97,7 @@ def environment() -> Environment:
     )
     made.globals.update(
         icon=icon,
+        staff_menu=menu_for,
         asset=lambda name: assets().url(name),
         now=clock.now,
         error_of=_error_of,

@@ -118,4 +118,4 @@ def test_zone_and_duty_centre_numbers_can_be_changed(enter: Enter) -> None:
     form.locator("[name=phone]").fill("")
     form.locator("[type=submit]").click()
     expect(duty.page.locator(".summary")).to_contain_text("nummer kan ikke fjernes")
-    expect(duty.page.locator(".emergency .number")).to_contain_text("12 34 56 78")
+    expect(duty.page.locator(".duty-line .number")).to_contain_text("12 34 56 78")

@@ -47,7 +47,7 @@ def ensure_whole(page: Page, language: str) -> None:
     """Assert no overflow, exactly one `h1`, the emergency number and the right language."""
     assert beyond_the_edge(page) == 0, page.url
     assert page.locator("h1").count() == 1, page.url
-    expect(page.locator(".emergency a[href='tel:+4712345678']")).to_be_visible()
+    expect(page.locator(":is(.emergency, .duty-line) [href='tel:+4712345678']")).to_be_visible()
     assert page.get_attribute("html", "lang") == language
 
 

@@ -1,0 +1,3 @@
+staff_frame:
+  more: More
+  duty_phone: Duty phone

@@ -1,0 +1,3 @@
+staff_frame:
+  more: Mer
+  duty_phone: Vakttelefon

@@ -1,0 +1,3 @@
+staff_frame:
+  more: Meir
+  duty_phone: Vakttelefon

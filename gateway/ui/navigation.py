@@ -1,0 +1,112 @@
+"""The operator portal's main menu: which entries each role gets, and in which order."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from services.cases.contract.readers import STAFF_READERS
+from services.chassis.messages import Actor
+
+MAX_IN_BAR = 6
+"""The number of entries that fit on one line at 1280 px. Further entries go under "More"."""
+EVERY_ROLE = (*STAFF_READERS, "firm_registrar", "editor")
+
+
+@dataclass(frozen=True)
+class Entry:
+    """A menu entry."""
+
+    href: str
+    label: str
+    """A translation key."""
+    daily: tuple[str, ...]
+    """The roles that get the entry in the bar."""
+    occasional: tuple[str, ...] = ()
+    """The roles that get the entry under "More"."""
+    covers: tuple[str, ...] = ()
+    """Other paths that belong to the entry, with everything below them."""
+
+
+ENTRIES = (
+    Entry(
+        "/hendelser",
+        "incidents.title",
+        ("duty_officer", "administrator"),
+        covers=("/ny-hendelse", "/tavle", "/vaktstatistikk"),
+    ),
+    Entry(
+        "/",
+        "queue.title",
+        ("caseworker", "approver", "zone_operator", "archivist", "administrator", "auditor"),
+        STAFF_READERS,
+        covers=("/saker", "/fordel", "/ubesvarte", "/fravar"),
+    ),
+    Entry(
+        "/bestillinger",
+        "orders.title",
+        ("caseworker", "approver", "zone_operator", "duty_officer"),
+        ("administrator",),
+    ),
+    Entry("/dokumentasjon", "documentation.title", ("caseworker", "approver", "zone_operator")),
+    Entry("/journal", "journals.title", ("archivist",), ("caseworker", "approver", "auditor")),
+    Entry("/sporing", "trail.title", ("auditor",), ("administrator",)),
+    Entry("/foretak", "firms.title", ("firm_registrar", "auditor"), ("administrator",)),
+    Entry("/brukere", "users.title", ("firm_registrar", "administrator"), ("auditor",)),
+    Entry("/vaktplan", "roster.title", ("duty_officer",), ("administrator",)),
+    Entry(
+        "/driftsmeldinger",
+        "public_notices.title",
+        ("duty_officer", "zone_operator"),
+        ("administrator",),
+    ),
+    Entry("/nyheter", "desk.title", ("editor",), covers=("/bilder", "/vedlegg", "/filer")),
+    Entry("/fagdager", "seminars.title", ("editor",)),
+    Entry("/hjelpesider", "manual_desk.title", ("editor",)),
+    Entry(
+        "/administrasjon",
+        "administration.title",
+        ("administrator",),
+        EVERY_ROLE,
+        covers=(
+            "/ansatte",
+            "/drift",
+            "/feilmeldinger",
+            "/import",
+            "/katalog",
+            "/kontaktpunkter",
+            "/meldinger",
+            "/nedetid",
+            "/oppsett",
+            "/skjermer",
+            "/soner",
+        ),
+    ),
+)
+
+
+@dataclass(frozen=True)
+class Menu:
+    """One user's main menu on one page."""
+
+    bar: list[Entry]
+    more: list[Entry]
+    current: Entry | None
+    """The entry that the page belongs to."""
+
+
+def menu_for(actor: Actor, path: str) -> Menu:
+    """Return the menu for the actor's roles, with the entry that `path` belongs to."""
+    bar = [entry for entry in ENTRIES if actor.has(*entry.daily)][:MAX_IN_BAR]
+    more = [
+        entry
+        for entry in ENTRIES
+        if entry not in bar and actor.has(*entry.daily, *entry.occasional)
+    ]
+    return Menu(bar, more, _entry_of(path, [*bar, *more]))
+
+
+def _entry_of(path: str, entries: list[Entry]) -> Entry | None:
+    """Return the entry with the longest path that equals `path` or is a parent of it."""
+    owners = {prefix: entry for entry in entries for prefix in (*entry.covers, entry.href)}
+    matching = [prefix for prefix in owners if path == prefix or path.startswith(f"{prefix}/")]
+    return owners[max(matching, key=len)] if matching else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from gateway.features.administration.operator.setup import MENU, menu_for
-from gateway.ui import rendering
+from gateway.ui import navigation
 from tests.unit.gateway.people import SIGRID
 
 
@@ -26,9 +26,7 @@ def test_menu_lists_the_pages_that_the_roles_may_open(roles: list[str], places: 
     assert [place.href for place in menu_for(somebody)] == places
 
 
-def test_header_highlights_administration_on_its_pages() -> None:
-    made = rendering.environment()
-    assert made.loader is not None
-    written, _, _ = made.loader.get_source(made, "operator/header.html")
-    marked = written.split('"/administrasjon": [')[1].split("]")[0]
-    assert sorted(marked.replace('"', "").split(", ")) == sorted(place.href for place in MENU)
+def test_header_highlights_an_entry_on_every_administration_page() -> None:
+    somebody = SIGRID.model_copy(update={"roles": frozenset({"administrator", "editor"})})
+    unmarked = [each.href for each in MENU if not navigation.menu_for(somebody, each.href).current]
+    assert unmarked == []

@@ -31,7 +31,7 @@ from services.cases.messages import sweeps as messages_sweeps
 from services.cases.orders.operations import calendar, order_rules, orders, urgent_orders
 from services.cases.parties.operations import corrections, parties, transfer_case
 from services.cases.search import sweeps as search_sweeps
-from services.cases.search.operations import maps, overview, reading
+from services.cases.search.operations import maps, overview, queue, reading
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify
@@ -88,7 +88,10 @@ class CasesService:
     get_timeline = expose(reading.get_timeline, open_to=("firm", "staff"))
     export_cases = expose(overview.export_cases, open_to=("firm", "staff"))
     get_overview = expose(overview.get_overview, open_to="firm")
-    count_cases = expose(overview.count_cases, open_to="staff")
+    count_cases = expose(overview.count_cases, open_to="staff")  # deprecated
+    get_queue_counts = expose(queue.get_queue_counts, open_to="staff")
+    get_queue_options = expose(queue.get_queue_options, open_to="staff")
+    choose_queue_columns = expose(queue.choose_queue_columns, open_to="staff")
     mark_case_seen = expose(overview.mark_case_seen, open_to=("firm", "staff"))
     list_views = expose(overview.list_views, open_to=("firm", "staff"))
     save_view = expose(overview.save_view, open_to=("firm", "staff"))

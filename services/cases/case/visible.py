@@ -253,10 +253,16 @@ def case_row(listed: ListedCase, actor: Actor, unread: int = 0, found_in: str = 
     """Build a list row, flagged if the other side changed the case since it was last viewed."""
     case, seen_at = listed.case, listed.seen_at
     news_at = case.firm_news_at if actor.audience == "contractor" else case.utility_news_at
+    proposal = case.proposal if actor.audience == "operator" and case.is_running else None
     return CaseRow(
         **shared_fields(case),
         zone_name=listed.zone_name or "",
         unread=unread,
         news=news_at is not None and (seen_at is None or seen_at < news_at),
         found_in=found_in,
+        found_in_message=listed.found_in_message,
+        proposed_outcome=proposal.outcome
+        if proposal and case.status == "awaiting_approval"
+        else None,
+        proposal_returned=bool(proposal and proposal.returned),
     )

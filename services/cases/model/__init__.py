@@ -21,7 +21,7 @@ from services.cases.model.legacy_cases import (
 )
 from services.cases.model.letters import Letter, LetterItem, PreparedLetter, Submission
 from services.cases.model.orders import OrderSetup, WorkOrder
-from services.cases.model.overview import CaseSeen, SavedView
+from services.cases.model.overview import CaseSeen, QueueLayout, SavedView
 from services.cases.model.parties import CaseParty, PreviousFirm
 from services.cases.model.read_models import CaseDocument, KnownFirm, KnownPerson, KnownUtility
 from services.cases.model.updates import CaseUpdate
@@ -71,6 +71,7 @@ __all__ = [
     "PlaceWord",
     "PreparedLetter",
     "PreviousFirm",
+    "QueueLayout",
     "SavedView",
     "StagedCase",
     "Submission",

@@ -19,6 +19,8 @@ PLACED_LAT, PLACED_LON = (
 """SQL for the coordinates of the case's first property, in degrees; null if it has none."""
 PLANNED_START = "(form ->> 'planned_start')"
 """SQL for the form's planned start date; null if the form has no such answer."""
+PROPOSER_ID = "(proposal #>> '{proposed_by,person_id}')"
+"""SQL for the id of the person who proposed the decision; null without a proposal."""
 TO_BE_BUILT = text("status IN ('approved', 'approved_with_conditions', 'under_construction')")
 """SQL condition for approved cases whose work is not yet reported complete."""
 OWING = text("ball = 'firm' AND status IN ('completion_reported', 'documentation_returned')")
@@ -98,6 +100,16 @@ INDEXES = (
         "due_order",
         "id",
         postgresql_where=text("submitted_at IS NOT NULL AND urgent"),
+    ),
+    Index(
+        "ix_case_queue_counts",
+        *("utility", "ball", "status", "caseworker_id", "zone"),
+        postgresql_where=text("submitted_at IS NOT NULL AND ball <> 'nobody'"),
+    ),
+    Index(
+        "ix_case_proposer",
+        *("utility", text(PROPOSER_ID)),
+        postgresql_where=text("status = 'awaiting_approval'"),
     ),
     Index(
         "ix_case_on_map",

@@ -5,12 +5,15 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint
+from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types.dialogue import MessageKind, Side
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model.base import Base
+
+MESSAGE_WORDS = "to_tsvector('norwegian', text)"
+"""SQL for a message's word stems, as they are indexed."""
 
 
 class CaseMessage(Base):
@@ -20,6 +23,7 @@ class CaseMessage(Base):
     __table_args__ = (
         UniqueConstraint("case_id", "number"),
         Index("ix_case_message_by_id", "by_id"),
+        Index("ix_case_message_words", text(MESSAGE_WORDS), postgresql_using="gin"),
     )
 
     id: Mapped[str] = mapped_column(primary_key=True)

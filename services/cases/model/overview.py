@@ -1,4 +1,4 @@
-"""Tables of per-user overview state: viewed cases and saved views."""
+"""Tables of per-user overview state: viewed cases, saved views and queue columns."""
 
 from __future__ import annotations
 
@@ -41,3 +41,14 @@ class SavedView(Base):
         """Convert the saved view to its contract type."""
         filters = CaseFilters.model_validate(self.filters)
         return SavedViewView(view_id=self.id, name=self.name, filters=filters)
+
+
+class QueueLayout(Base):
+    """The optional queue columns that a member of staff has chosen."""
+
+    __tablename__ = "queue_layout"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    person_id: Mapped[str] = mapped_column(primary_key=True)
+    columns: Mapped[list[Any]]
+    updated_at: Mapped[datetime]

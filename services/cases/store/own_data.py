@@ -31,6 +31,7 @@ from services.cases.model import (
     DraftChange,
     Duty,
     MessageReading,
+    QueueLayout,
     SavedView,
     Submission,
     WorkOrder,
@@ -174,6 +175,16 @@ def views(actor: Actor) -> Rows:
     )
 
 
+def queue_columns(actor: Actor) -> Rows:
+    """Select the queue columns that the actor has chosen."""
+    return select(
+        QueueLayout.utility.label("key"),
+        QueueLayout.updated_at.label("at"),
+        literal("").label("about"),
+        QueueLayout.columns,
+    ).where(QueueLayout.person_id == actor.user_id, QueueLayout.utility == actor.utility)
+
+
 def orders(actor: Actor) -> Rows:
     """Select the work orders that the actor placed."""
     return select(
@@ -245,6 +256,7 @@ RECORDS = Records(
         Section("draft_save", saves),
         Section("case_seen", seen),
         Section("saved_view", views),
+        Section("queue_columns", queue_columns),
         ACTIVITY,
     ),
     chain_names.names,

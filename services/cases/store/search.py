@@ -1,26 +1,27 @@
-"""Case lists with filters and keyset pagination (one query) and full-text search (at most two)."""
+"""Case lists with filters, keyset pagination and full-text search."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
     Select,
     and_,
+    func,
     select,
     true,
-    tuple_,
+    union,
 )
-from sqlalchemy.orm import InstrumentedAttribute, Session, load_only
+from sqlalchemy.orm import Session, load_only
 
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.types.queue import MAX_TOTAL
 from services.cases.model import Case, CaseSeen, Zone
-from services.cases.store import filters
+from services.cases.store import filters, message_search, sorting
 from services.cases.store.access import in_list, side_of
 from services.cases.store.words import (
     firm_mark,
@@ -31,16 +32,8 @@ from services.cases.store.words import (
     share_of_cases,
     ungroup_orgnr,
 )
-from services.chassis.db import cursors
 from services.chassis.db.work import Work
 
-Column = InstrumentedAttribute[Any]
-SORTS: dict[str, tuple[Column, bool]] = {
-    "-updated": (Case.updated_at, True),
-    "updated": (Case.updated_at, False),
-    "due": (Case.due_order, False),
-    "-submitted": (Case.sent_order, True),
-}
 LIST_COLUMNS = (
     Case.id,
     Case.number,
@@ -70,8 +63,7 @@ LIST_COLUMNS = (
     Case.edited_at,
     Case.firm_news_at,
     Case.utility_news_at,
-    Case.due_order,
-    Case.sent_order,
+    Case.proposal,
 )
 _LOAD_LIST_COLUMNS = load_only(*LIST_COLUMNS, raiseload=True)
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
@@ -83,8 +75,7 @@ FREQUENT, FIRST = 0.01, 4000
 MAX_ID_LOOKUPS = 300
 """Maximum hits that are fetched by id, without narrowing by firm or date first."""
 _EXCERPTS = """
-SELECT id, ts_headline('norwegian', answers_text, query,
-    'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""')
+SELECT id, ts_headline('norwegian', answers_text, query, %(options)s)
 FROM "case", websearch_to_tsquery('norwegian', %(q)s) AS query
 WHERE id = ANY(%(ids)s) AND to_tsvector('norwegian', answers_text) @@ query
 """
@@ -97,26 +88,43 @@ class ListedCase:
     case: Case
     seen_at: datetime | None
     zone_name: str | None
+    sort_key: str | datetime
+    found_in_message: str = ""
 
 
 def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     """Return a page of cases and the next cursor, which is None on the last page."""
     wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q)})
-    find = _searched if wanted.q.strip() else _listed
+    find = _searched_with_messages if wanted.q.strip() else _listed
     rows = find(work, wanted)
     if len(rows) <= wanted.limit:
         return rows, None
-    last = rows[wanted.limit - 1].case
-    column = SORTS[wanted.sort][0]
-    following = cursors.write(wanted.sort, getattr(last, column.key), last.id)
-    return rows[: wanted.limit], following
+    last = rows[wanted.limit - 1]
+    return rows[: wanted.limit], sorting.cursor_after(wanted.sort, last.sort_key, last.case.id)
+
+
+def count(work: Work, wanted: ListCases) -> int:
+    """Count the cases on all pages of a list, stopping at `MAX_TOTAL` + 1."""
+    wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q), "cursor": ""})
+    q, cases = wanted.q.strip(), select(Case.id).where(*_conditions(work, wanted))
+    parts = [cases]
+    if number := full_number(q):
+        parts = [cases.where(Case.number == number)]
+    elif q:
+        hits = cases.where(matching(q, *SEARCHED).is_(True))
+        if share_of_cases(work.session, q) <= FREQUENT:
+            hits = hits.where(in_index(work.session, q))
+        parts = [hits, cases.where(message_search.has_matching_message(work.actor, q))]
+    found = union(*(part.limit(MAX_TOTAL + 1) for part in parts)).subquery()
+    return min(work.session.scalar(select(func.count()).select_from(found)) or 0, MAX_TOTAL + 1)
 
 
 def answer_excerpts(session: Session, case_ids: Sequence[str], q: str) -> dict[str, str]:
     """Return, per case, a short excerpt of the form answers that match the search."""
     if not q.strip() or not case_ids:
         return {}
-    found = session.connection().exec_driver_sql(_EXCERPTS, {"q": q, "ids": list(case_ids)})
+    values = {"q": q, "ids": list(case_ids), "options": message_search.EXCERPT}
+    found = session.connection().exec_driver_sql(_EXCERPTS, values)
     return {row[0]: row[1] for row in found}
 
 
@@ -124,11 +132,28 @@ def _listed(work: Work, wanted: ListCases) -> list[ListedCase]:
     return _rows(work, wanted, select(Case).where(*_conditions(work, wanted)))
 
 
-def _searched(work: Work, wanted: ListCases) -> list[ListedCase]:
-    """Search with the query plan expected to be fastest for these terms (decision 43)."""
+def _searched_with_messages(work: Work, wanted: ListCases) -> list[ListedCase]:
+    """Merge a page of hits in the cases with a page of hits in their messages."""
     conditions = _conditions(work, wanted)
     if number := full_number(wanted.q):
         return _rows(work, wanted, select(Case).where(*conditions, Case.number == number))
+    rows = _searched(work, wanted, conditions)
+    by_message = work.session.scalars(
+        select(Case.id)
+        .where(*conditions, message_search.has_matching_message(work.actor, wanted.q))
+        .order_by(*sorting.order(wanted.sort, sorting.key(wanted.sort), Case.id))
+        .limit(wanted.limit + 1)
+    ).all()
+    if not by_message:
+        return rows
+    quotes = message_search.excerpts(work.session, work.actor, by_message, wanted.q)
+    either = Case.id.in_([*by_message, *(row.case.id for row in rows)])
+    merged = _rows(work, wanted, select(Case).where(either))
+    return [replace(row, found_in_message=quotes.get(row.case.id, "")) for row in merged]
+
+
+def _searched(work: Work, wanted: ListCases, conditions: Conditions) -> list[ListedCase]:
+    """Search with the query plan expected to be fastest for these terms (decision 43)."""
     in_utility = side_of(work.actor) == "staff"
     if share_of_cases(work.session, wanted.q) > FREQUENT:
         if not in_utility:
@@ -142,25 +167,25 @@ def _searched(work: Work, wanted: ListCases) -> list[ListedCase]:
             few = _find_few(work, wanted.q)
             if len(few) <= MAX_ID_LOOKUPS:
                 return _rows(work, wanted, select(Case).where(*conditions, Case.id.in_(few)))
-        if SORTS[wanted.sort][0] is Case.updated_at:
+        if sorting.key(wanted.sort) is Case.updated_at:
             return _rows(work, wanted, _newest_half_years_first(work, wanted, conditions))
     return _rows(work, wanted, _among_all(work, wanted, conditions))
 
 
 def _among_first(wanted: ListCases, conditions: Conditions) -> Select[Case]:
     """Select a page of hits by scanning only the first cases in list order."""
-    at = SORTS[wanted.sort][0]
+    at = sorting.key(wanted.sort)
     first = (
         select(Case.id, at.label("at"), Case.search, Case.pieces, Case.search_text)
         .where(*conditions)
-        .order_by(*_order(wanted, at, Case.id))
+        .order_by(*sorting.order(wanted.sort, at, Case.id))
         .limit(FIRST)
         .subquery()
     )
     hits = (
         select(first.c.id)
         .where(matching(wanted.q, first.c.search, first.c.pieces, first.c.search_text))
-        .order_by(*_order(wanted, first.c.at, first.c.id))
+        .order_by(*sorting.order(wanted.sort, first.c.at, first.c.id))
         .limit(wanted.limit + 1)
         .subquery()
     )
@@ -179,8 +204,8 @@ def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditio
 
     Each group is sorted separately.
     """
-    at, descending = SORTS[wanted.sort]
-    order = _order(wanted, at, Case.id)
+    at, descending = sorting.key(wanted.sort), sorting.is_descending(wanted.sort)
+    order = sorting.order(wanted.sort, at, Case.id)
     begins = select(at).where(*conditions).order_by(*order).limit(1).scalar_subquery()
     marks = half_year_marks(work.actor.utility, begins, descending=descending)
     within = (
@@ -203,7 +228,7 @@ def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[
 
     Used for a firm's own cases, filtered lists and sort orders that do not follow half-years.
     """
-    at = SORTS[wanted.sort][0]
+    at = sorting.key(wanted.sort)
     own = side_of(work.actor) == "firm" and not wanted.shared
     mark = firm_mark(work.actor.utility, work.actor.firm_id) if own else None
     every = (
@@ -218,7 +243,7 @@ def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[
     )
     top = (
         select(every.c.id)
-        .order_by(*_order(wanted, every.c.at, every.c.id))
+        .order_by(*sorting.order(wanted.sort, every.c.at, every.c.id))
         .limit(wanted.limit + 1)
         .subquery()
     )
@@ -229,35 +254,19 @@ def _rows(work: Work, wanted: ListCases, query: Select[Case]) -> list[ListedCase
     mine = and_(CaseSeen.case_id == Case.id, CaseSeen.person_id == work.actor.user_id)
     its_zone = and_(Zone.utility == Case.utility, Zone.code == Case.zone)
     rows = work.session.execute(
-        query.add_columns(CaseSeen.at, Zone.name)
+        query.add_columns(CaseSeen.at, Zone.name, sorting.key(wanted.sort).label("sort_key"))
         .outerjoin(CaseSeen, mine)
         .outerjoin(Zone, its_zone)
         .options(_LOAD_LIST_COLUMNS)
-        .order_by(*_order(wanted, SORTS[wanted.sort][0], Case.id))
+        .order_by(*sorting.order(wanted.sort, sorting.key(wanted.sort), Case.id))
         .limit(wanted.limit + 1)
     )
-    return [ListedCase(case, seen_at, zone_name) for case, seen_at, zone_name in rows]
+    return [ListedCase(*row) for row in rows]
 
 
 def _conditions(work: Work, wanted: ListCases) -> Conditions:
-    conditions = [in_list(work.actor, shared=wanted.shared), *filters.conditions(work, wanted)]
-    if position := cursors.read(wanted.cursor, 3):
-        conditions.append(_comes_after(wanted.sort, *position))
-    return conditions
-
-
-def _comes_after(wanted_sort: str, sort: str, at: str, case_id: str) -> ColumnElement[bool]:
-    """Match rows after the cursor.
-
-    Raises InvalidRequest if the cursor is for another sort order.
-    """
-    if sort != wanted_sort:
-        raise cursors.refused()
-    column, descending = SORTS[sort]
-    here, position = tuple_(column, Case.id), tuple_(cursors.instant(at), case_id)
-    return here < position if descending else here > position
-
-
-def _order(wanted: ListCases, at: Any, case_id: Any) -> tuple[ColumnElement[Any], ...]:
-    descending = SORTS[wanted.sort][1]
-    return (at.desc(), case_id.desc()) if descending else (at.asc(), case_id.asc())
+    return [
+        in_list(work.actor, shared=wanted.shared),
+        *filters.conditions(work, wanted),
+        *sorting.after_cursor(wanted.sort, wanted.cursor),
+    ]

@@ -24,7 +24,7 @@ class GetOverview(Query[Overview]):
 
 
 class CountCases(Query[CaseCount]):
-    """Count the cases with the given statuses, for a tab's badge."""
+    """Count the cases with the given statuses. Deprecated: use `GetQueueCounts`."""
 
     status: list[Status] = Field(min_length=1)
 

@@ -20,6 +20,8 @@ class ListCases(CaseFilters, Query[CasePage]):
 
     cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
+    with_total: bool = False
+    """Whether to count the cases on all pages."""
 
 
 class GetTimeline(Query[Timeline]):

@@ -17,7 +17,14 @@ from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.deficiencies import DeficiencyView, PreparedLetter
 from services.cases.contract.types.drafts import Edited, Origin
 from services.cases.contract.types.duties import DutyView
-from services.cases.contract.types.enums import CaseClass, OrderKind, Status, Texts, WaitingOn
+from services.cases.contract.types.enums import (
+    CaseClass,
+    OrderKind,
+    Outcome,
+    Status,
+    Texts,
+    WaitingOn,
+)
 from services.cases.contract.types.exemptions import ExemptionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import (
@@ -69,6 +76,12 @@ class CaseRow(Message):
     """
     found_in: str = ""
     """Excerpt of the form answers that matched the search; set only in lists."""
+    found_in_message: str = ""
+    """Excerpt of the latest message that matched the search; set only in lists."""
+    proposed_outcome: Outcome | None = None
+    """The outcome that awaits approval; set only in lists, for staff."""
+    proposal_returned: bool = False
+    """Whether an approver has sent the proposal back; set only in lists, for staff."""
 
     @computed_field(json_schema_extra={"deprecated": True})  # type: ignore[prop-decorator]  # as pydantic documents it
     @property
@@ -92,6 +105,8 @@ class CasePage(Message):
     next: str | None = None
     searched_for: str = ""
     """Similar street names that were searched instead, when the typed query had no matches."""
+    total: int | None = None
+    """Number of cases on all pages, if `with_total` was set; 1001 means more than 1000."""
 
 
 class CaseView(CaseRow):

@@ -10,7 +10,12 @@ from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.chassis.messages import Message, OneLine
 
-Sort = Literal["-updated", "updated", "due", "-submitted"]
+Sort = Literal[
+    "-updated", "updated", "due", "-due", "-submitted", "submitted", "type", "-type",
+    "title", "-title", "place", "-place", "firm", "-firm", "status", "-status",
+    "caseworker", "-caseworker", "zone", "-zone",
+]  # fmt: skip
+"""A leading `-` means descending. Statuses sort in lifecycle order, and zones by code."""
 
 
 class CaseFilters(Message):
@@ -24,6 +29,14 @@ class CaseFilters(Message):
     zone: str = Field(default="", max_length=40)
     assignee: str = Field(default="", max_length=100)
     """Filter on the caseworker: a person id, `me` or `none`."""
+    firm: Annotated[str, Field(max_length=100), OneLine] = ""
+    """Filter on the applicant: a firm id, an organisation number or a part of the name."""
+    my_turn: bool = False
+    """Whether to list only the cases that wait for the caller (staff).
+
+    For a caseworker, these are their own and unassigned cases that need processing. For an
+    approver, they are the proposals made by others.
+    """
     due: str = Field(default="", pattern=r"^(overdue|week|month|\d{4}-\d{2}-\d{2})?$")
     """Filter on the deadline: overdue, within seven or thirty days, or on or before a date."""
     urgent: bool = False

@@ -6,6 +6,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import BadExtension
 from services.cases.contract.events.completion import NoticeAccepted
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
+from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.events.waiting import CaseExtended, WorkStarted
 from services.cases.contract.operations.endings import (
     AcceptNotice,
@@ -15,6 +16,7 @@ from services.cases.contract.operations.endings import (
     ReportStart,
 )
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import FAR_AHEAD, lapses_at, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
@@ -63,7 +65,7 @@ def _left_open(case: LockedCase) -> list[str]:
 
 
 def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
-    """Acknowledge a notice, which allows the work to start.
+    """Acknowledge a notice, which allows the work to start. A caseworker takes it if it is free.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question
     is unanswered, unless confirmed with `sure`.
@@ -71,6 +73,10 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("accept_notice", seen=request.seen)
     case.ensure_no_question(sure=request.sure)
+    if case.row.caseworker is None and work.actor.has("caseworker"):
+        case.row.caseworker = me = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
+        case.apply("assign", facts={"caseworker": me.name})
+        case.emit(CaseAssigned, former=None, assigned_by=me)
     case.apply("accept_notice", facts={"reason": request.reason})
     case.row.proposal = case.row.interim_due_at = None
     case.row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)

@@ -135,7 +135,7 @@ DUTIES: tuple[Transition, ...] = (
 
 ACCEPTING = Transition(
     "accept_notice",
-    ("in_progress",),
+    ("received", "in_progress"),
     "approved",
     "staff",
     "NoticeAccepted",

@@ -42,7 +42,10 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
         case_row(row, work.actor, unread.get(row.case.id, 0), quotes.get(row.case.id, ""))
         for row in rows
     ]
-    return CasePage(items=items, next=following, searched_for=searched_for)
+    total = None
+    if request.with_total:
+        total = search.count(work, request) if following or request.cursor else len(items)
+    return CasePage(items=items, next=following, searched_for=searched_for, total=total)
 
 
 def get_timeline(request: GetTimeline, work: Work) -> Timeline:

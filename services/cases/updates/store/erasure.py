@@ -5,7 +5,15 @@ from __future__ import annotations
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
-from services.cases.model import Case, CaseSeen, DraftChange, MessageReading, SavedView, Zone
+from services.cases.model import (
+    Case,
+    CaseSeen,
+    DraftChange,
+    MessageReading,
+    QueueLayout,
+    SavedView,
+    Zone,
+)
 from services.cases.store import absences
 
 ERASED_NAME = "–"
@@ -17,7 +25,7 @@ def erase_person(session: Session, person_id: str) -> None:
 
     Ids remain. Drafts are not archive records, because the utility has not received them.
     """
-    for own in (CaseSeen, SavedView):
+    for own in (CaseSeen, SavedView, QueueLayout):
         session.execute(delete(own).where(own.person_id == person_id))
     session.execute(
         update(MessageReading).where(MessageReading.person_id == person_id).values(name=ERASED_NAME)

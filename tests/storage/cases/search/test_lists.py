@@ -254,7 +254,7 @@ def test_list_search_and_case_page_use_a_bounded_number_of_sql_statements(
         assert len(desk.ask(ListCases(), CASEWORKER).items) == 2
     assert len(ran) == 2, ran
     rare, common = 0.0, 1.0
-    searches = [("storgata", rare, 4), ("164/123", rare, 3), ("storgata", common, 4)]
+    searches = [("storgata", rare, 5), ("164/123", rare, 4), ("storgata", common, 5)]
     for q, share, statements in searches:
         monkeypatch.setattr(words.shares, "of", Mock(return_value=[share]))
         with counted() as ran:

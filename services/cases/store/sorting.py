@@ -1,0 +1,81 @@
+"""Sort orders and keyset cursors of case lists. A leading `-` in a sort's name means descending."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any, get_args
+
+from sqlalchemy import ColumnElement, Text, case, func, tuple_
+
+from services.cases.contract.types.enums import Status
+from services.cases.model import Case
+from services.chassis.db import cursors
+
+_KEY_LENGTH = 40
+"""Characters of a text that decide its order; the limit keeps cursors short."""
+
+
+def _text(value: Any) -> ColumnElement[str]:
+    return func.left(func.coalesce(value, ""), _KEY_LENGTH, type_=Text)
+
+
+_INSTANTS: dict[str, Any] = {
+    "updated": Case.updated_at,
+    "due": Case.due_order,
+    "submitted": Case.sent_order,
+}
+_TEXTS: dict[str, Any] = {
+    "type": _text(Case.type_title["nb"].astext),
+    "title": _text(Case.title),
+    "place": _text(Case.place),
+    "firm": _text(Case.firm_name),
+    "status": case(
+        {status: f"{place:02d}" for place, status in enumerate(get_args(Status))}, value=Case.status
+    ),
+    "caseworker": _text(Case.caseworker_name),
+    "zone": _text(Case.zone),
+}
+"""Orders without an index: PostgreSQL reads every case that matches the filters."""
+_KEYS = _INSTANTS | _TEXTS
+
+
+def key(sort: str) -> Any:
+    """Return the SQL expression that a list is sorted by. It is never null."""
+    return _KEYS[sort.removeprefix("-")]
+
+
+def is_descending(sort: str) -> bool:
+    """Return whether the highest value comes first."""
+    return sort.startswith("-")
+
+
+def order(sort: str, value: Any, case_id: Any) -> tuple[ColumnElement[Any], ...]:
+    """Return the ORDER BY clauses for a sort key and the id that breaks ties."""
+    return (value.desc(), case_id.desc()) if is_descending(sort) else (value.asc(), case_id.asc())
+
+
+def cursor_after(sort: str, value: str | datetime, case_id: str) -> str:
+    """Return the cursor of the page that follows the given row."""
+    return cursors.write(sort, value, case_id)
+
+
+def after_cursor(sort: str, cursor: str) -> list[ColumnElement[bool]]:
+    """Return the condition for the rows after a cursor, or none if the cursor is empty.
+
+    Raises InvalidRequest if the cursor is malformed or belongs to another sort order.
+    """
+    position = cursors.read(cursor, 3)
+    if position is None:
+        return []
+    cursor_sort, value, case_id = position
+    if cursor_sort != sort or not _is_storable(value + case_id):
+        raise cursors.refused()
+    is_instant = sort.removeprefix("-") in _INSTANTS
+    here = tuple_(key(sort), Case.id)
+    last = tuple_(cursors.instant(value) if is_instant else value, case_id)
+    return [here < last if is_descending(sort) else here > last]
+
+
+def _is_storable(text: str) -> bool:
+    """Return whether PostgreSQL accepts the text; JSON can also carry NUL and lone surrogates."""
+    return not any(each == "\0" or "\ud800" <= each <= "\udfff" for each in text)

@@ -126,11 +126,11 @@ class Account:
         the password together no longer give access.
         """
         person, old = self.person, self.person.mobile
+        factors.remove_all(self.work.session, person.person_id)
+        self.end_all_logins("credentials_changed")
         if old is None:
             return
         person.mobile, person.mobile_changed_at = None, self.work.now
-        factors.remove_all(self.work.session, person.person_id)
-        self.end_all_logins("credentials_changed")
         self.notify_owner(PhoneReleased, old_mobile=old, checked=checked)
         self.publish(self.work.actor.utility)
 

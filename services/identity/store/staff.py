@@ -46,7 +46,7 @@ def page(
     if wanted.role:
         query = query.where(Staff.roles.contains([wanted.role]))
     if wanted.state:
-        locked = Staff.locked_at.is_not(None)
+        locked = Staff.locked_at.is_not(None) | ~Person.active
         query = query.where(locked if wanted.state == "locked" else ~locked)
     if after:
         query = query.where(tuple_(Person.name, Person.person_id) > tuple_(*after))

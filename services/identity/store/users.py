@@ -77,7 +77,7 @@ def page(
     if wanted.role:
         query = query.where(Membership.roles.contains([wanted.role]))
     if wanted.state:
-        locked = Membership.locked_at.is_not(None)
+        locked = Membership.locked_at.is_not(None) | ~Person.active
         query = query.where(locked if wanted.state == "locked" else ~locked)
     if after:
         key = tuple_(Person.name, Person.person_id, Membership.firm_id)

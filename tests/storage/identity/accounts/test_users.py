@@ -30,6 +30,7 @@ from services.identity.contract.operations.login import (
     ConfirmMobileEnrolment,
 )
 from services.identity.contract.operations.sessions import ActFor, CheckSession
+from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.operations.users import (
     ChangeUserRoles,
     LeaveFirm,
@@ -40,6 +41,7 @@ from services.identity.contract.operations.users import (
     UnlockUser,
 )
 from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
+from services.identity.people.account import Account
 from services.identity.store import people
 from tests.storage.identity.desk import (
     BERGEN,
@@ -335,3 +337,25 @@ def test_a_locked_last_administrator_can_be_removed(desk: Desk, nora: Actor) -> 
     desk.ask(LockUser(**about), desk.registrar())
     desk.ask(RemoveUser(**about), desk.registrar())
     assert desk.ask(ListUsers(), desk.registrar()).items == []
+
+
+def test_a_deactivated_account_is_listed_as_locked(desk: Desk, nora: Actor, per: str) -> None:
+    desk.person(PER, orgnr=None, staff_roles=("caseworker",))
+    with begin(SYSTEM) as work:
+        Account.lock(work, per).deactivate(BERGEN)
+    auditor = desk.registrar().model_copy(update={"roles": frozenset({"auditor"})})
+    for request in (ListUsers, ListStaff):
+        assert [row.person_id for row in desk.ask(request(state="locked"), auditor).items] == [per]
+        assert per not in [
+            row.person_id for row in desk.ask(request(state="active"), auditor).items
+        ]
+
+
+def test_releasing_a_phone_ends_logins_without_a_mobile_number(
+    desk: Desk, nora: Actor, per: str
+) -> None:
+    desk.ask(ReleasePhone(person_id=per, checked=CHECKED), nora)
+    attempt = desk.begin_login(PER).attempt
+    enrolment = BeginMobileEnrolment(attempt=attempt, mobile="+4799900055", proof=desk.link(PER))
+    desk.ask(ReleasePhone(person_id=per, checked=CHECKED), nora)
+    assert isinstance(desk.refused(enrolment), LoginExpired)

@@ -192,3 +192,8 @@ def test_other_actors_may_not_upload(actor: Actor) -> None:
 def test_closed_case_refuses_uploads(status: Status, waiting_on: WaitingOn) -> None:
     with pytest.raises(UploadNotOpen):
         ensure_may_upload(someone("contractor", "applicant"), status, waiting_on)
+
+
+@pytest.mark.parametrize("name", ["å" * 200 + ".pdf", "ŋ" * 200, "🚰" * 99 + "." + "🚰" * 30])
+def test_a_file_name_fits_the_255_bytes_of_a_file_system(name: str) -> None:
+    assert 200 < len(clean(name).encode()) <= 255

@@ -108,6 +108,7 @@ class IdentityService:
     release_phone = expose(users.release_phone, open_to=("firm", "staff"))
 
     list_staff = expose(staff.list_staff, open_to="staff")
+    list_roles_on_day = expose(staff.list_roles_on_day, open_to="staff")
     change_staff_roles = expose(staff.change_staff_roles, open_to="staff")
     lock_staff = expose(staff.lock_staff, open_to="staff")
     unlock_staff = expose(staff.unlock_staff, open_to="staff")

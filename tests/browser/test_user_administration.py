@@ -85,7 +85,7 @@ def test_utility_sees_users_staff_and_audit_log_and_previews_an_import(
         staff.open(path)
         ensure_whole(staff.page, "nb")
     staff.open("/sporing?stream=tries")
-    expect(staff.page.locator("main .list")).to_contain_text("Sporingen lest")
+    expect(staff.page.locator("main table")).to_contain_text("Sporingen lest")
     staff.open("/sporing?since=i+går")
     expect(staff.page.locator(".summary")).to_contain_text("gyldig")
 

@@ -213,6 +213,7 @@ ADMINISTRATOR = (
     "/oppsett/ubrukte-kontoer",
     "/oppsett/vannverket",
     "/soner",
+    "/ansatte/roller",
     "/sporing",
     "/sporing?person=Ada",
     "/sporing?since=tull",

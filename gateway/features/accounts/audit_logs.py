@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Awaitable, Mapping
 from operator import attrgetter
 
 from gateway.platform.rpc import CallFailed, RemoteRefusal
@@ -59,11 +59,15 @@ async def search_audit_logs(caller: Caller, request: ListTrail) -> WholeTrail:
     """Return a page of the merged audit log of all services.
 
     The identity service is called first and must succeed, because it records who searched for what.
+    For an export, every service must succeed.
     """
     pages: dict[TrailOf, TrailPage | None] = {"identity": await caller.call(request)}
     filters = request.model_dump(exclude={"service"})
     others = [each for each in _AUDIT_LOG_REQUESTS if request.service in (None, each)]
-    answers = [_page_or_none(caller, _AUDIT_LOG_REQUESTS[each](**filters)) for each in others]
+    requests = [_AUDIT_LOG_REQUESTS[each](**filters) for each in others]
+    answers: list[Awaitable[TrailPage | None]] = [
+        caller.call(each) if request.export else _page_or_none(caller, each) for each in requests
+    ]
     pages |= zip(others, await asyncio.gather(*answers), strict=True)
     return merge(pages, request.limit)
 

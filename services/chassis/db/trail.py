@@ -18,7 +18,7 @@ from services.chassis.messages.trail import (
     TrailPage,
 )
 
-TRIES = ("login_refused", "trail_read", "data_exported", "document_read")
+TRIES = ("login_refused", "trail_read", "trail_exported", "data_exported", "document_read")
 """Audit log tag prefixes of failed logins, reads and exports, which are listed apart from
 changes.
 """
@@ -46,7 +46,11 @@ def page(
     found = _newest(session, which, request.cursor, request.limit + 1)
     items = [_entry(entry) for entry in found[: request.limit]]
     chains = sorted({entry.chain for entry in items})
-    states = _states(session, chains, names(session, utility, chains), alone=bool(request.chain))
+    named = names(session, utility, chains)
+    if request.export:
+        states = _unverified(chains, named)
+    else:
+        states = _states(session, chains, named, alone=bool(request.chain))
     more = len(found) > len(items)
     return TrailPage(items=items, chains=states, next=items[-1].place if more else None)
 
@@ -63,13 +67,15 @@ def list_activity(
     found = _newest(session, own, request.cursor, request.limit + 1)
     items = [_entry(entry).model_copy(update={"facts": {}}) for entry in found[: request.limit]]
     chains = sorted({entry.chain for entry in items})
-    called = names(session, actor.utility, chains)
-    known = [
-        Chain(chain=chain, name=called.get(chain, ""), length=0, state="unchecked")
-        for chain in chains
-    ]
+    known = _unverified(chains, names(session, actor.utility, chains))
     more = len(found) > len(items)
     return TrailPage(items=items, chains=known, next=items[-1].place if more else None)
+
+
+def _unverified(chains: Sequence[str], names: Mapping[str, str]) -> list[Chain]:
+    return [
+        Chain(chain=each, name=names.get(each, ""), length=0, state="unchecked") for each in chains
+    ]
 
 
 def _newest(

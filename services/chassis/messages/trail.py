@@ -80,6 +80,8 @@ class ListTrailRequest(Query[TrailPage]):
     stream: TrailStream | None = None
     since: datetime | None = None
     until: datetime | None = None
+    export: bool = False
+    """Record the request as an export, skip chain verification and require every service."""
     cursor: str = Field(default="", max_length=100)
     limit: int = Field(default=25, ge=1, le=100)
 

@@ -6,6 +6,7 @@ from services.chassis.messages import Actor, RoleMissing
 
 DUTY = ("duty_officer", "administrator")
 """The roles that handle incidents and manage the duty number and the on-call roster."""
+INCIDENT_READERS = (*DUTY, "auditor")
 SCREEN = "screen"
 """The only role of a wall display, on which no person is logged in."""
 NOTICE_AUTHORS = ("duty_officer", "zone_operator", "administrator")

@@ -729,7 +729,19 @@
   routes:
     GET /api/v1/operator/staff:
     GET /api/v1/operator/audit:
+    GET /api/v1/operator/audit.csv: {query: "tag=trail_read"}
+    GET /api/v1/operator/staff/roles:
     GET /sporing:
+    GET /ansatte:
+    GET /ansatte/roller:
+
+- rule: The administrator and the auditor read a staff member of their utility
+  of: operator
+  in: [administrator, auditor]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /ansatte/{person_id}: {with: {person_id: spare_staff}}
 
 - rule: The administrator runs the utility's portal
   of: operator
@@ -798,7 +810,6 @@
     GET /drift:
     GET /feilmeldinger:
     GET /api/v1/operator/issues:
-    GET /ansatte:
     POST /ansatte/inviter: {form: {email: seks.til@grense.example, roles: editor}}
     GET /brukere/import:
     POST /brukere/import: {form: {}}
@@ -819,7 +830,6 @@
     PATCH /api/v1/operator/freeze-windows/{freeze_id}: {body: {ends_at: "$FUTURE_YEAR-01-02T08:00:00Z"}}
     POST /nedetid/{freeze_id}: {form: {seen: "", ends_at: "$FUTURE_YEAR-01-02T08:00"}}
     GET /nedetid/{freeze_id}:
-    GET /ansatte/{person_id}: {with: {person_id: spare_staff}}
     GET /feilmeldinger/{reference}: {with: {reference: issue}}
     POST /feilmeldinger/{reference}: {with: {reference: issue}, form: {seen: "", state: known}}
     POST /feilmeldinger/{reference}/samme: {with: {reference: issue}, form: {}}
@@ -1074,9 +1084,9 @@
     POST /fagdager/{slug}/pamelding/{number}: {with: {slug: seminar}, form: {headcount: "1"}}
     POST /fagdager/{slug}/avbud/{number}: {with: {slug: seminar}, form: {}}
 
-- rule: The duty centre's list
+- rule: The duty centre and the auditor list incidents
   of: operator
-  in: [duty_officer, administrator, neighbour]
+  in: [duty_officer, administrator, auditor, neighbour]
   else: 403
   routes:
     GET /hendelser:
@@ -1124,9 +1134,9 @@
     POST /skjermer/{screen_id}/avslutt: {form: {}}
     DELETE /api/v1/operator/screens/{screen_id}:
 
-- rule: The duty centre looks at an incident of the utility's
+- rule: The duty centre and the auditor read an incident of their utility
   of: operator
-  in: [duty_officer, administrator]
+  in: [duty_officer, administrator, auditor]
   404: [neighbour]
   else: 403
   routes:
@@ -1138,7 +1148,7 @@
 
 - rule: The duty centre hears no recording that the log of its incident does not name
   of: operator
-  404: [duty_officer, administrator, neighbour]
+  404: [duty_officer, administrator, auditor, neighbour]
   else: 403
   routes:
     GET /api/v1/operator/incidents/{reference}/recordings/{recording}: {with: {recording: reference}}

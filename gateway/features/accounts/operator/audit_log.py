@@ -11,6 +11,7 @@ from urllib.parse import urlencode
 from fastapi import Query, Request, Response
 from pydantic import BaseModel, Field
 
+from gateway.features.accounts.audit_facts import FactWriter
 from gateway.features.accounts.audit_logs import WholeTrail, search_audit_logs
 from gateway.platform.session import Caller, operator
 from gateway.ui.audit_labels import choices, tag_label
@@ -30,6 +31,7 @@ Reader = Annotated[Caller, operator("administrator", "auditor")]
 _ID = re.compile(r"[0-9a-f]{32}")
 EMPTY_PAGE = WholeTrail(items=[], chains=[], missing=[], next=None)
 MAX_NAME_MATCHES = 10
+PAGE_SIZE = 50
 
 
 class TrailFilters(BaseModel):
@@ -55,14 +57,15 @@ async def show_audit_log(
 
     If the person filter is a name, the page lists the matching people to choose from.
     """
-    problem, found = None, EMPTY_PAGE
+    problem, found, filters = None, EMPTY_PAGE, {}
     meant = await _people_matching(caller, typed.person.strip())
     try:
         if meant is None:
             filters = _request_filters(typed)
             if typed.case.strip():
                 filters["chain"] = await _chain_of_case(caller, typed.case)
-            found = await search_audit_logs(caller, validate(ListTrail, filters))
+            position = {"cursor": typed.cursor, "limit": PAGE_SIZE}
+            found = await search_audit_logs(caller, validate(ListTrail, filters | position))
     except FAILURES as failure:
         problem = problem_for(caller, failure)
     active = {name: value for name, value in typed.model_dump(exclude={"cursor"}).items() if value}
@@ -76,6 +79,8 @@ async def show_audit_log(
         meant=meant,
         chains={(chain.service, chain.chain): chain for chain in found.chains},
         did=tag_label,
+        writer=await FactWriter.for_caller(caller),
+        export_query=urlencode({name: value for name, value in filters.items() if value}),
         choices=choices(caller.language),
         chosen=_name_of(typed.person, found) if _ID.fullmatch(typed.person) else "",
         query=urlencode(active),
@@ -92,7 +97,6 @@ def _request_filters(typed: TrailFilters) -> dict[str, Any]:
         "stream": typed.stream or None,
         "since": _day(typed.since),
         "until": _day(typed.until, after=1),
-        "cursor": typed.cursor,
     }
 
 

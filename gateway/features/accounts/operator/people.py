@@ -9,7 +9,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.accounts.members import STAFF, USERS, add_member_forms, member_page
 from gateway.platform.session import Caller, operator
-from gateway.ui.forms import on_refusal, submit
+from gateway.ui.forms import FAILURES, on_refusal, problem_for, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.identity.contract.operations.firms import GetFirm
@@ -20,6 +20,7 @@ from services.identity.contract.operations.invitations import (
 )
 from services.identity.contract.operations.staff import (
     ConfirmStaffPhoneRelease,
+    ListRolesOnDay,
     ListStaff,
     ListStaffPhoneReleases,
 )
@@ -30,6 +31,7 @@ router = operator_pages()
 REGISTRAR = operator("administrator", "firm_registrar")
 ADMINISTRATOR = operator("administrator")
 Reader = Annotated[Caller, operator("administrator", "firm_registrar", "auditor")]
+StaffReader = Annotated[Caller, operator("administrator", "auditor")]
 Registrar = Annotated[Caller, REGISTRAR]
 Administrator = Annotated[Caller, ADMINISTRATOR]
 Search = Annotated[str, Query(max_length=100)]
@@ -90,12 +92,15 @@ add_member_forms(
 @router.get("/ansatte")
 async def show_staff(
     request: Request,
-    caller: Administrator,
+    caller: StaffReader,
     q: Search = "",
     cursor: Cursor = "",
     invitert: Invited = "",
 ) -> Response:
-    """List staff, invitations, and lost-phone releases awaiting a second administrator."""
+    """List staff. An administrator also sees invitations and lost phones to confirm."""
+    if not caller.actor.has("administrator"):
+        found = await caller.call(ListStaff(q=q, cursor=cursor))
+        return await page(request, caller, "operator/staff.html", q=q, found=found, releases=[])
     found, invitations, releases = await asyncio.gather(
         caller.call(ListStaff(q=q, cursor=cursor)),
         caller.call(ListInvitations()),
@@ -114,6 +119,21 @@ async def show_staff(
     )
 
 
+@router.get("/ansatte/roller")
+async def show_roles_on_day(
+    request: Request, caller: StaffReader, day: Annotated[str, Query(max_length=20)] = ""
+) -> Response:
+    """List who held which role on a day, by default today."""
+    held, problem = None, None
+    try:
+        held = await caller.call(validate(ListRolesOnDay, {"day": day or None}))
+        day = held.day.isoformat()
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+    template = "operator/roles_on_day.html"
+    return await page(request, caller, template, problem=problem, held=held, day=day)
+
+
 @router.post("/ansatte/mobiler/{release_id}/bekreft")
 @on_refusal(show_staff)
 async def confirm_phone_release(
@@ -125,7 +145,7 @@ async def confirm_phone_release(
 
 
 @router.get("/ansatte/{person_id}")
-async def show_staff_member(request: Request, caller: Administrator, person_id: str) -> Response:
+async def show_staff_member(request: Request, caller: StaffReader, person_id: str) -> Response:
     """Show one staff member."""
     found = (await caller.call(ListStaff(person_id=person_id))).items
     return await member_page(request, caller, found, f"/ansatte/{person_id}", get_args(StaffRole))

@@ -14,6 +14,7 @@ from services.identity.contract.operations.staff import (
     AskStaffPhoneRelease,
     ChangeStaffRoles,
     ConfirmStaffPhoneRelease,
+    ListRolesOnDay,
     ListStaff,
     ListStaffPhoneReleases,
     LockStaff,
@@ -24,6 +25,7 @@ from services.identity.contract.types.invitations import InvitationPage, Invitat
 from services.identity.contract.types.users import (
     PhoneReleaseRow,
     PhoneReleases,
+    RolesOnDay,
     StaffPage,
     StaffRow,
 )
@@ -35,6 +37,13 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 @router.get("/operator/staff", summary="List staff by name")
 async def list_staff(caller: Reader, request: Annotated[ListStaff, Query()]) -> StaffPage:
+    return await caller.call(request)
+
+
+@router.get("/operator/staff/roles", summary="List who held which staff role on a day")
+async def list_roles_on_day(
+    caller: Reader, request: Annotated[ListRolesOnDay, Query()]
+) -> RolesOnDay:
     return await caller.call(request)
 
 

@@ -51,7 +51,7 @@ MENU = (
         ("editor", "administrator", "duty_officer", "zone_operator"),
     ),
     MenuEntry("/hjelpesider", "manual_desk.title", "manual_desk.place", ("editor",)),
-    MenuEntry("/ansatte", "staff.title", "administration.staff", ("administrator",)),
+    MenuEntry("/ansatte", "staff.title", "administration.staff", ("administrator", "auditor")),
     MenuEntry("/skjermer", "screens.title", "screens.lead", ("duty_officer", "administrator")),
     MenuEntry("/oppsett", "setup.title", "administration.setup"),
     MenuEntry("/oppsett/oving", "practices.title", "practices.lead", ("administrator",)),

@@ -33,7 +33,7 @@ from services.notify.contract.operations.taking import (
 from services.notify.contract.types.incidents import IncidentCause, IncidentRow
 
 router = operator_pages()
-DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
+Reader = Annotated[Caller, operator("duty_officer", "administrator", "auditor")]
 Duty = Annotated[Caller, operator("duty_officer")]
 PARTS = {
     "naa": "operator/parts/incident_now.html",
@@ -46,7 +46,7 @@ PARTS = {
 @router.get("/hendelser/{reference}")
 async def show_incident(
     request: Request,
-    caller: DutyCentre,
+    caller: Reader,
     reference: str,
     part: Annotated[str, Query(alias="del", max_length=10)] = "",
 ) -> Response:

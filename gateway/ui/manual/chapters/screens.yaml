@@ -173,6 +173,7 @@ operator:
   /saker/{case_id}/versjoner: saksbehandling
   /soner: soner
   /sporing: sporing
+  /ansatte/roller: sporing
   /statistikk: finne-i-koen#hva-mangler-oftest
   /status: feilmeldinger
   /tavle: vakt#vakttavlen

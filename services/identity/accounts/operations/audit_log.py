@@ -20,7 +20,11 @@ def list_trail(request: ListTrail, work: Work) -> TrailPage:
     if request.service in (None, "identity"):
         found = trail.page(work.session, work.actor.utility, request, chain_names)
     if not request.cursor:
-        fields = request.model_dump(mode="json", exclude={"cursor", "limit"}, exclude_none=True)
+        fields = request.model_dump(mode="json", exclude={"cursor", "limit", "export"})
         filters = {name: value for name, value in fields.items() if value}
-        work.record("trail_read", chain=f"person:{work.actor.user_id}", facts=filters)
+        chain = f"person:{work.actor.user_id}"
+        if request.export:
+            work.record("trail_exported", chain=chain, facts=filters)
+        else:
+            work.record("trail_read", chain=chain, facts=filters)
     return found

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 from services.chassis import ids
+from services.chassis.clock import OSLO
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
+from services.chassis.norway import end_of_day, start_of_day
+from services.identity.accounts.role_history import role_periods
 from services.identity.contract.events.standing import PhoneReleaseAsked
 from services.identity.contract.operations.staff import (
     AskStaffPhoneRelease,
     ChangeStaffRoles,
     ConfirmStaffPhoneRelease,
+    ListRolesOnDay,
     ListStaff,
     ListStaffPhoneReleases,
     LockStaff,
@@ -20,6 +24,7 @@ from services.identity.contract.operations.staff import (
 from services.identity.contract.types.users import (
     PhoneReleaseRow,
     PhoneReleases,
+    RolesOnDay,
     StaffPage,
     StaffRow,
 )
@@ -52,6 +57,19 @@ def list_staff(request: ListStaff, work: Work) -> StaffPage:
     )
     shown = found[: request.limit]
     return StaffPage(items=[staff_row(member) for member in shown], next=next_cursor(found, shown))
+
+
+def list_roles_on_day(request: ListRolesOnDay, work: Work) -> RolesOnDay:
+    """List the staff roles that were held at any time of a day. Raises RoleMissing."""
+    ensure_may_read_staff(work.actor)
+    day = request.day or work.now.astimezone(OSLO).date()
+    held = [
+        each
+        for each in role_periods(work.session, work.actor.utility)
+        if each.since < end_of_day(day) and (each.until is None or each.until > start_of_day(day))
+    ]
+    held.sort(key=lambda each: (each.name.casefold(), each.person_id, each.role, each.since))
+    return RolesOnDay(day=day, items=held)
 
 
 def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:

@@ -7,11 +7,13 @@ from typing import Annotated
 from pydantic import Field
 
 from services.chassis.messages import Command, Edit, Nothing, OneLine, Query
+from services.chassis.norway import Day
 from services.identity.contract.types.enums import StaffRole
 from services.identity.contract.types.users import (
     IdentityCheck,
     PhoneReleaseRow,
     PhoneReleases,
+    RolesOnDay,
     StaffPage,
     StaffRoles,
     StaffRow,
@@ -28,6 +30,13 @@ class ListStaff(Query[StaffPage]):
     state: UserState | None = None
     cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
+
+
+class ListRolesOnDay(Query[RolesOnDay]):
+    """List who held which staff role at any time of a day (auditor, administrator)."""
+
+    day: Day | None = None
+    """Defaults to today."""
 
 
 class ChangeStaffRoles(Edit[StaffRow]):

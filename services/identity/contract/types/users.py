@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -90,3 +90,24 @@ class PhoneReleases(Message):
     """Pending lost-phone requests, oldest first."""
 
     items: list[PhoneReleaseRow]
+
+
+class RolePeriod(Message):
+    """An unbroken period in which a staff member held a role."""
+
+    person_id: str
+    name: str
+    """The person's current name; a dash if the account is erased."""
+    role: str
+    since: datetime
+    until: datetime | None
+    """None if the person still holds the role."""
+    granted_by: str
+    """The name of the user whose action began the period; empty for an import or single sign-on."""
+
+
+class RolesOnDay(Message):
+    """The role periods that overlap a day, by name and role."""
+
+    day: date
+    items: list[RolePeriod]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.types.incidents import Incidents, IncidentView
-from services.notify.domain.access import DUTY, SCREEN, ensure_role
+from services.notify.domain.access import INCIDENT_READERS, SCREEN, ensure_role
 from services.notify.incidents.locked_incident import find_incident
 from services.notify.incidents.store import incident_list, incidents
 from services.notify.incidents.views import view, whole_view
@@ -17,7 +17,7 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
 
     Raises RoleMissing.
     """
-    ensure_role(work.actor, *DUTY, *([SCREEN] if request.open_only else []))
+    ensure_role(work.actor, *INCIDENT_READERS, *([SCREEN] if request.open_only else []))
     rows = incident_list.for_utility(work.session, work.actor.utility, open_only=request.open_only)
     counts = incident_list.count_unresolved(work.session, work.actor.utility)
     parts = incidents.parts_of(work.session, [row.reference for row in rows])
@@ -31,5 +31,5 @@ def get_incident(request: GetIncident, work: Work) -> IncidentView:
 
     Raises RoleMissing, and IncidentNotFound (also for another utility's).
     """
-    incident = find_incident(work, request.reference)
+    incident = find_incident(work, request.reference, *INCIDENT_READERS)
     return whole_view(work.session, incident, reader=work.actor.user_id, at=work.now)

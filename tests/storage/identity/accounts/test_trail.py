@@ -83,3 +83,11 @@ def test_other_roles_and_utilities_cannot_read_the_audit_log(
     elsewhere = auditor.model_copy(update={"utility": TRAINING})
     assert "session_opened.v1" not in tags(desk, elsewhere)
     assert NORA not in repr(desk.ask(ListTrail(limit=100), auditor))
+
+
+def test_an_export_is_audited_once_as_an_export(desk: Desk, nora: Actor, auditor: Actor) -> None:
+    request = ListTrail(export=True, tag="person_", limit=1)
+    first = desk.ask(request, auditor)
+    desk.ask(request.model_copy(update={"cursor": first.items[0].place}), auditor)
+    assert desk.recorded("trail_exported") == [{"tag": "person_"}]
+    assert desk.recorded("trail_read") == []

@@ -12,7 +12,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.notify.contract.operations.closing import ResolveIncident
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
-from services.notify.contract.operations.incidents import ListIncidents
+from services.notify.contract.operations.incidents import GetIncident, ListIncidents
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.taking import AcknowledgeIncident
@@ -334,3 +334,11 @@ def test_emergencies_do_not_wait_for_other_lanes(watch: Desk) -> None:
     assert claim("ordinary") == []
     assert claim("code") == []
     assert claim("emergency")
+
+
+def test_an_auditor_reads_incidents_and_changes_none(watch: Desk) -> None:
+    watch.ask(report())
+    auditor = staff("auditor")
+    assert [each.reference for each in watch.ask(ListIncidents(), auditor).items] == [REFERENCE]
+    assert watch.ask(GetIncident(reference=REFERENCE), auditor).log
+    assert watch.refused(ResolveIncident(reference=REFERENCE, note="Nei"), auditor) == "RoleMissing"

@@ -50,15 +50,12 @@ trail:
     tries: Views and failed attempts
   since: From
   until: To
-  who: Who
-  about: Subject
   kind:
     person: Person
     firm: Firm
     utility: Utility
     invitation: Invitation
     address: Address
-  facts: Details
   none: Nothing to show.
 own_data:
   title: Privacy

@@ -188,6 +188,7 @@ trail:
     supplement_accepted: Supplement accepted
     supplement_sent: Supplement submitted
     suspension_lifted: Suspension lifted
+    trail_exported: Audit log exported
     trail_read: Audit log viewed
     users_imported: Users imported
     utility_configured: Utility set up

@@ -50,15 +50,12 @@ trail:
     tries: Lesing og mislykkede forsøk
   since: Fra og med
   until: Til og med
-  who: Hvem
-  about: Gjelder
   kind:
     person: Person
     firm: Foretak
     utility: Vannverk
     invitation: Invitasjon
     address: Adresse
-  facts: Opplysninger
   none: Ingenting å vise.
 own_data:
   title: Personvern

@@ -188,6 +188,7 @@ trail:
     supplement_accepted: Ettersending godtatt
     supplement_sent: Ettersending sendt
     suspension_lifted: Sperring opphevet
+    trail_exported: Sporingen lastet ned
     trail_read: Sporingen lest
     users_imported: Brukere importert
     utility_configured: Vannverket satt opp

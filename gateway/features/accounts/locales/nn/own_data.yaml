@@ -50,15 +50,12 @@ trail:
     tries: Lesing og mislykka forsøk
   since: Frå og med
   until: Til og med
-  who: Kven
-  about: Gjeld
   kind:
     person: Person
     firm: Føretak
     utility: Vassverk
     invitation: Invitasjon
     address: Adresse
-  facts: Opplysningar
   none: Ingenting å vise.
 own_data:
   title: Personvern

@@ -188,6 +188,7 @@ trail:
     supplement_accepted: Ettersending godteken
     supplement_sent: Ettersending send
     suspension_lifted: Sperring oppheva
+    trail_exported: Sporinga lasta ned
     trail_read: Sporinga lesen
     users_imported: Brukarar importerte
     utility_configured: Vassverket sett opp

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import csv
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -9,9 +10,12 @@ from httpx import AsyncClient
 
 from gateway.features.accounts.audit_logs import merge
 from gateway.ui.audit_labels import choices, key_of, tag_label
+from services.cases.contract.operations import privacy as cases
 from services.chassis.i18n import LANGUAGES
 from services.chassis.messages.trail import Chain, TrailEntry, TrailPage
+from services.documents.contract import operations as documents
 from services.identity.contract.operations.trail import ListTrail
+from services.notify.contract.operations import housekeeping as notify
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import SIGRID, by_cookie
 
@@ -100,3 +104,35 @@ async def test_date_filter_includes_the_whole_last_day(staff_client: AsyncClient
         datetime(2026, 5, 3, 22, tzinfo=UTC),
         datetime(2026, 5, 5, 22, tzinfo=UTC),
     )
+
+
+def answer_other_logs(bus: Bus) -> None:
+    bus.open_session("staff", SIGRID.model_copy(update={"roles": {"auditor"}}), "operator")
+    for request in (cases.ListTrail, documents.ListTrail):
+        bus.answer(request, TrailPage(items=[], chains=[], next=None))
+
+
+@pytest.mark.anyio
+async def test_export_has_every_page_in_words_and_no_formula(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    answer_other_logs(bus)
+    bus.answer(notify.ListTrail, TrailPage(items=[], chains=[], next=None))
+    said = {"actor_name": "=Kari()", "facts": {"status": "received"}}
+    last = trail(1).model_copy(update={"items": [entry(1).model_copy(update=said)]})
+    bus.answer(ListTrail, lambda request: last if request.cursor else trail(3, 2, more=True))
+    exported = await staff_client.get("/api/v1/operator/audit.csv", headers=by_cookie("staff"))
+    rows = list(csv.DictReader(exported.text.lstrip("\ufeff").splitlines(), delimiter=";"))
+    assert [row["Tid"][-8:] for row in rows] == ["14:03:00", "14:02:00", "14:01:00"]
+    shown = [rows[-1][column] for column in ("Handling", "Hvem", "Gjelder", "Opplysninger")]
+    assert shown == ["Sak sendt inn", "'=Kari()", "VA-1", "Status: Mottatt"]
+
+
+@pytest.mark.anyio
+async def test_export_is_refused_while_a_service_is_down(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    answer_other_logs(bus)
+    bus.answer(ListTrail, trail(1))
+    exported = await staff_client.get("/api/v1/operator/audit.csv", headers=by_cookie("staff"))
+    assert exported.status_code == 503

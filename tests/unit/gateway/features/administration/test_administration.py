@@ -13,7 +13,7 @@ from tests.unit.gateway.people import SIGRID
     ("roles", "places"),
     [
         (["caseworker"], ["/soner", "/nedetid", "/oppsett", "/meldinger"]),
-        (["auditor"], ["/soner", "/nedetid", "/oppsett", "/sporing", "/meldinger"]),
+        (["auditor"], ["/soner", "/nedetid", "/ansatte", "/oppsett", "/sporing", "/meldinger"]),
         (
             ["editor"],
             ["/soner", "/nedetid", "/kontaktpunkter", "/hjelpesider", "/oppsett", "/meldinger"],

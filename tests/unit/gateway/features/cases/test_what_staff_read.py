@@ -201,7 +201,7 @@ async def test_audit_log_names_the_user_who_logged_in(staff_client: AsyncClient,
     chain = Chain(chain="person:1", name="Rita Revisor", length=2, state="whole")
     bus.answer(ListTrail, TrailPage(items=items, chains=[chain], next=None))
     page = (await staff_client.get("/sporing", headers=SIGNED)).text
-    who = [part.split("</span>")[0].strip() for part in page.split("Hvem:")[1:]]
+    who = [part.split("</td>")[0] for part in page.split('data-label="Hvem">')[1:]]
     assert who == ["Rita Revisor", "Ukjent"]
 
 
@@ -220,7 +220,7 @@ async def test_audit_log_is_searchable_by_case_number_and_shows_labels(
     bus.answer(ListTrail, TrailPage(items=[entry], chains=[chain], next=None))
     found = await staff_client.get("/sporing", params={"case": "va-2026-1"}, headers=SIGNED)
     assert [each.request.chain for each in bus.of(ListTrail)] == ["case:case-1"]
-    assert "name: Fjordby Rør AS</dd>" in found.text
+    assert '<dt>Foretak</dt><dd class="breaks">Fjordby Rør AS</dd>' in found.text
     bus.answer(ListCases, CasePage(items=[]))
     unknown = await staff_client.get("/sporing", params={"case": "VA-2026-2"}, headers=SIGNED)
     assert "Vi finner ingen sak med dette nummeret." in unknown.text

@@ -1,0 +1,202 @@
+audit:
+  fact:
+    accepted: Accepted
+    active: Active account
+    address: Address
+    advice: Advice
+    after: After
+    again: Repeated
+    also: Also covers
+    anew: Needs another review
+    appeal_anew: New appeal period
+    appeal_body: Appeal body
+    appeal_until: Appeal deadline
+    appeal_weeks: Appeal period in weeks
+    approved: Approved
+    area: Area
+    asked_at: Requested
+    assigned_by: Assigned by
+    at: Time
+    at_once: Firm notified at once
+    basis: Legal basis
+    before: Before
+    begins_on: Starts
+    blocks: Blocks
+    body: Text
+    by: By
+    called_off: Cancelled automatically
+    case: Case
+    cases: Cases
+    caseworker: Caseworker
+    change: Change
+    changed: Changed
+    channel: Channel
+    checked: Identity check
+    closed: Closed
+    closed_at: Closed on
+    closes_after: Closes after
+    code: Code
+    complete: Complete
+    completed_on: Completed
+    conditions: Conditions
+    contact: Contact
+    contractor_url: Contractor portal address
+    coordinate_system: Coordinate system
+    corrected_at: Corrected
+    corrected_by: Corrected by
+    correction: Correction
+    count: Count
+    created_by: Created by
+    crew: Crew
+    crews: Crews
+    day: Day
+    days: Days
+    decided_at: Decided
+    decided_by: Decided by
+    declined_by: Returned by
+    description: Description
+    device: Device
+    direction: Direction
+    dropped: Removed
+    due_at: Due
+    duties_open: Open obligations
+    duty_phone: Duty phone
+    email: Email
+    emails: Email addresses
+    ends_at: Ends
+    ends_on: Last day
+    erase_days: Days until erasure
+    expected_by: Answer expected
+    expires_at: Expires
+    expires_on: Valid until
+    filename: File name
+    finding: Virus
+    firm: Firm
+    firm_name: Firm
+    firms: Firm memberships
+    following: Follow-up case
+    following_title: Type of the follow-up case
+    for_whom: Responsible
+    former: Previously
+    former_contact: Previous contact
+    given_at: Given
+    given_by: Assigned by
+    given_to: Assigned to
+    hand_over: Handover
+    hours: Opening hours
+    how: How
+    incident: Incident
+    into: Merged into
+    into_name: Merged into
+    into_orgnr: New organisation number
+    inviter: Invited by
+    invoice: Invoice
+    issuer: Identity provider
+    item: Item
+    items: Items
+    journal_number: Document number
+    journal_type: Document type
+    kind: Kind
+    kind_title: Work
+    label: Concerns
+    language: Language
+    languages: Languages
+    lapsed_at: Lapsed
+    lapses_at: Lapses
+    late: After the deadline
+    lead: Summary
+    left: Remaining
+    letter: Letter
+    line: On-call line
+    media_type: File format
+    method: Method
+    missing: Missing
+    municipality: Municipality
+    name: Name
+    next_due_at: Next due date
+    not_offered: Not offered
+    note: Note
+    nothing_to_turn_on: The water was not off
+    now: After
+    number: Number
+    on_site: On site
+    opens_at: Opens
+    operator_url: Operator portal address
+    order: Order
+    orgnr: Organisation number
+    outcome: Outcome
+    part: Part
+    parties: Other firms
+    parts: Parts
+    party: Party
+    phone: Phone
+    place: Place
+    portal: Portal
+    post: General email
+    posts: Staff positions
+    prepared_at: Prepared
+    prepared_by: Prepared by
+    previous_firms: Previous firms
+    professions: Trades
+    properties: Properties
+    proposed_by: Proposed by
+    proved_twice: Two factors at the identity provider
+    public_since: Public since
+    published_at: Published
+    purpose: Purpose
+    reason: Reason
+    received_at: Received
+    reference: Reference
+    removed: Removed
+    rest_days: Days until deactivation
+    rests_at: To be deactivated
+    right: Access
+    role: Role
+    roles: Roles
+    scopes: Scopes
+    seen_at: Seen
+    sent_to_firm: Sent to the firm
+    service: Part of the portal
+    severity: Severity
+    short_name: Short name
+    side: From
+    since: From
+    size: Size in bytes
+    slug: Page
+    stand_in: Deputy
+    stands_in_for: Deputy for
+    starts_at: Starts
+    starts_on: First day
+    state: State
+    status: Status
+    step: Step
+    stream: Changes or reads
+    tag: Action
+    taken: Accepted
+    taken_by: Taken by
+    taken_from: Taken from
+    text_shortened: Text shortened
+    theme: Colour
+    title: Title
+    to: To
+    told_wrong_time: A wrong time was given
+    training: Practice
+    transfer: Case transfers
+    turn_on_missing: No turn-on is ordered
+    type_title: Case type
+    unsent: Not submitted
+    until: Until
+    urgent: Urgent
+    utility: Utility
+    valid_from: Valid from
+    waiting: Proposals waiting
+    waiting_on: Waiting for
+    wanted: Requested
+    warn_days: Days until warning
+    wasted: Wasted trip
+    what: What
+    when: When
+    why: Cause
+    with_others: With other cases
+    zone: Zone
+    zone_email: Zone email

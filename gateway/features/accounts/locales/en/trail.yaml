@@ -1,6 +1,5 @@
 trail:
   of_case: Case audit log
-  case_help: For example VA-2026-000123.
   case: Case number
   service: Part of the portal
   services:
@@ -13,7 +12,6 @@ trail:
   anything: All
   who_is_meant: Who do you mean?
   nobody: No one has that name. Enter a name or email address.
-  person_help: Name or email address
   chosen: Showing only
   clear: Show all
   erased: deleted person

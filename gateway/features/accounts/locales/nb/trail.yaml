@@ -1,6 +1,5 @@
 trail:
   of_case: Sporing av saken
-  case_help: For eksempel VA-2026-000123.
   case: Saksnummer
   service: Del av portalen
   services:
@@ -13,7 +12,6 @@ trail:
   anything: Alt
   who_is_meant: Hvem mener du?
   nobody: Ingen heter det. Skriv navn eller e-postadresse.
-  person_help: Navn eller e-postadresse
   chosen: Viser bare
   clear: Vis alle
   erased: slettet person

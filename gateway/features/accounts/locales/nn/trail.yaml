@@ -1,6 +1,5 @@
 trail:
   of_case: Sporing av saka
-  case_help: Til dømes VA-2026-000123.
   case: Saksnummer
   service: Del av portalen
   services:
@@ -13,7 +12,6 @@ trail:
   anything: Alt
   who_is_meant: Kven meiner du?
   nobody: Ingen heiter det. Skriv namn eller e-postadresse.
-  person_help: Namn eller e-postadresse
   chosen: Viser berre
   clear: Vis alle
   erased: sletta person

@@ -15,6 +15,7 @@ from gateway.features.case_types import api as case_types_api
 from gateway.features.case_types import staff_api as case_types_staff_api
 from gateway.features.cases.api import actions, cases, messages, overview, parties
 from gateway.features.cases.staff_api import absences, letters
+from gateway.features.cases.staff_api import context as case_context
 from gateway.features.cases.staff_api import rules as staff_api_rules
 from gateway.features.completion.api import checklists, duties
 from gateway.features.documents import staff_api as documents_staff_api
@@ -116,6 +117,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     on_call_staff_api.router,
     documents_staff_api.router,
     letters.router,
+    case_context.router,
     monitoring.router,
     problem_reports_staff_api.router,
     audit_log.router,

@@ -31,7 +31,7 @@ from services.cases.messages import sweeps as messages_sweeps
 from services.cases.orders.operations import calendar, order_rules, orders, urgent_orders
 from services.cases.parties.operations import corrections, parties, transfer_case
 from services.cases.search import sweeps as search_sweeps
-from services.cases.search.operations import maps, overview, queue, reading
+from services.cases.search.operations import context, maps, overview, queue, reading
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify
@@ -97,6 +97,10 @@ class CasesService:
     save_view = expose(overview.save_view, open_to=("firm", "staff"))
     drop_view = expose(overview.drop_view, open_to=("firm", "staff"))
 
+    list_cases_on_property = expose(context.list_cases_on_property, open_to="staff")
+    report_presence = expose(context.report_presence, open_to="staff")
+
+    list_colleagues = expose(messages.list_colleagues, open_to="staff")
     list_messages = expose(messages.list_messages, open_to=("firm", "staff"))
     send_message = expose(messages.send_message, open_to=("firm", "staff"))
     settle_question = expose(messages.settle_question, open_to="staff")

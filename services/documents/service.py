@@ -92,6 +92,7 @@ class DocumentsService:
     settle_follow_up = expose(journal.settle_follow_up, open_to="staff")
 
     preview_letter = expose(drafts.preview_letter, open_to="staff")
+    preview_letter_text = expose(drafts.preview_letter_text, open_to="staff")
     preview_firm_letter = expose(drafts.preview_firm_letter, open_to="staff")
     print_manual = expose(manual.print_manual, open_to=("public", "firm", "staff"))
 

@@ -44,6 +44,7 @@ from services.notify.notifications.reactions import (
     freezes,
     handovers,
     identity,
+    mentions,
 )
 from services.notify.on_call import sweeps as on_call_sweeps
 from services.notify.on_call.operations import escalation, phones, roster, swaps
@@ -228,6 +229,7 @@ class NotifyService:
     on_documentation_owed = listen(cases.on_documentation_owed)
     on_stand_in_began = listen(absences.on_stand_in_began)
     on_cases_handed_over = listen(handovers.on_cases_handed_over)
+    on_colleagues_mentioned = listen(mentions.on_colleagues_mentioned)
     on_freeze_changed = listen(freezes.on_freeze_changed)
     on_exemption_granted = listen(freezes.on_exemption_granted)
 

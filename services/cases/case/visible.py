@@ -235,6 +235,7 @@ def shared_fields(case: Case) -> dict[str, Any]:
         "status": case.status,
         "waiting_on": case.waiting_on,
         "question": case.asked_at is not None,
+        "noted": case.status == "approved" and case.case_class == "notice" and not case.decision,
         "firm": case.firm,
         "place": case.place,
         "zone": case.zone,

@@ -52,7 +52,7 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
     "notice": (
         *_ANSWERED,
         ACCEPTING,
-        close("in_progress", *DECIDED),
+        close("received", "in_progress", *DECIDED),
         reopen(*_CLOSED_OR_WITHDRAWN, "refused", "dismissed", "lapsed"),
     ),
     "statement": (

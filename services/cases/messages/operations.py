@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.cases.case.locked import LockedCase
+from services.cases.contract.operations.context import ListColleagues
 from services.cases.contract.operations.dialogue import (
     ListMessages,
     ReadMessages,
@@ -12,6 +13,7 @@ from services.cases.contract.operations.dialogue import (
     SettleQuestion,
 )
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.context import Colleagues
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry, ReadMark
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.roles import STAFF_CORRESPONDENTS, ensure_role
@@ -27,6 +29,13 @@ def list_messages(request: ListMessages, work: Work) -> Dialogue:
     cases.get(work, request.case_id)
     messages, older = dialogue.list_page(work.session, work.actor, request)
     return Dialogue(items=_entries(work, messages), next=older)
+
+
+def list_colleagues(request: ListColleagues, work: Work) -> Colleagues:
+    """List the colleagues whom the caller can mention in a note. Raises RoleMissing."""
+    del request
+    ensure_role(work.actor, *STAFF_CORRESPONDENTS)
+    return Colleagues(items=store.list_colleagues(work.session, work.actor))
 
 
 def send_message(request: SendMessage, work: Work) -> DialogueEntry:
@@ -84,6 +93,7 @@ def _entry(message: CaseMessage, marks: list[MessageReading], reader: str) -> Di
         firm=message.firm,
         at=message.at,
         by_mail=message.by_mail,
+        mentioned=message.mentioned,
         seen=message.by_id == reader or any(mark.person_id == reader for mark in marks),
         read_by=[
             ReadMark(

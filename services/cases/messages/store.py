@@ -1,15 +1,18 @@
-"""Storage of pending, debounced notifications about unread case messages."""
+"""Queries for debounced notifications of unread messages, and for colleagues to mention."""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
 
 from sqlalchemy import delete, or_, select
-from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.dialects.postgresql import array, insert
 from sqlalchemy.orm import Session
 
+from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.dialogue import Side
-from services.cases.model import Case, MessageNotice
+from services.cases.contract.types.parties import PersonRef
+from services.cases.model import Case, KnownPerson, MessageNotice
+from services.chassis.messages import Actor
 
 DEBOUNCE = timedelta(seconds=60)
 """Debounce period: messages closer together than this share one notification."""
@@ -48,3 +51,18 @@ def lock_due(session: Session, at: datetime) -> list[tuple[MessageNotice, Case]]
         .with_for_update(skip_locked=True)
     )
     return [(notice, case) for notice, case in rows]
+
+
+def list_colleagues(session: Session, actor: Actor) -> list[PersonRef]:
+    """Return the utility's other active staff who may read cases, sorted by name."""
+    found = session.execute(
+        select(KnownPerson.person_id, KnownPerson.name)
+        .where(
+            KnownPerson.active,
+            KnownPerson.person_id != actor.user_id,
+            KnownPerson.staff_of.contains([actor.utility]),
+            KnownPerson.staff_roles.has_any(array(STAFF_READERS)),
+        )
+        .order_by(KnownPerson.name, KnownPerson.person_id)
+    )
+    return [PersonRef(person_id=person_id, name=name) for person_id, name in found]

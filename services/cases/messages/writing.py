@@ -6,12 +6,14 @@ from datetime import timedelta
 
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen
-from services.cases.contract.events.dialogue import MessageSent, NoteWritten
+from services.cases.contract.events.dialogue import ColleaguesMentioned, MessageSent, NoteWritten
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.types.dialogue import Side
+from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.roles import FIRM_CORRESPONDENTS, STAFF_CORRESPONDENTS, ensure_role
 from services.cases.messages import store
+from services.cases.messages.rules import find_mentions
 from services.cases.model import CaseMessage, KnownPerson
 from services.cases.store import access, cases, dialogue, documents, identity
 from services.chassis.db.work import Work
@@ -23,7 +25,7 @@ EMAIL_LIMIT_WINDOW = timedelta(days=1)
 
 
 def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMessage:
-    """Add the actor's message and, unless it is an internal note, schedule a notification.
+    """Add the actor's message. Notify the other side, or the colleagues that a note mentions.
 
     Writing marks the earlier messages as read. Raises CaseNotFound, RoleMissing, NotYourPart,
     ActionNotOpen, InvalidRequest, DocumentNotReady.
@@ -38,11 +40,12 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
         raise ActionNotOpen(action="send_message", status="draft", reason="status")
     _ensure_note_fits(request, work.actor)
     documents.mark_submitted(work, request.case_id, request.document_ids)
-    message = dialogue.add(work, case.row, request, by_mail=by_mail)
+    mentioned = _find_mentioned(work, request)
+    message = dialogue.add(work, case.row, request, by_mail=by_mail, mentioned=mentioned)
     dialogue.mark_read(work, case.row, message.number)
     case.row.updated_at = work.now
     if message.kind == "internal_note":
-        work.emit(NoteWritten(case_id=request.case_id, message_id=message.id, by=message.by))
+        _notify_staff(case, message)
     else:
         _notify_other_side(case, message)
     return message
@@ -85,6 +88,36 @@ def _ensure_note_fits(request: SendMessage, actor: Actor) -> None:
         raise InvalidRequest(errors=[FieldError(field="kind", code="literal_error")])
     if request.document_ids:
         raise InvalidRequest(errors=[FieldError(field="document_ids", code="not_in_notes")])
+
+
+def _find_mentioned(work: Work, request: SendMessage) -> list[PersonRef]:
+    """Return the colleagues that an internal note mentions, each once. Raises InvalidRequest."""
+    if request.kind != "internal_note" or "@" not in request.text:
+        return []
+    mentions = find_mentions(request.text, store.list_colleagues(work.session, work.actor))
+    unclear = [person.name for each in mentions if each.is_ambiguous for person in each.people]
+    if unclear and request.strict_mentions:
+        facts = {"names": ", ".join(dict.fromkeys(unclear))}
+        error = FieldError(field="text", code="mention_ambiguous", facts=facts)
+        raise InvalidRequest(errors=[error])
+    return list({person.person_id: person for each in mentions for person in each.people}.values())
+
+
+def _notify_staff(case: LockedCase, note: CaseMessage) -> None:
+    row = case.row
+    case.work.emit(NoteWritten(case_id=row.id, message_id=note.id, by=note.by))
+    if note.mentioned:
+        case.work.emit(
+            ColleaguesMentioned(
+                case_id=row.id,
+                number=row.number,
+                type_title=row.type_title,
+                place=row.place,
+                message_id=note.id,
+                by=note.by,
+                mentioned=note.mentioned,
+            )
+        )
 
 
 def _notify_other_side(case: LockedCase, message: CaseMessage) -> None:

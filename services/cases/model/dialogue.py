@@ -42,6 +42,8 @@ class CaseMessage(Base):
     at: Mapped[datetime]
     by_mail: Mapped[bool] = mapped_column(default=False)
     """Whether the message arrived as an e-mail reply."""
+    mentioned: Mapped[list[Any]] = mapped_column(default=list)
+    """The colleagues named in an internal note, as `PersonRef` objects."""
 
     @property
     def by(self) -> PersonRef:

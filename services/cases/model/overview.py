@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import UniqueConstraint
+from sqlalchemy import Index, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types.overview import CaseFilters, SavedViewView
@@ -17,10 +17,15 @@ class CaseSeen(Base):
     """When a person last viewed a case."""
 
     __tablename__ = "case_seen"
+    __table_args__ = (
+        Index("ix_case_seen_open", "case_id", postgresql_where=text("open_until IS NOT NULL")),
+    )
 
     person_id: Mapped[str] = mapped_column(primary_key=True)
     case_id: Mapped[str] = mapped_column(primary_key=True)
     at: Mapped[datetime]
+    open_until: Mapped[datetime | None]
+    """Until when a staff member counts as having the case open."""
 
 
 class SavedView(Base):

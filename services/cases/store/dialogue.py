@@ -25,6 +25,7 @@ from sqlalchemy.orm import Session, aliased
 
 from services.cases.contract.operations.dialogue import ListMessages, SendMessage
 from services.cases.contract.types.dialogue import Side
+from services.cases.contract.types.parties import PersonRef
 from services.cases.model import Case, CaseMessage, MessageReading
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -59,7 +60,14 @@ def list_page(
     return shown[::-1], older
 
 
-def add(work: Work, case: Case, request: SendMessage, *, by_mail: bool = False) -> CaseMessage:
+def add(
+    work: Work,
+    case: Case,
+    request: SendMessage,
+    *,
+    by_mail: bool = False,
+    mentioned: Sequence[PersonRef] = (),
+) -> CaseMessage:
     """Add a message with the next sequence number. The case must be locked."""
     actor = work.actor
     last = select(func.coalesce(func.max(CaseMessage.number), 0)).filter_by(case_id=case.id)
@@ -67,6 +75,7 @@ def add(work: Work, case: Case, request: SendMessage, *, by_mail: bool = False) 
     message = CaseMessage(
         id=new_id(),
         by_mail=by_mail,
+        mentioned=[person.model_dump() for person in mentioned],
         case_id=case.id,
         utility=case.utility,
         number=work.session.execute(last).scalar_one() + 1,

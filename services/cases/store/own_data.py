@@ -154,7 +154,7 @@ def saves(actor: Actor) -> Rows:
 def seen(actor: Actor) -> Rows:
     """Select when the actor last viewed each case."""
     return (
-        select(CaseSeen.case_id.label("key"), CaseSeen.at.label("at"), NUMBER)
+        select(CaseSeen.case_id.label("key"), CaseSeen.at.label("at"), NUMBER, CaseSeen.open_until)
         .join(Case, Case.id == CaseSeen.case_id)
         .where(CaseSeen.person_id == actor.user_id, Case.utility == actor.utility)
     )

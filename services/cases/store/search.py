@@ -41,6 +41,8 @@ LIST_COLUMNS = (
     Case.type_title,
     Case.title,
     Case.status,
+    Case.case_class,
+    Case.decision,
     Case.waiting_on,
     Case.firm_id,
     Case.firm_name,

@@ -30,6 +30,7 @@ from services.documents.contract.types import (
     FirmDecision,
     LegalBases,
     LetterPreview,
+    LetterText,
     OpenDocument,
     PublicFileKind,
     Shield,
@@ -211,6 +212,16 @@ class PreviewLetter(Query[LetterPreview]):
 
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
+
+    case_id: str
+    event: str
+    """The event's type name, as published by the cases service."""
+    facts: dict[str, Any]
+    """The event's payload."""
+
+
+class PreviewLetterText(Query[LetterText]):
+    """Preview the same letter as `PreviewLetter`, as text for a web page. Raises CaseUnknown."""
 
     case_id: str
     event: str

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
@@ -234,6 +234,19 @@ class LetterPreview(Message):
     filename: str
     pdf: str
     """The base64-encoded PDF."""
+
+
+class LetterText(Message):
+    """The wording of an unsent letter, without its page layout. Internal to the gateway."""
+
+    language: str
+    title: str
+    recipient: list[str]
+    references: list[list[str]]
+    """Pairs of label and value, such as the case number."""
+    body: list[dict[str, Any]]
+    """Blocks such as headings and paragraphs, distinguished by their `kind`."""
+    greeting: list[str]
 
 
 class OpenDocument(Message):

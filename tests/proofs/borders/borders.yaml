@@ -222,6 +222,8 @@
     GET /saker/{case_id}/versjoner:
     GET /saker/{case_id}/del:
     GET /saker/{case_id}/dokumenter/{document_id}: {with: {document_id: letter_id}}
+    GET /api/v1/cases/{case_id}/same-property:
+    POST /api/v1/cases/{case_id}/presence: {body: {}}
     POST /saker/{case_id}/fjern-fil/{document_id}: {form: {}}
 
 - rule: A document is shielded, and shown again, by those who handle cases and who keeps the archive
@@ -473,6 +475,13 @@
     POST /api/v1/cases/{case_id}/actions/settle_question:
     POST /saker/{case_id}/notat: {form: {note_text: Hei}}
     POST /saker/{case_id}/melding: {form: {message_text: Hei}}
+
+- rule: Staff who write notes can list the colleagues to mention
+  of: operator
+  in: [caseworker, approver, zone_operator, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/colleagues:
 
 - rule: Files come from those who do the work
   of: both

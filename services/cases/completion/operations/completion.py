@@ -48,6 +48,7 @@ from services.cases.domain.deadlines import answer_within, local_day, remind_fro
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.transitions.base import TO_BE_BUILT
+from services.cases.domain.water import Water
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import completion, documents, freezes, orders
@@ -284,13 +285,17 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     """Approve the delivered final documentation and end the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
-    InvalidRequest if the last trench inspection failed or a question is unanswered, unless
-    confirmed with `sure`.
+    InvalidRequest if the last trench inspection failed, the water is off with no order to turn it
+    on, or a question is unanswered, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
-    unsound = needs_reinspection(orders.list_of_case(work.session, case.row.id))
-    case.ensure_no_question(sure=request.sure, not_in_order=unsound)
+    placed = orders.list_of_case(work.session, case.row.id)
+    case.ensure_no_question(
+        sure=request.sure,
+        not_in_order=needs_reinspection(placed),
+        water_off=Water(placed).lacks_turn_on_order,
+    )
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():
         _approve_delivered(row, work)

@@ -6,6 +6,7 @@ from typing import ClassVar
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.types.dialogue import MessageKind, Side
+from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import Event
 
@@ -40,3 +41,18 @@ class NoteWritten(Event):
     case_id: str
     message_id: str
     by: PersonRef
+
+
+class ColleaguesMentioned(Event):
+    """An internal note names colleagues with `@name`. Like `NoteWritten`, it is for staff only."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    number: str | None
+    type_title: Texts
+    place: str
+    message_id: str
+    by: PersonRef
+    mentioned: list[PersonRef]

@@ -68,6 +68,8 @@ class CaseRow(Message):
     """Author and time of the draft's last save."""
     question: bool = False
     """Whether a question from the firm awaits an answer."""
+    noted: bool = False
+    """Whether the status `approved` means that a notice was accepted, without a decision."""
     unread: int = 0
     """Number of case messages that the caller has not read."""
     news: bool = False

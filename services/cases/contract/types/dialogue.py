@@ -42,6 +42,8 @@ class DialogueEntry(Message):
     seen: bool
     """Whether the caller wrote the message or has already read it."""
     read_by: list[ReadMark]
+    mentioned: list[PersonRef] = []
+    """The colleagues whom an internal note names with `@name`. They are notified by e-mail."""
 
 
 class Dialogue(Message):

@@ -41,11 +41,22 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     case.ensure_open("close", seen=request.seen)
     if not request.sure and (left := _left_open(case)):
         raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
+    if case.row.status == "received":
+        _take_if_unassigned(case)
     case.apply("close", facts={"reason": request.reason})
     case.row.interim_due_at = None
     case.emit(CaseClosed, reason=request.reason)
     LockedOrder.end_all(case, request.reason)
     return case.view()
+
+
+def _take_if_unassigned(case: LockedCase) -> None:
+    """Assign an unassigned case to the caseworker who is about to finish it."""
+    row, actor = case.row, case.work.actor
+    if row.caseworker is None and actor.has("caseworker"):
+        case.apply("assign", facts={"caseworker": actor.name})
+        row.caseworker = PersonRef(person_id=actor.user_id, name=actor.name)
+        case.emit(CaseAssigned, former=None, assigned_by=row.caseworker)
 
 
 def _left_open(case: LockedCase) -> list[str]:
@@ -73,10 +84,7 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("accept_notice", seen=request.seen)
     case.ensure_no_question(sure=request.sure)
-    if case.row.caseworker is None and work.actor.has("caseworker"):
-        case.row.caseworker = me = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
-        case.apply("assign", facts={"caseworker": me.name})
-        case.emit(CaseAssigned, former=None, assigned_by=me)
+    _take_if_unassigned(case)
     case.apply("accept_notice", facts={"reason": request.reason})
     case.row.proposal = case.row.interim_due_at = None
     case.row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)

@@ -1,4 +1,4 @@
-"""PDF previews of letters that have not been sent."""
+"""Previews of letters that have not been sent."""
 
 from __future__ import annotations
 
@@ -8,11 +8,15 @@ from services.cases.contract.types.parties import FirmRef
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, RoleMissing
 from services.chassis.offload import outside
-from services.documents.contract.operations import PreviewFirmLetter, PreviewLetter
-from services.documents.contract.types import LetterPreview
+from services.documents.contract.operations import (
+    PreviewFirmLetter,
+    PreviewLetter,
+    PreviewLetterText,
+)
+from services.documents.contract.types import LetterPreview, LetterText
 from services.documents.domain.letter_content import LetterContent, firm_decision
 from services.documents.domain.letters_of_cases import EVENTS, letter_of
-from services.documents.letters.letter import compose, marked_as_preview
+from services.documents.letters.letter import Letter, compose, marked_as_preview
 from services.documents.letters.typesetting import typeset
 from services.documents.store import cases, documents, letters
 
@@ -22,13 +26,13 @@ def preview_letter(request: PreviewLetter, work: Work) -> LetterPreview:
 
     Raises CaseUnknown, and InvalidRequest for an event that triggers no letter.
     """
-    case = cases.find(work.session, work.actor, request.case_id)
-    if request.event not in EVENTS:
-        raise InvalidRequest(errors=[FieldError(field="event", code="no_letter")])
-    event = EVENTS[request.event].model_validate(request.facts)
-    files = documents.list_numbers(work.session, request.case_id)
-    content = letter_of(event, work.now, case.contact, files)
-    return _preview(work, content, case.firm_id)
+    return _as_pdf(_case_letter(request, work))
+
+
+def preview_letter_text(request: PreviewLetterText, work: Work) -> LetterText:
+    """Return a case letter's wording without typesetting it. Raises as `preview_letter` does."""
+    sheet = _case_letter(request, work).sheet
+    return LetterText.model_validate({name: sheet[name] for name in LetterText.model_fields})
 
 
 def preview_firm_letter(request: PreviewFirmLetter, work: Work) -> LetterPreview:
@@ -39,11 +43,24 @@ def preview_firm_letter(request: PreviewFirmLetter, work: Work) -> LetterPreview
     content = firm_decision(
         firm, request.decision, request.words, signed_by=work.actor.name, dated=work.now
     )
-    return _preview(work, content, request.firm_id)
+    return _as_pdf(_compose(work, content, request.firm_id))
 
 
-def _preview(work: Work, content: LetterContent, firm_id: str) -> LetterPreview:
+def _case_letter(request: PreviewLetter | PreviewLetterText, work: Work) -> Letter:
+    case = cases.find(work.session, work.actor, request.case_id)
+    if request.event not in EVENTS:
+        raise InvalidRequest(errors=[FieldError(field="event", code="no_letter")])
+    event = EVENTS[request.event].model_validate(request.facts)
+    files = documents.list_numbers(work.session, request.case_id)
+    content = letter_of(event, work.now, case.contact, files)
+    return _compose(work, content, case.firm_id)
+
+
+def _compose(work: Work, content: LetterContent, firm_id: str) -> Letter:
     language, sender = letters.language_and_sender(work.session, firm_id, work.actor.utility)
-    letter = compose(content, content.language or language, sender)
+    return compose(content, content.language or language, sender)
+
+
+def _as_pdf(letter: Letter) -> LetterPreview:
     pdf = outside(typeset, marked_as_preview(letter.sheet))
     return LetterPreview(filename=letter.filename, pdf=base64.b64encode(pdf).decode())

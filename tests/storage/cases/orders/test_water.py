@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from datetime import date, datetime, time
 
-from services.cases.contract.operations.completion import DeliverCompletion
+from services.cases.contract.operations.completion import (
+    ApproveDocumentation,
+    DeliverCompletion,
+    DeliverItem,
+)
 from services.cases.contract.operations.endings import CloseCase
 from services.cases.contract.operations.order_rules import SetOrderRules
 from services.cases.contract.operations.orders import (
@@ -242,3 +246,16 @@ def test_cancellation_leaves_completed_orders_unchanged(desk: Desk, approved: Ca
     desk.ask(CancelOrder(order_id=again.order_id), FIRM)
     done = desk.ask(DeliverCompletion(case_id=approved.case_id), FIRM)
     assert sorted(each.status for each in done.orders) == ["cancelled"] * 2 + ["done"] * 2
+
+
+def test_approving_documentation_while_the_water_is_off_needs_confirmation(
+    desk: Desk, approved: CaseView
+) -> None:
+    case_id = approved.case_id
+    shut_off(desk, approved)
+    for part in desk.look(approved).checklist.owed:
+        desk.ask(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
+    desk.ask(DeliverCompletion(case_id=case_id), FIRM)
+    approve = ApproveDocumentation(case_id=case_id)
+    assert [error.code for error in desk.refused(approve, CASEWORKER).errors] == ["water_off"]
+    assert desk.ask(approve.model_copy(update={"sure": True}), CASEWORKER).status == "closed"

@@ -19,7 +19,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Envelope, Event, InvalidRequest
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.contract.errors import CaseUnknown
-from services.documents.contract.operations import OpenContent, PreviewLetter
+from services.documents.contract.operations import OpenContent, PreviewLetter, PreviewLetterText
 from services.documents.inspection import isolation
 from services.documents.inspector import write_letters
 from services.documents.inspector.inspect_files import inspect_next_file
@@ -144,9 +144,15 @@ def test_letter_preview_matches_what_the_firm_will_get(store: ObjectStore) -> No
     assert seen.filename == sent.filename
     unsent = words_of(base64.b64decode(seen.pdf))
     assert unsent.replace(" · Førehandsvising, ikkje sendt", "") == text_of(store, sent.document_id)
+    as_text = PreviewLetterText(case_id=CASE, event=event.type_name(), facts=facts)
+    wording = ask(as_text, SIRI)
+    assert (wording.language, wording.title in unsent) == ("nn", True)
+    assert "Kvar går leidningen?" in str(wording.body)
 
     with pytest.raises(CaseUnknown):
         ask(ask_for, OTHER_UTILITY)
+    with pytest.raises(CaseUnknown):
+        ask(as_text, OTHER_UTILITY)
     with pytest.raises(InvalidRequest):
         ask(ask_for.model_copy(update={"event": "case_closed.v1"}), SIRI)
 

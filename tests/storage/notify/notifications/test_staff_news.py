@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.cases.contract.events.decisions import DecisionProposed, ProposalDeclined
+from services.cases.contract.events.dialogue import ColleaguesMentioned
 from services.cases.contract.events.handovers import CasesHandedOver
 from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.types.parties import PersonRef
@@ -128,3 +129,20 @@ def test_taking_over_many_cases_does_not_notify_the_taker(office: Desk) -> None:
     )
 
     assert set(mailed(office)) == {SARA}
+
+
+def test_mentioned_colleagues_get_a_link_to_the_note(office: Desk) -> None:
+    mention = ColleaguesMentioned(
+        case_id=CASE,
+        number=NUMBER,
+        type_title={"nb": "Melding", "nn": "Melding", "en": "Notice"},
+        place="Storgata 1",
+        message_id="note-1",
+        by=BY_SARA,
+        mentioned=[BY_GEIR, RITA],
+    )
+    office.hear(mention)
+    mails = mailed(office)
+    assert set(mails) == {GEIR, "rita@vann.example"}
+    for text in ("Sara Sak har nevnt deg", "operator.", f"/saker/{CASE}#meldinger"):
+        assert text in mails[GEIR]

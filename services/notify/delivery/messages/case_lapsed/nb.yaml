@@ -1,7 +1,7 @@
 email:
-  subject: "Godkjenningen i sak {number} er falt bort"
+  subject: "Sak {number} er falt bort"
   body: |
     Hei!
 
-    Arbeidet i sak {number} ({type}, {place}) ble ikke satt i gang i tide, og godkjenningen gjelder ikke lenger. Skal arbeidet utføres, må dere søke på nytt.
+    Arbeidet i sak {number} ({type}, {place}) ble ikke satt i gang i tide, og saken er falt bort. Skal arbeidet utføres, må dere sende inn en ny sak.
   action: Åpne saken

@@ -1,7 +1,7 @@
 email:
-  subject: "Godkjenninga i sak {number} er fallen bort"
+  subject: "Sak {number} er fallen bort"
   body: |
     Hei!
 
-    Arbeidet i sak {number} ({type}, {place}) vart ikkje sett i gang i tide, og godkjenninga gjeld ikkje lenger. Skal arbeidet utførast, må de søkje på nytt.
+    Arbeidet i sak {number} ({type}, {place}) vart ikkje sett i gang i tide, og saka er fallen bort. Skal arbeidet utførast, må de sende inn ei ny sak.
   action: Opne saka

@@ -4,7 +4,7 @@ email:
   body: |
     Hello,
 
-    The approval in case {number} ({type}, {place}) includes this obligation:
+    Case {number} ({type}, {place}) includes this obligation:
 
     {duty}
 

@@ -4,7 +4,7 @@ email:
   body: |
     Hei!
 
-    Dette følger av godkjenningen i sak {number} ({type}, {place}):
+    Dette følger av sak {number} ({type}, {place}):
 
     {duty}
 

@@ -4,7 +4,7 @@ email:
   body: |
     Hei!
 
-    Dette følgjer av godkjenninga i sak {number} ({type}, {place}):
+    Dette følgjer av sak {number} ({type}, {place}):
 
     {duty}
 

@@ -1,10 +1,10 @@
-sms: "Godkjenninga i sak {number} fell bort om arbeidet ikkje er starta {day}. Meld oppstart: {link} Helsing {utility}"
+sms: "Sak {number} fell bort om arbeidet ikkje er starta {day}. Meld oppstart: {link} Helsing {utility}"
 email:
-  subject: "Godkjenninga i sak {number} er i ferd med å falle bort"
+  subject: "Sak {number} er i ferd med å falle bort"
   body: |
     Hei!
 
-    Godkjenninga i sak {number} ({type}, {place}) fell bort om arbeidet ikkje er sett i gang {day}.
+    Sak {number} ({type}, {place}) fell bort om arbeidet ikkje er sett i gang {day}.
 
     Er arbeidet i gang? Meld oppstart på sida til saka. Skal det ikkje utførast, treng de ikkje gjere noko.
   action: Meld oppstart

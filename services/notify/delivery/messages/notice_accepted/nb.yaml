@@ -1,6 +1,6 @@
-sms: "Meldingen i sak {number} er i orden. Se på saken hva dere bestiller av oss før dere starter. {link}"
+sms: "Meldingen i sak {number} er tatt til etterretning. Se hva dere må bestille før dere starter. {link}"
 email:
-  subject: 'Meldingen i sak {number} er i orden'
+  subject: 'Meldingen i sak {number} er tatt til etterretning'
   body: |
     Hei!
 

@@ -1,6 +1,6 @@
-sms: "Meldinga i sak {number} er i orden. Sjå på saka kva de bestiller av oss før de startar. {link}"
+sms: "Meldinga i sak {number} er teken til etterretning. Sjå kva de må bestille før de startar. {link}"
 email:
-  subject: 'Meldinga i sak {number} er i orden'
+  subject: 'Meldinga i sak {number} er teken til etterretning'
   body: |
     Hei!
 

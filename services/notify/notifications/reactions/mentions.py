@@ -1,0 +1,29 @@
+"""Notify staff members whom a colleague mentions in an internal note."""
+
+from __future__ import annotations
+
+from services.cases.contract.events.dialogue import ColleaguesMentioned
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language
+from services.notify.delivery import enqueue, links
+from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language
+
+
+def on_colleagues_mentioned(event: ColleaguesMentioned, work: Work) -> None:
+    """Mail a link to the note. Its text stays in the portal."""
+
+    def values(language: Language) -> dict[str, str]:
+        return {
+            "number": event.number or NO_NUMBER,
+            "type": in_language(event.type_title, language),
+            "place": event.place or NO_NUMBER,
+            "by": event.by.name,
+            "link": links.operator(f"/saker/{event.case_id}#meldinger-tittel"),
+        }
+
+    recipients = [
+        recipient
+        for person in event.mentioned
+        for recipient in enqueue.active_person(work, person.person_id)
+    ]
+    enqueue.queue_message(work, "colleague_mentioned", recipients, values, case_id=event.case_id)

@@ -32,6 +32,7 @@ from services.cases.orders.operations import calendar, order_rules, orders, urge
 from services.cases.parties.operations import corrections, parties, transfer_case
 from services.cases.search import sweeps as search_sweeps
 from services.cases.search.operations import context, maps, overview, queue, reading
+from services.cases.standard_texts import operations as standard_texts
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify
@@ -122,7 +123,10 @@ class CasesService:
     request_information = expose(deficiencies.request_information, open_to="staff")
     preview_information_request = expose(deficiencies.preview_information_request, open_to="staff")
     prepare_letter = expose(deficiencies.prepare_letter, open_to="staff")
+    prepare_from_checklist = expose(deficiencies.prepare_from_checklist, open_to="staff")
     send_letter = expose(deficiencies.send_letter, open_to="staff")
+    add_to_letter = expose(sent_letters.add_to_letter, open_to="staff")
+    preview_addition = expose(sent_letters.preview_addition, open_to="staff")
     waive_items = expose(sent_letters.waive_items, open_to="staff")
     withdraw_letter = expose(sent_letters.withdraw_letter, open_to="staff")
     set_answer_date = expose(sent_letters.set_answer_date, open_to="staff")
@@ -137,6 +141,14 @@ class CasesService:
     preview_correction = expose(corrected_decisions.preview_correction, open_to="staff")
     answer_statement = expose(decisions.answer_statement, open_to="staff")
     preview_statement = expose(decisions.preview_statement, open_to="staff")
+
+    list_standard_texts = expose(standard_texts.list_standard_texts, open_to="staff")
+    get_standard_text = expose(standard_texts.get_standard_text, open_to="staff")
+    add_standard_text = expose(standard_texts.add_standard_text, open_to="staff")
+    change_standard_text = expose(standard_texts.change_standard_text, open_to="staff")
+    retire_standard_text = expose(standard_texts.retire_standard_text, open_to="staff")
+    restore_standard_text = expose(standard_texts.restore_standard_text, open_to="staff")
+    get_case_texts = expose(standard_texts.get_case_texts, open_to="staff")
 
     extend_case = expose(endings.extend_case, open_to="staff")
     close_case = expose(endings.close_case, open_to="staff")

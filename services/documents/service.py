@@ -19,6 +19,7 @@ from services.cases.contract.events.decisions import (
 from services.cases.contract.events.deficiencies import (
     InformationRequested,
     ItemsWaived,
+    LetterExtended,
     SupplementAccepted,
     SupplementSent,
 )
@@ -150,6 +151,7 @@ class DocumentsService:
         DecisionRecorded,
         InformationRequested,
         InterimAnswerGiven,
+        LetterExtended,
         StatementGiven,
     )
 

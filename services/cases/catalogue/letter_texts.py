@@ -6,6 +6,7 @@ from functools import cache
 from typing import Any
 
 from services.cases.catalogue.files import HERE, read_mapping
+from services.cases.contract.types.enums import Texts
 from services.chassis.i18n import Language
 
 
@@ -17,6 +18,18 @@ def replace_document(filename: str, reason: str, language: Language) -> str:
     why: str = reasons.get(reason, reasons["other"])[language]
     asked: str = _texts()["replace_document"][language]
     return asked.replace("{reason}", why).replace("{filename}", filename)
+
+
+def correct_answer(label: Texts, language: Language, *, is_file: bool) -> str:
+    """Return the text that asks for a corrected answer, or a new file, for a form field."""
+    asked: str = _texts()["replace_attachment" if is_file else "correct_answer"][language]
+    return asked.replace("{question}", label[language])
+
+
+def not_stated(language: Language) -> str:
+    """Return the text that replaces a placeholder for which the case has no value."""
+    text: str = _texts()["not_stated"][language]
+    return text
 
 
 @cache

@@ -54,3 +54,19 @@ reasons:
     nb: Kontrollen godkjente den ikke.
     nn: Kontrollen godkjende ho ikkje.
     en: Inspection did not accept it.
+
+# The first wording of an item that a caseworker makes from an answer. `{question}` is the field's label.
+correct_answer:
+  nb: Kontroller svaret på «{question}», og rett det.
+  nn: Kontroller svaret på «{question}», og rett det.
+  en: Check and correct your answer to "{question}".
+replace_attachment:
+  nb: Last opp en ny utgave av vedlegget «{question}».
+  nn: Last opp ei ny utgåve av vedlegget «{question}».
+  en: Upload a new version of the attachment "{question}".
+
+# Replaces a placeholder in a standard text if the case has no value for it.
+not_stated:
+  nb: (ikke oppgitt)
+  nn: (ikkje oppgitt)
+  en: (not stated)

@@ -27,7 +27,10 @@ def answers_for_receipt(
     """
     shown = case_type.visible(values)
     answered = [
-        (field.label, {each: _format(field, shown[name], filenames, each) for each in LANGUAGES})
+        (
+            field.label,
+            {each: format_answer(field, shown[name], filenames, each) for each in LANGUAGES},
+        )
         for name, field in case_type.fields.items()
         if name in shown
     ]
@@ -38,7 +41,10 @@ def answers_for_receipt(
     }
 
 
-def _format(field: FieldView, value: Any, filenames: Mapping[str, str], language: Language) -> str:
+def format_answer(
+    field: FieldView, value: Any, filenames: Mapping[str, str], language: Language
+) -> str:
+    """Format an answer as text. `filenames` maps document ids to the names to show."""
     match field.type:
         case "number":
             text = f"{show_number(value, language)} {field.unit}".strip()
@@ -72,7 +78,7 @@ def _format(field: FieldView, value: Any, filenames: Mapping[str, str], language
 def _row(field: FieldView, row: Values, language: Language) -> str:
     """Format a row of a repeating group as one line, such as `Vann, 32 mm, PE`."""
     return ", ".join(
-        _format(column, row[column.name], {}, language)
+        format_answer(column, row[column.name], {}, language)
         for column in field.columns
         if column.name in row
     )

@@ -12,3 +12,5 @@ STAFF_READERS = (
     "administrator",
     "auditor",
 )
+TEXT_EDITORS = ("approver", "administrator")
+"""Roles that maintain the standard texts, which all of `STAFF_READERS` can read."""

@@ -21,15 +21,25 @@ def ensure_conditions_fit(outcome: Outcome | Literal["statement"], conditions: l
         raise ConditionsMissing(outcome=outcome, errors=[FieldError(field="conditions", code=code)])
 
 
+def ensure_legal_basis(outcome: Outcome | Literal["statement"], legal_basis: str) -> None:
+    """Raise InvalidRequest for a refusal that names no rule (forvaltningsloven section 25)."""
+    if outcome == "refused" and not legal_basis:
+        raise InvalidRequest(errors=[FieldError(field="legal_basis", code="legal_basis_required")])
+
+
 def ensure_is_correction(before: DecisionView, after: DecisionView) -> None:
     """Require a correction to change the wording but not the number of conditions.
 
     The firm's documentation refers to conditions by position. Raises ConditionsMissing, and
-    InvalidRequest if the number of conditions differs or nothing changed.
+    InvalidRequest if the number of conditions differs, nothing changed or a refusal's legal basis
+    is removed.
     """
     ensure_conditions_fit(after.outcome, after.all_conditions)
     for name in ("conditions", "undocumented"):
         if len(getattr(before, name)) != len(getattr(after, name)):
             raise InvalidRequest(errors=[FieldError(field=name, code="same_number")])
-    if (before.text, before.all_conditions) == (after.text, after.all_conditions):
+    if before.legal_basis:
+        ensure_legal_basis(after.outcome, after.legal_basis)
+    wording = {"text", "conditions", "undocumented", "legal_basis"}
+    if before.model_dump(include=wording) == after.model_dump(include=wording):
         raise InvalidRequest(errors=[FieldError(field="text", code="unchanged")])

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date, datetime
+from typing import Any
 
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import DateInThePast, UnknownTarget
 from services.cases.contract.events.deficiencies import InformationRequested
-from services.cases.contract.types.deficiencies import MissingItem
+from services.cases.contract.types.deficiencies import MAX_ITEMS, MissingItem
 from services.cases.contract.types.enums import Severity, Texts
 from services.cases.domain.deadlines import (
     FAR_AHEAD,
@@ -23,12 +24,17 @@ from services.chassis.norway import end_of_day, working_days_between
 
 
 def send(
-    case: LockedCase, missing: Sequence[MissingItem], *, due_on: date | None, severity: Severity
+    case: LockedCase,
+    missing: Sequence[MissingItem],
+    *,
+    due_on: date | None,
+    severity: Severity,
+    document_ids: Sequence[str],
 ) -> tuple[Letter, list[LetterItem]]:
     """Send a numbered deficiency letter; "minor" pauses the processing clock and "major" resets it.
 
     The due date is postponed past any freeze window that blocks answers. Raises DateInThePast,
-    UnknownTarget and the errors of `LockedCase.apply`.
+    UnknownTarget, DocumentNotReady and the errors of `LockedCase.apply`.
     """
     row, session, now = case.row, case.work.session, case.work.now
     case.ensure_open("request_information")
@@ -38,7 +44,13 @@ def send(
     letter = letters.add(session, row, severity, asked_due_at, now)
     letter.due_at = freezes.move_out_of_freezes(session, row.utility, asked_due_at)
     items = letters.add_items(session, letter, missing, case.step_of)
-    facts = {"letter": letter.number, "items": len(items), "due_at": letter.due_at.isoformat()}
+    facts: dict[str, Any] = {
+        "letter": letter.number,
+        "items": len(items),
+        "due_at": letter.due_at.isoformat(),
+    }
+    if enclosed := enclose(case, letter, document_ids):
+        facts["document_ids"] = enclosed
     case.apply("request_information", outcome=severity, facts=facts)
     row.due_at = letter.due_at
     if severity == "major":
@@ -47,9 +59,35 @@ def send(
     return letter, items
 
 
+def enclose(case: LockedCase, letter: Letter, document_ids: Sequence[str]) -> list[str]:
+    """Enclose uploaded files with a letter, and return the ids that it did not have already.
+
+    Raises DocumentNotReady, and UnknownTarget for a file that is hidden from the firm.
+    """
+    new = [each for each in dict.fromkeys(document_ids) if each not in letter.document_ids]
+    files = documents.mark_submitted(case.work, case.row.id, new)
+    if any(file.shielded for file in files.values()):
+        raise UnknownTarget(errors=[FieldError(field="document_ids", code="unknown_target")])
+    letter.document_ids = [*letter.document_ids, *new]
+    return new
+
+
 def publish(case: LockedCase, letter: Letter, items: Sequence[LetterItem]) -> None:
     """Publish `InformationRequested` with the letter's current items."""
-    case.emit(InformationRequested, **letter.facts(items), about=_name_targets(case, items))
+    case.emit(InformationRequested, **event_fields(case, letter, items))
+
+
+def event_fields(case: LockedCase, letter: Letter, items: Sequence[LetterItem]) -> dict[str, Any]:
+    """Return the content of a letter's event, without the names of files hidden from the firm."""
+    files = documents.find(case.work.session, case.row.id, letter.document_ids)
+    enclosed = [files[each] for each in letter.document_ids]
+    return {
+        **letter.facts(items),
+        "about": _name_targets(case, items),
+        "enclosures": [
+            file.filename for file in enclosed if not file.shielded and file.state != "rejected"
+        ],
+    }
 
 
 def _name_targets(case: LockedCase, items: Sequence[LetterItem]) -> dict[str, Texts]:
@@ -90,6 +128,13 @@ def due_at(case: LockedCase, due_on: date | None) -> datetime:
     if due_on < local_day(case.work.now):
         raise DateInThePast(errors=[FieldError(field="due_on", code="date_in_the_past")])
     return end_of_day(due_on)
+
+
+def ensure_room(count: int) -> None:
+    """Raise InvalidRequest if `count` open items are more than a letter can have."""
+    if count > MAX_ITEMS:
+        too_many = FieldError(field="missing", code="too_many_items", facts={"most": MAX_ITEMS})
+        raise InvalidRequest(errors=[too_many])
 
 
 def ensure_targets_exist(case: LockedCase, missing: Sequence[MissingItem]) -> None:

@@ -24,6 +24,7 @@ from services.cases.model.orders import OrderSetup, WorkOrder
 from services.cases.model.overview import CaseSeen, QueueLayout, SavedView
 from services.cases.model.parties import CaseParty, PreviousFirm
 from services.cases.model.read_models import CaseDocument, KnownFirm, KnownPerson, KnownUtility
+from services.cases.model.standard_texts import UtilityText
 from services.cases.model.updates import CaseUpdate
 from services.cases.model.utility import (
     CaseNumber,
@@ -76,6 +77,7 @@ __all__ = [
     "StagedCase",
     "Submission",
     "UtilityRules",
+    "UtilityText",
     "WorkOrder",
     "Zone",
     "ZoneArea",

@@ -39,6 +39,8 @@ class Letter(Base):
     overdue_told_at: Mapped[datetime | None]
     closes_after: Mapped[datetime | None]
     """When the case may be closed as unanswered, as announced to the firm."""
+    document_ids: Mapped[list[Any]] = mapped_column(default=list)
+    """The files that the utility enclosed."""
 
     @property
     def closing_announced_for(self) -> datetime | None:
@@ -57,6 +59,7 @@ class Letter(Base):
             "letter": self.number,
             "severity": self.severity,
             "due_at": self.due_at,
+            "document_ids": self.document_ids,
             "items": [item.view() for item in items],
         }
 

@@ -136,6 +136,7 @@ def list_views(session: Session, case_id: str) -> list[DeficiencyView]:
             due_at=letter.due_at,
             closed_at=letter.closed_at,
             closes_after=letter.closes_after,
+            document_ids=letter.document_ids,
             items=[item.view() for _, item in rows if item.letter == number],
         )
         for number, letter in letters.items()

@@ -91,6 +91,10 @@ class DeficiencyContent(LetterContent):
     severity: Severity
     due_at: datetime
     items: list[MissingPoint]
+    enclosures: list[str] = []
+    """The names of the enclosed files."""
+    added_items: list[int] | None = None
+    """The numbers of the new items if the letter was extended; None for the first letter."""
 
 
 class DecisionContent(LetterContent):
@@ -102,6 +106,7 @@ class DecisionContent(LetterContent):
     outcome: Outcome
     conditions: list[str]
     text: str
+    legal_basis: str = ""
     appeal_until: datetime | None
     appeal_weeks: int | None = None
     """The appeal period in weeks. None means the statutory period."""

@@ -14,7 +14,11 @@ from services.cases.contract.events.decisions import (
     DecisionRecorded,
     StatementGiven,
 )
-from services.cases.contract.events.deficiencies import InformationRequested
+from services.cases.contract.events.deficiencies import (
+    InformationRequested,
+    LetterEvent,
+    LetterExtended,
+)
 from services.cases.contract.events.endings import CaseClosedUnanswered
 from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.waiting import InterimAnswerGiven
@@ -41,7 +45,7 @@ def letter_of(
 
     `files` maps document ids to journal numbers.
     """
-    if isinstance(event, InformationRequested):
+    if isinstance(event, LetterEvent):
         return _deficiency(event, published_at, contact, files)
     return _LETTERS[type(event)](event, published_at, contact)
 
@@ -73,7 +77,7 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
 
 
 def _deficiency(
-    event: InformationRequested, published_at: datetime, contact: Contact, files: Mapping[str, int]
+    event: LetterEvent, published_at: datetime, contact: Contact, files: Mapping[str, int]
 ) -> LetterContent:
     """Build a deficiency letter that lists the open items, dated at the time of the request.
 
@@ -84,6 +88,8 @@ def _deficiency(
         letter=event.letter,
         severity=event.severity,
         due_at=event.due_at,
+        enclosures=event.enclosures,
+        added_items=event.added_items if isinstance(event, LetterExtended) else None,
         items=[
             MissingPoint(
                 number=item.number,
@@ -106,6 +112,7 @@ def _decision(event: DecisionEvent, _published_at: datetime, contact: Contact) -
         outcome=event.outcome,
         conditions=event.conditions,
         text=event.text,
+        legal_basis=event.legal_basis,
         appeal_until=event.appeal_until,
         appeal_weeks=event.appeal_weeks,
         client=event.client,
@@ -177,6 +184,6 @@ _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent
     InterimAnswerGiven: _interim,
     CaseClosedUnanswered: _closing,
 }
-_EVENTS: tuple[type[CaseEvent], ...] = (InformationRequested, *_LETTERS)
+_EVENTS: tuple[type[CaseEvent], ...] = (InformationRequested, LetterExtended, *_LETTERS)
 EVENTS = {event.type_name(): event for event in _EVENTS}
 """The case events that trigger a letter, keyed by event type name."""

@@ -56,6 +56,7 @@ def deficiency(content: DeficiencyContent, texts: BoundTexts) -> list[Block]:
     """Build a deficiency letter's body: the deadline, the missing items and how to reply."""
     deadline = show_deadline(content.due_at, texts.language)
     return [
+        *_extension_note(content, texts),
         paragraph(texts("deficiency.intro", count=len(content.items))),
         key_line(texts("deficiency.due", deadline=deadline)),
         heading(texts("deficiency.items_heading")),
@@ -64,11 +65,26 @@ def deficiency(content: DeficiencyContent, texts: BoundTexts) -> list[Block]:
             [(str(item.number), _missing(item, texts)) for item in content.items],
             narrow=True,
         ),
+        *_section(texts("deficiency.enclosures_heading"), "\n".join(content.enclosures)),
         heading(texts("deficiency.how_heading")),
         paragraph(texts("deficiency.how")),
         paragraph(texts(f"deficiency.{content.severity}")),
         note(texts("deficiency.silence")),
     ]
+
+
+def _extension_note(content: DeficiencyContent, texts: BoundTexts) -> list[Block]:
+    if content.added_items is None:
+        return []
+    if not content.added_items:
+        return [note(texts("deficiency.added_files"))]
+    numbers = ", ".join(str(number) for number in content.added_items)
+    return [note(texts("deficiency.added_items", numbers=numbers))]
+
+
+def _section(title: str, text: str) -> list[Block]:
+    """Return a heading with its paragraphs, or nothing if the text is empty."""
+    return [heading(title), *paragraphs(text)] if text else []
 
 
 def _missing(item: MissingPoint, texts: BoundTexts) -> str:
@@ -122,6 +138,7 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
         *body,
         heading(texts("decision.reasons_heading")),
         *paragraphs(content.text),
+        *_section(texts("decision.legal_basis_heading"), content.legal_basis),
         framed(texts("decision.appeal_heading"), _appeal(content, texts)),
     ]
 

@@ -149,6 +149,7 @@ NOTIFICATIONS = (
         firm,
         case_values.deficiency_letter,
     ),
+    Notification(deficiencies.LetterExtended, "letter_extended", firm, case_values.extension),
     Notification(deficiencies.ItemsWaived, "items_waived", firm, case_values.waived),
     Notification(
         deficiencies.AnswerDateSet,

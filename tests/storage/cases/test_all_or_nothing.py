@@ -51,6 +51,7 @@ from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.operations.sent_letters import (
     AcceptSupplement,
+    AddToLetter,
     SetAnswerDate,
     WaiveItems,
     WithdrawLetter,
@@ -131,9 +132,10 @@ def test_actions_from_submit_to_decision_are_atomic(careful: CarefulDesk) -> Non
     assert careful.ask(CloseCase(case_id=case.case_id, sure=True), CASEWORKER).status == "closed"
 
 
-@breaks("set_answer_date", "waive_items", "withdraw_letter")
+@breaks("add_to_letter", "set_answer_date", "waive_items", "withdraw_letter")
 def test_actions_on_a_sent_letter_are_atomic(careful: CarefulDesk, desk: Desk) -> None:
     case = desk.asked("Kart", "Snitt")
+    careful.ask(AddToLetter(case_id=case.case_id, missing=[MissingItem(text="Mål")]), CASEWORKER)
     later = clock.today() + timedelta(days=40)
     careful.ask(SetAnswerDate(case_id=case.case_id, due_on=later), CASEWORKER)
     item = case.deficiencies[0].items[0].item_id

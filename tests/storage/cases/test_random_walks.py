@@ -53,6 +53,7 @@ from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.operations.reading import GetTimeline
 from services.cases.contract.operations.sent_letters import (
     AcceptSupplement,
+    AddToLetter,
     SetAnswerDate,
     WaiveItems,
     WithdrawLetter,
@@ -119,6 +120,7 @@ def _requests(case: CaseView, dice: Random) -> dict[str, Request[Any]]:
         "waive_items": WaiveItems(
             case_id=case_id, item_ids=[_open_item(case)], reason="Ikke nødvendig"
         ),
+        "add_to_letter": AddToLetter(case_id=case_id, missing=[MissingItem(text="Mål")]),
         "set_answer_date": SetAnswerDate(
             case_id=case_id, due_on=clock.today() + timedelta(days=dice.choice([3, 30])), sure=True
         ),

@@ -35,10 +35,11 @@ class ProposalTakenBack(CaseEvent):
 class DecisionEvent(CaseEvent):
     """Base class of events that carry the content of a new or corrected decision."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"text", "client"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"text", "legal_basis", "client"})
     outcome: Outcome
     conditions: list[str]
     text: str
+    legal_basis: str = ""
     decided_by: PersonRef
     stands_in_for: str = ""
     decided_at: datetime

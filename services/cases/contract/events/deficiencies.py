@@ -10,16 +10,30 @@ from services.cases.contract.types.deficiencies import ItemView
 from services.cases.contract.types.enums import Severity, Texts
 
 
-class InformationRequested(CaseEvent):
-    """A deficiency letter was sent."""
+class LetterEvent(SentWithFiles):
+    """Base class of events that carry a deficiency letter; `document_ids` are its enclosures."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"items", "about"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"items", "about", "enclosures"})
     letter: int
     severity: Severity
     due_at: datetime
     items: list[ItemView]
     about: dict[str, Texts] = {}
     """Label of the field, or name of the file, that each item refers to, by item id."""
+    enclosures: list[str] = []
+    """Names of the enclosed files."""
+
+
+class InformationRequested(LetterEvent):
+    """A deficiency letter was sent."""
+
+
+class LetterExtended(LetterEvent):
+    """Items or files were added to the open deficiency letter. Carries the whole letter."""
+
+    added_items: list[int]
+    """Numbers of the new items."""
+    added_files: int
 
 
 class SupplementSent(SentWithFiles):

@@ -22,6 +22,7 @@ class CorrectDecision(StaffMove):
     conditions: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
+    legal_basis: Annotated[str, Field(max_length=4000), Lines] | None = None
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     """Description of the correction, printed in the letter."""
     appeal_anew: bool = False

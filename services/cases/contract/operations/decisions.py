@@ -25,6 +25,11 @@ class ProposeDecision(StaffMove):
     undocumented: list[Annotated[str, Lines]] = Field(default=[], max_length=30)
     """Conditions of the decision for which the firm need not deliver documentation."""
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines]
+    legal_basis: Annotated[str, Field(max_length=4000), Lines] | None = None
+    """The rules that the decision rests on, printed in the letter.
+
+    A refusal cannot have an empty basis. If the field is omitted, it gets the case type's default.
+    """
     sure: bool = False
     """Confirms the action although the firm awaits an answer or no approver is available yet."""
 
@@ -62,6 +67,8 @@ class DecideCase(Judgement):
     conditions: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     undocumented: list[Annotated[str, Lines]] | None = Field(default=None, max_length=30)
     text: Annotated[str, Field(min_length=3, max_length=20000), Lines] | None = None
+    legal_basis: Annotated[str, Field(max_length=4000), Lines] | None = None
+    """Defaults to the proposal's if the outcome is the same, and then as in `ProposeDecision`."""
     sure: bool = False
     """Confirms the decision although a question from the firm is unanswered."""
 

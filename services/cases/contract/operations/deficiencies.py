@@ -13,6 +13,7 @@ from services.cases.contract.types.deficiencies import (
     Answer,
     ClosingReport,
     DeficiencyStatistics,
+    Enclosures,
     MissingItem,
     Submissions,
     UnansweredLetters,
@@ -39,6 +40,8 @@ class RequestInformation(StaffMove):
     severity: Severity = "minor"
     sure: bool = False
     """Confirms a due date more than twelve weeks ahead."""
+    document_ids: Enclosures = []
+    """Files to enclose with the letter."""
 
 
 class PreviewInformationRequest(Query[InformationRequested]):
@@ -64,10 +67,23 @@ class PrepareLetter(StaffMove):
     """Confirms a due date more than twelve weeks ahead."""
 
 
+class PrepareFromChecklist(StaffMove):
+    """Add the failed points of the review checklist to the draft deficiency letter.
+
+    A point that the draft already has is skipped. Raises InvalidRequest for an unknown point.
+    """
+
+    action = "prepare_from_checklist"
+    point_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=30)
+    """The `text_id` of each failed point."""
+
+
 class SendLetter(StaffMove):
     """Send the draft deficiency letter with all its items. Raises NothingPrepared."""
 
     action = "send"
+    document_ids: Enclosures = []
+    """Files to enclose with the letter."""
 
 
 class SupplementCase(FirmMove):

@@ -6,9 +6,32 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.events.deficiencies import LetterExtended
+from services.cases.contract.types.deficiencies import MAX_ITEMS, Enclosures, MissingItem
 from services.cases.contract.types.moves import Judgement, StaffMove
-from services.chassis.messages import Lines
+from services.chassis.messages import Lines, Query
 from services.chassis.norway import Day
+
+
+class AddToLetter(StaffMove):
+    """Add items or files to the open deficiency letter; the firm gets an updated letter.
+
+    Raises InvalidRequest if nothing is added, and the errors of `RequestInformation`.
+    """
+
+    action = "add_to_letter"
+    missing: list[MissingItem] = Field(default=[], max_length=MAX_ITEMS)
+    document_ids: Enclosures = []
+    due_on: Day | None = None
+    """Last day to answer. By default, new items get at least the case type's answer period."""
+    sure: bool = False
+    """Confirms a due date that is very near or more than twelve weeks ahead."""
+
+
+class PreviewAddition(Query[LetterExtended]):
+    """Dry-run `AddToLetter` and return its event for a letter preview. Raises the same errors."""
+
+    move: AddToLetter
 
 
 class WaiveItems(StaffMove):

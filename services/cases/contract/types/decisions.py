@@ -21,6 +21,8 @@ class DecisionView(Message):
     with.
     """
     text: str
+    legal_basis: str = ""
+    """The rules that the decision rests on. Empty in refusals from earlier releases."""
     proposed_by: PersonRef | None = None
     decided_by: PersonRef | None = None
     stands_in_for: str = ""

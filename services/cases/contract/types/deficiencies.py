@@ -14,6 +14,11 @@ from services.chassis.messages import Lines, Message
 ItemCode = Literal[
     "missing_document", "replace_document", "correct_field", "clarify", "fee", "other"
 ]
+MAX_ITEM_LENGTH = 2000
+MAX_ITEMS = 30
+"""The most items that can be open in a letter, which is also how many one reply can answer."""
+Enclosures = Annotated[list[Annotated[str, Field(max_length=100)]], Field(max_length=20)]
+"""Ids of files that the caller has uploaded to the case."""
 
 
 class PageMark(Message):
@@ -34,7 +39,7 @@ class MissingItem(Message):
     code: ItemCode = "other"
     reason: DeficiencyReason = "other"
     """Why the item is requested; used in statistics that reveal misunderstood form steps."""
-    text: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+    text: Annotated[str, Field(min_length=3, max_length=MAX_ITEM_LENGTH), Lines]
     target: str = ""
     """Name of the field, or id of the document, that the item refers to."""
     mark: PageMark | None = None
@@ -67,6 +72,8 @@ class DeficiencyView(Message):
     closed_at: datetime | None = None
     closes_after: datetime | None = None
     """When the case may be closed as unanswered; None until the firm has been warned."""
+    document_ids: list[str] = []
+    """The files that the utility enclosed."""
 
 
 class Answer(Message):

@@ -30,6 +30,9 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
     after = before.model_copy(
         update={
             "text": request.text or before.text,
+            "legal_basis": before.legal_basis
+            if request.legal_basis is None
+            else request.legal_basis,
             "conditions": before.conditions if request.conditions is None else request.conditions,
             "undocumented": before.undocumented
             if request.undocumented is None
@@ -49,6 +52,7 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
             include={
                 "outcome",
                 "text",
+                "legal_basis",
                 "decided_by",
                 "stands_in_for",
                 "decided_at",

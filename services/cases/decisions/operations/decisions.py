@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.texts import TextsForCase
 from services.cases.contract.events.decisions import (
     DecisionProposed,
     DecisionRecorded,
@@ -24,8 +25,9 @@ from services.cases.contract.operations.decisions import (
 )
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.decisions import DecisionView, ProposalView, ReturnedView
+from services.cases.contract.types.enums import Outcome
 from services.cases.contract.types.parties import PersonRef
-from services.cases.decisions.rules import ensure_conditions_fit
+from services.cases.decisions.rules import ensure_conditions_fit, ensure_legal_basis
 from services.cases.domain.deadlines import appeal_until, lapses_at
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.store import absences
@@ -53,6 +55,7 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
         conditions=request.conditions,
         undocumented=request.undocumented,
         text=request.text,
+        legal_basis=_legal_basis(case, request.outcome, request.legal_basis),
         proposed_by=author,
         proposed_at=work.now,
     )
@@ -76,6 +79,7 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
         outcome=proposed.outcome,
         conditions=conditions,
         text=proposed.text,
+        legal_basis=_legal_basis(case, proposed.outcome, proposed.legal_basis),
         decided_by=PersonRef(person_id="", name=""),
     )
 
@@ -136,6 +140,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
         outcome=outcome,
         conditions=decision.all_conditions,
         text=decision.text,
+        legal_basis=decision.legal_basis,
         decided_by=decision.decided_by,
         stands_in_for=decision.stands_in_for,
     )
@@ -163,11 +168,28 @@ def _terms(case: LockedCase) -> dict[str, Any]:
     }
 
 
+def _legal_basis(
+    case: LockedCase, outcome: Outcome | Literal["statement"], given: str | None
+) -> str:
+    """Return the given legal basis; a refusal that omits it gets the case type's default.
+
+    Raises InvalidRequest for a refusal with an empty basis.
+    """
+    if given is None:
+        given = TextsForCase(case).default_legal_basis() if outcome == "refused" else ""
+    ensure_legal_basis(outcome, given)
+    return given
+
+
 def _decision(case: LockedCase, request: DecideCase) -> DecisionView:
     work = case.work
     proposal: ProposalView = case.row.proposal  # type: ignore[assignment]  # one awaits approval
+    outcome, basis = request.outcome or proposal.outcome, request.legal_basis
+    if basis is None and outcome == proposal.outcome:
+        basis = proposal.legal_basis or None  # proposals from earlier releases have none
     return DecisionView(
-        outcome=request.outcome or proposal.outcome,
+        outcome=outcome,
+        legal_basis=_legal_basis(case, outcome, basis),
         conditions=proposal.conditions if request.conditions is None else request.conditions,
         undocumented=proposal.undocumented
         if request.undocumented is None

@@ -9,6 +9,7 @@ from datetime import timedelta
 from typing import Any
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.texts import TextsForCase
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.errors import CaseNotFound, NothingPrepared
@@ -20,6 +21,7 @@ from services.cases.contract.operations.deficiencies import (
     GetDeficiencyStatistics,
     GetSubmissions,
     ListUnanswered,
+    PrepareFromChecklist,
     PrepareLetter,
     PreviewClosing,
     PreviewInformationRequest,
@@ -65,7 +67,11 @@ def request_information(request: RequestInformation, work: Work) -> CaseView:
     case.ensure_open("request_information")
     deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
     letter, items = deficiency_letters.send(
-        case, request.missing, due_on=request.due_on, severity=request.severity
+        case,
+        request.missing,
+        due_on=request.due_on,
+        severity=request.severity,
+        document_ids=request.document_ids,
     )
     deficiency_letters.publish(case, letter, items)
     return case.view()
@@ -103,6 +109,29 @@ def prepare_letter(request: PrepareLetter, work: Work) -> CaseView:
     return case.view()
 
 
+def prepare_from_checklist(request: PrepareFromChecklist, work: Work) -> CaseView:
+    """Add the items of failed checklist points to the draft, in the checklist's order.
+
+    Raises InvalidRequest for a point that the case's checklist lacks, and the errors of
+    `prepare_letter`.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_open("request_information")
+    points = {each.text_id: each.item for each in TextsForCase(case).items(in_checklist=True)}
+    if unknown := [each for each in request.point_ids if each not in points]:
+        error = FieldError(field="point_ids", code="unknown_point", facts={"name": unknown[0]})
+        raise InvalidRequest(errors=[error])
+    draft = letters.get_prepared(work.session, request.case_id)
+    missing = list(draft.missing) if draft else []
+    missing += [
+        item for key, item in points.items() if key in request.point_ids and item not in missing
+    ]
+    deficiency_letters.ensure_room(len(missing))
+    terms = draft.model_dump(include={"due_on", "severity"}) if draft else {}
+    extended = PrepareLetter(case_id=request.case_id, missing=missing, sure=True, **terms)
+    return prepare_letter(extended, work)
+
+
 def send_letter(request: SendLetter, work: Work) -> CaseView:
     """Send the saved draft of a deficiency letter.
 
@@ -115,7 +144,11 @@ def send_letter(request: SendLetter, work: Work) -> CaseView:
     if prepared is None:
         raise NothingPrepared
     letter, items = deficiency_letters.send(
-        case, prepared.missing, due_on=prepared.due_on, severity=prepared.severity
+        case,
+        prepared.missing,
+        due_on=prepared.due_on,
+        severity=prepared.severity,
+        document_ids=request.document_ids,
     )
     deficiency_letters.publish(case, letter, items)
     return case.view()

@@ -1,4 +1,4 @@
-"""Operations on a sent deficiency letter: waive items, change the due date, accept answers."""
+"""Operations on a sent deficiency letter: add or waive items, set the due date, accept answers."""
 
 from __future__ import annotations
 
@@ -10,10 +10,13 @@ from services.cases.contract.errors import UnknownItem
 from services.cases.contract.events.deficiencies import (
     AnswerDateSet,
     ItemsWaived,
+    LetterExtended,
     SupplementAccepted,
 )
 from services.cases.contract.operations.sent_letters import (
     AcceptSupplement,
+    AddToLetter,
+    PreviewAddition,
     SetAnswerDate,
     WaiveItems,
     WithdrawLetter,
@@ -25,7 +28,42 @@ from services.cases.model import Letter, LetterItem
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import clocks, freezes, letters, submissions, zones
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError
+from services.chassis.messages import FieldError, InvalidRequest
+
+
+def add_to_letter(request: AddToLetter, work: Work) -> CaseView:
+    """Add items or files to the open letter, which is issued again with all its open items.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, DateInThePast, UnknownTarget, DocumentNotReady,
+    and InvalidRequest for an empty addition, too many items or an unconfirmed due date.
+    """
+    case, session = LockedCase.load(work, request.case_id), work.session
+    case.ensure_open("add_to_letter")
+    deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
+    deficiency_letters.ensure_targets_exist(case, request.missing)
+    letter = letters.get_open(session, request.case_id)
+    files = deficiency_letters.enclose(case, letter, request.document_ids)
+    added = letters.add_items(session, letter, request.missing, case.step_of)
+    if not added and not files:
+        raise InvalidRequest(errors=[FieldError(field="missing", code="nothing_added")])
+    items = letters.list_items(session, letter)
+    deficiency_letters.ensure_room(sum(item.state == "open" for item in items))
+    if request.due_on or added:
+        due_at = deficiency_letters.due_at(case, request.due_on)
+        letter.asked_due_at = due_at if request.due_on else max(letter.asked_due_at, due_at)
+        letter.due_at = freezes.move_out_of_freezes(session, case.row.utility, letter.asked_due_at)
+    numbers = [item.number for item in added]
+    facts = {"letter": letter.number, "items": numbers, "due_at": letter.due_at.isoformat()}
+    case.apply("add_to_letter", facts={**facts, "document_ids": files})
+    case.row.due_at = letter.due_at
+    content = deficiency_letters.event_fields(case, letter, items)
+    case.emit(LetterExtended, **content, added_items=numbers, added_files=len(files))
+    return case.view()
+
+
+def preview_addition(request: PreviewAddition, work: Work) -> LetterExtended:
+    """Return the event that `add_to_letter` would publish, without saving; same errors."""
+    return work.rehearse(lambda: add_to_letter(request.move, work), LetterExtended)
 
 
 def waive_items(request: WaiveItems, work: Work) -> CaseView:

@@ -119,6 +119,15 @@ DEFICIENCY: tuple[Transition, ...] = (
     *_waive("waive_items", ("partial", None), *_NOTHING_OPEN),
     *_waive("withdraw_letter", *_NOTHING_OPEN),
     Transition(
+        "add_to_letter",
+        ("information_requested",),
+        None,
+        "staff",
+        "LetterExtended",
+        guards=("is_caseworker",),
+        optional=True,
+    ),
+    Transition(
         "set_answer_date",
         ("information_requested",),
         None,

@@ -52,7 +52,12 @@ def on_case_received(event: CaseReceived, work: Work) -> None:
 
 
 def order_letter(event: CaseEvent, work: Work) -> None:
-    """Queue the letter that the case event triggers, in the firm's language."""
+    """Queue the letter that the case event triggers, in the firm's language.
+
+    The letter's enclosures become visible to the firm and enter the journal.
+    """
+    if isinstance(event, SentWithFiles) and event.document_ids:
+        on_files_sent(event, work)
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
     published_at = work.cause.at if work.cause else work.now
     files = documents.list_numbers(work.session, event.case_id)

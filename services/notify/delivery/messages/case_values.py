@@ -70,6 +70,14 @@ def deficiency_letter(event: deficiencies.InformationRequested, language: Langua
     return {"items": _listed(event.items), **due(event, language)}
 
 
+def extension(event: deficiencies.LetterExtended, language: Language) -> Words:
+    """Return the new items, the number of new files and the deadline for answering."""
+    lines = [_listed([item for item in event.items if item.number in event.added_items])]
+    if event.added_files:
+        lines.append(word("new_enclosures", language, number=str(event.added_files)))
+    return {"items": "\n".join(lines).strip(), **due(event, language)}
+
+
 def waived(event: deficiencies.ItemsWaived, language: Language) -> Words:
     """Return the waived items, the reason, and whether anything remains to be answered."""
     left = word(f"after_waiving.{event.status}", language, **due(event, language))

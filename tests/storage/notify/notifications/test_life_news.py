@@ -7,7 +7,12 @@ import pytest
 from services.cases.contract.events.appeals import AppealHandled, CaseAppealed
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.decisions import DecisionCorrected
-from services.cases.contract.events.deficiencies import AnswerDateSet, ItemsWaived, SupplementSent
+from services.cases.contract.events.deficiencies import (
+    AnswerDateSet,
+    ItemsWaived,
+    LetterExtended,
+    SupplementSent,
+)
 from services.cases.contract.events.drafts import DraftExpiring
 from services.cases.contract.events.endings import (
     CaseClosed,
@@ -66,6 +71,18 @@ def _reminded(when: str) -> LetterReminded:
         (
             happened(ItemsWaived, letter=1, items=ITEMS, reason="Vi har kartet", due_at=DAY),
             ["2. Oppgi rørdimensjon", "Dere trenger ikke gjøre noe nå."],
+        ),
+        (
+            happened(
+                LetterExtended,
+                letter=1,
+                severity="minor",
+                due_at=DAY,
+                items=ITEMS,
+                added_items=[2],
+                added_files=1,
+            ),
+            ["2. Oppgi rørdimensjon", "Nye vedlegg: 1", "til og med 17. september 2026"],
         ),
         (
             happened(AnswerDateSet, letter=1, due_at=DAY, reason="Dere ba om mer tid"),

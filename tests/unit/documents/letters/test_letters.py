@@ -37,6 +37,21 @@ def text_of(letter: Letter) -> str:
     return " ".join(" ".join(page.extract_text() for page in pages).split())
 
 
+@pytest.mark.parametrize(
+    ("language", "heading"), [("nb", "Hjemmel"), ("nn", "Heimel"), ("en", "Legal basis")]
+)
+def test_a_decision_prints_its_legal_basis(language: Language, heading: str) -> None:
+    letter = written("decision", language, legal_basis="VA-normen § 5.4")
+    assert f"{heading} VA-normen § 5.4" in text_of(letter)
+    assert heading not in text_of(written("decision", language))
+
+
+def test_an_extended_deficiency_letter_names_new_items_and_enclosures() -> None:
+    text = text_of(written("deficiency", added_items=[2, 3], enclosures=["eksempel.pdf"]))
+    assert "utvidet mangelbrevet med punkt 2, 3" in text
+    assert "Vedlegg eksempel.pdf" in text
+
+
 def test_translations_are_consistent() -> None:
     assert catalogue().problems() == []
 

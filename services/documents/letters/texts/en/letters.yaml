@@ -42,6 +42,9 @@ deficiency:
   about: "About: {what}"
   file: "{name} (document {number} in the case)"
   marked: This is marked on page {page} of the document. Open the item in the contractor portal to see it.
+  enclosures_heading: Enclosures
+  added_files: We have added enclosures to the deficiency letter. This letter lists everything we still need.
+  added_items: "We have added to the deficiency letter (no. {numbers}). This letter lists everything we still need."
   how_heading: How to reply
   how: Open the case in the contractor portal and answer each item with a file or an explanation, preferably all at once. If you need more time, let us know before the deadline.
   silence: If you do not reply by the deadline, we may close the case without a decision. You would then have to submit it again.
@@ -74,6 +77,7 @@ decision:
   corrected_title: "{title} (corrected)"
   corrected: "This letter replaces the decision letter of {day}. Corrected: {what}"
   client: "The decision concerns {client}. {firm} applied on behalf of {client}."
+  legal_basis_heading: Legal basis
   reasons_heading: Reasons
   conditions_heading: Conditions
   conditions_note: The conditions are part of the decision. If they are not met, the approval does not apply.

@@ -42,6 +42,9 @@ deficiency:
   about: "Gjelder: {what}"
   file: "{name} (dokument {number} i saken)"
   marked: "Stedet er merket på side {page} av dokumentet. Åpne punktet i Entreprenørportalen for å se det."
+  enclosures_heading: Vedlegg
+  added_files: Vi har lagt nye vedlegg til mangelbrevet. Dette brevet viser alt vi fortsatt venter på.
+  added_items: "Vi har utvidet mangelbrevet med punkt {numbers}. Dette brevet viser alt vi fortsatt venter på."
   how_heading: Slik svarer dere
   how: Åpne saken i Entreprenørportalen og svar på hvert punkt med en fil eller en forklaring. Svar helst på alt samlet. Trenger dere lengre tid, må dere si fra før fristen går ut.
   silence: Får vi ikke svar innen fristen, kan saken bli avsluttet uten at vi har tatt stilling til den. Da må dere sende inn saken på nytt.
@@ -74,6 +77,7 @@ decision:
   corrected_title: "{title} (rettet)"
   corrected: "Dette brevet erstatter vedtaksbrevet av {day}. Rettet: {what}"
   client: "Vedtaket gjelder {client}. {firm} har søkt på vegne av {client}."
+  legal_basis_heading: Hjemmel
   reasons_heading: Begrunnelse
   conditions_heading: Vilkår
   conditions_note: Vilkårene er en del av vedtaket. Blir de ikke fulgt, gjelder ikke godkjenningen.

@@ -42,6 +42,9 @@ deficiency:
   about: "Gjeld: {what}"
   file: "{name} (dokument {number} i saka)"
   marked: "Staden er merkt på side {page} av dokumentet. Opne punktet i Entreprenørportalen for å sjå han."
+  enclosures_heading: Vedlegg
+  added_files: Vi har lagt nye vedlegg til mangelbrevet. Dette brevet viser alt vi framleis ventar på.
+  added_items: "Vi har utvida mangelbrevet med punkt {numbers}. Dette brevet viser alt vi framleis ventar på."
   how_heading: Slik svarar de
   how: Opne saka i Entreprenørportalen og svar på kvart punkt med ei fil eller ei forklaring. Svar helst på alt samla. Treng de lengre tid, må de seie frå før fristen går ut.
   silence: Får vi ikkje svar innan fristen, kan saka bli avslutta utan at vi har teke stilling til ho. Då må de sende inn saka på nytt.
@@ -74,6 +77,7 @@ decision:
   corrected_title: "{title} (retta)"
   corrected: "Dette brevet erstattar vedtaksbrevet av {day}. Retta: {what}"
   client: "Vedtaket gjeld {client}. {firm} har søkt på vegner av {client}."
+  legal_basis_heading: Heimel
   reasons_heading: Grunngjeving
   conditions_heading: Vilkår
   conditions_note: Vilkåra er ein del av vedtaket. Blir dei ikkje følgde, gjeld ikkje godkjenninga.

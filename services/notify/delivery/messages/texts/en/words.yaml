@@ -115,3 +115,4 @@ duty_line:
 in_return:
   swap_asked: "{name} takes your shift from {starts} to {ends} in return."
   swap_accepted: "You take the shift from {starts} to {ends} in return."
+new_enclosures: 'New enclosures: {number}'

@@ -115,3 +115,4 @@ duty_line:
 in_return:
   swap_asked: "{name} tar vakten din fra {starts} til {ends} i bytte."
   swap_accepted: "Du tar vakten fra {starts} til {ends} i bytte."
+new_enclosures: 'Nye vedlegg: {number}'

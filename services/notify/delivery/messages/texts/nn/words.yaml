@@ -115,3 +115,4 @@ duty_line:
 in_return:
   swap_asked: "{name} tek vakta di frå {starts} til {ends} i byte."
   swap_accepted: "Du tek vakta frå {starts} til {ends} i byte."
+new_enclosures: 'Nye vedlegg: {number}'

@@ -1,0 +1,1 @@
+"""Storage tests of standard texts and review checklists."""

@@ -53,6 +53,7 @@ nav:
       - Security: repository/SECURITY.md
   - Behaviour:
       - Accounts and login: behaviour/accounts.md
+      - Standard texts: behaviour/standard-texts.md
       - Files and the journal: behaviour/journal.md
       - Messages: behaviour/messages.md
       - Emergencies: behaviour/emergencies.md

@@ -32,6 +32,7 @@ from services.cases.contract.operations.deficiencies import (
     PreviewInformationRequest,
     RequestInformation,
 )
+from services.cases.contract.operations.sent_letters import AddToLetter, PreviewAddition
 from services.cases.contract.types.moves import Move
 from services.chassis.messages import Event, Query
 from services.documents.contract.operations import PreviewFirmLetter, PreviewLetter
@@ -40,6 +41,7 @@ from services.identity.contract.operations.firms import GetFirm
 
 PREVIEWS: dict[type[Move], type[Query[Any]]] = {
     RequestInformation: PreviewInformationRequest,
+    AddToLetter: PreviewAddition,
     ProposeDecision: PreviewProposal,
     DecideCase: PreviewDecision,
     CorrectDecision: PreviewCorrection,

@@ -46,6 +46,7 @@ from gateway.features.public_notices import api as public_notices_api
 from gateway.features.public_notices import staff_api as public_notices_staff_api
 from gateway.features.seminars import api as seminars_api
 from gateway.features.seminars import staff_api as seminars_staff_api
+from gateway.features.standard_texts import staff_api as standard_texts_staff_api
 from gateway.features.surveys import api as surveys_api
 from gateway.features.zones import staff_api as zones_staff_api
 from gateway.platform.api import problem_types
@@ -101,6 +102,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     staff_api_rules.router,
     orders_staff_api.router,
     absences.router,
+    standard_texts_staff_api.router,
     login_staff_api.router,
     utility.router,
     legacy_cases.router,

@@ -32,6 +32,7 @@ from gateway.features.problem_reports import operator as problem_reports_operato
 from gateway.features.public_files import operator as public_files_operator
 from gateway.features.public_notices import operator as public_notices_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
+from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.zones import operator as zones_operator
 
 ROUTERS: tuple[APIRouter, ...] = (
@@ -64,6 +65,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     readiness.router,
     legacy_cases.router,
     case_types_operator.router,
+    standard_texts_operator.router,
     zones_operator.router,
     contacts.router,
     monitoring.router,

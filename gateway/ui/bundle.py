@@ -28,7 +28,10 @@ OWN_STYLES = (
     "fonts", "frame", "elements", "forms", "lists", "case", "dialogue", "people", "security",
     "duty", "viewer", "small", "themes", "print",
 )  # fmt: skip
-STAFF_STYLES = ("staff",)
+STAFF_STYLES = (
+    "staff",
+    "standard-texts",
+)
 """The parts of `staff.css`, which only the operator portal loads."""
 
 

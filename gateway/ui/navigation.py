@@ -79,6 +79,7 @@ ENTRIES = (
             "/oppsett",
             "/skjermer",
             "/soner",
+            "/standardtekster",
         ),
     ),
 )

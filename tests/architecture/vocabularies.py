@@ -44,6 +44,7 @@ from services.cases.contract.types.legacy_cases import (
 )
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.rules import TransferPolicy
+from services.cases.contract.types.standard_texts import Placeholder, TextKind
 from services.cases.domain.guards import GUARDS
 from services.cases.domain.lifecycle import LIFECYCLES
 from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
@@ -185,6 +186,11 @@ CLOSED: dict[str, frozenset[str]] = {
     "journals.none.": frozenset(get_args(JournalView)),
     "journals.view.": frozenset(get_args(JournalView)),
     "journal.type_help.": frozenset(get_args(JournalType)),
+    "standard_texts.kind.": frozenset(get_args(TextKind)),
+    "standard_texts.new.": frozenset(get_args(TextKind)),
+    "standard_texts.placeholder.": frozenset(get_args(Placeholder)),
+    "standard_texts.name_in.": frozenset({"nb", "nn", "en"}),
+    "standard_texts.text_in.": frozenset({"nb", "nn", "en"}),
     "items.code.": of_field(ItemView, "code"),
     "items.reason.": frozenset(get_args(DeficiencyReason)),
     "items.state.": of_field(ItemView, "state"),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import parse_qsl
 
 from gateway.ui.forms import PostedForm
 from gateway.ui.prose import without_bullet
@@ -35,8 +36,8 @@ DEFAULT_ROW = {
 
 
 def deficiency_rows(form: PostedForm) -> list[dict[str, str]]:
-    """Return the form's deficiency letter rows, including empty ones."""
-    return [
+    """Return the form's deficiency letter rows, including empty ones, then the ticked items."""
+    typed = [
         {
             "code": form.text(f"missing.{at}.code", "other"),
             "reason": form.text(f"missing.{at}.reason", "other"),
@@ -45,8 +46,10 @@ def deficiency_rows(form: PostedForm) -> list[dict[str, str]]:
             "mark": form.text(f"missing.{at}.mark"),
         }
         for at in range(MAX_ROWS)
-        if f"missing.{at}.text" in form.data
+        if f"missing.{at}.text" in form.data and not form.text(f"missing.{at}.drop")
     ]
+    ticked = [dict(parse_qsl(each)) for each in form.all("standard")]
+    return typed + [{name: item.get(name, "") for name in DEFAULT_ROW} for item in ticked]
 
 
 def edited_rows(form: PostedForm) -> list[dict[str, str]]:
@@ -79,9 +82,14 @@ def _taking(form: PostedForm) -> dict[str, Any]:
     return form.texts("instead_of")
 
 
+def _addition(form: PostedForm) -> dict[str, Any]:
+    missing = [_item(row) for row in edited_rows(form)]
+    return {"missing": missing, "document_ids": form.all("document_ids")}
+
+
 def _deficiencies(form: PostedForm) -> dict[str, Any]:
     return {
-        "missing": [_item(row) for row in edited_rows(form)],
+        **_addition(form),
         "due_on": form.text("due_on") or None,
         "severity": form.text("severity", "minor"),
         "sure": form.text("sure") == "yes",
@@ -97,9 +105,21 @@ def _answer_date(form: PostedForm) -> dict[str, Any]:
     return {"due_on": form.text("due_on") or None, "reason": form.text("reason"), "sure": sure}
 
 
+def _with_standard(form: PostedForm, field: str, separator: str = "\n") -> str:
+    """Read a text area, followed by the standard texts ticked for it that it does not have."""
+    typed = form.text(field)
+    ticked = [each for each in form.all(f"standard.{field}") if each not in typed]
+    return separator.join(filter(None, [typed, *ticked]))
+
+
+def _legal_basis(form: PostedForm) -> str | None:
+    """Read the legal basis; None if the form has no such field, so that the default applies."""
+    return _with_standard(form, "legal_basis") if "legal_basis" in form.data else None
+
+
 def _conditions(form: PostedForm, field: str = "conditions") -> list[str]:
     """Read one condition per line, removing bullets left by pasting a list."""
-    lines = (without_bullet(line) for line in form.text(field).splitlines())
+    lines = (without_bullet(line) for line in _with_standard(form, field).splitlines())
     return [line for line in lines if line]
 
 
@@ -108,7 +128,8 @@ def _decision(form: PostedForm) -> dict[str, Any]:
         "outcome": form.text("outcome") or None,
         "conditions": _conditions(form),
         "undocumented": _conditions(form, "undocumented"),
-        "text": form.text("text"),
+        "text": _with_standard(form, "text", "\n\n"),
+        "legal_basis": _legal_basis(form),
         "sure": form.text("sure") == "yes",
     }
 
@@ -116,6 +137,7 @@ def _decision(form: PostedForm) -> dict[str, Any]:
 def _correction(form: PostedForm) -> dict[str, Any]:
     return {
         **form.texts("text", "reason"),
+        "legal_basis": _legal_basis(form),
         "conditions": _conditions(form),
         "undocumented": _conditions(form, "undocumented"),
         "appeal_anew": form.text("appeal_anew") == "yes",
@@ -128,7 +150,8 @@ def _appeal_letter(form: PostedForm) -> dict[str, Any]:
 
 def _statement(form: PostedForm) -> dict[str, Any]:
     sure = form.text("sure") == "yes"
-    return {"text": form.text("text"), "conditions": _conditions(form), "sure": sure}
+    text = _with_standard(form, "text", "\n\n")
+    return {"text": text, "conditions": _conditions(form), "sure": sure}
 
 
 def _reason(form: PostedForm) -> dict[str, Any]:
@@ -144,15 +167,11 @@ def _extension(form: PostedForm) -> dict[str, Any]:
     return {"until": form.text("until") or None, "reason": form.text("reason"), "sure": sure}
 
 
-ALTERNATIVES: dict[tuple[str, str], type[Move]] = {
-    ("mangelbrev", "prepare"): deficiencies.PrepareLetter,
-}
-"""Maps a form and a secondary button to the request that the button sends."""
-
 FORMS: dict[str, tuple[type[Move], Read]] = {
     "besvart": (dialogue.SettleQuestion, _nothing),
     "ta": (handling.AssignCase, _taking),
     "mangelbrev": (deficiencies.RequestInformation, _deficiencies),
+    "tillegg": (sent_letters.AddToLetter, _addition),
     "frafall": (sent_letters.WaiveItems, _waived),
     "svarfrist": (sent_letters.SetAnswerDate, _answer_date),
     "godta": (sent_letters.AcceptSupplement, _nothing),

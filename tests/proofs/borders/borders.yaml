@@ -383,7 +383,9 @@
     POST /api/v1/cases/{case_id}/actions/request_information:
       body: {missing: [{code: clarify, text: "Hvor dypt?"}], due_on: "$FUTURE_YEAR-01-15"}
     POST /api/v1/cases/{case_id}/actions/prepare: {body: {}}
+    POST /api/v1/cases/{case_id}/actions/prepare_from_checklist: {body: {point_ids: [item-sketch]}}
     POST /api/v1/cases/{case_id}/actions/send:
+    POST /api/v1/cases/{case_id}/actions/add_to_letter: {body: {missing: [{text: "Hvor dypt?"}]}}
     POST /api/v1/cases/{case_id}/actions/waive_items: {body: {item_ids: ["1"], reason: Ikke nødvendig}}
     POST /api/v1/cases/{case_id}/actions/set_answer_date: {body: {due_on: "$FUTURE_YEAR-01-15"}}
     POST /api/v1/cases/{case_id}/actions/accept_supplement:
@@ -397,6 +399,7 @@
       body: {returned: [{item: trench_photos, reason: Vis tilknytningen}]}
     POST /api/v1/cases/{case_id}/actions/*: {body: {reason: Nye opplysninger}}
     POST /api/v1/cases/{case_id}/previews/request_information: {body: {missing: [{text: "Hvor dypt?"}]}}
+    POST /api/v1/cases/{case_id}/previews/add_to_letter: {body: {missing: [{text: "Hvor dypt?"}]}}
     POST /api/v1/cases/{case_id}/previews/propose_decision: {body: {outcome: approved, text: Ja takk til alt dette.}}
     POST /api/v1/cases/{case_id}/previews/decide: {body: {outcome: approved, text: Ja takk til alt dette.}}
     POST /api/v1/cases/{case_id}/previews/answer_statement: {body: {text: Svar på det dere spurte om.}}
@@ -600,6 +603,9 @@
     GET /api/v1/operator/journal.csv:
     GET /api/v1/operator/statistics:
     GET /api/v1/operator/unanswered:
+    GET /standardtekster:
+    GET /api/v1/operator/standard-texts:
+    GET /api/v1/operator/standard-texts/{text_id}:
     POST /ubesvarte: {form: {}}
 
 - rule: Unanswered cases are closed by an approver
@@ -608,6 +614,28 @@
   else: 403
   routes:
     POST /api/v1/cases/close-unanswered: {body: {case_ids: [none], reason: Ikke svart}}
+
+- rule: Staff who can read a case can read its standard texts
+  of: operator
+  in: [readers]
+  404: [blind, neighbour]
+  routes:
+    GET /api/v1/cases/{case_id}/standard-texts:
+
+- rule: Approvers and administrators maintain their own utility's standard texts
+  of: operator
+  in: [approver, administrator, neighbour]
+  else: 403
+  routes:
+    GET /standardtekster/ny/{kind}: {with: {kind: text_kind}}
+    POST /standardtekster/ny/{kind}: {with: {kind: text_kind}, form: {}}
+    GET /standardtekster/{text_id}:
+    POST /standardtekster/{text_id}: {form: {}}
+    POST /standardtekster/{text_id}/bruk: {form: {go: restore}}
+    POST /api/v1/operator/standard-texts: {body: {kind: reason, title: {nb: Egen}, text: {nb: "{ukjent}"}}}
+    PUT /api/v1/operator/standard-texts/{text_id}: {body: {title: {nb: Egen}, text: {nb: "{ukjent}"}}}
+    POST /api/v1/operator/standard-texts/{text_id}/retire:
+    POST /api/v1/operator/standard-texts/{text_id}/restore:
 
 - rule: Approvers and administrators say who is away
   of: operator

@@ -46,6 +46,8 @@ def objects_of(town: Town) -> Objects:
         "session_id": town.spare["spare_session"],
         "name": "pipe_map",
         "key": "work",
+        "text_id": "basis-terms",  # cannot be retired, so the requests change nothing
+        "text_kind": "reason",
         "message": "case_received",
         "delivery_id": "none",
         "id": "cases.none",

@@ -14,6 +14,7 @@ from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.rules import GetRules, SetRules
+from services.cases.contract.readers import STAFF_READERS
 from services.chassis.clock import OSLO
 from services.chassis.messages import Actor
 from services.chassis.norway import start_of_day
@@ -42,6 +43,7 @@ class MenuEntry:
 MENU = (
     MenuEntry("/oppsett/klart", "ready.title", "administration.ready", ("administrator",)),
     MenuEntry("/katalog", "type_desk.title", "administration.types", ("administrator",)),
+    MenuEntry("/standardtekster", "standard_texts.title", "standard_texts.lead", STAFF_READERS),
     MenuEntry("/soner", "zones.title", "administration.zones"),
     MenuEntry("/nedetid", "freezes.title", "administration.freezes"),
     MenuEntry(

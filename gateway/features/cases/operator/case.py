@@ -10,15 +10,16 @@ from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
 
-from gateway.features.cases.case_forms import REASON_ONLY_MOVES, edited_rows, row_of
+from gateway.features.cases.case_forms import REASON_ONLY_MOVES
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.dialogue import mark_messages_read
+from gateway.features.cases.operator.letter_forms import letter_form_values
 from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui import delivery_labels
 from gateway.ui.form_fields import condition_holds
-from gateway.ui.forms import FAILURES, problem_for, read_form, refused_form, submit
+from gateway.ui.forms import FAILURES, problem_for, refused_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.viewer import viewed_document
@@ -57,6 +58,8 @@ async def show_parts(
     """
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
+    if changed:
+        values |= await letter_form_values(request, caller, values["case"])
     template = "operator/parts/case_changed.html"
     return fragment(request, caller, template, with_moves=changed, **values)
 
@@ -85,13 +88,13 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         or_none(caller.call(ListZones())),
         or_none(caller.call(ListCaseworkers())),
     )
-    contact, undelivered, _read = await asyncio.gather(
+    letter_forms, contact, undelivered, _read = await asyncio.gather(
+        letter_form_values(request, caller, data.case),
         or_none(caller.call(_contact_of(data.case))),
         or_none(caller.call(ListFailedDeliveries(case_id=case_id))),
         mark_messages_read(caller, case_id, data.dialogue),
     )
-    values = _values(caller, data)
-    values["rows"] = edited_rows(await read_form(request)) or values["rows"]
+    values = _values(caller, data) | letter_forms
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
         refused.typed["outcome"] = ""  # the outcome was chosen for an older case version
@@ -115,14 +118,12 @@ def _contact_of(case: CaseView) -> GetContact:
 
 def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     case = data.case
-    prepared = case.prepared
     return {
         **data.values,
         "targets": targets_of(case, data.type, data.documents or []),
         "may_write": caller.actor.has("caseworker", "approver", "zone_operator"),
         "signature": f"{case.status}-{case.sequence if case.status == 'supplemented' else 0}",
         "next_step": next_step(case, caller.actor),
-        "rows": [row_of(item) for item in prepared.missing] if prepared else [{}],
         "due_on": _due_on(data).isoformat(),
         "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",
         "reasoned": list(REASON_ONLY_MOVES),

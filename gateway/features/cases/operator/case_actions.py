@@ -7,8 +7,13 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.features.cases import dialogue
-from gateway.features.cases.case_forms import ALTERNATIVES, FORMS, deficiency_rows, read_move
+from gateway.features.cases.case_forms import FORMS, deficiency_rows, read_move
 from gateway.features.cases.operator.case import case_page
+from gateway.features.cases.operator.letter_forms import (
+    DEFICIENCY_FORMS,
+    store_enclosures,
+    submit_deficiencies,
+)
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
@@ -115,9 +120,12 @@ async def make_move(request: Request, caller: Staff, case_id: str, move: str) ->
         raise PageNotFound
     form = await read_form(request)
     if form.text("go") == "add":
+        await store_enclosures(request, caller, case_id)
         rows = [*deficiency_rows(form), {}]
         return await case_page(request, caller, case_id, typed=form.typed(), rows=rows, tried=move)
-    usual, read = FORMS[move]
-    operation = ALTERNATIVES.get((move, form.text("go")), usual)
+    if move in DEFICIENCY_FORMS:
+        await submit_deficiencies(request, caller, case_id, move)
+        return redirect(f"/saker/{case_id}")
+    operation, read = FORMS[move]
     await submit(request, caller, operation, case_id=case_id, **read_move(operation, read, form))
     return redirect(f"/saker/{case_id}")

@@ -109,6 +109,9 @@ operator:
   /foretak: foretak
   /foretak/import: ta-i-bruk#ta-med-foretak-og-brukere
   /foretak/{firm_id}: foretak#godkjenn-eller-avsla
+  /standardtekster: saksbehandling#standardtekster-og-sjekklister
+  /standardtekster/ny/{kind}: saksbehandling#standardtekster-og-sjekklister
+  /standardtekster/{text_id}: saksbehandling#standardtekster-og-sjekklister
   /fravar: saksbehandling#nar-en-godkjenner-er-borte
   /glemt-passord: ansatt#mistet-telefonen
   /hendelser: vakt

@@ -1,4 +1,5 @@
 // Enhancements for every page of the operator portal.
+import { pickStandardTexts } from "./standard-texts.js";
 
 // A `details` element marked `data-dropdown` closes on Escape, and on a press or focus outside it.
 function closeDropdowns() {
@@ -18,3 +19,4 @@ function closeDropdowns() {
 }
 
 closeDropdowns();
+pickStandardTexts();

@@ -12,8 +12,19 @@ from tests.unit.gateway.people import SIGRID
 @pytest.mark.parametrize(
     ("roles", "places"),
     [
-        (["caseworker"], ["/soner", "/nedetid", "/oppsett", "/meldinger"]),
-        (["auditor"], ["/soner", "/nedetid", "/ansatte", "/oppsett", "/sporing", "/meldinger"]),
+        (["caseworker"], ["/standardtekster", "/soner", "/nedetid", "/oppsett", "/meldinger"]),
+        (
+            ["auditor"],
+            [
+                "/standardtekster",
+                "/soner",
+                "/nedetid",
+                "/ansatte",
+                "/oppsett",
+                "/sporing",
+                "/meldinger",
+            ],
+        ),
         (
             ["editor"],
             ["/soner", "/nedetid", "/kontaktpunkter", "/hjelpesider", "/oppsett", "/meldinger"],

@@ -28,7 +28,7 @@ def _shown(status: str, state: str, *, may_answer: bool = False, target: Any = N
                             "text": "Hvilken dybde?", "target": target, "mark": None, "answer": "",
                             "document_ids": [], "answered_at": None}  # fmt: skip
     letter = {"number": 1, "sent_at": clock.now(), "due_at": clock.now(), "items": [item],
-              "closed_at": None if may_answer else clock.now()}  # fmt: skip
+              "document_ids": [], "closed_at": None if may_answer else clock.now()}  # fmt: skip
     return ITEMS.render(
         language="nb",
         t=texts().bound("nb"),

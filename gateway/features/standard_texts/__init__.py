@@ -1,0 +1,4 @@
+"""The utility's standard texts and review checklists.
+
+Imports no other feature.
+"""

@@ -1,0 +1,139 @@
+"""Writing deficiency letters and refusals from standard texts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from io import BytesIO
+from pathlib import Path
+from typing import Any
+
+import pytest
+from playwright.sync_api import Locator, expect
+from pypdf import PdfReader
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter, Window
+from tests.browser.maps import SIZES, look
+from tests.journeys.cases import sent_in
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.test_main_job_api import read
+from tests.journeys.visitor import Visitor
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+
+MOST_PRESSES = 8
+MOST_TABS = 250
+POINTS = ("Eiendom (gnr/bnr)", "Ledningskart", "Målsatt skisse")
+
+
+@pytest.fixture
+def firm(bed: Description) -> Iterator[Visitor]:
+    with Visitor(bed) as visitor:
+        visitor.log_in(*FIRM_ADMIN)
+        yield visitor
+
+
+@pytest.fixture
+def case_id(bed: Description, firm: Visitor) -> str:
+    """Return the id of a new plumbing notice that the caseworker has taken."""
+    with Visitor(bed, "operator") as caseworker:
+        caseworker.log_in(*STAFF["caseworker"])
+        case_id = str(sent_in(firm, "RORM")["case_id"])
+        caseworker.act(case_id, "assign")
+    return case_id
+
+
+def opened(enter: Enter, case_id: str, **options: Any) -> Window:
+    desk = enter("operator", viewport=SIZES[1], **options)
+    desk.log_in(*STAFF["caseworker"])
+    desk.open(f"/saker/{case_id}")
+    return desk
+
+
+def press_by_keyboard(control: Locator, key: str) -> None:
+    """Move to a control with the Tab key, and press `key` on it."""
+    element = control.element_handle()
+    for _ in range(MOST_TABS):
+        if element.evaluate("control => control === document.activeElement"):
+            control.page.keyboard.press(key)
+            return
+        control.page.keyboard.press("Tab")
+    pytest.fail(f"Tab never reaches {control}")
+
+
+def letter_with(firm: Visitor, case_id: str, words: str) -> str:
+    """Return the text of the issued deficiency letter that has these words, or an empty string."""
+    for document in firm.get(f"/cases/{case_id}/documents")["items"]:
+        if document["letter"] == "deficiency" and document["state"] == "accepted":
+            pages = PdfReader(BytesIO(read(firm, document))).pages
+            text = " ".join(" ".join(page.extract_text() for page in pages).split())
+            if words in text:
+                return text
+    return ""
+
+
+def test_three_item_letter_takes_few_presses_by_keyboard_and_can_be_extended(
+    enter: Enter, firm: Visitor, case_id: str, inputs: dict[str, Path]
+) -> None:
+    desk = opened(enter, case_id)
+    page, form = desk.page, desk.page.locator("form[action$='/mangelbrev']")
+    presses = [
+        (page.locator("summary", has_text="Send mangelbrev"), "Enter"),
+        *((form.get_by_role("checkbox", name=point), "Space") for point in POINTS),
+        (form.get_by_role("button", name="Send mangelbrev"), "Enter"),
+    ]
+    assert len(presses) <= MOST_PRESSES
+    for control, key in presses[:-1]:
+        press_by_keyboard(control, key)
+    look(page, "mangelbrev-fra-sjekkliste")
+    press_by_keyboard(*presses[-1])
+    expect(page.locator("#mangler .item")).to_have_count(3)
+    [letter] = firm.get(f"/cases/{case_id}")["deficiencies"]
+    assert [item["target"] for item in letter["items"]] == ["properties", "pipe_map", "sketch"]
+    assert "{" not in letter["items"][0]["text"]
+
+    addition = page.locator("form[action$='/tillegg']")
+    press_by_keyboard(page.locator("a.ask-about[href*='mangel=planned_start']"), "Enter")
+    expect(addition.locator("[name='missing.0.text']")).to_be_focused()
+    addition.get_by_text("Legg ved filer").click()
+    enclosure = next(file for file in inputs.values() if file.suffix == ".pdf")
+    addition.locator("input[type=file]").set_input_files(enclosure)
+    addition.locator("[data-kept] .file").wait_for()
+    addition.get_by_role("button", name="Send tillegget").click()
+    expect(page.locator("#mangler .item")).to_have_count(4)
+
+    text = until(lambda: letter_with(firm, case_id, "med punkt 4"), what="the extended letter")
+    assert f"Vedlegg {enclosure.name}" in text
+    [file_id] = firm.get(f"/cases/{case_id}")["deficiencies"][0]["document_ids"]
+    phone = enter(viewport=SIZES[0])
+    phone.log_in(*FIRM_ADMIN)
+    phone.open(f"/saker/{case_id}")
+    expect(phone.page.locator(f"#mangler [data-document='{file_id}']")).to_contain_text(
+        enclosure.name
+    )
+
+
+def test_refusal_needs_a_legal_basis_and_texts_are_picked_without_scripts(
+    enter: Enter, case_id: str
+) -> None:
+    desk = opened(enter, case_id, java_script_enabled=False)
+    page, form = desk.page, desk.page.locator("form[action$='/foresla']")
+    page.locator("a.ask-about[href*='mangel=planned_start']").click()
+    expect(page.locator("[name='missing.0.target']")).to_have_value("planned_start")
+
+    desk.open(f"/saker/{case_id}")
+    if not form.is_visible():
+        desk.press("Foreslå vedtak")
+    assert "abonnementsvilkår" in form.locator("[name=legal_basis]").input_value()
+    form.locator("[value=refused]").check()
+    form.locator("summary", has_text="Velg standardtekster").click()
+    form.get_by_role("checkbox", name="ikke etter VA-normen").check()
+    form.locator("[name=legal_basis]").fill("")
+    form.get_by_role("button", name="Foreslå vedtak").click()
+    expect(page.get_by_role("alert")).to_contain_text("Et avslag må vise til reglene")
+    form.locator("summary", has_text="Velg hjemler").click()
+    form.get_by_role("checkbox", name="Kommunens VA-norm.").check()
+    form.get_by_role("button", name="Foreslå vedtak").click()
+    expect(page.locator("main")).to_contain_text("Hjemmel: Kommunens VA-norm.")
+    expect(page.locator("main")).to_contain_text("det er ikke gitt dispensasjon")

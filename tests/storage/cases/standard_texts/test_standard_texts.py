@@ -29,13 +29,6 @@ from tests.storage.cases.desk import Desk
 from tests.storage.cases.parties.test_parties import know
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, OTHER_STAFF
 
-REPLACEMENT = {
-    "meter_work": "replace",
-    "replace_reason": "age",
-    "old_meter_number": "GM-777",
-    "old_meter_reading": 120,
-}
-
 
 def addition(text: str = "Tekst", **fields: Any) -> AddStandardText:
     content = {"kind": "reason", "title": {"nb": "Egen"}, "text": {"nb": text}}
@@ -110,10 +103,10 @@ def test_texts_are_in_the_firms_language_or_else_in_bokmal(desk: Desk) -> None:
 
 
 def test_only_questions_that_the_firm_was_shown_are_offered(desk: Desk) -> None:
-    repair, meter = desk.assigned(), desk.assigned("VMAL", **REPLACEMENT)
-    assert "item-old-meter" in points_of(desk, meter)
-    assert "item-old-meter" not in points_of(desk, repair)
-    assert "old_meter_number" not in texts_of(desk, repair).answer_items
+    repair, meter = desk.assigned(), desk.assigned("VMAL")
+    assert "item-new-meter" in points_of(desk, meter)
+    assert "item-new-meter" not in points_of(desk, repair)
+    assert "new_meter_number" not in texts_of(desk, repair).answer_items
 
 
 def test_an_edit_changes_only_this_utilitys_text(desk: Desk) -> None:

@@ -96,7 +96,7 @@ async def change_text(request: Request, caller: Editor, text_id: str, code: Chos
 
 
 @router.post("/standardtekster/{text_id}/bruk")
-@on_refusal(show_text)
+@on_refusal(show_texts)
 async def set_in_use(request: Request, caller: Editor, text_id: str, code: ChosenType) -> Response:
     """Retire a text, or restore a retired one."""
     restore = (await read_form(request)).text("go") == "restore"

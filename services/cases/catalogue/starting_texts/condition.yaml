@@ -1,7 +1,7 @@
 # The shipped conditions, by id. An id never changes: a utility's edit or retirement refers to it.
 
 condition-norm:
-  types: [FORH, HOVED, PLUG, RORM, SAN, SLAM, SPRI, FORH-BRUK, FORH-DEL, MIDL, REV, VMAL]
+  types: [FORH, FORH-BRUK, FORH-DEL, HOVED, MIDL, PLUG, REV, RORM, SAN, SLAM, SPRI, VMAL]
   title: {nb: Utførelse etter VA-normen, nn: Utføring etter VA-norma, en: Work to the VA norm}
   text:
     nb: Arbeidet skal utføres etter kommunens VA-norm og abonnementsvilkår.

@@ -52,6 +52,7 @@ def test_the_starting_set_is_valid_and_covers_every_shipped_type() -> None:
     types = {source["code"]: CaseType(source) for source in read_types()}
     for text in shipped_texts().values():
         ensure_valid(text, types)
+        assert text.types == sorted(text.types), "saving it unchanged would mark it as edited"
         TextContent.model_validate(text.model_dump(include=set(TextContent.model_fields)))
         assert set(text.title) == set(text.text) == set(LANGUAGES), text.text_id
         assert all(applies_to(text, types[code]) for code in text.types), text.text_id

@@ -140,7 +140,7 @@ def test_lengths_are_measured_against_a_known_length(enter: Enter, case_id: str)
     for x, y in ((100, 200), (200, 200)):
         sheet.click(position={"x": x, "y": y})
     expect(page.locator(".measure output")).to_have_text("20 m")
-    page.get_by_role("link", name="Vend").click()
+    page.locator("#vist").get_by_role("link", name="Vend").click()
     expect(page.locator("[data-lines] text")).to_have_text(["40 m", "20 m"])
     look(page, "viewer-measured")
 

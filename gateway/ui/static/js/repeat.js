@@ -33,6 +33,8 @@ export function repeatGroups(root) {
   for (const group of root.querySelectorAll("[data-repeat]")) {
     if (group.dataset.ready) continue;
     group.dataset.ready = "1";
+    group.addEventListener("add-row", () => addRow(group));
+    group.addEventListener("renumber", () => renumber(group));
     group.addEventListener("click", (event) => {
       const add = event.target.closest("[data-add]");
       const remove = event.target.closest("[data-remove]");

@@ -1,12 +1,19 @@
 // Picking standard texts in a case's forms. A tick writes the text into the form, where it can be edited, and removing
 // the tick takes it out again. The checkboxes lose their names, so that the server does not add the text a second time.
-import { addRow } from "./repeat.js";
 
 const ITEM_FIELDS = ["code", "reason", "target", "text"];
 const letter = () => document.getElementById("f-missing");
 const rows = () => [...(letter()?.querySelectorAll("[data-set]") ?? [])];
 const fieldIn = (row, name) => row.querySelector(`[name$='.${name}']`);
 const announce = (field) => field.dispatchEvent(new Event("input", { bubbles: true }));
+
+// Importing repeat.js here would split it into a chunk of its own, and cost every contractor page another request.
+const requestFromGroup = (name) => letter().dispatchEvent(new Event(name));
+
+function addRow() {
+  requestFromGroup("add-row");
+  return rows().at(-1);
+}
 
 // Find the row of an item: the one made from it, or one with its text that came from a draft or was restored.
 function rowOf(encoded) {
@@ -16,7 +23,7 @@ function rowOf(encoded) {
 
 function addItem(encoded) {
   const item = new URLSearchParams(encoded);
-  const row = rows().find((each) => ["text", "target", "mark"].every((name) => !fieldIn(each, name).value.trim())) ?? addRow(letter());
+  const row = rows().find((each) => ["text", "target", "mark"].every((name) => !fieldIn(each, name).value.trim())) ?? addRow();
   for (const name of ITEM_FIELDS) fieldIn(row, name).value = item.get(name);
   row.dataset.item = encoded;
   announce(fieldIn(row, "text"));
@@ -26,9 +33,10 @@ function addItem(encoded) {
 function removeItem(box) {
   const row = rowOf(box.value);
   if (!row) return;
-  if (rows().length === 1) addRow(letter()); // the form always has a row
-  row.querySelector("[data-remove]").click();
-  box.focus();
+  if (rows().length === 1) addRow(); // the form always has a row
+  row.remove();
+  requestFromGroup("renumber");
+  announce(box);
 }
 
 function toggleText(box) {

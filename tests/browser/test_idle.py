@@ -8,6 +8,14 @@ from tests.browser.conftest import Enter
 from tests.journeys.conftest import STAFF
 
 MINUTE = 60_000
+COUNT_EXTENSIONS = """() => {
+    const send = window.fetch;
+    window.extensions = 0;
+    window.fetch = (url, options) => {
+        if (url === "/api/v1/me" && !options.headers?.["X-Unattended"]) window.extensions += 1;
+        return send(url, options);
+    };
+}"""
 
 
 def open_start_page(enter):
@@ -38,12 +46,11 @@ def test_the_user_is_warned_a_minute_ahead_and_extends_the_session(enter: Enter)
     expect(warning).to_be_hidden()
 
 
-def test_typing_extends_the_session_without_a_warning(enter: Enter) -> None:
-    page, left = open_start_page(enter)
-    page.clock.run_for(left // 2 - MINUTE)
-    with page.expect_response("**/api/v1/me") as extended:
-        page.keyboard.press("Shift")
-        page.clock.run_for(2 * MINUTE)
-    assert extended.value.ok
-    page.clock.run_for(left // 2 - MINUTE - 40_000)
-    expect(page.locator("#idle")).to_be_hidden()
+def test_timeout_counts_from_the_last_key_press(enter: Enter) -> None:
+    page, _ = open_start_page(enter)
+    page.evaluate(COUNT_EXTENSIONS)
+    page.clock.run_for(2 * MINUTE)
+    page.keyboard.press("Shift")
+    assert page.evaluate("window.extensions") == 1
+    page.clock.run_for(12 * MINUTE)
+    assert page.evaluate("window.extensions") == 1

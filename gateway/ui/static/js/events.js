@@ -66,7 +66,7 @@ async function takeTurns(broadcast) {
 
 // Check the session, since EventSource does not expose why a connection was refused.
 async function isSignedOut() {
-  const answer = await fetch("/api/v1/me", { cache: "no-store" }).catch(() => null);
+  const answer = await fetch("/api/v1/me", { cache: "no-store", headers: { "X-Unattended": "1" } }).catch(() => null);
   return answer?.status === 401;
 }
 

@@ -1,38 +1,40 @@
-// Idle timeout handling, shared by all tabs. Activity on the page extends the session. An idle user is warned a minute
-// before it ends, and can extend it without leaving the page.
+// Idle timeout handling, shared by all tabs. Activity extends the session at once and never later, so that the timeout
+// counts from the last activity. An idle user is warned a minute before the end, and can extend the session in place.
 const WARNING_MS = 60_000;
 const CHECK_MS = 5_000;
+const THROTTLE_MS = 30_000;
 const ACTIVITY_EVENTS = ["pointerdown", "keydown", "scroll"];
 
 export function watchIdle() {
   const bar = document.getElementById("idle");
   if (!bar) return;
-  const limit = Number(bar.dataset.seconds) * 1000;
   const tabs = new BroadcastChannel("idle");
   let endsAt = 0;
-  let inUse = false;
+  let extendedAt = Date.now();
+  const showWarning = () => {
+    const left = endsAt - Date.now();
+    bar.hidden = left <= 0 || left > WARNING_MS; // after the end, the signed-out notice takes over
+  };
   const extendTo = (moment) => {
     endsAt = Math.max(endsAt, moment);
-    bar.hidden = endsAt - Date.now() > WARNING_MS;
+    showWarning();
   };
-  const extendSession = async () => {
-    inUse = false;
-    const answer = await fetch("/api/v1/me", { cache: "no-store" }).catch(() => null);
-    if (!answer?.ok) return;
-    extendTo(Date.now() + limit);
+  const extendBy = (seconds) => {
+    extendTo(Date.now() + seconds * 1000);
     tabs.postMessage(endsAt);
   };
+  const extendSession = async () => {
+    extendedAt = Date.now();
+    const me = await fetch("/api/v1/me", { cache: "no-store" }).then((answer) => answer.json()).catch(() => null);
+    if (me?.idle_seconds) extendBy(me.idle_seconds);
+  };
   tabs.onmessage = ({ data }) => extendTo(data);
-  extendTo(Date.now() + limit);
-  tabs.postMessage(endsAt);
+  extendBy(Number(bar.dataset.seconds));
   for (const name of ACTIVITY_EVENTS) {
-    window.addEventListener(name, () => { inUse = true; }, { capture: true, passive: true });
+    window.addEventListener(name, () => {
+      if (Date.now() - extendedAt >= THROTTLE_MS && Date.now() < endsAt) extendSession();
+    }, { capture: true, passive: true });
   }
   bar.querySelector("button").addEventListener("click", extendSession);
-  setInterval(() => {
-    const left = endsAt - Date.now();
-    if (left <= 0) bar.hidden = true; // the signed-out notice takes over
-    else if (inUse && left < limit / 2) extendSession();
-    else bar.hidden = left > WARNING_MS;
-  }, CHECK_MS);
+  setInterval(showWarning, CHECK_MS);
 }

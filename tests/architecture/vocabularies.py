@@ -16,6 +16,7 @@ from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.hooks.incoming import SEVERITY
+from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.audit_labels import key_of
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
@@ -76,7 +77,7 @@ from services.identity.contract.types.utilities import Theme
 from services.notify.contract.operations.closing import ResolveIncident
 from services.notify.contract.operations.swaps import AnswerSwap
 from services.notify.contract.types.contacts import ContactPoint
-from services.notify.contract.types.deliveries import AccountFaultView, DeliveryRow
+from services.notify.contract.types.deliveries import AccountFaultView, DeliveryRow, MessageSummary
 from services.notify.contract.types.emergencies import Hazard, Reporter
 from services.notify.contract.types.incidents import (
     IncidentCause,
@@ -175,7 +176,9 @@ CLOSED: dict[str, frozenset[str]] = {
     "firm_import.outcome.": frozenset(get_args(FirmImportOutcome)),
     "import.column.": frozenset(ImportedUser.model_fields),
     "import.outcome.": frozenset(get_args(ImportOutcome)),
-    "incidents.water_off.": of_field(IncidentRow, "water_off") - {"no"},
+    "incidents.water_off.": of_field(IncidentRow, "water_off"),
+    "language_name.": frozenset(LANGUAGE_NAMES),
+    "sent_texts.topic.": of_field(MessageSummary, "topic"),
     "incident.did.": frozenset(words_of(LogKind)),
     "incident.causes.": frozenset(get_args(IncidentCause)),
     "incident.state.": frozenset(get_args(IncidentState)),

@@ -56,6 +56,7 @@ def view(incident: Incident, parts: Sequence[Incident] = (), same_source: int = 
         calls=incident.rung_steps,
         hazards=list(dict.fromkeys(dangers)),
         water_off=max((_report(each).water_off for each in (incident, *parts)), key=WATER.index),
+        unwritten=report.unwritten,
         resolved_at=incident.resolved_at,
         resolved_by=incident.resolved_by,
         note=incident.note,

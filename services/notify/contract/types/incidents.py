@@ -109,6 +109,8 @@ class IncidentRow(Message):
     hazards: list[Hazard] = []
     """The hazards named in any of the incident's reports."""
     water_off: WaterState = "no"
+    unwritten: bool = False
+    """Whether this is a phone call whose content has not been recorded yet."""
     resolved_at: datetime | None = None
     resolved_by: str | None = None
     note: str | None = None

@@ -7,6 +7,7 @@ incidents:
   water_off:
     'yes': The water is shut off.
     partly: The water is partly shut off.
+    'no': The water is not shut off, according to the report.
   taken: Acknowledged {when} by {name}
   paged: Duty officer alerted {when}.
   not_paged: The duty officer has not been alerted yet.
@@ -78,6 +79,7 @@ incident:
   nobody: No one has acknowledged this incident yet.
   now: What is happening now?
   other_steps: Other steps
+  call_reporter: Call the reporter
   call_them: Call {name}
   no_number: No phone number
   where: Location

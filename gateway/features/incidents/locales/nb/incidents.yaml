@@ -7,6 +7,7 @@ incidents:
   water_off:
     'yes': Vannet er stengt.
     partly: Vannet er delvis stengt.
+    'no': Vannet er ikke stengt, ifølge meldingen.
   taken: Tatt {when} av {name}
   paged: Vakten varslet {when}.
   not_paged: Vakten er ikke varslet ennå.
@@ -78,6 +79,7 @@ incident:
   nobody: Ingen har tatt hendelsen ennå.
   now: Hva skjer nå?
   other_steps: Andre steg
+  call_reporter: Ring innmelderen
   call_them: Ring {name}
   no_number: Uten telefonnummer
   where: Stedet

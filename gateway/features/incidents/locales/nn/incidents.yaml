@@ -7,6 +7,7 @@ incidents:
   water_off:
     'yes': Vatnet er stengt.
     partly: Vatnet er delvis stengt.
+    'no': Vatnet er ikkje stengt, ifølgje meldinga.
   taken: Teken {when} av {name}
   paged: Vakta varsla {when}.
   not_paged: Vakta er ikkje varsla enno.
@@ -78,6 +79,7 @@ incident:
   nobody: Ingen har teke hendinga enno.
   now: Kva skjer no?
   other_steps: Andre steg
+  call_reporter: Ring innmeldaren
   call_them: Ring {name}
   no_number: Utan telefonnummer
   where: Staden

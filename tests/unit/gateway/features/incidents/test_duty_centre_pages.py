@@ -294,3 +294,28 @@ async def test_long_escalation_plan_is_shown_in_full_with_step_errors(
     page = (await staff_client.post("/vaktplan/varsling/2", data=said, headers=headers)).text
     assert '<a href="#plan-2">Dette må fylles ut.' in page
     assert 'name="line-7"' in page, "room for one more"
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_shown"),
+    [({}, True), ({"unwritten": True}, False), ({"state": "water_off"}, False)],
+)
+async def test_reporters_no_to_water_off_is_shown_until_work_begins(
+    staff_client: AsyncClient, bus: Bus, changes: dict[str, object], is_shown: bool
+) -> None:
+    bus.open_session("vigdis", VIGDIS, "operator")
+    bus.answer(GetIncident, incident("A-222222", "Storgata 3").model_copy(update=changes))
+    page = await staff_client.get("/hendelser/A-222222?del=naa", headers=by_cookie("vigdis"))
+    assert ("Vannet er ikke stengt" in page.text) is is_shown
+
+
+async def test_call_button_does_not_call_the_reporter_unknown(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    known = incident("A-222222", "Storgata 3")
+    report = known.report.model_copy(update={"reporter": Reporter(name="", phone="+4790000077")})
+    nameless = {"report": report, "reporter_name": "ukjent innmelder"}
+    bus.open_session("vigdis", VIGDIS, "operator")
+    bus.answer(GetIncident, known.model_copy(update=nameless))
+    page = await staff_client.get("/hendelser/A-222222?del=naa", headers=by_cookie("vigdis"))
+    assert "Ring innmelderen 90 00 00 77" in page.text or "Ring innmelderen 900 00 077" in page.text

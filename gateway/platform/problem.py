@@ -208,11 +208,13 @@ def _field(error: FieldError, language: Language) -> FieldProblem:
     facts = error.facts
     if error.code == "document_rejected" and "reason" in facts:
         facts = {**facts, "why": why_rejected(facts["filename"], facts["reason"], language)}
+    if error.code == "fault_language_missing":
+        facts = {"language": texts().text(f"language_name.{facts['language']}", language)}
     message = (
         _case_type_message(error, language)
         or _field_specific_message(error, language)
         or _text_or_empty(f"field_detail.{error.code}", language, facts)
-        or _text_or_empty(f"field.{error.code}", language, error.facts)
+        or _text_or_empty(f"field.{error.code}", language, facts)
         or texts().text("field.other", language)
     )
     return FieldProblem(error.field, error.code, message)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 import yaml
 
 from services.cases.case.locked_draft import LockedDraft
@@ -54,7 +52,7 @@ def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
     rows = type_versions.list_all(session, utility)
     rows = sorted(rows, key=lambda row: order.get(row.code, len(order)))
     return TypeVersions(
-        items=[_version_row(row, newest.get(row.code), work.now) for row in rows],
+        items=[_version_row(work, row, newest.get(row.code)) for row in rows],
         old_forms=old_forms.list_forms(session, utility),
     )
 
@@ -101,6 +99,7 @@ def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
         faults=_number_faults(work, case_type),
         code=code,
         version=case_type.definition.version,
+        edition=type_versions.edition_of(session, utility, code, case_type.definition.version),
         compared_with=current.definition.version if current else None,
         changes=changes(current, case_type) if current else [],
         preview=case_type.view(work.now),
@@ -142,7 +141,7 @@ def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersion
         utility=utility,
     )
     newest = case_types.find_newest(session, utility, row.code, work.now)
-    return _version_row(row, newest, work.now)
+    return _version_row(work, row, newest)
 
 
 def _number_faults(work: Work, case_type: CaseType) -> list[Fault]:
@@ -167,15 +166,19 @@ def _refusal(faults: list[Fault]) -> CaseTypeInvalid:
     return CaseTypeInvalid(errors=errors, faults=[each.model_dump(mode="json") for each in faults])
 
 
-def _version_row(row: CaseTypeVersion, newest: CaseType | None, at: datetime) -> TypeVersionRow:
+def _version_row(work: Work, row: CaseTypeVersion, newest: CaseType | None) -> TypeVersionRow:
     """Build the list row of a version; `newest` is the version that new cases use."""
     is_current = newest is not None and newest.definition.version == row.version
-    scheduled = row.valid_from is not None and row.valid_from > at
+    scheduled = row.valid_from is not None and row.valid_from > work.now
+    edition = None
+    if row.utility:
+        edition = type_versions.edition_of(work.session, row.utility, row.code, row.version)
     return TypeVersionRow(
         code=row.code,
         version=row.version,
         title=row.source["title"],
         own=bool(row.utility),
+        edition=edition,
         valid_from=row.valid_from,
         published_at=row.published_at,
         published_by=row.published_by,

@@ -35,6 +35,16 @@ def last_own_version(session: Session, utility: str, code: str) -> int:
     return last or 0
 
 
+def edition_of(session: Session, utility: str, code: str, version: int) -> int:
+    """Return a version's position, from 1, among the utility's own versions of a case type."""
+    earlier = select(func.count()).where(
+        CaseTypeVersion.code == code,
+        CaseTypeVersion.utility == utility,
+        CaseTypeVersion.version < version,
+    )
+    return session.execute(earlier).scalar_one() + 1
+
+
 def exists(session: Session, code: str, version: int) -> bool:
     """Return whether the version number is taken, by a built-in version or by any utility."""
     return session.get(CaseTypeVersion, (code, version)) is not None

@@ -51,6 +51,8 @@ class TypeVersionRow(Message):
     title: Texts
     own: bool
     """Whether the utility published the version; otherwise it is built in."""
+    edition: int | None = None
+    """Position among the utility's own versions of the type, from 1; None if it is built in."""
     valid_from: datetime | None
     published_at: datetime
     published_by: str
@@ -81,6 +83,8 @@ class TypeReport(Message):
     faults: list[Fault]
     code: str = ""
     version: int | None = None
+    edition: int | None = None
+    """The position that it would get among the utility's own versions of the type, from 1."""
     compared_with: int | None = None
     """The current version, against which `changes` are computed; None for a new type."""
     changes: list[TypeChange] = []

@@ -274,3 +274,10 @@ def _asked(other: subprocess.Popen[str]) -> int:
     other.stdin.write("which?\n")
     other.stdin.flush()
     return int(other.stdout.readline())
+
+
+def test_own_versions_are_counted_from_one_in_each_utility(desk: Desk) -> None:
+    desk.ask(PublishTypeVersion(source=_source(desk)), ELSEWHERE)
+    assert desk.ask(CheckTypeVersion(source=_source(desk)), ADMINISTRATOR).edition == 1
+    rows = [desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR) for _ in range(2)]
+    assert [(row.version, row.edition) for row in rows] == [(1002, 1), (1003, 2)]

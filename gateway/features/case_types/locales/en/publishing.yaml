@@ -53,7 +53,7 @@ type_desk:
   lead: The forms that firms fill in. A new version applies to new cases from the time you choose. Cases in progress keep their version.
   next: "New version"
   version: "Version {version}"
-  own: Custom
+  own: "Own version {edition}"
   shipped: Built-in
   from: Valid from {when}
   old_forms: "Old forms"
@@ -61,8 +61,9 @@ type_desk:
   old_forms_help: "One form per line: the last part of its old web address or its name, then the case type code. Links to /skjema/ followed by that address then redirect here."
   save: "Save"
   how: Edit the text, check it and publish when you are ready. Changing the code creates a new case type.
+  format: "How to write a case type"
   source: "The case type as YAML"
-  source_help: The version number is set to the next available one. Every text must be in Bokmål, Nynorsk and English.
+  source_help: "Leave the “version” line as it is: it is an internal number. Every text must be in Bokmål, Nynorsk and English."
   file: "Or upload a file"
   valid_from: Valid from
   valid_from_help: Leave blank to apply it immediately.
@@ -70,8 +71,8 @@ type_desk:
   publish: "Publish"
   line: "Line {line}"
   sound: No errors
-  not_published: "Version {version} is not published yet."
-  changes: "Changes from version {version}"
+  not_published: "This will be own version {edition}. It is not published yet."
+  changes: "Changes from the current version"
   new_type: This will be a new case type
   no_changes: No changes from the current version.
   where: Location

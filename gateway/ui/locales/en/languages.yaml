@@ -1,0 +1,4 @@
+language_name:
+  nb: "Bokmål"
+  nn: "Nynorsk"
+  en: "English"

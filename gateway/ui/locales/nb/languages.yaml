@@ -1,0 +1,4 @@
+language_name:
+  nb: "bokmål"
+  nn: "nynorsk"
+  en: "engelsk"

@@ -1,0 +1,70 @@
+"""The wording of the case type editor, and the examples on its help page."""
+
+from __future__ import annotations
+
+import json
+import re
+from textwrap import dedent
+
+import pytest
+import yaml
+from httpx import AsyncClient
+
+from gateway.platform.rpc import RemoteRefusal
+from gateway.ui.manual.shipped import FOLDER
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.files import read_type, read_types
+from services.cases.contract.operations.publishing import CheckTypeVersion, PublishTypeVersion
+from services.cases.contract.types.publishing import Fault, TypeReport
+from services.chassis.i18n import LANGUAGES
+from services.chassis.messages import FieldError
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.people import SIGRID, by_cookie
+
+pytestmark = pytest.mark.anyio
+ANNA = by_cookie("anna")
+
+
+@pytest.fixture(autouse=True)
+def administrator(bus: Bus) -> None:
+    roles = {"roles": frozenset({"administrator"})}
+    bus.open_session("anna", SIGRID.model_copy(update=roles), "operator")
+
+
+async def checked(client: AsyncClient, bus: Bus, report: TypeReport) -> str:
+    bus.answer(CheckTypeVersion, report)
+    return (await client.post("/katalog/VMAL/kontroller", data={"source": "x"}, headers=ANNA)).text
+
+
+async def test_missing_translation_names_the_language(staff_client: AsyncClient, bus: Bus) -> None:
+    facts = {"language": "en"}
+    fault = Fault(code="language_missing", place="title", facts=facts)
+    assert "mangler på engelsk." in await checked(staff_client, bus, TypeReport(faults=[fault]))
+    error = FieldError(field="title", code="fault_language_missing", facts=facts)
+    bus.answer(PublishTypeVersion, RemoteRefusal("CaseTypeInvalid", "invalid", errors=[error]))
+    answer = await staff_client.post(
+        "/api/v1/operator/catalogue",
+        json={"source": "x"},
+        headers={**ANNA, "Idempotency-Key": "publish-a-case-type"},
+    )
+    assert answer.json()["errors"][0]["message"] == "Teksten mangler på engelsk."
+
+
+async def test_first_own_version_is_shown_as_number_one(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    page = await checked(staff_client, bus, TypeReport(faults=[], version=1001, edition=1))
+    assert "egen utgave 1." in page
+    assert "tgave 1001" not in page
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_examples_on_the_help_page_are_valid(language: str) -> None:
+    text = (FOLDER / language / "sakstype-format.md").read_text(encoding="utf-8")
+    blocks = re.findall(r"```\n(.*?)```", text, re.DOTALL)
+    [question], condition = (yaml.safe_load(dedent(block)) for block in blocks)
+    meter = json.loads(json.dumps(next(each for each in read_types() if each["code"] == "VMAL")))
+    meter["steps"][0]["fields"] += [question, {**question, "name": "later", **condition}]
+    changed = CaseType(read_type(yaml.safe_dump(meter)))
+    later = next(field for field in changed.definition.fields() if field.name == "later")
+    assert later.shown_when == {question["name"]: ["yes"]}

@@ -2,26 +2,41 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, get_args
 
-from fastapi import Request, Response
+from fastapi import Query, Request, Response
 
 from gateway.platform.session import Caller, operator
 from gateway.ui.delivery_labels import sent_message
+from gateway.ui.forms import validate
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
 from services.notify.contract.operations.deliveries import ListMessages, PreviewMessage
+from services.notify.contract.types.deliveries import MessageTopic
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
 
 
 @router.get("/meldinger")
-async def show_messages(request: Request, caller: Staff) -> Response:
-    """List the message templates by name."""
-    keys = (await caller.call(ListMessages())).items
-    named = sorted(((sent_message(key, caller.language), key) for key in keys), key=_by_name)
-    return await page(request, caller, "operator/messages.html", named=named)
+async def show_messages(
+    request: Request, caller: Staff, q: Annotated[str, Query(max_length=200)] = ""
+) -> Response:
+    """List the message templates by topic. `q` matches their names and their texts."""
+    every = await caller.call(ListMessages())
+    in_text = (await caller.call(validate(ListMessages, {"q": q}))).items if q else []
+    named = [(sent_message(each.key, caller.language), each) for each in every.templates]
+    found = [
+        (name, each)
+        for name, each in sorted(named, key=lambda pair: pair[0].casefold())
+        if each.key in in_text or all(word in name.casefold() for word in q.casefold().split())
+    ]
+    topics = [
+        (topic, rows)
+        for topic in get_args(MessageTopic)
+        if (rows := [(name, each) for name, each in found if each.topic == topic])
+    ]
+    return await page(request, caller, "operator/messages.html", topics=topics, q=q)
 
 
 @router.get("/meldinger/{key}")
@@ -30,7 +45,3 @@ async def show_message(request: Request, caller: Staff, key: str) -> Response:
     message = await caller.call(PreviewMessage(key=key))
     name = sent_message(key, caller.language)
     return await page(request, caller, "operator/message.html", message=message, name=name)
-
-
-def _by_name(named: tuple[str, str]) -> str:
-    return named[0].casefold()

@@ -68,8 +68,8 @@ async def resend_delivery(
 
 
 @router.get("/operator/messages", summary="List the message templates")
-async def list_message_keys(caller: Staff) -> MessageKeys:
-    return await caller.call(ListMessages())
+async def list_message_keys(caller: Staff, wanted: Annotated[ListMessages, Query()]) -> MessageKeys:
+    return await caller.call(wanted)
 
 
 @router.get("/operator/messages/{key}", summary="Preview a message template with sample data")

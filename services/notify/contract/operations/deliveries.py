@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Nothing, OneLine, Query
 from services.notify.contract.types.deliveries import (
     Channels,
     Deliveries,
@@ -42,7 +44,10 @@ class ResendDelivery(Command[Nothing]):
 
 
 class ListMessages(Query[MessageKeys]):
-    """List the keys of the message templates (staff)."""
+    """List the message templates (staff)."""
+
+    q: Annotated[str, Field(max_length=200), OneLine] = ""
+    """Words that must all occur in the template's texts in one language."""
 
 
 class PreviewMessage(Query[MessagePreview]):

@@ -23,10 +23,25 @@ class DeliveryRow(Message):
     may_be_resent: bool = False
 
 
+MessageTopic = Literal[
+    "cases", "orders", "completion", "duty", "publishing", "firms", "accounts", "portal"
+]
+
+
+class MessageSummary(Message):
+    """A message template, as listed for staff."""
+
+    key: str
+    topic: MessageTopic
+    channels: list[Literal["sms", "email"]]
+
+
 class MessageKeys(Message):
     """The keys of the message templates, sorted by name."""
 
     items: list[str]
+    templates: list[MessageSummary] = []
+    """The same templates, with their topics and channels."""
 
 
 class PreviewedText(Message):

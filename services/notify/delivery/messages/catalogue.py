@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal
@@ -58,6 +58,11 @@ class Message(BaseModel):
     secret: str | None = None
     """The placeholder that is filled in at send time and never stored."""
     texts: Mapping[Language, Mapping[str, str]]
+
+    def contains(self, words: Sequence[str]) -> bool:
+        """Return whether all the case-folded words occur in the texts of one language."""
+        whole = (" ".join(texts.values()).casefold() for texts in self.texts.values())
+        return any(all(word in text for word in words) for text in whole)
 
     def problems(self) -> list[str]:
         """Return the template's validation errors, one line each."""

@@ -28,12 +28,14 @@ from services.notify.contract.types.deliveries import (
     DeliveryRow,
     MessageKeys,
     MessagePreview,
+    MessageSummary,
 )
 from services.notify.delivery import paging
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages import previews
 from services.notify.delivery.messages.catalogue import messages
+from services.notify.delivery.messages.topics import topic_of
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.providers.rejected_accounts import note_rejected
 from services.notify.delivery.rules.callback import CALL_ENDED, state_for_status
@@ -177,11 +179,15 @@ def _current_address(work: Work, key: str, row: Delivery) -> str:
 
 
 def list_messages(request: ListMessages, work: Work) -> MessageKeys:
-    """List the keys of the SMS and e-mail templates. Call-only templates have no text."""
-    del request, work
-    return MessageKeys(
-        items=[key for key, kind in messages().items() if {*kind.channels} - {"call"}]
-    )
+    """List the SMS and e-mail templates that match the search. Call-only templates have no text."""
+    del work
+    words = request.q.casefold().split()
+    found = [
+        MessageSummary(key=key, topic=topic_of(key), channels=channels)
+        for key, kind in messages().items()
+        if (channels := [each for each in kind.channels if each != "call"]) and kind.contains(words)
+    ]
+    return MessageKeys(items=[each.key for each in found], templates=found)
 
 
 def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:

@@ -59,3 +59,11 @@ def test_every_message_can_be_previewed_in_each_language(known: Desk) -> None:
         assert all("{" not in f"{text.subject}{text.body}" for text in texts), key
         assert all(text.parts for text in texts if text.channel == "sms"), key
     assert known.refused(PreviewMessage(key="none"), SIRI) == "MessageNotFound"
+
+
+def test_messages_are_searched_by_their_text(known: Desk) -> None:
+    found = known.ask(ListMessages(q="STOP-no-such-word"), SIRI)
+    assert (found.items, found.templates) == ([], [])
+    topics = {each.key: each.topic for each in known.ask(ListMessages(q="Passord"), SIRI).templates}
+    assert topics["password_changed"] == "accounts"
+    assert "order_done" not in topics

@@ -25,7 +25,12 @@ from services.notify.contract.operations.preferences import (
     MuteCase,
     SetPreferences,
 )
-from services.notify.contract.types.deliveries import MessageKeys, MessagePreview, PreviewedText
+from services.notify.contract.types.deliveries import (
+    MessageKeys,
+    MessagePreview,
+    MessageSummary,
+    PreviewedText,
+)
 from services.notify.contract.types.news import NewsList, NewsReaders
 from services.notify.contract.types.preferences import MutedCase, Preferences, Wishes
 from tests.unit.gateway.bus import Bus
@@ -158,14 +163,27 @@ async def test_preferences_page_saves_choices_and_lists_mandatory_messages(
 
 
 async def test_message_preview_shows_its_cost(staff_client: AsyncClient, bus: Bus) -> None:
-    bus.answer(ListMessages, MessageKeys(items=["case_received"]))
     text = PreviewedText(language="nb", channel="sms", body="Hei", parts=2, cost_ore=158)
     shown = MessagePreview(key="case_received", can_wait=False, texts=[text])
     bus.answer(PreviewMessage, shown)
-    assert (
-        'href="/meldinger/case_received"'
-        in (await staff_client.get("/meldinger", headers=RAVN)).text
-    )
     page = (await staff_client.get("/meldinger/case_received", headers=RAVN)).text
     assert "Går som 2 SMS-er." in page
     assert "1,58 kr" in page
+
+
+async def test_messages_are_grouped_and_searched_by_name_and_text(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    topics = {"login_code": "accounts", "order_done": "orders", "case_received": "cases"}
+    every = [MessageSummary(key=key, topic=topics[key], channels=["sms"]) for key in topics]
+    by_text = MessageKeys(items=["order_done"])
+    bus.answer(
+        ListMessages, lambda asked: by_text if asked.q else MessageKeys(items=[], templates=every)
+    )
+
+    async def listed(query: str) -> list[str]:
+        page = (await staff_client.get(f"/meldinger{query}", headers=RAVN)).text
+        return re.findall(r'(?:<h2 id="|href="/meldinger/)(\w+)"', page)
+
+    assert (await listed(""))[:4] == ["cases", "case_received", "orders", "order_done"]
+    assert await listed("?q=KODE") == ["orders", "order_done", "accounts", "login_code"]

@@ -1,0 +1,14 @@
+sent_texts:
+  search: "Search names and texts"
+  show_all: "Show all messages"
+  none: "No messages match “{q}”."
+  topics: "Topics"
+  topic:
+    cases: "Cases"
+    orders: "Orders"
+    completion: "Documentation and obligations"
+    duty: "Duty and incidents"
+    publishing: "News, seminars and public notices"
+    firms: "Firms"
+    accounts: "Users and login"
+    portal: "Downtime and running the portal"

@@ -1,0 +1,14 @@
+sent_texts:
+  search: "Søk i navn og tekst"
+  show_all: "Vis alle meldinger"
+  none: "Ingen meldinger passer med «{q}»."
+  topics: "Emner"
+  topic:
+    cases: "Saker"
+    orders: "Bestillinger"
+    completion: "Dokumentasjon og plikter"
+    duty: "Vakt og hendelser"
+    publishing: "Nyheter, fagdager og driftsmeldinger"
+    firms: "Foretak"
+    accounts: "Brukere og innlogging"
+    portal: "Nedetid og drift av portalen"

@@ -1,0 +1,14 @@
+sent_texts:
+  search: "Søk i namn og tekst"
+  show_all: "Vis alle meldingar"
+  none: "Ingen meldingar passar med «{q}»."
+  topics: "Emne"
+  topic:
+    cases: "Saker"
+    orders: "Bestillingar"
+    completion: "Dokumentasjon og plikter"
+    duty: "Vakt og hendingar"
+    publishing: "Nyhende, fagdagar og driftsmeldingar"
+    firms: "Føretak"
+    accounts: "Brukarar og innlogging"
+    portal: "Nedetid og drift av portalen"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 import re
 from pathlib import Path
 
@@ -25,6 +26,12 @@ PASTE = """(text, html) => {
     clipboardData.setData("text/html", html);
     const pasted = { clipboardData, bubbles: true, cancelable: true };
     text.dispatchEvent(new ClipboardEvent("paste", pasted));
+}"""
+DROP = """(text, content) => {
+    const dataTransfer = new DataTransfer();
+    const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
+    dataTransfer.items.add(new File([bytes], "bilde.jpg", { type: "image/jpeg" }));
+    text.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
 }"""
 RECEIVERS = re.compile(r"abonnenter og [1-9]\d* foretak")
 
@@ -88,8 +95,31 @@ def place_picture(editor: Window) -> None:
     for key in ("End", "Enter", "Enter"):
         page.keyboard.press(key)
     page.get_by_role("toolbar").first.get_by_role("button", name="Bilde").click()
-    page.locator("[data-pictures]:visible button").click()
+    page.locator("[data-pictures]:visible [data-picture]").click()
     expect(text.get_by_alt_text("To rør i en grøft")).to_be_visible()
+
+
+def test_picture_is_dropped_into_an_unsaved_article(enter: Enter, inputs: dict[str, Path]) -> None:
+    editor = enter("operator", viewport=SIZES[1])
+    editor.log_in(*STAFF["editor"])
+    editor.open("/nyheter/ny")
+    page = editor.page
+    text = page.get_by_role("textbox", name="Tekst", exact=True).first
+    text.evaluate(DROP, base64.b64encode(inputs[PHOTO].read_bytes()).decode())
+    panel = page.locator("[data-pictures]:visible")
+    for label, words in (
+        ("Alternativ tekst", "To rør"),
+        ("Bildetekst", "Grøfta"),
+        ("Foto", "Ravn"),
+    ):
+        panel.get_by_label(label, exact=True).fill(words)
+    editor.press("Sett inn bildet")
+    expect(text.get_by_alt_text("To rør")).to_be_visible(timeout=30_000)
+    page.reload()
+    page.fill('[name="title.nb"]', f"Grøft {seeded.word(6)}")
+    page.fill('[name="lead.nb"]', "Fra befaringen.")
+    editor.press("Lagre")
+    expect(page.locator("#filer")).to_contain_text("Grøfta")
 
 
 def test_news_article_is_written_in_the_rich_text_editor(

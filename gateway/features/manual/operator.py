@@ -18,6 +18,7 @@ from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.settings import Portal
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.manual.shipped import chapter_locations, fingerprint, groups_of, shipped_chapter
+from gateway.ui.new_pictures import attach, for_preview, new_pictures
 from gateway.ui.page import page, redirect
 from gateway.ui.prose import pieces_of
 from gateway.ui.rendering import render
@@ -125,7 +126,7 @@ async def write_new(request: Request, caller: Editor) -> Response:
     portal, _, part = form.text("place").partition(":")
     slug = _free_slug(form.text("title.nb"), (await _own(caller)).keys())
     said = {"slug": slug, "portal": portal, "part": part}
-    await submit(request, caller, WriteManualChapter, **said, **_texts(form))
+    await _write(request, caller, **said)
     if asked := form.text("asked"):
         settled = validate(SettleManualQuestion, {"portal": form.text("asked_on"), "words": asked})
         await caller.call(settled, step="question")
@@ -136,17 +137,19 @@ async def write_new(request: Request, caller: Editor) -> Response:
 async def preview(request: Request, caller: Editor, slug: str) -> Response:
     """Preview the chapter form in each language without saving it."""
     own = (await _own(caller)).get(slug)
+    form = await read_form(request)
+    saved = [file for file in own.files if file.state == "accepted"] if own else []
     written = ManualChapter(
         slug=slug,
         version=0,
         portal="contractor",
         part="",
-        **_texts(await read_form(request)),
+        **_texts(form),
         shipped="",
         dropped=False,
         written_at=clock.now(),
         written_by=caller.actor.name,
-        files=[file for file in own.files if file.state == "accepted"] if own else [],
+        files=[*saved, *for_preview(new_pictures(form, "text"))],
     )
     site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
     seen = [
@@ -171,7 +174,7 @@ async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
         raise PageNotFound
     portal, part = (now.portal, now.part) if now else chapter_locations()[slug]
     said = {"slug": slug, "portal": portal, "part": part, "shipped": fingerprint(slug)}
-    await submit(request, caller, WriteManualChapter, **said, **_texts(form))
+    await _write(request, caller, **said)
     return redirect(f"{HOME}/{slug}")
 
 
@@ -203,6 +206,14 @@ def _shipped(slug: str) -> dict[str, dict[str, str]]:
             for language, each in chapters.items()
         },
     }
+
+
+async def _write(request: Request, caller: Caller, slug: str, **place: Any) -> None:
+    """Save a chapter from the form, and attach the pictures that were uploaded in its editor."""
+    form = await read_form(request)
+    pictures = new_pictures(form, "text")
+    await submit(request, caller, WriteManualChapter, slug=slug, **place, **_texts(form))
+    await attach(caller, form, pictures, f"manual:{slug}")
 
 
 def _texts(form: PostedForm) -> dict[str, Any]:

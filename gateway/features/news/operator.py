@@ -12,6 +12,7 @@ from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit
+from gateway.ui.new_pictures import attach, for_preview, new_pictures
 from gateway.ui.page import page, redirect
 from gateway.ui.professions import profession_options, professions
 from gateway.ui.prose import pieces_of
@@ -63,13 +64,14 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
     """Preview the article form in each language without saving it."""
     form = await read_form(request)
     known = None if slug == NEW else await caller.call(GetNews(utility=caller.utility, slug=slug))
+    saved = [file for file in known.files if file.state == "accepted"] if known else []
     post = NewsView(
         slug=slug,
         **_texts(form),
         published_at=(known and known.published_at) or clock.now(),
         updated_at=clock.now(),
         author=caller.actor.name,
-        files=[file for file in known.files if file.state == "accepted"] if known else [],
+        files=[*saved, *for_preview(new_pictures(form, "body"))],
         corrections=known.corrections if known else [],
     )
     site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
@@ -142,7 +144,9 @@ async def publish(request: Request, caller: Editor, slug: str) -> Response:
 async def _write(request: Request, caller: Caller, slug: str, *, new: bool) -> Response:
     form = await read_form(request)
     said = {"correction": form.translations("correction"), **_texts(form)}
+    pictures = new_pictures(form, "body")
     post = await submit(request, caller, WriteNews, slug=slug, new=new, **said)
+    await attach(caller, form, pictures, f"news:{post.slug}")
     return redirect(f"/nyheter/{post.slug}")
 
 

@@ -5,22 +5,30 @@ from __future__ import annotations
 from typing import Annotated, Any
 
 from fastapi import Request, Response
+from fastapi.responses import JSONResponse
 
 from gateway.platform.posted_files import store_posted_file
+from gateway.platform.problem import Problem, why_rejected
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
+from gateway.platform.texts import texts
 from gateway.ui.forms import (
+    FAILURES,
     PostedForm,
     on_refusal,
+    problem_for,
     read_form,
     submit,
     validate,
     with_idempotency_key,
 )
+from gateway.ui.new_pictures import UNSAVED_PAGE
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
+from services.chassis.i18n import Language
 from services.chassis.messages import FieldError, InvalidRequest
-from services.documents.contract.operations import StartPublicFile
+from services.documents.contract.operations import GetDocument, StartPublicFile
+from services.documents.contract.types import DocumentView
 from services.notify.contract.operations.public_files import (
     GetPublicFile,
     PutAttachment,
@@ -33,6 +41,11 @@ router = operator_pages()
 Editor = Annotated[Caller, operator("editor")]
 PAGES = {"news": "/nyheter/", "seminar": "/fagdager/", "manual": "/hjelpesider/"}
 """The editor's URL prefix for each kind of published page."""
+LABELS = {
+    "alt": "public_files.alt",
+    "caption": "public_files.caption",
+    "credit": "public_files.credit",
+}
 
 
 @router.get("/bilder/{shown_on}")
@@ -85,6 +98,44 @@ async def remove_file(request: Request, caller: Editor, document_id: str) -> Res
     return redirect(_home(file.shown_on))
 
 
+@router.post("/nytt-bilde")
+async def upload_picture(request: Request, caller: Editor) -> Response:
+    """Upload a picture for the text editor's script, without attaching it to a page.
+
+    Answers as `get_picture_state` does. A picture that is never attached is deleted after a day.
+    """
+    try:
+        return _state(caller, await _upload(request, caller, "picture", UNSAVED_PAGE))
+    except FAILURES as failure:
+        problem = problem_for(caller, failure)
+        return JSONResponse({"message": _explain(problem, caller.language)}, problem.status)
+
+
+@router.get("/nytt-bilde/{document_id}")
+async def get_picture_state(caller: Editor, document_id: str) -> Response:
+    """Return JSON that says whether a picture has passed inspection; 422 if it was rejected."""
+    return _state(caller, await caller.call(GetDocument(document_id=document_id)))
+
+
+def _state(caller: Caller, document: DocumentView) -> Response:
+    if document.state == "rejected":
+        reason = why_rejected(document.filename, document.reason, caller.language)
+        return JSONResponse({"message": reason}, 422)
+    accepted = document.state == "accepted"
+    return JSONResponse({"document_id": document.document_id, "accepted": accepted})
+
+
+def _explain(problem: Problem, language: Language) -> str:
+    """Return a problem as one text, with each error after the label of its field."""
+    lines = []
+    for error in problem.errors:
+        label = LABELS.get(error.field.partition(".")[0])
+        lines.append(
+            f"{texts().text(label, language)}: {error.message}" if label else error.message
+        )
+    return " ".join(lines or (problem.title, problem.detail)).strip()
+
+
 def _home(shown_on: str) -> str:
     """Return the editor URL of the page that shows a file. Raises PageNotFound."""
     kind, _, slug = shown_on.partition(":")
@@ -105,6 +156,13 @@ async def _show(
 
 
 async def _add(request: Request, caller: Caller, kind: PublicFileKind, shown_on: str) -> Response:
+    document = await _upload(request, caller, kind, shown_on)
+    return await _put(request, caller, kind, shown_on, document.document_id)
+
+
+async def _upload(
+    request: Request, caller: Caller, kind: PublicFileKind, shown_on: str
+) -> DocumentView:
     """Validate the file's texts first, so that no unused file is stored, then upload it."""
     async with request.form() as data:
         form = PostedForm(data)
@@ -117,8 +175,7 @@ async def _add(request: Request, caller: Caller, kind: PublicFileKind, shown_on:
         announced = StartPublicFile(
             kind=kind, filename=(chosen[0].filename or "")[-200:], size=chosen[0].size or 0
         )
-        document = await store_posted_file(request, sender, chosen[0], await sender.call(announced))
-        return await _put(request, caller, kind, shown_on, document.document_id)
+        return await store_posted_file(request, sender, chosen[0], await sender.call(announced))
 
 
 async def _put(

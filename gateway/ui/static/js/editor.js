@@ -4,6 +4,7 @@ import {
   baseKeymap, defaultMarkdownParser, defaultMarkdownSerializer, EditorState, EditorView, history, keymap, liftListItem, markdown,
   MarkdownIt, MarkdownParser, MarkdownSerializer, redo, Schema, setBlockType, splitListItem, toggleMark, undo, wrapInList,
 } from "./prosemirror.js";
+import { addPictures } from "./editor-pictures.js";
 
 const LABELS = document.querySelector("[data-editor]")?.dataset ?? {};
 const FREEZE = "{{freeze}}";
@@ -157,19 +158,6 @@ function addLinks(box, view) {
   });
 }
 
-function addPictures(box, view) {
-  const pictures = box.querySelector("[data-pictures]");
-  box.querySelector("[data-tool=picture]").addEventListener("click", () => { pictures.hidden = !pictures.hidden; });
-  for (const button of pictures.querySelectorAll("button")) {
-    button.addEventListener("click", () => {
-      const { picture: id, alt } = button.dataset;
-      insertBlock(schema.nodes.picture.create({ id, alt }))(view.state, view.dispatch);
-      pictures.hidden = true;
-      view.focus();
-    });
-  }
-}
-
 function edit(box) {
   const field = box.querySelector("textarea");
   let written = field.value, state;
@@ -204,7 +192,10 @@ function edit(box) {
   });
   addToolbarKeys(bar);
   addLinks(box, view);
-  addPictures(box, view);
+  addPictures(box, field.form, (attrs) => {
+    insertBlock(schema.nodes.picture.create(attrs))(view.state, view.dispatch);
+    view.focus();
+  });
   // Reload the editor when saved input is restored into the textarea.
   field.form.addEventListener("change", () => {
     if (field.value !== written) view.updateState(read(written = field.value));

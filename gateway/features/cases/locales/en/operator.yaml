@@ -64,7 +64,7 @@ desk:
   when_help: Leave blank to publish immediately.
   correction: Correction
   correction_help: Explain what was corrected, for people who have already read the article. Leave blank for typos.
-  files_later: You can add images and attachments after saving the draft.
+  files_later: You can add attachments after saving the draft.
   go_on: Publish …
   publish_title: 'Publish “{title}”'
   mailed: "Emailed {when}. Recipients: {count}. No one receives it twice."
@@ -77,7 +77,7 @@ desk:
   receivers: Will be emailed to {subscribers} subscribers and {firms} firms.
   further_receivers: Will be emailed to up to {firms} firms.
   so_many_firms:
-    one: one firm
+    one: '{count} firm'
     other: '{count} firms'
 running:
   title: Operations

@@ -64,7 +64,7 @@ desk:
   when_help: La feltet stå tomt for å publisere med en gang.
   correction: Rettelse
   correction_help: Hva som er rettet, for dem som har lest nyheten. La feltet stå tomt for skrivefeil.
-  files_later: Bilder og vedlegg legger du til når utkastet er lagret.
+  files_later: Vedlegg legger du til når utkastet er lagret.
   go_on: Publiser …
   publish_title: 'Publiser «{title}»'
   mailed: 'Sendt på e-post {when}. Mottakere: {count}. Ingen får den to ganger.'
@@ -77,7 +77,7 @@ desk:
   receivers: 'Sendes på e-post til {subscribers} abonnenter og {firms} foretak.'
   further_receivers: 'Sendes på e-post til inntil {firms} foretak.'
   so_many_firms:
-    one: ett foretak
+    one: '{count} foretak'
     other: '{count} foretak'
 running:
   title: Drift

@@ -64,7 +64,7 @@ desk:
   when_help: La feltet stå tomt for å publisere med ein gong.
   correction: Retting
   correction_help: Kva som er retta, for dei som har lese nyhendet. La feltet stå tomt for skrivefeil.
-  files_later: Bilete og vedlegg legg du til når utkastet er lagra.
+  files_later: Vedlegg legg du til når utkastet er lagra.
   go_on: Publiser …
   publish_title: 'Publiser «{title}»'
   mailed: 'Send på e-post {when}. Mottakarar: {count}. Ingen får det to gonger.'
@@ -77,7 +77,7 @@ desk:
   receivers: 'Blir send på e-post til {subscribers} abonnentar og {firms} føretak.'
   further_receivers: 'Blir send på e-post til inntil {firms} føretak.'
   so_many_firms:
-    one: eitt føretak
+    one: '{count} føretak'
     other: '{count} føretak'
 running:
   title: Drift

@@ -23,7 +23,7 @@ manual_desk:
   where: Where should the page appear?
   save: Save for everyone
   see: View page
-  files_later: You can add images and attachments after saving your own text.
+  files_later: You can add attachments after saving your own text.
   preview_words: This is how the page will look. Nothing has been saved.
   versions: Earlier versions
   earlier: This is the text from {when}. Save it to restore it.

@@ -23,7 +23,7 @@ manual_desk:
   where: Hvor skal siden stå?
   save: Lagre for alle
   see: Se siden
-  files_later: Bilder og vedlegg kan du legge til når du har lagret din egen tekst.
+  files_later: Vedlegg kan du legge til når du har lagret din egen tekst.
   preview_words: Slik blir siden. Ingenting er lagret.
   versions: Tidligere versjoner
   earlier: Dette er teksten fra {when}. Lagre for å ta den i bruk igjen.

@@ -23,7 +23,7 @@ manual_desk:
   where: Kvar skal sida stå?
   save: Lagre for alle
   see: Sjå sida
-  files_later: Bilete og vedlegg kan du leggje til når du har lagra din eigen tekst.
+  files_later: Vedlegg kan du leggje til når du har lagra din eigen tekst.
   preview_words: Slik blir sida. Ingenting er lagra.
   versions: Tidlegare versjonar
   earlier: Dette er teksten frå {when}. Lagre for å ta han i bruk att.

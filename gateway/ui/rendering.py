@@ -49,7 +49,7 @@ from services.chassis.norway import format_orgnr, show_phone
 from services.documents.contract.surveys import STORED_SURVEY_ENDINGS, SURVEY_ENDINGS, SurveyView
 from services.documents.contract.types import DocumentView
 
-_NUMBER = re.compile(r"(?<!\d)(?:\+47 ?)?\d(?: ?\d){7}(?!\d)")
+PHONE_NUMBER = re.compile(r"(?<!\d)(?:\+47 ?)?\d(?: ?\d){7}(?!\d)")
 """A Norwegian telephone number, spaced in any way."""
 _KIBI = 1024
 
@@ -237,7 +237,7 @@ def _link_phone_numbers(words: str) -> Markup:
     def link(number: re.Match[str]) -> str:
         return f'<a href="tel:{"".join(number[0].split())}">{number[0]}</a>'
 
-    return Markup(_NUMBER.sub(link, str(escape(words))))  # noqa: S704 - the input is escaped
+    return Markup(PHONE_NUMBER.sub(link, str(escape(words))))  # noqa: S704 - the input is escaped
 
 
 def _orgnr(number: str) -> str:

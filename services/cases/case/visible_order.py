@@ -99,6 +99,8 @@ class VisibleOrder:
             earliest=row.earliest,
             change_until=self.change_until,
             place=row.place,
+            lat=row.lat,
+            lon=row.lon,
             zone=row.zone,
             crew=self.crew_name,
             details=row.details,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 
-from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, select
+from sqlalchemy import Double, ForeignKey, Index, Text, UniqueConstraint, literal_column, select
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
 from services.cases.contract.types.enums import OrderKind, OrderStatus
@@ -12,6 +12,13 @@ from services.cases.contract.types.orders import Crew, OrderDetails, OrderEntry,
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model.base import Base, Json
 from services.cases.model.case import Case
+from services.cases.model.case_indexes import PLACED_LAT, PLACED_LON
+
+
+def _coordinate(sql: str, case_id: Mapped[str]) -> Mapped[float | None]:
+    """Map a coordinate of the order's case; null for a draft, which staff may not read."""
+    found = select(literal_column(sql, Double)).where(Case.id == case_id, Case.status != "draft")
+    return column_property(found.scalar_subquery(), expire_on_flush=False)
 
 
 class WorkOrder(Base):
@@ -44,6 +51,8 @@ class WorkOrder(Base):
     status: Mapped[OrderStatus] = mapped_column(Text)
     urgent: Mapped[bool]
     place: Mapped[str]
+    lat: Mapped[float | None] = _coordinate(PLACED_LAT, case_id)
+    lon: Mapped[float | None] = _coordinate(PLACED_LON, case_id)
     zone: Mapped[str]
     crew: Mapped[str] = mapped_column(default="")
     """Code of the booked crew; empty if the zone has no crews configured."""

@@ -8,6 +8,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.errors import ActionNotOpen
+from services.cases.contract.events.dialogue import NoteWritten
 from services.cases.contract.events.orders import (
     OrderCancelled,
     OrderEvent,
@@ -15,6 +16,7 @@ from services.cases.contract.events.orders import (
     OrderRouted,
     OrderWindow,
 )
+from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.orders import PlaceOrder
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.cases.contract.order_errors import (
@@ -33,7 +35,7 @@ from services.cases.domain.statuses import ENDED
 from services.cases.domain.water import Water
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
-from services.cases.store import cases, order_rules, orders
+from services.cases.store import cases, dialogue, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import FieldError
@@ -200,6 +202,13 @@ class LockedOrder(VisibleOrder):
         self._write(action, reason)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
         self.case.update_waiting_on()
+
+    def add_internal_note(self, text: str) -> None:
+        """Add an internal note to the case, prefixed with the order's number."""
+        case = self.case.row
+        note = SendMessage(case_id=case.id, kind="internal_note", text=f"{self.row.number}: {text}")
+        message = dialogue.add(self.work, case, note)
+        self.work.emit(NoteWritten(case_id=case.id, message_id=message.id, by=message.by))
 
     def reopen(self, reason: str) -> None:
         """Restore the status that the order had before it was marked as done.

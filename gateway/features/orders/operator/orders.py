@@ -10,6 +10,7 @@ from typing import Annotated, Any
 from fastapi import Query, Request, Response
 
 from gateway.features.cases.operator.case import case_page
+from gateway.features.orders.contacts import contacts_of, number_to_call, route_url
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
 from gateway.ui.agenda import WORKING_DAYS, Week
@@ -61,9 +62,9 @@ async def show_week(
     """
     week = Week.of(uke)
     water_off, placed, waiting, rules, zones, calendar = await asyncio.gather(
-        _all_orders(caller, water_off=True, zone=sone),
-        _all_orders(caller, from_=week.monday, to=week.sunday, zone=sone),
-        _all_orders(caller, status=list(WAITING), zone=sone),
+        all_orders(caller, water_off=True, zone=sone),
+        all_orders(caller, from_=week.monday, to=week.sunday, zone=sone),
+        all_orders(caller, status=list(WAITING), zone=sone),
         caller.call(GetOrderRules()),
         caller.call(ListZones(outlines=False)),
         caller.call(GetCalendar(from_=week.monday, to=week.sunday, zone=sone)),
@@ -90,7 +91,7 @@ async def show_week(
     )
 
 
-async def _all_orders(caller: Caller, **wanted: Any) -> list[OrderView]:
+async def all_orders(caller: Caller, **wanted: Any) -> list[OrderView]:
     """Fetch the matching orders across pages, up to 500."""
     found: list[OrderView] = []
     cursor: str | None = ""
@@ -115,12 +116,21 @@ def _rows(orders: list[OrderView], crews: list[Crew]) -> dict[Cell, list[OrderVi
 
 @router.get("/bestillinger/{order_id}")
 async def show_order(request: Request, caller: Staff, order_id: str) -> Response:
-    """Show an order with the actions available to the user."""
+    """Show an order with its contact and the actions available to the user."""
     order, rules = await asyncio.gather(
         caller.call(GetOrder(order_id=order_id)), caller.call(GetOrderRules())
     )
     crews = [crew for crew in rules.crews if crew.zone == order.zone]
-    return await page(request, caller, "operator/order.html", order=order, crews=crews)
+    return await page(
+        request,
+        caller,
+        "operator/order.html",
+        order=order,
+        crews=crews,
+        contact=(await contacts_of(caller, [order])).get(order.order_id),
+        number_to_call=number_to_call,
+        route_url=route_url,
+    )
 
 
 MOVES: dict[str, type[OrderAction]] = {
@@ -138,6 +148,7 @@ MOVES: dict[str, type[OrderAction]] = {
     )
 }
 MOVES_WITHOUT_REASON = ("accept", "start")
+MOVES_WITH_NOTE = ("complete", "report_fault")
 MOVES_NEEDING_CONFIRMATION = ("move", "reject")
 CHECKED = {"approve": True, "return": False, "undo": None}
 """Maps each review button to the checklist item's `approved` value."""
@@ -157,6 +168,8 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
     said["seen"] = form.text("seen") or None
     if move == "move":
         said |= {"wanted": _wanted(form), "crew": form.text("crew")}
+    if move in MOVES_WITH_NOTE:
+        said["internal_note"] = form.text("internal_note")
     if move in MOVES_NEEDING_CONFIRMATION:
         said["sure"] = form.text("sure") == "yes"
     await submit(request, caller, MOVES[move], order_id=order_id, **said)

@@ -148,6 +148,8 @@ class CompleteOrder(OrderAction):
     action = "complete"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     """Optional remark for the firm."""
+    internal_note: Annotated[str, Field(max_length=2000), Lines] = ""
+    """Optional note for colleagues. It is added to the case, and the firm never sees it."""
 
 
 class ReportFault(OrderAction):
@@ -155,6 +157,8 @@ class ReportFault(OrderAction):
 
     action = "report_fault"
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+    internal_note: Annotated[str, Field(max_length=2000), Lines] = ""
+    """Optional note for colleagues. It is added to the case, and the firm never sees it."""
 
 
 class ReopenOrder(OrderAction):

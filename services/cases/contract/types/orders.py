@@ -147,6 +147,9 @@ class OrderView(Message):
     change_until: datetime | None = None
     """Deadline for the firm to change or cancel the order online."""
     place: str
+    lat: float | None = None
+    lon: float | None = None
+    """Coordinates of the case's first property, in degrees; None if it has none."""
     zone: str
     crew: str
     """Name of the assigned crew; empty if the zone has not assigned a crew."""

@@ -280,13 +280,13 @@ def start_order(request: StartOrder, work: Work) -> OrderView:
 
 
 def complete_order(request: CompleteOrder, work: Work) -> OrderView:
-    """Mark an order as done, or an inspection as passed; the firm sees the crew's note.
+    """Mark an order as done, or an inspection as passed; the firm sees the crew's remark.
 
     The firm is also warned if the water is off with no turn-on order.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
-    return _progress(request, work, request.reason)
+    return _progress(request, work, request.reason, request.internal_note)
 
 
 def report_fault(request: ReportFault, work: Work) -> OrderView:
@@ -294,7 +294,7 @@ def report_fault(request: ReportFault, work: Work) -> OrderView:
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
-    return _progress(request, work, request.reason)
+    return _progress(request, work, request.reason, request.internal_note)
 
 
 def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
@@ -308,9 +308,11 @@ def reopen_order(request: ReopenOrder, work: Work) -> OrderView:
     return order.view()
 
 
-def _progress(request: OrderAction, work: Work, reason: str = "") -> OrderView:
+def _progress(request: OrderAction, work: Work, reason: str = "", note: str = "") -> OrderView:
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     order.apply(request.action, reason=reason)
+    if note:
+        order.add_internal_note(note)
     left_off = order.row.status == "done" and order.water.lacks_turn_on_order
     order.emit(OrderProgressed, reason=reason, turn_on_missing=left_off)
     return order.view()

@@ -53,6 +53,7 @@ nav:
       - Security: repository/SECURITY.md
   - Behaviour:
       - Accounts and login: behaviour/accounts.md
+      - The operator portal: behaviour/operator-portal.md
       - Standard texts: behaviour/standard-texts.md
       - Files and the journal: behaviour/journal.md
       - Messages: behaviour/messages.md

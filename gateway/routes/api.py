@@ -48,6 +48,7 @@ from gateway.features.seminars import api as seminars_api
 from gateway.features.seminars import staff_api as seminars_staff_api
 from gateway.features.standard_texts import staff_api as standard_texts_staff_api
 from gateway.features.surveys import api as surveys_api
+from gateway.features.today import staff_api as today_staff_api
 from gateway.features.zones import staff_api as zones_staff_api
 from gateway.platform.api import problem_types
 from gateway.platform.live import api as live_api
@@ -109,6 +110,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     inactivity.router,
     screens.router,
     zones_staff_api.router,
+    today_staff_api.router,
     manual_staff_api.router,
     news_staff_api.router,
     public_files_staff_api.router,

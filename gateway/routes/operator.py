@@ -26,23 +26,26 @@ from gateway.features.manual import operator as manual_operator
 from gateway.features.news import operator as news_operator
 from gateway.features.notifications import operator as notifications_operator
 from gateway.features.on_call.operator import escalation, rosters
-from gateway.features.orders.operator import order_rules, orders, urgent_order
+from gateway.features.orders.operator import day, order_rules, orders, urgent_order
 from gateway.features.practice import operator as practice_operator
 from gateway.features.problem_reports import operator as problem_reports_operator
 from gateway.features.public_files import operator as public_files_operator
 from gateway.features.public_notices import operator as public_notices_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
+from gateway.features.today import operator as today_operator
 from gateway.features.zones import operator as zones_operator
 
 ROUTERS: tuple[APIRouter, ...] = (
     queue.router,
+    today_operator.router,
     absences.router,
     handovers.router,
     documents.router,
     order_rules.router,
     urgent_order.router,
     orders.router,
+    day.router,
     duties.router,
     documentation.router,
     journal.router,

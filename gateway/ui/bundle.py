@@ -31,6 +31,7 @@ OWN_STYLES = (
 STAFF_STYLES = (
     "staff",
     "standard-texts",
+    "today",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
 

@@ -25,14 +25,22 @@ class Entry:
     """The roles that get the entry under "More"."""
     covers: tuple[str, ...] = ()
     """Other paths that belong to the entry, with everything below them."""
+    count: str = ""
+    """The field of `GET /api/v1/operator/menu-counts` that is shown beside the label."""
+    counted_for: tuple[str, ...] = ()
+    """The roles that get the count."""
 
 
 ENTRIES = (
+    Entry("/i-dag", "today.title", ("editor", "archivist", "firm_registrar", "administrator")),
+    Entry("/dagens-jobber", "day.title", ("zone_operator",), ("duty_officer",)),
     Entry(
         "/hendelser",
         "incidents.title",
         ("duty_officer", "administrator"),
         covers=("/ny-hendelse", "/tavle", "/vaktstatistikk"),
+        count="incidents",
+        counted_for=("duty_officer", "administrator"),
     ),
     Entry(
         "/",
@@ -40,17 +48,42 @@ ENTRIES = (
         ("caseworker", "approver", "zone_operator", "archivist", "administrator", "auditor"),
         STAFF_READERS,
         covers=("/saker", "/fordel", "/ubesvarte", "/fravar"),
+        count="cases",
+        counted_for=("caseworker", "approver"),
     ),
     Entry(
         "/bestillinger",
         "orders.title",
         ("caseworker", "approver", "zone_operator", "duty_officer"),
         ("administrator",),
+        count="orders",
+        counted_for=("zone_operator", "duty_officer"),
     ),
-    Entry("/dokumentasjon", "documentation.title", ("caseworker", "approver", "zone_operator")),
-    Entry("/journal", "journals.title", ("archivist",), ("caseworker", "approver", "auditor")),
+    Entry(
+        "/dokumentasjon",
+        "documentation.title",
+        ("caseworker", "approver", "zone_operator"),
+        count="documentation",
+        counted_for=("caseworker", "approver", "zone_operator"),
+    ),
+    Entry(
+        "/journal",
+        "journals.title",
+        ("archivist",),
+        ("caseworker", "approver", "auditor"),
+        count="journal",
+        counted_for=("archivist",),
+    ),
     Entry("/sporing", "trail.title", ("auditor",), ("administrator",)),
-    Entry("/foretak", "firms.title", ("firm_registrar", "auditor"), ("administrator",)),
+    Entry(
+        "/foretak",
+        "firms.title",
+        ("firm_registrar", "auditor"),
+        ("administrator",),
+        covers=("/kompetanse",),
+        count="firms",
+        counted_for=("firm_registrar",),
+    ),
     Entry("/brukere", "users.title", ("firm_registrar", "administrator"), ("auditor",)),
     Entry("/vaktplan", "roster.title", ("duty_officer",), ("administrator",)),
     Entry(
@@ -81,6 +114,8 @@ ENTRIES = (
             "/soner",
             "/standardtekster",
         ),
+        count="problem_reports",
+        counted_for=("administrator",),
     ),
 )
 

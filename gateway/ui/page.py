@@ -27,10 +27,10 @@ HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
 """The default redirect target after login, for each portal."""
 FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
     "contractor": ("/saker",),
-    "operator": ("/", "/bestillinger", "/hendelser", "/foretak", "/nyheter"),
+    "operator": ("/", "/dagens-jobber", "/hendelser", "/i-dag", "/sporing"),
 }
 """The landing pages after login, on which new users are offered the introduction."""
-WORK_FIRST = ("/hendelser",)
+WORK_FIRST = ("/hendelser", "/dagens-jobber")
 """Pages that show the introduction at the bottom, so that urgent items stay on top."""
 SECRET_PARAMETERS = ("secret", "token", "registration_id")
 """Names of path parameters that grant access, and so must be masked in problem reports."""

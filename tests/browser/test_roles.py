@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -112,8 +113,8 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(
     ("role", "start"),
     [
         ("caseworker", "/"),
-        ("registrar", "/foretak"),
-        ("editor", "/nyheter"),
+        ("registrar", "/i-dag"),
+        ("editor", "/i-dag"),
         ("duty", "/hendelser"),
     ],
 )
@@ -128,6 +129,16 @@ def test_each_role_has_its_start_page_and_no_forbidden_menu_links(
     assert len(links) > 1
     answers = {link: status_of(window, link) for link in links}
     assert set(answers.values()) == {200}, answers
+
+
+def test_staff_header_is_one_slim_line_with_counts(enter: Enter) -> None:
+    window = enter("operator", viewport={"width": 1280, "height": 900})
+    window.log_in(*STAFF["administrator"])
+    page = window.page
+    expect(page.locator("[data-menu-count=incidents]")).to_have_text(re.compile(r"\d\+? venter"))
+    heights = "all => all.reduce((sum, each) => sum + each.offsetHeight, 0)"
+    assert page.locator("header.top").evaluate_all(heights) <= 48
+    assert page.locator("header.top, .watch").evaluate_all(heights) <= 90
 
 
 def test_sms_link_leads_the_duty_officer_to_the_incident(enter: Enter, bed: Description) -> None:

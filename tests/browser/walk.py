@@ -19,6 +19,7 @@ NOT_PAGES = {
     "/oving/ut": "back from a practice, gone in test_practice.py",
     "/oving/inn": "the ticket into a practice; sends on",
     "/nedetid/{freeze_id}": "one freeze to be changed, looked at in test_freezes.py",
+    "/nytt-bilde/{document_id}": "JSON for the text editor's script",
     "/neste": "sends on to the next case of a list",
     "/start": "sends each member of staff on to their own work",
     "/static/{name}": "files",
@@ -136,6 +137,7 @@ CASEWORKER = (
     "/ubesvarte",
 )
 ZONE = (
+    "/dagens-jobber",
     "/bestillinger",
     "/bestillinger/haster",
     "/bestillinger/{order}",
@@ -154,6 +156,7 @@ DUTY = (
     "/ny-hendelse",
 )
 EDITOR = (
+    "/i-dag",
     "/bilder/news:{post}",
     "/fagdager",
     "/fagdager/ny",

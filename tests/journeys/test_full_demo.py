@@ -35,13 +35,13 @@ CASE = r"VA-\d{4}-\d{6}"
 WORK_BY_ROLE = {
     "caseworker": CASE,
     "approver": CASE,
-    "auditor": CASE,
+    "auditor": r'<a href="/sporing" aria-current="page"',
     "administrator": CASE,
     "archivist": CASE,
     "zone_operator": r'href="/bestillinger/[0-9a-f]{32}',
     "duty_officer": "Sildrebakken 18",
     "firm_registrar": "Djupgrøft Maskin AS",
-    "editor": "Sjekk innmålingen før dere leverer",
+    "editor": "Vi spyler ledningsnettet i sone nord",
 }
 PROBLEM = re.compile(r'"level": "(error|critical)"|Traceback')
 

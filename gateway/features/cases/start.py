@@ -6,11 +6,10 @@ from services.chassis.messages import Actor
 
 _STARTS = (
     (("caseworker", "approver"), "/"),
-    (("zone_operator",), "/bestillinger"),
+    (("zone_operator",), "/dagens-jobber"),
     (("duty_officer",), "/hendelser"),
-    (("firm_registrar",), "/foretak"),
-    (("editor",), "/nyheter"),
-    (("archivist",), "/journal"),
+    (("firm_registrar", "editor", "archivist", "administrator"), "/i-dag"),
+    (("auditor",), "/sporing"),
 )
 
 

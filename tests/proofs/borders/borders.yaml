@@ -571,6 +571,8 @@
   routes:
     GET /:
     GET /start:
+    GET /i-dag:
+    GET /api/v1/operator/menu-counts:
     GET /neste:
     GET /nyheter:
     GET /nedetid:
@@ -929,6 +931,7 @@
     GET /bilder/{shown_on}:
     GET /vedlegg/{shown_on}:
     POST /bilder/{shown_on}: {form: {credit: a}}
+    POST /nytt-bilde: {form: {credit: a}}
     POST /vedlegg/{shown_on}: {form: {caption.nb: a}}
 
 - rule: A picture of the utility's post
@@ -942,6 +945,7 @@
     PUT /api/v1/operator/public-files/{document_id}/attachment: {with: {document_id: attachment}, body: {shown_on: "{shown_on}", caption: {nb: a}}}
     DELETE /api/v1/operator/public-files/{document_id}: {last: true, with: {document_id: attachment}}
     GET /filer/{document_id}: {with: {document_id: picture}}
+    GET /nytt-bilde/{document_id}: {with: {document_id: picture}}
     POST /filer/{document_id}: {with: {document_id: picture}, form: {alt.nb: a, caption.nb: a, credit: a}}
     POST /filer/{document_id}/fjern: {last: true, with: {document_id: picture}, form: {}}
 
@@ -1364,11 +1368,20 @@
     GET /bestillinger:
     GET /plikter:
 
+- rule: Staff who deal with firms can read an order's contact
+  of: operator
+  in: [caseworker, approver, zone_operator, duty_officer]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/orders/{order_id}/contact:
+
 - rule: The utility's people see the week of their utility, and what firms owe it
   of: operator
   in: [staff, neighbour]
   routes:
     GET /bestillinger:
+    GET /dagens-jobber:
     GET /plikter:
     GET /dokumentasjon:
     GET /api/v1/operator/unchecked-documentation:

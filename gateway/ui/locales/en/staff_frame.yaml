@@ -1,3 +1,4 @@
 staff_frame:
   more: More
   duty_phone: Duty phone
+  waiting: waiting

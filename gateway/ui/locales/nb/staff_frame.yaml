@@ -1,3 +1,4 @@
 staff_frame:
   more: Mer
   duty_phone: Vakttelefon
+  waiting: venter

@@ -1,3 +1,4 @@
 staff_frame:
   more: Meir
   duty_phone: Vakttelefon
+  waiting: ventar

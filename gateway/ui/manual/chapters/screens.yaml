@@ -83,6 +83,8 @@ operator:
   /bestillinger/regler: bestillinger#frister-tider-og-arbeidslag
   /bestillinger/{order_id}: bestillinger#svar-pa-bestillinger
   /bilder/{shown_on}: nyheter
+  /dagens-jobber: bestillinger#nar-dere-er-ute
+  /i-dag: ansatt#startsiden-og-menyen
   /brukere: hjelpe-brukere
   /brukere/import: ta-i-bruk#ta-med-foretak-og-brukere
   /brukere/{firm_id}: hjelpe-brukere

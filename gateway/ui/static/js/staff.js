@@ -1,5 +1,6 @@
 // Enhancements for every page of the operator portal.
 import { pickStandardTexts } from "./standard-texts.js";
+import { showMenuCounts } from "./menu-counts.js";
 
 // A `details` element marked `data-dropdown` closes on Escape, and on a press or focus outside it.
 function closeDropdowns() {
@@ -20,3 +21,4 @@ function closeDropdowns() {
 
 closeDropdowns();
 pickStandardTexts();
+showMenuCounts();

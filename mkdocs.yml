@@ -55,6 +55,7 @@ nav:
       - Accounts and login: behaviour/accounts.md
       - The operator portal: behaviour/operator-portal.md
       - Standard texts: behaviour/standard-texts.md
+      - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
       - Messages: behaviour/messages.md
       - Emergencies: behaviour/emergencies.md

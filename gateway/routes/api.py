@@ -14,7 +14,7 @@ from gateway.features.calendar import api as calendar_api
 from gateway.features.case_types import api as case_types_api
 from gateway.features.case_types import staff_api as case_types_staff_api
 from gateway.features.cases.api import actions, cases, messages, overview, parties
-from gateway.features.cases.staff_api import absences, letters
+from gateway.features.cases.staff_api import absences, letters, queue
 from gateway.features.cases.staff_api import context as case_context
 from gateway.features.cases.staff_api import rules as staff_api_rules
 from gateway.features.completion.api import checklists, duties
@@ -104,6 +104,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     orders_staff_api.router,
     absences.router,
     standard_texts_staff_api.router,
+    queue.router,
     login_staff_api.router,
     utility.router,
     legacy_cases.router,

@@ -14,6 +14,7 @@ from gateway.features.cases.operator import (
     corrections,
     handovers,
     queue,
+    unanswered,
 )
 from gateway.features.completion.operator import documentation, duties
 from gateway.features.documents.operator import documents, journal
@@ -39,6 +40,7 @@ from gateway.features.zones import operator as zones_operator
 ROUTERS: tuple[APIRouter, ...] = (
     queue.router,
     today_operator.router,
+    unanswered.router,
     absences.router,
     handovers.router,
     documents.router,

@@ -32,6 +32,7 @@ STAFF_STYLES = (
     "staff",
     "standard-texts",
     "today",
+    "queue",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
 

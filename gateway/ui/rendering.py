@@ -190,8 +190,8 @@ def _deadline(context: Context, instant: datetime, style: DateStyle = "long") ->
 
 
 @pass_context
-def _last_day(context: Context, instant: datetime) -> str:
-    return show_date(last_day(instant), _language(context))
+def _last_day(context: Context, instant: datetime, style: DateStyle = "long") -> str:
+    return show_date(last_day(instant), _language(context), style)
 
 
 @pass_context

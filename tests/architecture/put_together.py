@@ -48,6 +48,8 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "login.method_of.": "ends with a factor; those not offered yet have no text",
         "login.title.": "ends with the portal",
         "property.": "ends with a part of a cadastral number",
+        "queue.column.": "ends with a column of the queue",
+        "queue.done.": "ends with a bulk action",
         "queue.view.": "ends with the view of the queue",
         "severity.": "ends with how grave an emergency is, 1 to 4",
         "security.done.": "ends with what was just done",

@@ -1,4 +1,4 @@
-"""Benchmark lists, filters, search and case details at each database size (see `growing`).
+"""Benchmark lists, filters, search, case details and the queue at each size (see `growing`).
 
 A firm with 5 % of all cases (50,000 of a million) and staff are measured separately, which shows
 the cost of access control. `echo` requests the public notices, to separate baseline latency from
@@ -14,6 +14,7 @@ from random import Random
 from urllib.parse import quote
 
 from deploy.local.description import Description
+from gateway.features.cases.queue_tabs import TABS
 from gateway.settings import Portal
 from tests.bench.many_cases import STREETS
 from tests.bench.people import Person, logged_in
@@ -46,6 +47,20 @@ STAFF_FILTERS = (
     "/cases?assignee=me&sort=due",
     "/cases?assignee=none&waiting_on=utility&sort=due",
 )
+QUEUE = (
+    *(f"/?vis={tab.slug}" for tab in TABS),
+    "/?vis=aktive&type=RORM&zone=nord",
+    "/?vis=alle&firm=benchfirm7",
+)
+"""Whole queue pages: 50 rows, the total, and the counts of the tabs, work lists and menu."""
+TEXT_SORTS = ("/?vis=aktive&sort=firm", "/?vis=min-tur&sort=place", "/?vis=mine&sort=status")
+KINDS = ("echo", "list", "filter", "search", "page")
+QUEUE_KINDS = {
+    "counts": ("/api/v1/operator/queue/counts",),
+    "queue with counts": QUEUE,
+    "queue sorted by text": TEXT_SORTS,
+}
+"""These read the open cases, which are 2 % of all, so their aim does not limit growth."""
 
 
 def _searches(size: int) -> list[str]:
@@ -79,9 +94,12 @@ async def _series(
 ) -> list[float]:
     took: list[float] = []
     while len(took) < WARM_UP + ROUNDS:
-        for path in _questions(kind, size, portal, pages):
+        paths = QUEUE_KINDS.get(kind) or [
+            f"/api/v1{path}" for path in _questions(kind, size, portal, pages)
+        ]
+        for path in paths:
             started = time.perf_counter()
-            answer = await http.ask("GET", f"/api/v1{path}")
+            answer = await http.ask("GET", path)
             took.append((time.perf_counter() - started) * 1000)
             assert answer.status == 200, (path, answer.body[:200])
     return took[WARM_UP:]
@@ -93,7 +111,7 @@ async def _measured(bed: Description, people: dict[Portal, Person], size: int) -
         http = PlainHttp(bed.port, person.headers)
         pages = [f"0bench{n:026d}" for n in range(size)] if portal == "operator" else []
         pages = pages or await _own(http)
-        for kind in ("echo", "list", "filter", "search", "page"):
+        for kind in (*KINDS, *(QUEUE_KINDS if portal == "operator" else ())):
             series = await _series(http, kind, size, portal, pages)
             found["firm" if portal == "contractor" else "staff", kind] = series
         await http.close()
@@ -123,11 +141,12 @@ def _result(who: str, kind: str, by_size: dict[int, Found]) -> Result:
     series = {f"{size:,}": found[who, kind] for size, found in by_size.items()}
     p95 = [quantile(values, 0.95) for values in series.values()]
     growth = p95[-1] / p95[0]
-    met = max(p95) <= MOST_MS and growth <= MOST_GROWTH
+    met = max(p95) <= MOST_MS and (growth <= MOST_GROWTH or kind in QUEUE_KINDS)
+    aim = f"p95 <= {MOST_MS:.0f} ms" if kind in QUEUE_KINDS else AIM
     said = " / ".join(f"{value:.1f}" for value in p95)
     return Result(
         f"{kind}, {who}",
-        AIM if kind != "echo" else "none: baseline latency",
+        aim if kind != "echo" else "none: baseline latency",
         f"p95 {said} ms at {' / '.join(series)} cases, growth {growth:.2f}x",
         met or kind == "echo",
         series,

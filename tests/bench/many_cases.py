@@ -1,7 +1,8 @@
 """Bulk-load synthetic cases directly into the cases database.
 
 The distribution resembles several years of use: 2 % open cases, one firm with 5 % of all, two
-thousand other firms, several zones, forty caseworkers and repeated addresses.
+thousand other firms, several zones, forty caseworkers and repeated addresses. A fifth of the cases
+have a message, and open cases have the proposal or deficiency letter that their status implies.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ import psycopg2
 from sqlalchemy.dialects.postgresql import JSONB
 
 from services.cases.catalogue.files import read_types
-from services.cases.model import Case, CaseHistory
+from services.cases.model import Case, CaseHistory, CaseMessage, Letter
 from services.cases.model.base import Json
 from services.chassis import clock
 
@@ -41,9 +42,16 @@ OPEN_SHARE, GIANT_SHARE, RARE_SHARE = 0.02, 0.05, 0.002
 CHUNK = 20_000
 COLUMNS = [column for column in Case.__table__.columns if column.computed is None]
 HISTORY = list(CaseHistory.__table__.columns)
+MESSAGES, LETTERS = list(CaseMessage.__table__.columns), list(Letter.__table__.columns)
+MESSAGE_EVERY = 5
+MESSAGE_TEXTS = (
+    "Vi starter gravingen mandag.",
+    "Kan dere sende ledningskart?",
+    "Ny vannmåler er satt inn.",
+)
 EMPTY: dict[type, Any] = {dict: {}, list: [], int: 0, str: "", bool: False}
 """Default values, by Python type, for NOT NULL columns that the generator omits."""
-LISTS: dict[str, type] = {"formers": list, "earlier_decisions": list}
+LISTS: dict[str, type] = {"document_ids": list, "formers": list, "earlier_decisions": list}
 """JSON columns that hold a list."""
 
 
@@ -72,13 +80,15 @@ def copy_cases(superuser_url: str, database: str, crowd: Crowd, first: int, last
                 made = [_case(crowd, number) for number in range(start, min(last, start + CHUNK))]
                 _copy(cursor, '"case"', COLUMNS, made)
                 _copy(cursor, "case_history", HISTORY, [_entry(row) for row in made])
+                messages = [_message(row) for row in made[::MESSAGE_EVERY]]
+                _copy(cursor, "case_message", MESSAGES, messages)
+                _copy(cursor, "letter", LETTERS, [_letter(row) for row in made if row["due_at"]])
             cursor.execute("SET maintenance_work_mem = '512MB'")
             for statement in indexes.values():
                 cursor.execute(statement)
         connection.autocommit = True
         with connection.cursor() as cursor:
-            cursor.execute('VACUUM (ANALYZE) "case"')
-            cursor.execute("VACUUM (ANALYZE) case_history")
+            cursor.execute('VACUUM (ANALYZE) "case", case_history, case_message, letter')
             cursor.execute("CHECKPOINT")
     finally:
         connection.close()
@@ -140,6 +150,39 @@ def _entry(case: dict[str, Any]) -> dict[str, Any]:
     }
 
 
+def _message(case: dict[str, Any]) -> dict[str, Any]:
+    return {
+        **{name: case[name] for name in ("id", "utility", "firm_id", "firm_name", "firm_orgnr")},
+        "case_id": case["id"],
+        "number": 1,
+        "kind": "notice",
+        "side": "firm",
+        "text": Random(case["id"]).choice(MESSAGE_TEXTS),
+        "by_id": case["contact_id"],
+        "by_name": case["contact_name"],
+        "at": case["updated_at"],
+    }
+
+
+def _letter(case: dict[str, Any]) -> dict[str, Any]:
+    """Return an open deficiency letter, marked as reminded so that periodic tasks skip it."""
+    return {
+        **dict.fromkeys(
+            ("asked_due_at", "due_at", "reminded_of", "overdue_told_at"), case["due_at"]
+        ),
+        "case_id": case["id"],
+        "number": 1,
+        "utility": case["utility"],
+        "severity": "minor",
+        "sent_at": case["updated_at"],
+    }
+
+
+def _proposal(worker_id: str | None) -> dict[str, Any]:
+    author = {"person_id": worker_id, "name": "Saksbehandler"}
+    return {"outcome": "approved", "text": "Vurdert etter forskriften.", "proposed_by": author}
+
+
 def _case(crowd: Crowd, number: int) -> dict[str, Any]:
     """Return a case row, deterministic for each number except that dates are relative to now."""
     dice = Random(number)
@@ -178,6 +221,9 @@ def _case(crowd: Crowd, number: int) -> dict[str, Any]:
         "contact_name": "Ada Rørvik",
         "caseworker_id": _worker(crowd, status, worker),
         "caseworker_name": None if status == "received" else f"Saksbehandler {worker}",
+        "proposal": _proposal(_worker(crowd, status, worker))
+        if status == "awaiting_approval"
+        else None,
         "zone": dice.choice(ZONES),
         "place": address,
         "property_text": f"{address} 4601-{gnr}/{bnr} {gnr}/{bnr} gnr. {gnr} bnr. {bnr}",

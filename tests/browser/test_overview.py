@@ -48,11 +48,10 @@ def test_staff_queue_can_be_filtered(enter: Enter) -> None:
     staff.log_in(*STAFF["caseworker"])
     page = staff.page
     staff.open("/?vis=alle")
-    page.click(".filtering > summary")
     page.select_option("[name=zone]", label="Sone nord")
     staff.press("Vis")
     expect(page.locator("[name=zone]")).to_have_value("nord")
-    expect(page.locator("#ko")).not_to_contain_text("Sone sør")
+    assert "zone=nord" in page.url
     page.click("text=Fjern filtrene")
     assert "zone" not in page.url
 

@@ -95,7 +95,7 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(
         firm.post(f"/cases/{case_id}/messages", asked)
     window = enter("operator")
     window.log_in(*STAFF["approver"])
-    row = window.page.locator("#ko li", has=window.page.locator(f'a[href="/saker/{case_id}"]'))
+    row = window.page.locator("#ko tr", has=window.page.locator(f'a[href="/saker/{case_id}"]'))
     expect(row).to_contain_text("Ubesvart spørsmål")
     window.open(f"/saker/{case_id}")
     expect(window.page.locator("#status")).to_contain_text("Forslaget venter på deg")

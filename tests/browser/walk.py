@@ -122,6 +122,7 @@ FIRM = (
 CASEWORKER = (
     "/",
     "/?vis=alle",
+    "/?vis=alle&merk=alle&se={case}",
     "/dokumentasjon",
     "/fordel?vis=alle",
     "/journal",

@@ -19,7 +19,9 @@ from services.cases.contract.operations.overview import ListViews
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.overview import CaseFilters
 
-FILTERS = ("status", "type", "waiting_on", "zone", "assignee", "due", "urgent", "sort")
+FILTERS = (
+    "status", "type", "waiting_on", "zone", "assignee", "firm", "my_turn", "due", "urgent", "sort",
+)  # fmt: skip
 ALL_CASES_TAB = "alle"
 """The slug of the unfiltered tab, which both portals have."""
 
@@ -30,6 +32,8 @@ class View:
 
     slug: str
     asked: dict[str, Any]
+    count: str = ""
+    """For a tab of the staff queue, the field of `QueueCounts` that counts its cases."""
 
 
 class ListingQuery(BaseModel):
@@ -44,10 +48,12 @@ class ListingQuery(BaseModel):
     waiting_on: str = Field(default="", max_length=10)
     zone: str = Field(default="", max_length=40)
     assignee: str = Field(default="", max_length=100)
+    firm: str = Field(default="", max_length=100)
+    my_turn: str = Field(default="", max_length=5)
     due: str = Field(default="", max_length=10)
     urgent: str = Field(default="", max_length=5)
     sort: str = Field(default="", max_length=20)
-    cursor: str = Field(default="", max_length=300)
+    cursor: str = Field(default="", max_length=1000)
 
     @property
     def chosen(self) -> dict[str, Any]:
@@ -85,7 +91,11 @@ class Listing:
     @property
     def saving(self) -> str:
         """The query string of all active filters, for creating a saved view."""
-        return _address(self.filters)
+        return view_address(self.filters)
+
+    def sorted_by(self, sort: str) -> str:
+        """Return the query string of the list in another order, starting on its first page."""
+        return self.query.model_copy(update={"sort": sort}).address
 
     @property
     def file(self) -> str:
@@ -109,7 +119,7 @@ async def list_context(caller: Caller, listing: Listing) -> dict[str, Any]:
     )
     return {
         "types": types.items if types else [],
-        "saved": [(kept, _address(kept.filters)) for kept in saved.items] if saved else [],
+        "saved": [(kept, view_address(kept.filters)) for kept in saved.items] if saved else [],
         "listing": listing,
         "views": listing.views,
         "view": listing.view,
@@ -118,6 +128,7 @@ async def list_context(caller: Caller, listing: Listing) -> dict[str, Any]:
     }
 
 
-def _address(filters: CaseFilters) -> str:
+def view_address(filters: CaseFilters) -> str:
+    """Return the query string of a saved view."""
     chosen = filters.model_dump(mode="json", exclude_defaults=True, exclude_none=True)
     return urlencode({"vis": ALL_CASES_TAB, **chosen}, doseq=True)

@@ -10,7 +10,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.cases.case_page_data import list_documents
 from gateway.features.cases.dialogue import MAX_SHOWN, mark_messages_read
-from gateway.features.cases.listing import Listing, ListingQuery, View
+from gateway.features.cases.listing import FILTERS, Listing, ListingQuery, View
 from gateway.platform.session import SignedIn
 from gateway.ui.forms import read_form, submit
 from gateway.ui.page import fragment, local_path, page, redirect
@@ -23,7 +23,7 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.catalogue import MOST_FILES
 
 router = shared_pages()
-SINGLE_FILTERS = ("vis", "q", "type", "waiting_on", "zone", "assignee", "due", "urgent", "sort")
+SINGLE_FILTERS = {"vis", "q", *FILTERS} - {"status"}
 
 
 @router.get("/saker/{case_id}/meldinger")

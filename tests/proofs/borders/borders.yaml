@@ -366,6 +366,14 @@
     POST /api/v1/cases/{case_id}/actions/assign:
     POST /saker/{case_id}/{move}: {with: {move: ta}, form: {}}
 
+- rule: Caseworkers and approvers act on several cases at once
+  of: operator
+  in: [caseworker, approver, neighbour]
+  else: 403
+  routes:
+    POST /: {form: {}}
+    POST /api/v1/cases/bulk-actions: {body: {action: accept, cases: [{case_id: none, seen: "2026-01-15T10:00:00Z"}]}}
+
 - rule: Many cases are given to a colleague by a caseworker
   of: operator
   in: [caseworker, neighbour]
@@ -574,6 +582,10 @@
     GET /i-dag:
     GET /api/v1/operator/menu-counts:
     GET /neste:
+    POST /kolonner: {form: {columns: type}}
+    GET /api/v1/operator/queue/counts:
+    GET /api/v1/operator/queue/options:
+    PUT /api/v1/operator/queue/columns: {body: {columns: [type, place, firm, status, due, caseworker]}}
     GET /nyheter:
     GET /nedetid:
     GET /api/v1/operator/freeze-windows:

@@ -7,8 +7,8 @@ from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
 
-from gateway.features.cases.listing import Listing, ListingQuery
-from gateway.features.cases.operator.queue import VIEWS
+from gateway.features.cases.listing import ListingQuery
+from gateway.features.cases.queue_tabs import queue_listing
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page
@@ -31,7 +31,7 @@ async def show_handover(request: Request, caller: Caseworker, query: Asked) -> R
 async def _handover_page(
     request: Request, caller: Caller, query: ListingQuery, **more: Any
 ) -> Response:
-    listing = Listing.of(query, VIEWS)
+    listing = queue_listing(caller.actor, query)
     found, people = await asyncio.gather(
         caller.call(listing.request(PAGE)), caller.call(ListCaseworkers())
     )

@@ -1,49 +1,59 @@
-"""Operator portal pages for the case queue, unanswered deficiency letters and statistics."""
+"""The staff queue: its table, preview, bulk actions and columns, and the link to the next case."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection
 from typing import Annotated, Any, get_args
+from urllib.parse import urlencode
 
 from fastapi import Query, Request, Response
 from pydantic import Field
 
-from gateway.features.cases.case_export import FALLBACK
-from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, list_context
+from gateway.features.cases import bulk_actions
+from gateway.features.cases.bulk_actions import BulkAction
+from gateway.features.cases.case_page_data import documents_by_id
+from gateway.features.cases.listing import Listing, ListingQuery, view_address
+from gateway.features.cases.queue_tabs import queue_listing
 from gateway.features.cases.start import start_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
-from gateway.platform.texts import texts
-from gateway.ui.forms import on_refusal, read_form, submit
-from gateway.ui.page import fragment, page, redirect
-from gateway.ui.period import Period
-from gateway.ui.routes import operator_pages
-from services.cases.contract.operations.catalogue import GetCaseType
-from services.cases.contract.operations.deficiencies import (
-    CloseUnansweredCases,
-    GetDeficiencyStatistics,
-    ListUnanswered,
+from gateway.ui.case_type import type_of
+from gateway.ui.form_answers import answers_by_step
+from gateway.ui.forms import (
+    PostedForm,
+    on_refusal,
+    read_form,
+    submit,
+    validate,
+    with_idempotency_key,
 )
-from services.cases.contract.operations.overview import CountCases
-from services.cases.contract.operations.zones import ListZones
+from gateway.ui.page import fragment, local_path, page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.queue import (
+    ChooseQueueColumns,
+    GetQueueCounts,
+    GetQueueOptions,
+)
+from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
-from services.cases.contract.types.enums import Status, Texts
-from services.cases.contract.types.zones import Zones
+from services.cases.contract.types.enums import Status
+from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn, QueueOptions
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
 PAGE = 50
+PREVIEW_ID = "forhandsvisning"
+"""The id of the preview element. A request with this `HX-Target` gets only its content."""
+STATUSES = [status for status in get_args(Status) if status != "draft"]
 
-VIEWS = (
-    View("aktive", {"waiting_on": "utility", "sort": "due"}),
-    View("mine", {"assignee": "me", "waiting_on": "somebody", "sort": "due"}),
-    View("ufordelte", {"assignee": "none", "waiting_on": "utility", "sort": "due"}),
-    View("fordeling", {"zone": FALLBACK, "waiting_on": "utility", "sort": "due"}),
-    View("godkjenning", {"status": ["awaiting_approval"], "sort": "due"}),
-    View("hos-foretak", {"waiting_on": "firm", "sort": "due"}),
-    View(ALL_CASES_TAB, {"sort": "-updated"}),
-)
+
+class QueueQuery(ListingQuery):
+    """A list's query, with the parameters that replace scripts for preview and selection."""
+
+    se: str = Field(default="", max_length=100)
+    """The id of the case to preview."""
+    merk: str = Field(default="", max_length=10)
+    """Any value selects every row of the page."""
 
 
 @router.get("/start")
@@ -54,33 +64,121 @@ async def show_start(caller: Staff) -> Response:
 
 @router.get("/")
 async def show_queue(
-    request: Request, caller: Staff, query: Annotated[ListingQuery, Query()]
+    request: Request, caller: Staff, query: Annotated[QueueQuery, Query()]
 ) -> Response:
     """Show a filtered tab of the queue. Staff without case access go to their start page."""
     if not caller.actor.has(*STAFF_READERS):
         return redirect(start_page(caller.actor))
-    listing = Listing.of(query, VIEWS)
+    listing = queue_listing(caller.actor, query)
+    if request.headers.get("hx-target") == PREVIEW_ID:
+        values = {**_addresses(listing), "preview": await _preview(caller, query.se)}
+        return fragment(request, caller, "operator/queue/preview.html", **values)
+    values = await _queue_values(caller, listing, query)
+    form = await read_form(request)
+    if case_ids := form.all("case_ids"):  # a rejected form: retain the versions that the user saw
+        values["selected"] = {case_id: form.text(f"seen.{case_id}") for case_id in case_ids}
     if request.headers.get("hx-request"):
-        found = await caller.call(listing.request(PAGE))
-        values = {"found": found, "query": listing.query.address, "view": listing.view}
-        part = "operator/parts/queue_list.html"
-        return fragment(request, caller, part, q=query.q, **values)
-    found, context, zones, to_approve = await asyncio.gather(
-        caller.call(listing.request(PAGE)),
-        list_context(caller, listing),
-        or_none(caller.call(ListZones(outlines=False))),
-        _count_to_approve(caller),
+        return fragment(request, caller, "operator/queue/refresh.html", **values)
+    return await page(request, caller, "operator/queue.html", **values)
+
+
+@router.post("/")
+@on_refusal(show_queue)
+async def act_on_selection(
+    request: Request,
+    caller: Annotated[Caller, operator("caseworker", "approver")],
+    query: Annotated[QueueQuery, Query()],
+) -> Response:
+    """Run a bulk action on the selected cases, and show the results above the queue."""
+    form = await read_form(request)
+    action = _bulk_action(form)
+    results = await bulk_actions.perform(with_idempotency_key(caller, form), action)
+    report = {
+        "action": action.action,
+        "done": sum(each.outcome == "done" for each in results.items),
+        "problems": [
+            (each.case_id, form.text(f"number.{each.case_id}", each.case_id), each.problem)
+            for each in results.items
+            if each.problem
+        ],
+    }
+    values = await _queue_values(caller, queue_listing(caller.actor, query), query)
+    return await page(request, caller, "operator/queue.html", **{**values, "report": report})
+
+
+def _bulk_action(form: PostedForm) -> BulkAction:
+    """Read the selection. Only `assign` may move a case from a colleague. Raises InvalidRequest."""
+    assigning = form.text("do") == "assign"
+    cases = [
+        {
+            "case_id": case_id,
+            "seen": form.text(f"seen.{case_id}") or None,
+            "instead_of": form.text(f"had.{case_id}") if assigning else None,
+        }
+        for case_id in form.all("case_ids")
+    ]
+    values = {"action": form.text("do"), "cases": cases, "person_id": form.text("person_id")}
+    return validate(BulkAction, values)
+
+
+async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> dict[str, Any]:
+    """Return the queue's template context. Only the list itself is required to load."""
+    is_filtered = bool(listing.query.chosen.keys() - {"sort"})
+    found, counts, options, preview = await asyncio.gather(
+        caller.call(listing.request(PAGE).model_copy(update={"with_total": is_filtered})),
+        or_none(caller.call(GetQueueCounts())),
+        or_none(caller.call(GetQueueOptions())),
+        or_none(_preview(caller, query.se)),
     )
-    return await page(
-        request,
-        caller,
-        "operator/queue.html",
-        found=found,
-        statuses=[status for status in get_args(Status) if status != "draft"],
-        zones=_zone_choices(caller, zones),
-        to_approve=to_approve,
-        **context,
+    options = options or QueueOptions()
+    total = found.total if is_filtered or not counts else getattr(counts, listing.view.count)
+    has_cap = is_filtered or listing.view.count == "all"
+    return {
+        **_addresses(listing),
+        "listing": listing,
+        "found": found,
+        "counts": counts,
+        "total": total,
+        "total_is_capped": has_cap and (total or 0) > MAX_TOTAL,
+        "max_total": MAX_TOTAL,
+        "options": options,
+        "saved": [(view, view_address(view.filters)) for view in options.views],
+        "all_columns": get_args(QueueColumn),
+        "statuses": STATUSES,
+        "selected": {case.case_id: "" for case in found.items} if query.merk else {},
+        "preview": preview,
+        "report": None,
+    }
+
+
+def _addresses(listing: Listing) -> dict[str, str]:
+    """Return the query strings of the list's first page and of the page that is shown."""
+    first, cursor = listing.query.address, listing.query.cursor
+    shown = f"{first}&{urlencode({'cursor': cursor})}" if cursor else first
+    return {"query": first, "shown": shown}
+
+
+async def _preview(caller: Caller, case_id: str) -> dict[str, Any] | None:
+    """Return a case with its answers, or None without an id. Raises CaseNotFound."""
+    if not case_id:
+        return None
+    case = await caller.call(GetCase(case_id=case_id))
+    case_type, documents = await asyncio.gather(
+        type_of(caller, case), documents_by_id(caller, case_id)
     )
+    return {
+        "case": case,
+        "steps": answers_by_step(case_type, case.values, documents),
+        "enabled": {action.name for action in case.actions if action.enabled},
+    }
+
+
+@router.post("/kolonner")
+async def choose_columns(request: Request, caller: Staff) -> Response:
+    """Store the user's choice of columns."""
+    form = await read_form(request)
+    await submit(request, caller, ChooseQueueColumns, columns=form.all("columns"))
+    return redirect(local_path(form.text("back")))
 
 
 class NextQuery(ListingQuery):
@@ -98,80 +196,8 @@ async def open_next(caller: Staff, query: Annotated[NextQuery, Query()]) -> Resp
     """
     if not caller.actor.has(*STAFF_READERS):
         return redirect(start_page(caller.actor))
-    listing = Listing.of(query, VIEWS)
+    listing = queue_listing(caller.actor, query)
     found = await caller.call(listing.request(PAGE))
     others = [case.case_id for case in found.items if case.case_id != query.sak]
     following = [each for each in query.etter if each in others] or others
     return redirect(f"/saker/{following[0]}" if following else f"/?{listing.query.address}")
-
-
-async def _count_to_approve(caller: Caller) -> int:
-    """Count the cases awaiting approval for the tab's badge. Zero for non-approvers."""
-    if not caller.actor.has("approver"):
-        return 0
-    found = await or_none(caller.call(CountCases(status=["awaiting_approval"])))
-    return found.count if found else 0
-
-
-def _zone_choices(caller: Caller, zones: Zones | None) -> list[tuple[str, str]]:
-    """Return the zone options sorted by name, followed by the manual routing queue."""
-    named = [(zone.code, zone.name) for zone in zones.items] if zones else []
-    by_hand = texts().text("zones.by_hand", caller.language)
-    return [*sorted(named, key=lambda zone: zone[1]), (FALLBACK, by_hand)]
-
-
-@router.get("/ubesvarte")
-async def show_unanswered(request: Request, caller: Staff) -> Response:
-    """List unanswered deficiency letters, longest overdue first."""
-    return await _unanswered_page(request, caller)
-
-
-async def _unanswered_page(request: Request, caller: Caller, **more: Any) -> Response:
-    found = await caller.call(ListUnanswered())
-    form = await read_form(request)
-    values = {
-        "rows": found.items,
-        "by_case": {row.case_id: row for row in found.items},
-        "may_close": caller.actor.has("approver"),
-        "chosen": form.all("case_ids"),
-        "reason": form.text("reason"),
-        "report": None,
-        **more,
-    }
-    return await page(request, caller, "operator/unanswered.html", **values)
-
-
-@router.post("/ubesvarte")
-@on_refusal(show_unanswered)
-async def close_unanswered(request: Request, caller: Staff) -> Response:
-    """Preview the closing of the selected unanswered cases, or close them once confirmed."""
-    form = await read_form(request)
-    report = await submit(
-        request,
-        caller,
-        CloseUnansweredCases,
-        case_ids=form.all("case_ids"),
-        reason=form.text("reason"),
-        dry_run=form.text("go") != "close",
-    )
-    status = None if report.dry_run else 201
-    return await _unanswered_page(request, caller, report=report, status=status)
-
-
-@router.get("/statistikk")
-async def show_statistics(
-    request: Request, caller: Staff, period: Annotated[Period, Query()]
-) -> Response:
-    """Show statistics on the items and reasons in deficiency letters."""
-    counted, problem = await period.count(caller, GetDeficiencyStatistics)
-    steps = await _step_titles(caller, {row.type for row in counted.items})
-    template = "operator/statistics.html"
-    return await page(request, caller, template, problem=problem, counted=counted, steps=steps)
-
-
-async def _step_titles(caller: Caller, codes: Collection[str]) -> dict[tuple[str, str], Texts]:
-    """Return the latest step titles by case type and step key, omitting unavailable types."""
-    found = await asyncio.gather(
-        *(or_none(caller.call(GetCaseType(utility=caller.utility, code=code))) for code in codes)
-    )
-    return {(each.code, step.key): step.title for each in found if each for step in each.steps}

@@ -27,6 +27,7 @@ idle:
   go_on: Continue
 list:
   searched_for: No cases match your search. Showing results for “{found}”.
+  found_in_message: "From a message:"
   found_in: "From the form:"
   search_all: "Search all cases"
   search: Search

@@ -17,7 +17,7 @@ export function rememberList() {
 function rememberFollowing(event) {
   const opened = event.target.closest?.("[data-list] a.cover");
   if (!opened) return;
-  const listed = [...opened.closest("ul").querySelectorAll("a.cover")].map((link) => link.pathname.split("/").pop());
+  const listed = [...opened.closest("ul, table").querySelectorAll("a.cover")].map((link) => link.pathname.split("/").pop());
   sessionStorage.setItem(FOLLOWING, listed.join(" "));
 }
 

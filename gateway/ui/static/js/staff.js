@@ -1,6 +1,7 @@
 // Enhancements for every page of the operator portal.
 import { pickStandardTexts } from "./standard-texts.js";
 import { showMenuCounts } from "./menu-counts.js";
+import { watchKeys } from "./keys.js";
 
 // A `details` element marked `data-dropdown` closes on Escape, and on a press or focus outside it.
 function closeDropdowns() {
@@ -22,3 +23,4 @@ function closeDropdowns() {
 closeDropdowns();
 pickStandardTexts();
 showMenuCounts();
+watchKeys();

@@ -1,5 +1,5 @@
 handovers:
-  title: Assign several cases
+  title: Assign cases to a colleague
   lead: Select the cases and choose who to assign them to. Everyone affected is notified.
   all: Select all
   none: Clear selection

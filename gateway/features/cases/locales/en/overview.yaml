@@ -17,7 +17,6 @@ filter:
     overdue: Overdue
     week: Within a week
     month: Within a month
-  urgency: Urgency
   urgent: Urgent
   zone: Zone
   assignee: Caseworker

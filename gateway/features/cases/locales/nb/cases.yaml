@@ -110,7 +110,7 @@ case:
   firm: Foretak
   properties: Eiendom
   caseworker: Saksbehandler
-  nobody_yet: Ikke fordelt
+  nobody_yet: Ingen saksbehandler
   zone: Sone og kontakt
   sent_in: Det som er sendt inn
   changed: 'Saken er oppdatert: {status}'

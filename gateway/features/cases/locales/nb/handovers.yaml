@@ -1,12 +1,12 @@
 handovers:
-  title: Fordel flere saker
+  title: Fordel saker til en kollega
   lead: Merk sakene, og velg hvem som skal ha dem. De det gjelder, får beskjed.
   all: Merk alle
   none: Fjern merkene
   who: Hvem skal ha sakene?
   choose: Velg
   nobody: Ingen, legg dem i køen
-  give: Gi bort sakene
+  give: Fordel sakene
   given:
     one: Én sak er gitt til {name}.
     other: '{count} saker er gitt til {name}.'

@@ -6,7 +6,7 @@ queue:
   view:
     aktive: Venter på oss
     mine: Mine
-    ufordelte: Ikke fordelt
+    ufordelte: Uten saksbehandler
     godkjenning: Til godkjenning
     hos-foretak: Hos foretaket
     alle: Alle

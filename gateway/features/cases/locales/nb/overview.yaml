@@ -17,7 +17,6 @@ filter:
     overdue: Gått ut
     week: Innen en uke
     month: Innen en måned
-  urgency: Hast
   urgent: Haster
   zone: Sone
   assignee: Saksbehandler

@@ -110,7 +110,7 @@ case:
   firm: Føretak
   properties: Eigedom
   caseworker: Saksbehandlar
-  nobody_yet: Ikkje fordelt
+  nobody_yet: Ingen saksbehandlar
   zone: Sone og kontakt
   sent_in: Det som er sendt inn
   changed: 'Saka er oppdatert: {status}'

@@ -1,12 +1,12 @@
 handovers:
-  title: Fordel fleire saker
+  title: Fordel saker til ein kollega
   lead: Merk sakene, og vel kven som skal ha dei. Dei det gjeld, får beskjed.
   all: Merk alle
   none: Fjern merka
   who: Kven skal ha sakene?
   choose: Vel
   nobody: Ingen, legg dei i køen
-  give: Gi bort sakene
+  give: Fordel sakene
   given:
     one: Éi sak er gitt til {name}.
     other: '{count} saker er gitt til {name}.'

@@ -6,7 +6,7 @@ queue:
   view:
     aktive: Ventar på oss
     mine: Mine
-    ufordelte: Ikkje fordelt
+    ufordelte: Utan saksbehandlar
     godkjenning: Til godkjenning
     hos-foretak: Hos føretaket
     alle: Alle

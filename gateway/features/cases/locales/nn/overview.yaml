@@ -17,7 +17,6 @@ filter:
     overdue: Gått ut
     week: Innan ei veke
     month: Innan ein månad
-  urgency: Hast
   urgent: Hastar
   zone: Sone
   assignee: Saksbehandlar

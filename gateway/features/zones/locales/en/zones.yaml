@@ -23,10 +23,10 @@ zones:
   zone: Zone
   reason: Reason
   send: Move to zone
-  by_hand: Manual allocation (no zone)
+  by_hand: No zone
 queue:
   view:
-    fordeling: Manual allocation
+    fordeling: No zone
 timeline:
   route: Moved to another zone
 field:

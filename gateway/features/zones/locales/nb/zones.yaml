@@ -23,10 +23,10 @@ zones:
   zone: Sone
   reason: Begrunnelse
   send: Flytt til sonen
-  by_hand: Fordeling (ingen sone)
+  by_hand: Uten sone
 queue:
   view:
-    fordeling: Fordeling
+    fordeling: Uten sone
 timeline:
   route: Flyttet til en annen sone
 field:

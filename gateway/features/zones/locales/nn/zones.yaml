@@ -23,10 +23,10 @@ zones:
   zone: Sone
   reason: Grunngiving
   send: Flytt til sona
-  by_hand: Fordeling (inga sone)
+  by_hand: Utan sone
 queue:
   view:
-    fordeling: Fordeling
+    fordeling: Utan sone
 timeline:
   route: Flytta til ei anna sone
 field:

@@ -88,7 +88,7 @@ async def test_export_contains_every_page_in_excel_format(client: AsyncClient, b
     assert lines[1][11] == "2026-07-01", "the last day, not the midnight after it"
     assert lines[1][12] == "2026-07-02 00:30"
     assert lines[2][2] == "'=cmd|' /C calc'!A0"
-    assert [line[8] for line in lines[1:]] == ["Sone nord", "Fordeling (ingen sone)"], "no codes"
+    assert [line[8] for line in lines[1:]] == ["Sone nord", "Uten sone"], "no codes"
     asked = [call.request for call in bus.of(ExportCases)]
     assert [(each.status, each.sort, each.cursor) for each in asked] == [
         (["received"], "due", ""),

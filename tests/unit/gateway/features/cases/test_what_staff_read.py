@@ -49,7 +49,7 @@ async def test_a_search_from_any_tab_looks_in_all_cases(
     await staff_client.get("/", params={**asked, "q": "300"}, headers=SIGNED)
     in_tab, searched = (each.request for each in bus.of(ListCases))
     assert (in_tab.assignee, in_tab.waiting_on) == ("me", "somebody")
-    assert searched == ListCases(q="300", sort=searched.sort, limit=searched.limit)
+    assert searched == ListCases(q="300", sort=searched.sort, limit=searched.limit, with_total=True)
 
 
 async def test_full_case_number_is_searched_in_all_cases(

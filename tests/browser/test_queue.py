@@ -1,0 +1,124 @@
+"""The staff queue: density, bulk actions, preview, shortcuts and live refresh."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter, Window
+from tests.browser.test_security import violations
+from tests.journeys.cases import sent_in
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+from tests.storage.cases.complete_forms import PROPERTY
+from tests.support import seeded
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+ROWS_IN_VIEW = """() => {
+    for (const banner of document.querySelectorAll('.banner')) banner.remove();
+    return [...document.querySelectorAll('#ko [data-row]')]
+        .filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length;
+}"""
+"""Counts the whole rows on the screen, without the announcements that other tests have left."""
+
+
+def meter_notices(bed: Description, count: int) -> tuple[str, list[str]]:
+    """Submit meter notices in a street of their own, and return its name and their ids."""
+    street = f"{seeded.word(10)}veien"
+    with Visitor(bed) as firm:
+        firm.log_in(*FIRM_ADMIN)
+        places = [{**PROPERTY, "address": f"{street} {house + 1}"} for house in range(count)]
+        return street, [sent_in(firm, "VMAL", properties=[each])["case_id"] for each in places]
+
+
+def caseworker(enter: Enter, **options: Any) -> Window:
+    window = enter("operator", viewport={"width": 1280, "height": 900}, **options)
+    window.log_in(*STAFF["caseworker"])
+    return window
+
+
+def row(page: Page, case_id: str) -> Locator:
+    return page.locator(f'[data-row="{case_id}"]')
+
+
+def test_twenty_notices_fit_on_the_screen_and_are_accepted_in_four_presses(
+    enter: Enter, bed: Description
+) -> None:
+    street, case_ids = meter_notices(bed, 20)
+    page = caseworker(enter).page
+    expect(page.locator("#faner [aria-current]")).to_contain_text("Venter på meg")
+    assert page.evaluate(ROWS_IN_VIEW) >= 20
+
+    page.keyboard.press("/")
+    page.keyboard.type(street)
+    page.keyboard.press("Enter")
+    page.wait_for_url(f"**q={street}")
+    page.get_by_role("checkbox", name="Merk alle på siden").check()
+    page.get_by_role("button", name="Ta til etterretning").click()
+
+    expect(page.locator("#resultat")).to_have_text(
+        "20 meldinger er tatt til etterretning.", timeout=60_000
+    )
+    with Visitor(bed, "operator") as staff:
+        staff.log_in(*STAFF["caseworker"])
+        accepted = staff.get("/cases", params={"q": street, "status": "approved"})["items"]
+    assert {case["case_id"] for case in accepted} == {*case_ids}
+
+
+def test_refresh_retains_selection_and_focus_but_does_not_hide_a_change(
+    enter: Enter, bed: Description
+) -> None:
+    street, (changed, unchanged, other) = meter_notices(bed, 3)
+    window = caseworker(enter)
+    page, keys = window.page, window.page.keyboard
+    window.open(f"/?vis=min-tur&q={street}&sort=submitted")
+    for key in "jxjjkx":
+        keys.press(key)
+    expect(page.locator(f'[data-previewed="{unchanged}"] .answers').first).to_contain_text(street)
+    assert violations(page) == []
+
+    with Visitor(bed) as firm:
+        firm.log_in(*FIRM_ADMIN)
+        message = {"kind": "notice", "text": "Vi bytter til en annen måler."}
+        firm.post(f"/cases/{changed}/messages", message)
+    expect(row(page, changed)).to_contain_text("1 ulest melding", timeout=30_000)
+    expect(page.locator("#merket")).to_have_text("2 merket")
+    expect(row(page, changed).get_by_role("checkbox")).to_be_checked()
+    expect(page.locator(f"#sak-{unchanged}")).to_be_focused()
+
+    keys.press("Control+Enter")
+    result = page.locator("#resultat")
+    expect(result).to_contain_text("Én melding er tatt til etterretning.", timeout=30_000)
+    expect(result.locator("li", has=page.locator(f'[href$="{changed}"]'))).to_contain_text("endret")
+    page.wait_for_load_state()
+
+    keys.press("?")
+    assert violations(page) == []
+    page.get_by_label("Bruk hurtigtaster med ett tegn").uncheck()
+    keys.press("Escape")
+    page.reload()
+    page.locator(f"#merk-{other}").focus()
+    keys.press("x")
+    expect(page.locator("#merket")).to_have_text("0 merket")
+    keys.press("Enter")
+    page.wait_for_url(f"**/saker/{other}")
+
+
+def test_sorting_preview_and_bulk_actions_work_without_scripts(
+    enter: Enter, bed: Description
+) -> None:
+    street, (first, second) = meter_notices(bed, 2)
+    window = caseworker(enter, java_script_enabled=False)
+    page = window.page
+    window.open(f"/?vis=min-tur&q={street}&sort=place")
+    page.get_by_role("link", name="Sted", exact=True).click()
+    expect(page.locator("[data-row]").first).to_have_attribute("data-row", second)
+    row(page, first).locator("[data-peek]").click()
+    expect(page.locator("#forhandsvisning")).to_contain_text(f"{street} 1")
+    page.get_by_role("link", name="Merk alle på siden").click()
+    page.wait_for_url("**merk=alle")
+    window.press("Ta sakene")
+    expect(page.locator("#resultat")).to_have_text("Du har tatt 2 saker.", timeout=30_000)

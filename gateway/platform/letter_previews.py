@@ -1,4 +1,4 @@
-"""PDF previews of letters that have not been sent.
+"""Previews of letters that have not been sent.
 
 For a case, the cases service returns the event that it would publish, and the documents service
 renders the letter from it. A letter about a firm needs only the firm and the decision.
@@ -35,8 +35,12 @@ from services.cases.contract.operations.deficiencies import (
 from services.cases.contract.operations.sent_letters import AddToLetter, PreviewAddition
 from services.cases.contract.types.moves import Move
 from services.chassis.messages import Event, Query
-from services.documents.contract.operations import PreviewFirmLetter, PreviewLetter
-from services.documents.contract.types import FirmDecision, LetterPreview
+from services.documents.contract.operations import (
+    PreviewFirmLetter,
+    PreviewLetter,
+    PreviewLetterText,
+)
+from services.documents.contract.types import FirmDecision, LetterPreview, LetterText
 from services.identity.contract.operations.firms import GetFirm
 
 PREVIEWS: dict[type[Move], type[Query[Any]]] = {
@@ -57,10 +61,18 @@ async def preview_letter(caller: Caller, move: Move) -> Response:
 
     Raises the same errors as the action itself.
     """
+    return _shown(await caller.call(PreviewLetter(**await _letter_source(caller, move))))
+
+
+async def letter_text(caller: Caller, move: Move) -> LetterText:
+    """Return the wording of the letter that a case action would send, raising its errors."""
+    return await caller.call(PreviewLetterText(**await _letter_source(caller, move)))
+
+
+async def _letter_source(caller: Caller, move: Move) -> dict[str, Any]:
     event: Event = await caller.call(PREVIEWS[type(move)].model_validate({"move": move}))
     facts = event.model_dump(mode="json")
-    asked = PreviewLetter(case_id=move.case_id, event=event.type_name(), facts=facts)
-    return _shown(await caller.call(asked))
+    return {"case_id": move.case_id, "event": event.type_name(), "facts": facts}
 
 
 async def preview_firm_letter(

@@ -33,6 +33,7 @@ STAFF_STYLES = (
     "standard-texts",
     "today",
     "queue",
+    "workbench",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
 

@@ -95,6 +95,13 @@ class Window:
         self.settle()
         self.page.wait_for_load_state()
 
+    def finish(self, words: str) -> None:
+        """Press the case page's main action, then return to the case from where it led."""
+        case = urlsplit(self.page.url).path
+        self.page.click(f'[data-main-action]:has-text("{words}")')
+        self.page.wait_for_selector(".finished")
+        self.open(case)
+
     def log_out(self) -> None:
         """Log out with the button in the page header."""
         self.page.click('form[action="/logg-ut"] button')

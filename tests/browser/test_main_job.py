@@ -31,8 +31,7 @@ def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
     approver = enter("operator")
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")
-    approver.press("Fatt vedtak")
-    approver.page.click('form[action$="/vedtak"] [type=submit]')
+    approver.finish("Fatt vedtak")
 
     expect(firm.page.locator("#status")).to_contain_text("godkjent med vilkår", timeout=20_000)
     expect(firm.page.locator("#status")).to_contain_text("Ledningen skal trykkprøves.")

@@ -65,8 +65,7 @@ def test_from_draft_to_closed(enter: Enter, phones: Phones, files: dict[str, Pat
     caseworker.open(f"/saker/{case_id}")
     view(caseworker, "IMG_0042.HEIC")
     caseworker.open(f"/saker/{case_id}")
-    caseworker.press("Godkjenn dokumentasjonen")
-    caseworker.page.locator("details[open] [type=submit]").last.click()
+    caseworker.finish("Godkjenn dokumentasjonen")
     expect(caseworker.page.locator("#hode")).to_contain_text("Avsluttet")
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("#hode")).to_contain_text("Avsluttet")
@@ -132,8 +131,7 @@ def approve(caseworker: Window, approver: Window, case_id: str) -> None:
     expect(caseworker.page.locator("#status")).to_contain_text("godkjenner", timeout=20_000)
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")
-    approver.press("Fatt vedtak")
-    approver.page.click('form[action$="/vedtak"] [type=submit]')
+    approver.finish("Fatt vedtak")
     expect(approver.page.locator("#hode")).to_contain_text("Godkjent", timeout=20_000)
 
 

@@ -101,7 +101,6 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(
     expect(window.page.locator("#status")).to_contain_text("Forslaget venter på deg")
     expect(window.page.locator("#status")).to_contain_text("Foretaket har stilt et spørsmål")
     window.press("Fatt vedtak")
-    send(window, "vedtak")
     window.page.locator('form[action$="/vedtak"]').get_by_label("Gå videre uten å svare").check()
     send(window, "vedtak")
     expect(window.page.locator("#status")).to_contain_text("Saken er godkjent")

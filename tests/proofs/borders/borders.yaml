@@ -224,6 +224,7 @@
     GET /saker/{case_id}/dokumenter/{document_id}: {with: {document_id: letter_id}}
     GET /api/v1/cases/{case_id}/same-property:
     POST /api/v1/cases/{case_id}/presence: {body: {}}
+    POST /saker/{case_id}/tilstede: {form: {}}
     POST /saker/{case_id}/fjern-fil/{document_id}: {form: {}}
 
 - rule: A document is shielded, and shown again, by those who handle cases and who keeps the archive

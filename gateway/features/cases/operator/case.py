@@ -13,7 +13,10 @@ from fastapi import Query, Request, Response
 from gateway.features.cases.case_forms import REASON_ONLY_MOVES
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.dialogue import mark_messages_read
+from gateway.features.cases.main_action import ACCEPT, TAKE_NOTE, main_action
+from gateway.features.cases.operator.case_context import WRITERS, case_context, proposed_letter
 from gateway.features.cases.operator.letter_forms import letter_form_values
+from gateway.features.cases.photo_distances import photo_distances
 from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
@@ -23,6 +26,7 @@ from gateway.ui.forms import FAILURES, problem_for, refused_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.viewer import viewed_document
+from services.cases.contract.operations.context import ReportPresence
 from services.cases.contract.operations.zones import ListCaseworkers, ListZones
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView
@@ -54,14 +58,23 @@ async def show_parts(
 ) -> Response:
     """Render the case page's live-updated fragments.
 
-    The action forms are replaced only if the case's status has changed.
+    The action forms are replaced only if the case's status or main action has changed.
     """
     values = _values(caller, await case_page_data(caller, case_id))
     changed = values["signature"] != items
     if changed:
         values |= await letter_form_values(request, caller, values["case"])
+        values["proposed_letter"] = await proposed_letter(caller, values["case"])
     template = "operator/parts/case_changed.html"
     return fragment(request, caller, template, with_moves=changed, **values)
+
+
+@router.post("/saker/{case_id}/tilstede")
+async def report_presence(request: Request, caller: Staff, case_id: str) -> Response:
+    """Renew or withdraw the user's presence, and render who else has the case open."""
+    leaving = bool((await read_form(request)).text("leaving"))
+    present = await caller.call(ReportPresence(case_id=case_id, present=not leaving))
+    return fragment(request, caller, "operator/parts/presence.html", present=present)
 
 
 @router.get("/saker/{case_id}/versjoner")
@@ -88,8 +101,9 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         or_none(caller.call(ListZones())),
         or_none(caller.call(ListCaseworkers())),
     )
-    letter_forms, contact, undelivered, _read = await asyncio.gather(
+    letter_forms, context, contact, undelivered, _read = await asyncio.gather(
         letter_form_values(request, caller, data.case),
+        case_context(request, caller, data.case),
         or_none(caller.call(_contact_of(data.case))),
         or_none(caller.call(ListFailedDeliveries(case_id=case_id))),
         mark_messages_read(caller, case_id, data.dialogue),
@@ -107,7 +121,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         undelivered=undelivered.items if undelivered else [],
         sent_words=delivery_labels,
         routing={"zones": zones.items, "caseworkers": people.items} if zones and people else None,
-        **{**values, **more},
+        **{**values, **context, **more},
     )
 
 
@@ -118,11 +132,15 @@ def _contact_of(case: CaseView) -> GetContact:
 
 def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     case = data.case
+    main = main_action(case, caller.actor)
+    replies = case.sequence if case.status == "supplemented" else 0
     return {
         **data.values,
         "targets": targets_of(case, data.type, data.documents or []),
-        "may_write": caller.actor.has("caseworker", "approver", "zone_operator"),
-        "signature": f"{case.status}-{case.sequence if case.status == 'supplemented' else 0}",
+        "may_write": caller.actor.has(*WRITERS),
+        "main": main,
+        "photo_distances": photo_distances(case),
+        "signature": f"{case.status}-{replies}-{main.name if main else ''}",
         "next_step": next_step(case, caller.actor),
         "due_on": _due_on(data).isoformat(),
         "answer_by": last_day(case.due_at).isoformat() if case.due_at else "",
@@ -139,13 +157,6 @@ def _due_on(data: CasePageData) -> date:
 
 TO_BE_BUILT = ("approved", "approved_with_conditions", "under_construction")
 """Statuses in which a case waits for the firm to fix a defect, then for a reinspection."""
-FIRST_MOVES = {
-    "received": ("assign",),
-    "in_progress": ("accept_notice", "propose_decision", "answer_statement"),
-    "supplemented": ("accept_supplement",),
-    "awaiting_approval": ("decide",),
-    "completion_reported": ("approve_documentation",),
-}
 
 
 def next_step(case: CaseView, actor: Actor) -> str:
@@ -159,11 +170,10 @@ def next_step(case: CaseView, actor: Actor) -> str:
         return "work.mend_staff"
     if case.waiting_on == "utility" and case.status in TO_BE_BUILT and not case.question:
         return "work.look_again_staff"
-    enabled = {action.name for action in case.actions if action.enabled}
-    if case.caseworker and case.caseworker.person_id != actor.user_id:
-        enabled.discard("assign")  # a colleague's case is not suggested as the next step
-    yours = [move for move in FIRST_MOVES.get(case.status, ()) if move in enabled]
-    return f"next.yours.{yours[0]}" if yours else f"next.operator.{case.status}"
+    main = main_action(case, actor)
+    if case.status == "received" and main in (ACCEPT, TAKE_NOTE):
+        return "workbench.accept_or_take"
+    return f"next.yours.{main.name}" if main else f"next.operator.{case.status}"
 
 
 @dataclass(frozen=True)

@@ -14,6 +14,7 @@ from gateway.features.cases.operator.letter_forms import (
     store_enclosures,
     submit_deficiencies,
 )
+from gateway.features.cases.operator.next_case import address_after
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
@@ -52,7 +53,15 @@ async def remove_file(request: Request, caller: Staff, case_id: str, document_id
 async def write_note(request: Request, caller: Staff, case_id: str) -> Response:
     """Add an internal note. It has its own form so that it cannot reach the firm by mistake."""
     text = (await read_form(request)).text("note_text")
-    await submit(request, caller, SendMessage, case_id=case_id, kind="internal_note", text=text)
+    await submit(
+        request,
+        caller,
+        SendMessage,
+        case_id=case_id,
+        kind="internal_note",
+        text=text,
+        strict_mentions=True,
+    )
     return redirect(f"/saker/{case_id}#meldinger-tittel")
 
 
@@ -115,7 +124,10 @@ async def preview(request: Request, caller: Staff, case_id: str, move: str) -> R
 @router.post("/saker/{case_id}/{move}")
 @on_refusal(case_page)
 async def make_move(request: Request, caller: Staff, case_id: str, move: str) -> Response:
-    """Perform a lifecycle action on the case, or add a row to the deficiency letter form."""
+    """Perform a lifecycle action on the case. The main action then opens the next case.
+
+    Without JavaScript, this also opens a form and adds a row to the deficiency letter.
+    """
     if move not in FORMS:
         raise PageNotFound
     form = await read_form(request)
@@ -126,6 +138,10 @@ async def make_move(request: Request, caller: Staff, case_id: str, move: str) ->
     if move in DEFICIENCY_FORMS:
         await submit_deficiencies(request, caller, case_id, move)
         return redirect(f"/saker/{case_id}")
+    if "open_form" in form.data:
+        return await case_page(request, caller, case_id, typed=form.typed(), tried=move)
     operation, read = FORMS[move]
     await submit(request, caller, operation, case_id=case_id, **read_move(operation, read, form))
+    if "next_in" in form.data:
+        return redirect(await address_after(caller, case_id, form.text("next_in")))
     return redirect(f"/saker/{case_id}")

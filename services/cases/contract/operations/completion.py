@@ -116,8 +116,8 @@ class ReturnDocumentation(StaffMove):
 class ApproveDocumentation(Judgement):
     """Approve the final documentation, which ends the case.
 
-    Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed
-    and `sure` is not set.
+    Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed,
+    or the water is off with no order to turn it on, and `sure` is not set.
     """
 
     action = "approve_documentation"

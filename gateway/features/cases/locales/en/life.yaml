@@ -81,8 +81,8 @@ life:
   close_anyway: Close the case anyway
   sure: The time is correct
   received: Received
-  complete: Everything received
-  not_complete: Not yet
+  complete: Deadline counted from
+  not_complete: Awaiting information
   lapses: Lapses
   lapses_words: Unless work has started {day}
   started: Work started

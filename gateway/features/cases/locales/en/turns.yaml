@@ -2,6 +2,8 @@ next:
   yours:
     accept_notice: If everything is in order, accept the notice. Otherwise, ask for more information.
     approve_documentation: The documentation has been submitted. Check it, then approve it or send it back.
+    close: If everything is in order, accept the notice. Otherwise, ask for more information.
+    prepare_appeal: Process the appeal.
     assign: Assign the case to yourself to start.
     propose_decision: 'Assess the case: ask for information or propose a decision.'
     answer_statement: "Assess the case: ask for information or issue the statement."

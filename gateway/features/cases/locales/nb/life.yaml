@@ -81,8 +81,8 @@ life:
   close_anyway: Avslutt saken likevel
   sure: Tiden er riktig
   received: Mottatt
-  complete: Alt mottatt
-  not_complete: Ikke ennå
+  complete: Fristen regnes fra
+  not_complete: Venter på opplysninger
   lapses: Faller bort
   lapses_words: Hvis arbeidet ikke er i gang {day}
   started: Arbeidet startet

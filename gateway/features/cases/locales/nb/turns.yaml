@@ -2,6 +2,8 @@ next:
   yours:
     accept_notice: Er alt i orden, tar du meldingen til etterretning. Ellers ber du om opplysninger.
     approve_documentation: Dokumentasjonen er levert. Kontroller den, og godkjenn eller send den tilbake.
+    close: Er alt i orden, tar du meldingen til etterretning. Ellers ber du om opplysninger.
+    prepare_appeal: Behandle klagen.
     assign: Ta saken for å begynne.
     propose_decision: 'Vurder saken: be om opplysninger eller foreslå vedtak.'
     answer_statement: 'Vurder saken: be om opplysninger eller gi uttalelse.'

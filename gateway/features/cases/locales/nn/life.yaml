@@ -81,8 +81,8 @@ life:
   close_anyway: Avslutt saka likevel
   sure: Tida er rett
   received: Motteken
-  complete: Alt motteke
-  not_complete: Ikkje enno
+  complete: Fristen blir rekna frå
+  not_complete: Ventar på opplysningar
   lapses: Fell bort
   lapses_words: Om arbeidet ikkje er i gang {day}
   started: Arbeidet starta

@@ -2,6 +2,8 @@ next:
   yours:
     accept_notice: Er alt i orden, tek du meldinga til etterretning. Elles ber du om opplysningar.
     approve_documentation: Dokumentasjonen er levert. Kontroller han, og godkjenn eller send han tilbake.
+    close: Er alt i orden, tek du meldinga til etterretning. Elles ber du om opplysningar.
+    prepare_appeal: Behandle klaga.
     assign: Ta saka for å begynne.
     propose_decision: 'Vurder saka: be om opplysningar eller foreslå vedtak.'
     answer_statement: 'Vurder saka: be om opplysningar eller gje fråsegn.'

@@ -138,7 +138,7 @@ sent_message:
 way:
   step:
     sent: Submitted
-    handled: Processed
+    handled: Review
     decided: Decided
     work: Work
     finished: Finished

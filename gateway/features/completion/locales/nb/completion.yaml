@@ -138,7 +138,7 @@ sent_message:
 way:
   step:
     sent: Sendt inn
-    handled: Behandlet
+    handled: Vurdering
     decided: Avgjort
     work: Arbeid
     finished: Ferdig

@@ -138,7 +138,7 @@ sent_message:
 way:
   step:
     sent: Send inn
-    handled: Behandla
+    handled: Vurdering
     decided: Avgjord
     work: Arbeid
     finished: Ferdig

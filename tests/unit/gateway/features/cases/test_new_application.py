@@ -32,6 +32,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         "case_class": "application",
         "waiting_on": "nobody",
         "question": False,
+        "noted": False,
     }
     return TURN.render(
         language=language,

@@ -90,7 +90,10 @@ async def test_incomplete_case_is_not_shown_as_complete(
     bus.open_session("staff", SIGRID, "operator")
     told = {"received_at": clock.now(), "complete_at": clock.now()}
     show_case(bus, **told)
-    assert "Ikke ennå" not in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
+    assert (
+        "Venter på opplysninger"
+        not in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
+    )
     show_case(bus, status="information_requested", **told)
     assert "Ikke ennå" in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
 

@@ -1,0 +1,25 @@
+// Reports that this page is open while it is visible, and shows who else has the case open. A report lasts a minute.
+const INTERVAL_MS = 20_000;
+// After a reload, the previous page's withdrawal can arrive later than the report made when this page was rendered.
+const FIRST_MS = 2000;
+
+export function reportPresence(box) {
+  const post = (fields) => fetch(box.dataset.presence, {
+    method: "POST",
+    body: new URLSearchParams({ csrf: document.querySelector('meta[name="csrf"]').content, ...fields }),
+    headers: { "X-Unattended": "1" }, // does not extend the session
+    redirect: "error",
+    keepalive: true,
+  });
+  const renew = async () => {
+    if (document.hidden) return;
+    const html = await post({}).then((answer) => (answer.ok ? answer.text() : "")).catch(() => "");
+    const fresh = Object.assign(document.createElement("template"), { innerHTML: html }).content;
+    // The box is a live region: replacing equal content would announce it again.
+    if (fresh.textContent.trim() !== box.textContent.trim()) box.replaceChildren(fresh);
+  };
+  setTimeout(renew, FIRST_MS);
+  setInterval(renew, INTERVAL_MS);
+  document.addEventListener("visibilitychange", renew);
+  window.addEventListener("pagehide", () => post({ leaving: "yes" }).catch(() => {}));
+}

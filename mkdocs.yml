@@ -54,6 +54,7 @@ nav:
   - Behaviour:
       - Accounts and login: behaviour/accounts.md
       - The operator portal: behaviour/operator-portal.md
+      - Staff case page: behaviour/case-page.md
       - Standard texts: behaviour/standard-texts.md
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md

@@ -11,7 +11,7 @@ dialogues:
 notes:
   - Har spurt sonen om kapasiteten på ledningen i veien. Venter på svar.
   - Ledningskartet er usikkert her. Sjekk det gamle stikkledningskortet før vi svarer.
-  - Snakket med foretaket på telefon. De er ikke avhengige av svar denne uken.
+  - Snakket med foretaket på telefon. @Geir Godkjenner, de er ikke avhengige av svar denne uken.
 withdrawals:
   - Kunden har utsatt arbeidet til neste år.
   - Sendt på feil eiendom. Vi sender en ny sak.

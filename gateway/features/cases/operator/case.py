@@ -22,7 +22,7 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui import delivery_labels
 from gateway.ui.form_fields import condition_holds
-from gateway.ui.forms import FAILURES, problem_for, refused_form, submit
+from gateway.ui.forms import FAILURES, problem_for, read_form, refused_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.viewer import viewed_document

@@ -95,7 +95,9 @@ async def test_incomplete_case_is_not_shown_as_complete(
         not in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     )
     show_case(bus, status="information_requested", **told)
-    assert "Ikke ennå" in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
+    assert (
+        "Venter på opplysninger" in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
+    )
 
 
 async def test_changes_link_is_shown_only_when_there_are_changes(

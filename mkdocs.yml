@@ -59,6 +59,7 @@ nav:
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
       - Messages: behaviour/messages.md
+      - Reports: behaviour/reports.md
       - Emergencies: behaviour/emergencies.md
       - Publishing: behaviour/publishing.md
   - API:

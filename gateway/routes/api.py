@@ -44,6 +44,7 @@ from gateway.features.public_files import api as public_files_api
 from gateway.features.public_files import staff_api as public_files_staff_api
 from gateway.features.public_notices import api as public_notices_api
 from gateway.features.public_notices import staff_api as public_notices_staff_api
+from gateway.features.reports import staff_api as reports_staff_api
 from gateway.features.seminars import api as seminars_api
 from gateway.features.seminars import staff_api as seminars_staff_api
 from gateway.features.standard_texts import staff_api as standard_texts_staff_api
@@ -123,6 +124,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     documents_staff_api.router,
     letters.router,
     case_context.router,
+    reports_staff_api.router,
     monitoring.router,
     problem_reports_staff_api.router,
     audit_log.router,

@@ -32,6 +32,7 @@ from gateway.features.practice import operator as practice_operator
 from gateway.features.problem_reports import operator as problem_reports_operator
 from gateway.features.public_files import operator as public_files_operator
 from gateway.features.public_notices import operator as public_notices_operator
+from gateway.features.reports import operator as reports_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.today import operator as today_operator
@@ -72,6 +73,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     case_types_operator.router,
     standard_texts_operator.router,
     zones_operator.router,
+    reports_operator.router,
     contacts.router,
     monitoring.router,
     problem_reports_operator.router,

@@ -5,7 +5,7 @@ import { build } from "esbuild";
 
 const SHARED = "gateway/ui";
 const LIBRARIES = ["openlayers", "prosemirror"];
-const SCRIPTS = ["app", "addresses", "board", "case-map", "drawings", "editor", "place", "queue", "staff", "workbench"];
+const SCRIPTS = ["app", "addresses", "board", "case-map", "drawings", "editor", "place", "queue", "reports", "staff", "workbench"];
 const options = { bundle: true, format: "esm", target: "es2022", outdir: "node_modules/.bundled", logLevel: "warning" };
 
 rmSync(options.outdir, { recursive: true, force: true });

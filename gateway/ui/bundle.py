@@ -47,6 +47,7 @@ def sources() -> Sources:
         "portal.css": b"\n".join(_styles()),
         "staff.css": b"\n".join(_own_style(name) for name in STAFF_STYLES),
         "map.css": _own_style("map"),
+        "reports.css": _own_style("reports"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},
         "htmx.js": (PACKAGES / "htmx.org/dist/htmx.min.js").read_bytes(),

@@ -84,6 +84,7 @@ ENTRIES = (
         count="firms",
         counted_for=("firm_registrar",),
     ),
+    Entry("/rapporter", "report.menu", ("approver",), STAFF_READERS, covers=("/statistikk",)),
     Entry("/brukere", "users.title", ("firm_registrar", "administrator"), ("auditor",)),
     Entry("/vaktplan", "roster.title", ("duty_officer",), ("administrator",)),
     Entry(

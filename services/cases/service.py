@@ -30,6 +30,8 @@ from services.cases.messages import operations as messages
 from services.cases.messages import sweeps as messages_sweeps
 from services.cases.orders.operations import calendar, order_rules, orders, urgent_orders
 from services.cases.parties.operations import corrections, parties, transfer_case
+from services.cases.reports import operations as reports
+from services.cases.reports import sweeps as reports_sweeps
 from services.cases.search import sweeps as search_sweeps
 from services.cases.search.operations import context, maps, overview, queue, reading
 from services.cases.standard_texts import operations as standard_texts
@@ -206,6 +208,9 @@ class CasesService:
     overturn_decision = expose(appeals.overturn_decision, open_to="staff")
     uphold_decision = expose(appeals.uphold_decision, open_to="staff")
 
+    get_case_report = expose(reports.get_case_report, open_to="staff")
+    get_case_timings = expose(reports.get_case_timings, open_to=("firm", "staff"))
+
     list_absences = expose(absences.list_absences, open_to="staff")
     add_absence = expose(absences.add_absence, open_to="staff")
     end_absence = expose(absences.end_absence, open_to="staff")
@@ -271,6 +276,8 @@ class CasesService:
     remove_forgotten_files = sweep(drafts_sweeps.remove_forgotten_files, every=600)
     lapse_approvals = sweep(completion_sweeps.lapse_approvals, every=60)
     learn_place_words = sweep(search_sweeps.learn_place_words, every=600)
+    publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)
+    repair_handling_rounds = sweep(reports_sweeps.repair_handling_rounds, every=600, pace=60)
     update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
     bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(

@@ -31,6 +31,7 @@ from services.notify.incidents.operations import (
     reading,
     reporting,
     shift_notes,
+    summary,
 )
 from services.notify.incidents.paging import IncidentPaging
 from services.notify.manual import operations as manual
@@ -102,6 +103,7 @@ class NotifyService:
     describe_incident = expose(handling.describe_incident, open_to="staff")
     read_logbook = expose(logbook.read_logbook, open_to="staff")
     count_incidents = expose(logbook.count_incidents, open_to="staff")
+    summarise_incidents = expose(summary.summarise_incidents, open_to="staff")
 
     get_on_call = expose(phones.get_on_call, open_to="staff")
     set_on_call = expose(phones.set_on_call, open_to=("staff", "system"))

@@ -15,6 +15,7 @@ from gateway.features.cases.operator.case import FIRST_MOVES
 from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
+from gateway.features.reports import sections, tables
 from gateway.hooks.incoming import SEVERITY
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.audit_labels import key_of
@@ -235,6 +236,11 @@ CLOSED: dict[str, frozenset[str]] = {
     "work.item.": frozenset(get_args(ItemStatus)),
     "refusal_kind.": frozenset(get_args(Kind)),
     "registry.": of_field(RegistryAnswer, "warnings"),
+    "report.chapter.": frozenset(sections.CHAPTERS),
+    "report.group.": frozenset(tables.GROUPS),
+    "report.heading.": frozenset(tables.GROUPS),
+    "report.measure.": frozenset({*tables.MEASURES, sections.IN_TIME}),
+    "report.section.": frozenset(each.name for each in chain(*sections.CHAPTERS.values())),
     "reporter.": of_field(Reporter, "role"),
     "role.": frozenset({*get_args(FirmRole), *get_args(StaffRole)}),
     "sent_message.": frozenset(messages()) - RECORDED,

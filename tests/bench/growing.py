@@ -1,4 +1,4 @@
-"""Run the list and submit benchmarks at three database sizes, or those in `BENCH_SIZES`."""
+"""Run the list, report and submit benchmarks at three database sizes, or those in `BENCH_SIZES`."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from collections.abc import Collection
 from typing import Any
 
 from deploy.local.description import Description
-from tests.bench import lists, submit
+from tests.bench import lists, reports, submit
 from tests.bench.many_cases import Crowd, copy_cases
 from tests.bench.people import logged_in
 from tests.bench.report import Result
 
 SIZES = [int(size) for size in os.environ.get("BENCH_SIZES", "10000,100000,1000000").split(",")]
 # The list benchmark runs first at each size, because the submit benchmark adds cases.
-MEASURED: dict[str, Any] = {"lists": lists, "submit": submit}
+MEASURED: dict[str, Any] = {"lists": lists, "reports": reports, "submit": submit}
 
 
 def measure(bed: Description, wanted: Collection[str]) -> dict[str, list[Result]]:

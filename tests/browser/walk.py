@@ -225,6 +225,7 @@ ADMINISTRATOR = (
     "/sporing?person=Ada",
     "/sporing?since=tull",
     "/statistikk",
+    "/rapporter",
     "/finnes-ikke",
 )
 ON_THE_WAY = (

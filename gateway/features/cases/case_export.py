@@ -9,7 +9,9 @@ from gateway.platform.formats.spreadsheet import BOM, lines, local
 from gateway.platform.session import Caller
 from gateway.platform.texts import texts
 from services.cases.contract.operations.overview import ExportCases
+from services.cases.contract.operations.reports import GetCaseTimings
 from services.cases.contract.types.case import CasePage, CaseRow
+from services.cases.contract.types.reports import CaseTiming
 from services.chassis.clock import OSLO
 from services.chassis.i18n import last_day
 
@@ -28,6 +30,12 @@ COLUMNS = (
     "expected",
     "due",
     "changed",
+    "decided",
+    "closed",
+    "handling_days",
+    "utility_days",
+    "firm_days",
+    "within_deadline",
 )
 FALLBACK = "fordeling"
 """The code of the queue for cases that match no zone. It has no zone name."""
@@ -40,7 +48,11 @@ async def stream_cases_csv(
     say = texts().bound(caller.language)
     yield (BOM + lines([[say(f"csv.{column}") for column in COLUMNS]])).encode()
     while True:
-        yield lines(_cells(row, caller) for row in page.items).encode()
+        timings = await caller.call(GetCaseTimings(case_ids=[row.case_id for row in page.items]))
+        yield lines(
+            _cells(row, caller) + _timing(timings.items.get(row.case_id, CaseTiming()), caller)
+            for row in page.items
+        ).encode()
         if page.next is None:
             return
         page = await caller.call(asked.model_copy(update={"cursor": page.next}))
@@ -62,8 +74,19 @@ def _cells(row: CaseRow, caller: Caller) -> list[str]:
         row.caseworker.name if row.caseworker else "",
         local(row.submitted_at),
         _deadline(row.expected_by),
-        _deadline(row.due_at),
+        _deadline(row.due_at if row.waiting_on == "firm" else row.expected_by),
         local(row.updated_at),
+    ]
+
+
+def _timing(timing: CaseTiming, caller: Caller) -> list[str]:
+    say = texts().bound(caller.language)
+    total = None if timing.utility_days is None else timing.utility_days + (timing.firm_days or 0)
+    values = (timing.decided_on, timing.closed_on, total, timing.utility_days, timing.firm_days)
+    in_time = {True: say("answer.yes"), False: say("answer.no"), None: ""}
+    return [
+        *("" if value is None else str(value) for value in values),
+        in_time[timing.within_deadline],
     ]
 
 

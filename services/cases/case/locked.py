@@ -27,6 +27,7 @@ from services.cases.store import (
     cases,
     clocks,
     documents,
+    handling_rounds,
     identity,
     zones,
 )
@@ -105,6 +106,10 @@ class LockedCase(VisibleCase):
             changes = {"status_before": transition.target}
             self.row.appeal = self.row.appeal.model_copy(update=changes)
         self._write_history(action, facts or {}, context.actor, internal=transition.internal)
+        change = handling_rounds.StatusChange(
+            self.row.moves, self.work.now, before, self.row.status, self.row.expected_by
+        )
+        handling_rounds.record(self.work.session, self.row, change)
         self.refresh_names()  # names were frozen if the case had ended
         if transition.clock != "untouched":
             rule = self.type.definition.deadline

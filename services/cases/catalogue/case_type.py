@@ -242,7 +242,12 @@ class CaseType:
         )
 
     def _summary(self, at: datetime, utility_opens_at: datetime | None) -> dict[str, Any]:
-        named = set(CaseTypeSummary.model_fields) - {"open", "how_long", "opens_at"}
+        named = set(CaseTypeSummary.model_fields) - {
+            "open",
+            "how_long",
+            "opens_at",
+            "handling_time",
+        }
         opens_at = _later(self.definition.opens_at, utility_opens_at)
         return {
             **{name: getattr(self.definition, name) for name in named},

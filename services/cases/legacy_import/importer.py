@@ -25,7 +25,15 @@ from services.cases.domain.statuses import ENDED
 from services.cases.domain.transitions.base import DECIDED
 from services.cases.legacy_import.store import firms, imports
 from services.cases.model import AwaitedParty, Case, CaseHistory, CaseParty, KnownFirm, StagedCase
-from services.cases.store import case_types, cases, clocks, identity, parties, zones
+from services.cases.store import (
+    case_types,
+    cases,
+    clocks,
+    handling_rounds,
+    identity,
+    parties,
+    zones,
+)
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor
@@ -151,9 +159,13 @@ class _Batch:
 
     def bring(self) -> list[Case]:
         """Import the rows and return the cases that were created or changed."""
-        brought = [self._one(row) for row in self.rows]
+        brought = [case for row in self.rows if (case := self._one(row)) is not None]
         self._add_new()
-        return [case for case in brought if case is not None]
+        session, now = self.work.session, self.work.now
+        handling_rounds.delete_of(session, [case.id for case in brought if case.id in self.known])
+        for case in brought:
+            handling_rounds.start_imported(session, case, case.moves, now, case.status)
+        return brought
 
     def _parse(self, row: StagedCase) -> LegacyCase | None:
         case = _read(row, self.words, self.work)

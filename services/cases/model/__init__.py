@@ -12,6 +12,7 @@ from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice
 from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
 from services.cases.model.exemptions import FreezeExemption, FreezeReminder
+from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
 from services.cases.model.legacy_cases import (
     AwaitedParty,
@@ -58,6 +59,7 @@ __all__ = [
     "FreezeExemption",
     "FreezeReminder",
     "FreezeWindow",
+    "HandlingRound",
     "KnownFirm",
     "KnownPerson",
     "KnownUtility",
@@ -72,6 +74,7 @@ __all__ = [
     "PlaceWord",
     "PreparedLetter",
     "PreviousFirm",
+    "PublishedHandlingTime",
     "QueueLayout",
     "SavedView",
     "StagedCase",

@@ -29,6 +29,7 @@ class WorkOrder(Base):
         UniqueConstraint("utility", "number"),
         Index("ix_work_order_case_id", "case_id"),
         Index("ix_work_order_calendar", "utility", "starts_at"),
+        Index("ix_work_order_placed", "utility", "created_at"),
         Index("ix_work_order_firm", "utility", "firm_id", "starts_at"),
     )
 

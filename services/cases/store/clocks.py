@@ -100,6 +100,18 @@ def running_since(session: Session, case: Case) -> datetime | None:
     return intervals[-1].since if intervals else None
 
 
+def deadline_before(
+    session: Session, case: Case, rule: DeadlineRule, at: datetime
+) -> datetime | None:
+    """Return the deadline that applied just before the clock was paused or stopped at `at`."""
+    ended = [each for each in _intervals(session, case) if each.until and each.until <= at]
+    turns = _as_turns(ended)
+    if not turns or turns[-1].until != at:
+        return None
+    turns[-1] = Turn(turns[-1].owner, turns[-1].since)
+    return expected_by(turns, rule, [each for each in _extensions(session, case) if each.at <= at])
+
+
 def _intervals(session: Session, case: Case) -> list[ClockInterval]:
     return list(session.scalars(_INTERVALS, {"case_id": case.id}))
 

@@ -617,6 +617,9 @@
     GET /api/v1/operator/journal:
     GET /api/v1/operator/journal.csv:
     GET /api/v1/operator/statistics:
+    GET /rapporter:
+    GET /api/v1/operator/reports/handling-times:
+    GET /api/v1/operator/reports/handling-times.csv:
     GET /api/v1/operator/unanswered:
     GET /standardtekster:
     GET /api/v1/operator/standard-texts:

@@ -179,6 +179,7 @@ operator:
   /soner: soner
   /sporing: sporing
   /ansatte/roller: sporing
+  /rapporter: rapporter
   /statistikk: finne-i-koen#hva-mangler-oftest
   /status: feilmeldinger
   /tavle: vakt#vakttavlen

@@ -15,7 +15,7 @@ from services.cases.contract.operations.catalogue import (
 )
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm, OrderableWork
 from services.cases.domain.roles import ensure_role
-from services.cases.store import case_types, identity, order_rules, utility_rules
+from services.cases.store import case_types, identity, order_rules, published_times, utility_rules
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
@@ -37,7 +37,9 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
     if searched:
         names = old_forms.by_type(old_forms.list_forms(session, utility))
         types = search(types, request.q, names)
-    items = [case_type.summary(work.now, chosen.opens_at) for case_type in types]
+    times = published_times.by_type(session, utility)
+    summaries = (case_type.summary(work.now, chosen.opens_at) for case_type in types)
+    items = [each.model_copy(update={"handling_time": times.get(each.code)}) for each in summaries]
     work_offered = [] if searched else _list_work(session, utility)
     return Catalogue(items=items, opens_at=chosen.opens_at, work=work_offered)
 
@@ -57,14 +59,20 @@ def _list_work(session: Session, utility: str) -> list[OrderableWork]:
 
 
 def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
-    """Return the requested version of a case type, or the newest. Raises NoSuchCaseType."""
+    """Return the requested version of a case type, or the newest with its handling time.
+
+    Raises NoSuchCaseType.
+    """
     session, utility = work.session, request.utility
+    handling_time = None
     if request.version is None:
         utility_rules.ensure_offered(session, utility, request.code)
         case_type = case_types.get_newest(session, utility, request.code, work.now)
+        handling_time = published_times.by_type(session, utility).get(request.code)
     else:
         case_type = case_types.get_visible(session, utility, request.code, request.version)
-    return case_type.view(work.now, utility_rules.get(session, utility).opens_at)
+    view = case_type.view(work.now, utility_rules.get(session, utility).opens_at)
+    return view.model_copy(update={"handling_time": handling_time})
 
 
 def find_old_form(request: FindOldForm, work: Work) -> OldForm:

@@ -16,6 +16,7 @@ from services.cases.contract.types.enums import (
     Texts,
     Topic,
 )
+from services.cases.contract.types.reports import TypicalHandlingTime
 from services.chassis.messages import Message, OneLine
 
 
@@ -122,6 +123,8 @@ class CaseTypeSummary(Message):
     """Whether a private individual can submit the equivalent form on the utility's own website."""
     old_names: list[str] = []
     """Former names of the form, which the search also matches."""
+    handling_time: TypicalHandlingTime | None = None
+    """The measured handling time; None with too few cases, or if a version was requested."""
 
 
 class OldForm(Message):

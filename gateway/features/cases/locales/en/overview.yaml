@@ -52,6 +52,12 @@ csv:
   expected: Response expected
   due: Deadline
   changed: Changed
+  decided: Decided
+  closed: Closed
+  handling_days: Handling time (days)
+  utility_days: With the utility (days)
+  firm_days: Waiting for the firm (days)
+  within_deadline: Answered within the deadline
 refusal:
   ViewNotFound: We cannot find the view.
   TooManyViews: You have reached the maximum number of saved views. Delete one first.

@@ -52,6 +52,12 @@ csv:
   expected: Svar ventes
   due: Frist
   changed: Endret
+  decided: Avgjort
+  closed: Avsluttet
+  handling_days: Behandlingstid (dager)
+  utility_days: Hos vannverket (dager)
+  firm_days: Ventetid hos foretaket (dager)
+  within_deadline: Svar innen fristen
 refusal:
   ViewNotFound: Vi finner ikke utvalget.
   TooManyViews: Dere har lagret så mange utvalg det er plass til. Slett ett først.

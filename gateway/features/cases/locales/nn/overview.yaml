@@ -52,6 +52,12 @@ csv:
   expected: Svar ventast
   due: Frist
   changed: Endra
+  decided: Avgjord
+  closed: Avslutta
+  handling_days: Behandlingstid (dagar)
+  utility_days: Hos vassverket (dagar)
+  firm_days: Ventetid hos føretaket (dagar)
+  within_deadline: Svar innan fristen
 refusal:
   ViewNotFound: Vi finn ikkje utvalet.
   TooManyViews: De har lagra så mange utval det er plass til. Slett eitt først.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from typing import Any
 
 import pytest
@@ -15,8 +15,10 @@ from gateway.platform.formats.spreadsheet import BOM, escape_formula
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.platform.session import Caller
 from services.cases.contract.operations.overview import ExportCases
+from services.cases.contract.operations.reports import GetCaseTimings
 from services.cases.contract.types.case import CasePage, CaseRow
 from services.cases.contract.types.parties import FirmRef
+from services.cases.contract.types.reports import CaseTiming, CaseTimings
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, SIGRID, by_cookie, by_token
 
@@ -52,6 +54,7 @@ def row(title: str, **more: Any) -> CaseRow:
 @pytest.fixture(autouse=True)
 def _signed_in(bus: Bus) -> None:
     bus.open_session("kari", KARI)
+    bus.answer(GetCaseTimings, CaseTimings(items={}))
 
 
 async def test_export_contains_every_page_in_excel_format(client: AsyncClient, bus: Bus) -> None:
@@ -86,7 +89,6 @@ async def test_export_contains_every_page_in_excel_format(client: AsyncClient, b
     ]
     assert lines[1][10] == "2026-07-02 00:30", "Norwegian time"
     assert lines[1][11] == "2026-07-01", "the last day, not the midnight after it"
-    assert lines[1][12] == "2026-07-02 00:30"
     assert lines[2][2] == "'=cmd|' /C calc'!A0"
     assert [line[8] for line in lines[1:]] == ["Sone nord", "Uten sone"], "no codes"
     asked = [call.request for call in bus.of(ExportCases)]
@@ -94,6 +96,46 @@ async def test_export_contains_every_page_in_excel_format(client: AsyncClient, b
         (["received"], "due", ""),
         (["received"], "due", "two"),
     ]
+
+
+async def exported(client: AsyncClient) -> list[dict[str, str]]:
+    answer = await client.get("/api/v1/cases.csv", headers=by_token("kari"))
+    return list(csv.DictReader(io.StringIO(answer.text.removeprefix(BOM)), delimiter=";"))
+
+
+async def test_deadline_is_that_of_the_side_whose_turn_it_is(client: AsyncClient, bus: Bus) -> None:
+    rows = [
+        row("Hos oss", expected_by=MIDNIGHT),
+        row("Hos foretaket", waiting_on="firm", due_at=AT),
+        row("Ubesvart spørsmål", status="approved", due_at=AT),
+    ]
+    bus.answer(ExportCases, CasePage(items=rows))
+    deadlines = [line["Frist"] for line in await exported(client)]
+    assert deadlines == ["2026-07-01", "2026-07-02 00:30", ""]
+
+
+async def test_export_has_decision_date_closing_date_and_waiting_time(
+    client: AsyncClient, bus: Bus
+) -> None:
+    timing = CaseTiming(
+        decided_on=date(2026, 7, 14),
+        closed_on=date(2026, 9, 1),
+        utility_days=12,
+        firm_days=0,
+        within_deadline=False,
+    )
+    bus.answer(ExportCases, CasePage(items=[row("closed"), row("draft")]))
+    bus.answer(GetCaseTimings, CaseTimings(items={"closed": timing}))
+    closed, draft = await exported(client)
+    assert dict(list(closed.items())[14:]) == {
+        "Avgjort": "2026-07-14",
+        "Avsluttet": "2026-09-01",
+        "Behandlingstid (dager)": "12",
+        "Hos vannverket (dager)": "12",
+        "Ventetid hos foretaket (dager)": "0",
+        "Svar innen fristen": "Nei",
+    }
+    assert list(draft.values())[14:] == [""] * 6
 
 
 async def test_staff_export_words_the_waiting_party_for_staff(
@@ -109,6 +151,7 @@ async def test_staff_export_words_the_waiting_party_for_staff(
 async def test_failure_during_export_aborts_the_stream() -> None:
     """An error inside the stream ends the connection before the last chunk."""
     bus = Bus()
+    bus.answer(GetCaseTimings, CaseTimings(items={}))
     bus.answer(ExportCases, ServiceUnavailable("cases"))
     caller = Caller(
         services=bus,  # type: ignore[arg-type]  # fake RPC client

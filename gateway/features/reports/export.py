@@ -1,0 +1,35 @@
+"""The report as one CSV table, with a row for each month, case type, zone and so on."""
+
+from __future__ import annotations
+
+from gateway.features.reports.report import HandlingTimesReport
+from gateway.features.reports.tables import MEASURES, tables_of
+from gateway.platform.formats.spreadsheet import BOM, lines
+from gateway.platform.texts import texts
+from services.chassis.i18n import Language
+
+BACKLOG_GROUPS = ("age", "zone", "person")
+
+
+def as_csv(report: HandlingTimesReport, language: Language) -> str:
+    """Return the file. Figures that do not apply to a row are empty, and decimals have a comma."""
+    say = texts().bound(language)
+    header = [say("report.table"), say("report.row"), say("counts.since"), say("counts.until")]
+    rows = [header + [say(f"report.measure.{name}") for name in MEASURES]]
+    for group, table in tables_of(report, language).items():
+        today = (report.backlog.on, report.backlog.on)
+        days = today if group in BACKLOG_GROUPS else (report.since, report.until)
+        rows += [
+            [say(f"report.group.{group}"), row.label, *(day.isoformat() for day in days)]
+            + [_number(row.values.get(name)) for name in MEASURES]
+            for row in (*table.rows, table.total)
+            if row
+        ]
+    if report.incidents is None and not report.training:
+        note = [say("report.group.incident_month"), say("report.incidents_unavailable")]
+        rows.append(note + [""] * (len(rows[0]) - len(note)))
+    return BOM + lines(rows)
+
+
+def _number(value: float | None) -> str:
+    return "" if value is None else str(value).removesuffix(".0").replace(".", ",")

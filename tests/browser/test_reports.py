@@ -1,0 +1,32 @@
+"""The report on handling times, from the menu to the spreadsheet and the printer."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import Enter
+from tests.journeys.conftest import STAFF
+
+pytestmark = pytest.mark.system
+
+
+def test_approver_reads_downloads_and_prints_the_report(enter: Enter) -> None:
+    window = enter("operator")
+    window.log_in(*STAFF["approver"])
+    page = window.page
+    page.get_by_role("navigation").get_by_role("link", name="Rapporter").click()
+    expect(page.locator("h1")).to_have_text("Rapport om saksbehandlingen")
+    for title in ("Saker inn og ut", "Hendelser per måned"):
+        expect(page.get_by_role("img", name=title)).to_be_visible()
+        expect(page.get_by_role("region", name=title).locator("tbody tr")).to_have_count(12)
+
+    with page.expect_download() as download:
+        page.get_by_role("link", name="Last ned regneark").click()
+    assert "Saker per måned;Totalt;" in download.value.path().read_text("utf-8-sig")
+
+    button = page.get_by_role("button", name="Skriv ut")
+    expect(button).to_be_visible()
+    page.emulate_media(media="print")
+    expect(button).to_be_hidden()
+    expect(page.locator("header.top")).to_be_hidden()

@@ -1,0 +1,181 @@
+"""The report as a page, as JSON and as CSV, and the catalogue's handling time."""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+from collections import Counter
+from datetime import date
+
+import pytest
+from httpx import AsyncClient
+
+from gateway.features.reports.charts import chart_of
+from gateway.features.reports.sections import CHAPTERS
+from gateway.features.reports.tables import Row
+from gateway.platform.formats.spreadsheet import BOM
+from gateway.platform.rpc import ServiceUnavailable
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.files import read_types
+from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
+from services.cases.contract.operations.reports import GetCaseReport
+from services.cases.contract.types.catalogue import Catalogue
+from services.cases.contract.types.reports import CaseReport, TypicalHandlingTime
+from services.cases.reports.rules import Tally
+from services.chassis import clock
+from services.notify.contract.operations.incident_summary import SummariseIncidents
+from services.notify.contract.types.incident_summary import IncidentSummary
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.people import SIGRID, by_cookie
+
+pytestmark = pytest.mark.anyio
+API = "/api/v1/operator/reports/handling-times"
+STAFF = by_cookie("sigrid")
+SECTIONS = {section.name: section for sections in CHAPTERS.values() for section in sections}
+MARKUP = "=1+1 <b>Nord</b>"
+NAME = {"nb": "Anboring", "nn": "Anboring", "en": "Tapping"}
+FIGURES = dict(
+    Tally(
+        received=4,
+        within_deadline=2,
+        after_deadline=1,
+        total_days=Counter([1, 10, 30]),
+        utility_days=Counter([1, 10, 20]),
+    ).figures()
+)
+WAITING = {"cases": 5, "with_utility": 4, "with_firm": 1, "overdue": 3, "oldest_days": 95}
+ORDERS = {"placed": 3, "urgent": 0, "carried_out": 1, "called_off": 1, "open": 1, "wasted_trips": 0}
+REPORT = CaseReport.model_validate(
+    {
+        "since": date(2025, 12, 1),
+        "until": date(2026, 1, 31),
+        "training": False,
+        "total": FIGURES,
+        "by_month": [
+            {"month": date(2025, 12, 1), **dict(Tally().figures())},
+            {"month": date(2026, 1, 1), **FIGURES},
+        ],
+        "by_type": [{"type": "RORM", "type_title": NAME, **FIGURES}],
+        "backlog": {
+            "on": date(2026, 2, 3),
+            "total": WAITING,
+            "by_age": [{"from_days": 91, "to_days": None, **WAITING}],
+            "by_zone": [{"id": "nord", "name": MARKUP, **WAITING}],
+            "by_person": [{"id": "", "name": "", **WAITING}],
+        },
+        "orders": [{"kind": "tapping", "label": NAME, "median_days_to_work": 4, **ORDERS}],
+    }
+)
+TAKEN = {"incidents": 7, "median_minutes_to_taken": 2, "p90_minutes_to_taken": 9}
+INCIDENTS = IncidentSummary.model_validate(
+    {
+        "total": TAKEN,
+        "by_month": [{"month": date(2026, 1, 1), **TAKEN}],
+        "by_severity": [{"severity": 1, **TAKEN}],
+    }
+)
+
+
+@pytest.fixture(autouse=True)
+def _services(bus: Bus) -> None:
+    bus.open_session("sigrid", SIGRID, "operator")
+    bus.answer(GetCaseReport, REPORT)
+    bus.answer(SummariseIncidents, INCIDENTS)
+
+
+async def test_api_adds_the_incidents_of_the_same_period(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    body = (await staff_client.get(API, headers=STAFF)).json()
+    assert (body["total"]["median_days"], body["incidents"]["total"]["incidents"]) == (10, 7)
+    [asked] = bus.of(SummariseIncidents)
+    assert (asked.request.since, asked.request.until) == (REPORT.since, REPORT.until)
+
+
+@pytest.mark.parametrize("language", ["nb", "nn", "en"])
+async def test_every_chart_is_followed_by_its_table(
+    staff_client: AsyncClient, bus: Bus, language: str
+) -> None:
+    bus.open_session("sigrid", SIGRID.model_copy(update={"language": language}), "operator")
+    page = await staff_client.get("/rapporter", headers=STAFF)
+    assert f'<html lang="{language}"' in page.text
+    assert re.findall(
+        r'<(svg(?= role="img" aria-label="[^"]+" width="100%")|table)', page.text
+    ) == [
+        "svg",
+        "table",
+    ] * len(SECTIONS)
+    assert "&lt;b&gt;Nord" in page.text
+    assert MARKUP not in page.text
+
+
+async def test_csv_has_a_row_for_each_group(staff_client: AsyncClient) -> None:
+    answer = await staff_client.get(f"{API}.csv", headers=STAFF)
+    assert "rapport-2025-12-01-2026-01-31.csv" in answer.headers["content-disposition"]
+    read = csv.DictReader(io.StringIO(answer.text.removeprefix(BOM)), delimiter=";")
+    rows = {(row["Tabell"], row["Rad"]): row for row in read}
+    january = rows["Saker per måned", "2026-01"]
+    assert (january["Innen fristen (%)"], january["Hos foretaket, snitt (dager)"]) == (
+        "66,67",
+        "3,33",
+    )
+    assert rows["Saker per måned", "2025-12"]["Median (dager)"] == ""
+    zone = rows["Restanse per sone", f"'{MARKUP}"]
+    assert (zone["Over fristen"], zone["Til og med"]) == ("3", "2026-02-03")
+    assert rows["Restanse etter alder", "Over 90 dager"]["Eldste (dager)"] == "95"
+    assert rows["Bestillinger", "Anboring"]["Bestilt"] == "3"
+    assert rows["Hendelser per måned", "2025-12"]["Hendelser"] == "0"
+
+
+async def test_report_works_while_notify_is_unavailable(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(SummariseIncidents, ServiceUnavailable("notify"))
+    assert (await staff_client.get(API, headers=STAFF)).json()["incidents"] is None
+    for path in ("/rapporter", f"{API}.csv"):
+        answer = await staff_client.get(path, headers=STAFF)
+        assert answer.status_code == 200
+        assert "Tallene for hendelser er ikke tilgjengelige" in answer.text
+        assert "Anboring" in answer.text
+
+
+async def test_invalid_date_is_explained(staff_client: AsyncClient) -> None:
+    page = await staff_client.get("/rapporter?since=2026-02-31", headers=STAFF)
+    assert page.status_code == 422
+    assert 'aria-invalid="true"' in page.text
+    assert (await staff_client.get(f"{API}?since=0026-01-01", headers=STAFF)).status_code == 422
+
+
+@pytest.mark.parametrize(
+    ("name", "values", "top", "segments"),
+    [
+        ("volumes", {"received": 37, "answered": 10}, 40, [(0, 0, 92.5), (1, 0, 25)]),
+        ("times", {"median_days": 2, "p90_days": 5}, 5, [(0, 0, 40), (1, 40, 60)]),
+        ("times", {"median_days": None, "p90_days": None}, 1, []),
+        ("zone", WAITING, 5, [(0, 0, 20), (1, 20, 20), (2, 40, 60)]),
+        ("deadlines", {"within_deadline_share": 30.0}, 100, [(0, 0, 30)]),
+    ],
+)
+def test_bars_are_proportional_to_their_figures(
+    name: str, values: dict[str, float], top: int, segments: list[tuple[float, ...]]
+) -> None:
+    chart = chart_of(SECTIONS[name], [Row("", values)])
+    [(_, drawn)] = chart.bars
+    assert [(each.series, each.start, each.length) for each in drawn] == segments
+    assert (chart.ticks[0], chart.ticks[-1]) == ((0, 0), (top, 100))
+
+
+async def test_public_catalogue_shows_the_measured_time(client: AsyncClient, bus: Bus) -> None:
+    measured = {"handling_time": TypicalHandlingTime(cases=12, median_days=0, p90_days=9)}
+    kind = CaseType(next(each for each in read_types() if each["code"] == "FORH"), published=True)
+    summary = kind.summary(clock.now())
+    bus.answer(ListCaseTypes, Catalogue(items=[summary.model_copy(update=measured), summary]))
+    bus.answer(GetCaseType, kind.view(clock.now()).model_copy(update=measured))
+    assert (await client.get("/katalog")).text.count("Halvparten får svar samme dag") == 1
+    assert "ni av ti innen 9 dager" in (await client.get("/katalog/FORH")).text
+    items = (await client.get("/api/v1/catalogue")).json()["items"]
+    assert [each["handling_time"] for each in items] == [
+        {"cases": 12, "median_days": 0, "p90_days": 9},
+        None,
+    ]

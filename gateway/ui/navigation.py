@@ -38,6 +38,7 @@ ENTRIES = (
         "/hendelser",
         "incidents.title",
         ("duty_officer", "administrator"),
+        ("auditor",),
         covers=("/ny-hendelse", "/tavle", "/vaktstatistikk"),
         count="incidents",
         counted_for=("duty_officer", "administrator"),
@@ -85,6 +86,7 @@ ENTRIES = (
         counted_for=("firm_registrar",),
     ),
     Entry("/rapporter", "report.menu", ("approver",), STAFF_READERS, covers=("/statistikk",)),
+    Entry("/ansatte", "staff.title", ("auditor",)),
     Entry("/brukere", "users.title", ("firm_registrar", "administrator"), ("auditor",)),
     Entry("/vaktplan", "roster.title", ("duty_officer",), ("administrator",)),
     Entry(
@@ -144,6 +146,7 @@ def menu_for(actor: Actor, path: str) -> Menu:
 
 def _entry_of(path: str, entries: list[Entry]) -> Entry | None:
     """Return the entry with the longest path that equals `path` or is a parent of it."""
-    owners = {prefix: entry for entry in entries for prefix in (*entry.covers, entry.href)}
+    owners = {prefix: entry for entry in entries for prefix in entry.covers}
+    owners |= {entry.href: entry for entry in entries}
     matching = [prefix for prefix in owners if path == prefix or path.startswith(f"{prefix}/")]
     return owners[max(matching, key=len)] if matching else None

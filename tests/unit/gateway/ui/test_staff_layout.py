@@ -33,7 +33,7 @@ async def page_for(client: AsyncClient, bus: Bus, *roles: str) -> str:
         ("zone_operator", {"/dagens-jobber", "/bestillinger"}, {"/nyheter", "/administrasjon"}),
         ("duty_officer", {"/hendelser", "/vaktplan"}, {"/nyheter", "/administrasjon"}),
         ("archivist", {"/i-dag", "/journal"}, {"/nyheter", "/administrasjon"}),
-        ("auditor", {"/sporing"}, {"/nyheter", "/administrasjon"}),
+        ("auditor", {"/sporing", "/ansatte"}, {"/nyheter", "/administrasjon"}),
         ("editor", {"/nyheter", "/fagdager"}, {"/", "/administrasjon"}),
         ("administrator", {"/i-dag", "/administrasjon"}, {"/nyheter"}),
     ],

@@ -318,4 +318,4 @@ async def test_call_button_does_not_call_the_reporter_unknown(
     bus.open_session("vigdis", VIGDIS, "operator")
     bus.answer(GetIncident, known.model_copy(update=nameless))
     page = await staff_client.get("/hendelser/A-222222?del=naa", headers=by_cookie("vigdis"))
-    assert "Ring innmelderen 90 00 00 77" in page.text or "Ring innmelderen 900 00 077" in page.text
+    assert "Ring innmelderen 90 00 00 77" in page.text

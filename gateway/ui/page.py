@@ -19,7 +19,6 @@ from gateway.ui.releases import unread_releases
 from gateway.ui.rendering import render
 from gateway.ui.site_context import SiteContextCache
 from gateway.ui.summaries import with_field_labels
-from services.chassis import clock
 from services.chassis.ids import new_id
 
 SEE_OTHER = 303
@@ -79,7 +78,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "caller": caller,
         "actor": caller.actor,
         "signed_in": caller.session is not None,
-        "idle_seconds": _idle_seconds(caller),
+        "idle_seconds": caller.idle_seconds,
         "introduce": bool(
             caller.session and caller.session.introduce and here in FIRST_PAGES[caller.portal]
         ),
@@ -111,13 +110,6 @@ def _masked_path(request: Request) -> str:
         if key := request.path_params.get(name):
             path = path.replace(key, "…")
     return path[:LONGEST_ADDRESS]
-
-
-def _idle_seconds(caller: Caller) -> int:
-    """Return the seconds until the session's idle timeout; 0 without a session."""
-    if caller.session is None:
-        return 0
-    return max(0, int((caller.session.idle_until - clock.now()).total_seconds()))
 
 
 def _html(body: str, caller: Caller, status: int) -> HTMLResponse:

@@ -52,6 +52,13 @@ class Caller:
         return self.actor.utility or self.default_utility
 
     @property
+    def idle_seconds(self) -> int:
+        """The seconds until the session's idle timeout; 0 without a session."""
+        if self.session is None:
+            return 0
+        return max(0, int((self.session.idle_until - clock.now()).total_seconds()))
+
+    @property
     def csrf(self) -> str:
         """The CSRF token for this session's forms; empty without a session."""
         return csrf_token(self.secret) if self.session else ""

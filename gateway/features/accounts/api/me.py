@@ -31,7 +31,9 @@ router = resource("me", *WRITES)
 
 
 @router.get("/me", summary="Get your profile, firms and roles")
-async def get_me(caller: SignedIn) -> PersonView:
+async def get_me(caller: SignedIn, response: Response) -> PersonView:
+    """The header `X-Idle-Seconds` gives the time until the session ends if it is not used."""
+    response.headers["X-Idle-Seconds"] = str(caller.idle_seconds)
     return await caller.call(GetMe())
 
 

@@ -25,8 +25,8 @@ export function watchIdle() {
   };
   const extendSession = async () => {
     extendedAt = Date.now();
-    const me = await fetch("/api/v1/me", { cache: "no-store" }).then((answer) => answer.json()).catch(() => null);
-    if (me?.idle_seconds) extendBy(me.idle_seconds);
+    const answer = await fetch("/api/v1/me", { cache: "no-store" }).catch(() => null);
+    if (answer?.ok) extendBy(Number(answer.headers.get("X-Idle-Seconds")));
   };
   tabs.onmessage = ({ data }) => extendTo(data);
   extendBy(Number(bar.dataset.seconds));

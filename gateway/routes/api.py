@@ -11,6 +11,7 @@ from gateway.features.addresses import api as addresses_api
 from gateway.features.administration.staff_api import contacts, monitoring, utility
 from gateway.features.api_keys import api as api_keys_api
 from gateway.features.calendar import api as calendar_api
+from gateway.features.case_rules import staff_api as case_rules_staff_api
 from gateway.features.case_types import api as case_types_api
 from gateway.features.case_types import staff_api as case_types_staff_api
 from gateway.features.cases.api import actions, cases, messages, overview, parties
@@ -36,6 +37,7 @@ from gateway.features.manual import staff_api as manual_staff_api
 from gateway.features.news import staff_api as news_staff_api
 from gateway.features.news.api import news, news_readers
 from gateway.features.on_call import staff_api as on_call_staff_api
+from gateway.features.opinions import staff_api as opinions_staff_api
 from gateway.features.orders import staff_api as orders_staff_api
 from gateway.features.orders.api import order_actions, orders
 from gateway.features.problem_reports import api as problem_reports_api
@@ -113,6 +115,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     screens.router,
     zones_staff_api.router,
     today_staff_api.router,
+    case_rules_staff_api.router,
+    opinions_staff_api.router,
     manual_staff_api.router,
     news_staff_api.router,
     public_files_staff_api.router,

@@ -6,6 +6,7 @@ from fastapi import APIRouter
 
 from gateway.features.accounts.operator import audit_log, people
 from gateway.features.administration.operator import contacts, monitoring, readiness, setup
+from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
 from gateway.features.cases.operator import (
     absences,
@@ -27,6 +28,7 @@ from gateway.features.manual import operator as manual_operator
 from gateway.features.news import operator as news_operator
 from gateway.features.notifications import operator as notifications_operator
 from gateway.features.on_call.operator import escalation, rosters
+from gateway.features.opinions.operator import opinions, units
 from gateway.features.orders.operator import day, order_rules, orders, urgent_order
 from gateway.features.practice import operator as practice_operator
 from gateway.features.problem_reports import operator as problem_reports_operator
@@ -53,6 +55,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     documentation.router,
     journal.router,
     board.router,
+    opinions.router,
     case.router,
     corrections.router,
     case_actions.router,
@@ -73,6 +76,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     case_types_operator.router,
     standard_texts_operator.router,
     zones_operator.router,
+    case_rules_operator.router,
+    units.router,
     reports_operator.router,
     contacts.router,
     monitoring.router,

@@ -34,6 +34,7 @@ STAFF_STYLES = (
     "today",
     "queue",
     "workbench",
+    "case-rules",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.cases.contract.readers import STAFF_READERS
+from services.cases.contract.readers import OPINION_GIVERS, STAFF_READERS
 from services.chassis.messages import Actor
 
 MAX_IN_BAR = 6
@@ -68,6 +68,13 @@ ENTRIES = (
         counted_for=("caseworker", "approver", "zone_operator"),
     ),
     Entry(
+        "/uttalelser",
+        "opinions.menu",
+        OPINION_GIVERS,
+        count="opinions",
+        counted_for=OPINION_GIVERS,
+    ),
+    Entry(
         "/journal",
         "journals.title",
         ("archivist",),
@@ -106,6 +113,7 @@ ENTRIES = (
         covers=(
             "/ansatte",
             "/drift",
+            "/enheter",
             "/feilmeldinger",
             "/import",
             "/katalog",
@@ -113,6 +121,7 @@ ENTRIES = (
             "/meldinger",
             "/nedetid",
             "/oppsett",
+            "/regler",
             "/skjermer",
             "/soner",
             "/standardtekster",

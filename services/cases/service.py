@@ -5,6 +5,7 @@ line.
 from __future__ import annotations
 
 from services.cases.appeals import operations as appeals
+from services.cases.case_rules import operations as case_rules
 from services.cases.case_types import startup
 from services.cases.case_types.operations import catalogue, publishing, utility_rules
 from services.cases.completion import sweeps as completion_sweeps
@@ -28,6 +29,8 @@ from services.cases.legacy_import import operations as legacy_import
 from services.cases.legacy_import import sweeps as legacy_import_sweeps
 from services.cases.messages import operations as messages
 from services.cases.messages import sweeps as messages_sweeps
+from services.cases.opinions import sweeps as opinions_sweeps
+from services.cases.opinions.operations import opinions, units
 from services.cases.orders.operations import calendar, order_rules, orders, urgent_orders
 from services.cases.parties.operations import corrections, parties, transfer_case
 from services.cases.reports import operations as reports
@@ -230,6 +233,24 @@ class CasesService:
     list_caseworkers = expose(zones.list_caseworkers, open_to="staff")
     configure_zone = expose(handling.configure_zone, open_to="system")
 
+    list_case_rules = expose(case_rules.list_case_rules, open_to="staff")
+    list_case_rule_versions = expose(case_rules.list_case_rule_versions, open_to="staff")
+    add_case_rule = expose(case_rules.add_case_rule, open_to="staff")
+    set_case_rule = expose(case_rules.set_case_rule, open_to="staff")
+    switch_case_rule = expose(case_rules.switch_case_rule, open_to="staff")
+    reorder_case_rule = expose(case_rules.reorder_case_rule, open_to="staff")
+    delete_case_rule = expose(case_rules.delete_case_rule, open_to="staff")
+
+    list_units = expose(units.list_units, open_to="staff")
+    add_unit = expose(units.add_unit, open_to="staff")
+    set_unit = expose(units.set_unit, open_to="staff")
+    delete_unit = expose(units.delete_unit, open_to="staff")
+    request_opinion = expose(opinions.request_opinion, open_to="staff")
+    answer_opinion = expose(opinions.answer_opinion, open_to="staff")
+    withdraw_opinion_request = expose(opinions.withdraw_opinion_request, open_to="staff")
+    list_waiting_opinions = expose(opinions.list_waiting_opinions, open_to="staff")
+    count_waiting_opinions = expose(opinions.count_waiting_opinions, open_to="staff")
+
     list_firm_people = expose(corrections.list_firm_people, open_to="staff")
     replace_contact = expose(corrections.replace_contact, open_to="staff")
     correct_party = expose(corrections.correct_party, open_to="staff")
@@ -271,6 +292,7 @@ class CasesService:
     remind_of_letters = sweep(deficiencies_sweeps.remind_of_letters, every=60)
     remind_of_documentation = sweep(completion_sweeps.remind_of_documentation, every=60)
     remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
+    remind_of_opinions = sweep(opinions_sweeps.remind_of_opinions, every=60)
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
     remove_forgotten_files = sweep(drafts_sweeps.remove_forgotten_files, every=600)

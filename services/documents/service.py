@@ -7,6 +7,7 @@ from services.cases.contract.events.completion import (
     DocumentationApproved,
     DocumentationReturned,
     ItemDelivered,
+    NoticeAccepted,
 )
 from services.cases.contract.events.decisions import (
     DecisionCorrected,
@@ -152,6 +153,7 @@ class DocumentsService:
         InformationRequested,
         InterimAnswerGiven,
         LetterExtended,
+        NoticeAccepted,
         StatementGiven,
     )
 

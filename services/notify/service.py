@@ -46,6 +46,7 @@ from services.notify.notifications.reactions import (
     handovers,
     identity,
     mentions,
+    opinions,
 )
 from services.notify.on_call import sweeps as on_call_sweeps
 from services.notify.on_call.operations import escalation, phones, roster, swaps
@@ -230,6 +231,7 @@ class NotifyService:
     on_mail_answer_settled = listen(cases.on_mail_answer_settled)
     on_documentation_owed = listen(cases.on_documentation_owed)
     on_stand_in_began = listen(absences.on_stand_in_began)
+    on_opinion_event = listen(opinions.on_opinion_event, *opinions.MESSAGES)
     on_cases_handed_over = listen(handovers.on_cases_handed_over)
     on_colleagues_mentioned = listen(mentions.on_colleagues_mentioned)
     on_freeze_changed = listen(freezes.on_freeze_changed)

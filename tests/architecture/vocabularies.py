@@ -20,6 +20,7 @@ from gateway.hooks.incoming import SEVERITY
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.audit_labels import key_of
 from services.cases.contract.types.calendar import CalendarKind
+from services.cases.contract.types.case_rules import CaseRuleKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
 from services.cases.contract.types.dialogue import MessageKind
 from services.cases.contract.types.drafts import DropReason
@@ -44,6 +45,7 @@ from services.cases.contract.types.legacy_cases import (
     LegacyRemark,
     LegacyState,
 )
+from services.cases.contract.types.opinions import OpinionState
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.rules import TransferPolicy
 from services.cases.contract.types.standard_texts import Placeholder, TextKind
@@ -150,6 +152,10 @@ CLOSED: dict[str, frozenset[str]] = {
     "appeals.state.": frozenset(get_args(AppealState)),
     "waiting_on.": frozenset(get_args(WaitingOn)),
     "calendar.kind.": frozenset(get_args(CalendarKind)) - {"order"},
+    "case_rules.about.": frozenset(get_args(CaseRuleKind)),
+    "case_rules.answers_help.": frozenset(get_args(CaseRuleKind)),
+    "case_rules.kind.": frozenset(get_args(CaseRuleKind)),
+    "case_rules.new.": frozenset(get_args(CaseRuleKind)),
     "catalogue.class.": frozenset(get_args(CaseClass)),
     "catalogue.topic.": frozenset(get_args(Topic)),
     "account_fault.effect.": of_field(AccountFaultView, "account"),
@@ -208,6 +214,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "on_call.line.": frozenset(get_args(DutyLine)),
     "roster.answer.": of_field(AnswerSwap, "answer"),
     "roster.fault.": of_field(FlawView, "fault"),
+    "opinions.state.": frozenset(get_args(OpinionState)),
     "orders.action.": frozenset({*MOVES_OF_ORDERS, "place"}),
     "orders.status.": frozenset(get_args(OrderStatus)),
     "outcome.": frozenset({*get_args(Outcome), "statement"}),

@@ -120,6 +120,8 @@ FIRM = (
     "/saker/{built}/plikter/{duty}",
 )
 CASEWORKER = (
+    "/uttalelser",
+    "/saker/{case}/uttalelser",
     "/",
     "/?vis=alle",
     "/?vis=alle&merk=alle&se={case}",
@@ -217,6 +219,9 @@ ADMINISTRATOR = (
     "/oppsett/ubrukte-kontoer",
     "/oppsett/vannverket",
     "/soner",
+    "/regler",
+    "/regler/meter-replacement",
+    "/enheter",
     "/ansatte/roller",
     "/standardtekster",
     "/standardtekster/ny/condition",

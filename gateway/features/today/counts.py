@@ -10,8 +10,10 @@ from pydantic import BaseModel
 from gateway.platform.last_known import MAX_WAIT
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
+from services.cases.contract.operations.opinions import CountWaitingOpinions
 from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.operations.queue import GetQueueCounts
+from services.cases.contract.readers import OPINION_GIVERS
 from services.documents.contract.operations import ListJournal
 from services.identity.contract.operations.firms import ListFirms
 from services.notify.contract.operations.incidents import ListIncidents
@@ -24,11 +26,12 @@ Counts = dict[str, int]
 
 class MenuCounts(BaseModel):
     """How much waits for the caller. A count is null if the caller's roles do not act on it, or if
-    its service is unavailable. Counts other than those of cases and incidents stop at 100.
+    its service is unavailable. Only cases, opinions and incidents are counted beyond 100.
     """
 
     cases: int | None = None
     documentation: int | None = None
+    opinions: int | None = None
     orders: int | None = None
     incidents: int | None = None
     firms: int | None = None
@@ -42,6 +45,10 @@ async def _cases(caller: Caller) -> Counts:
     if caller.actor.has("caseworker", "approver"):
         counts["cases"] = found.my_turn
     return counts
+
+
+async def _opinions(caller: Caller) -> Counts:
+    return {"opinions": (await caller.call(CountWaitingOpinions())).to_answer}
 
 
 async def _orders(caller: Caller) -> Counts:
@@ -69,6 +76,7 @@ async def _problem_reports(caller: Caller) -> Counts:
 
 _SOURCES: tuple[tuple[Callable[[Caller], Awaitable[Counts]], tuple[str, ...]], ...] = (
     (_cases, ("caseworker", "approver", "zone_operator")),
+    (_opinions, OPINION_GIVERS),
     (_orders, ("zone_operator", "duty_officer")),
     (_incidents, ("duty_officer", "administrator")),
     (_firms, ("firm_registrar",)),

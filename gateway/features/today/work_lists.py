@@ -14,6 +14,7 @@ from gateway.platform.session import Caller
 from gateway.ui.audit_labels import tag_label
 from gateway.ui.delivery_labels import sent_message
 from gateway.ui.document_names import name_of
+from services.cases.contract.operations.case_rules import ListCaseRules
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.enums import Texts
 from services.chassis import clock
@@ -171,8 +172,17 @@ async def _unassigned_cases(caller: Caller) -> list[Item]:
     ]
 
 
+async def _faulty_rules(caller: Caller) -> list[Item]:
+    return [
+        Item(f"/regler/{each.rule_id}", each.terms.name)
+        for each in (await caller.call(ListCaseRules())).items
+        if each.faults and each.terms.enabled
+    ]
+
+
 WORK_LISTS = (
     WorkList("today.incidents", "administrator", "/hendelser", _open_incidents),
+    WorkList("case_rules.to_fix", "administrator", "/regler", _faulty_rules),
     WorkList("today.firms", "firm_registrar", "/foretak", _waiting_firms),
     WorkList("today.qualifications", "firm_registrar", "/kompetanse", _qualifications),
     WorkList("today.warned_firms", "firm_registrar", "/foretak?warned=1", _firms_with_warnings),

@@ -283,7 +283,7 @@ class LockedCase(VisibleCase):
         if row.decision is not None:
             row.earlier_decisions = [*row.earlier_decisions, row.decision]
         row.decision = row.lapses_at = row.started_at = row.completed_on = row.due_at = None
-        row.lapse_warnings = 0
+        row.lapse_warnings, row.accepted_by_rule = 0, None
         self.schedule_interim_answer()
 
     def step_of(self, target: str) -> str:

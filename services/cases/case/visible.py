@@ -19,6 +19,7 @@ from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.deficiencies import PreparedLetter
 from services.cases.contract.types.duties import DutyView
 from services.cases.contract.types.exemptions import ExemptionView
+from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
@@ -35,6 +36,7 @@ from services.cases.store import (
     exemptions,
     identity,
     letters,
+    opinions,
     order_rules,
     orders,
     parties,
@@ -107,6 +109,9 @@ class VisibleCase(GuardedCase):
             proposal=None if self.by_firm else self._proposal(),
             away=self._absence_views(),
             waits_for_absent=self._waits_for_absent(),
+            intake_rules=None if self.by_firm else row.intake_rules,
+            accepted_by_rule=row.accepted_by_rule,
+            opinions=self._opinions() if related.opinions else [],
             decision=row.decision,
             earlier_decisions=row.earlier_decisions,
             appeal=self.appeal,
@@ -150,6 +155,9 @@ class VisibleCase(GuardedCase):
     def _duties(self) -> list[DutyView]:
         own = utility_rules.get(self.work.session, self.row.utility)
         return [duty.view(self.row, own) for duty in self.after_approval.duties]
+
+    def _opinions(self) -> list[OpinionView]:
+        return [] if self.by_firm else opinions.list_views(self.work, self.row)
 
     def _proposal(self) -> ProposalView | None:
         proposal, news_at = self.row.proposal, self.row.utility_news_at

@@ -14,3 +14,5 @@ STAFF_READERS = (
 )
 TEXT_EDITORS = ("approver", "administrator")
 """Roles that maintain the standard texts, which all of `STAFF_READERS` can read."""
+OPINION_GIVERS = tuple(role for role in STAFF_READERS if role != "auditor")
+"""Roles that may give a unit's opinion on a case; an auditor only reads."""

@@ -28,7 +28,7 @@ from services.cases.domain.transitions.ending import (
     undo_closing,
 )
 from services.cases.domain.transitions.intake import APPEAL_GUARDS, intake, reassign, withdraw
-from services.cases.domain.transitions.working import ACCEPTING, DUTIES, WORKING
+from services.cases.domain.transitions.working import ACCEPTING, ACCEPTING_BY_RULE, DUTIES, WORKING
 
 _CLOSED_OR_WITHDRAWN: tuple[Status, ...] = ("closed", "closed_unanswered", "withdrawn")
 _ANSWERED: tuple[Transition, ...] = (
@@ -52,6 +52,7 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
     "notice": (
         *_ANSWERED,
         ACCEPTING,
+        ACCEPTING_BY_RULE,
         close("received", "in_progress", *DECIDED),
         reopen(*_CLOSED_OR_WITHDRAWN, "refused", "dismissed", "lapsed"),
     ),

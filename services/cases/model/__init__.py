@@ -6,6 +6,7 @@ Shared by all features of the service. May import only `catalogue`, `domain` and
 from services.cases.model.absences import Absence
 from services.cases.model.base import Base
 from services.cases.model.case import Case
+from services.cases.model.case_rules import CaseRule
 from services.cases.model.catalogue import CaseTypeVersion, CatalogueSetting
 from services.cases.model.completion import DeliveredItem
 from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice, MessageReading
@@ -21,6 +22,7 @@ from services.cases.model.legacy_cases import (
     StagedCase,
 )
 from services.cases.model.letters import Letter, LetterItem, PreparedLetter, Submission
+from services.cases.model.opinions import Opinion, Unit
 from services.cases.model.orders import OrderSetup, WorkOrder
 from services.cases.model.overview import CaseSeen, QueueLayout, SavedView
 from services.cases.model.parties import CaseParty, PreviousFirm
@@ -48,6 +50,7 @@ __all__ = [
     "CaseMessage",
     "CaseNumber",
     "CaseParty",
+    "CaseRule",
     "CaseSeen",
     "CaseTypeVersion",
     "CaseUpdate",
@@ -70,6 +73,7 @@ __all__ = [
     "MailAnswer",
     "MessageNotice",
     "MessageReading",
+    "Opinion",
     "OrderSetup",
     "PlaceWord",
     "PreparedLetter",
@@ -79,6 +83,7 @@ __all__ = [
     "SavedView",
     "StagedCase",
     "Submission",
+    "Unit",
     "UtilityRules",
     "UtilityText",
     "WorkOrder",

@@ -10,6 +10,7 @@ from sqlalchemy.dialects.postgresql import JSONB, TSVECTOR
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
 from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import CaseClass, Status, Texts, WaitingOn
@@ -132,6 +133,9 @@ class Case(Base):
     )
     """Decisions superseded by a reopening or an appeal, oldest first."""
     appeal: Mapped[AppealView | None] = mapped_column(Json(AppealView))
+    intake_rules: Mapped[IntakeRules | None] = mapped_column(Json(IntakeRules))
+    """The rules that matched when the case was received; None if none did."""
+    accepted_by_rule: Mapped[RuleRef | None] = mapped_column(Json(RuleRef))
     interim_due_at: Mapped[datetime | None]
     """When an interim answer is due, unless the case has been answered by then."""
     started_at: Mapped[datetime | None]

@@ -33,7 +33,8 @@ SELECT EXISTS (SELECT FROM letter WHERE case_id = %(case_id)s),
     EXISTS (SELECT FROM freeze_exemption
         WHERE utility = %(utility)s AND revoked_at IS NULL AND ends_at > %(at)s),
     EXISTS (SELECT FROM work_order WHERE case_id = %(case_id)s),
-    EXISTS (SELECT FROM duty WHERE case_id = %(case_id)s)
+    EXISTS (SELECT FROM duty WHERE case_id = %(case_id)s),
+    EXISTS (SELECT FROM opinion WHERE case_id = %(case_id)s)
 """
 _NEXT_NUMBER = """
 INSERT INTO case_number (utility, year, last) VALUES (%(utility)s, %(year)s, 1)
@@ -134,6 +135,7 @@ class RelatedRows(NamedTuple):
     """Whether the utility has any valid freeze exemption, for any case; usually it has none."""
     orders: bool
     duties: bool
+    opinions: bool
 
 
 def find_related(work: Work, case: Case) -> RelatedRows:

@@ -31,6 +31,7 @@ from services.cases.model import (
     DraftChange,
     Duty,
     MessageReading,
+    Opinion,
     QueueLayout,
     SavedView,
     Submission,
@@ -235,6 +236,24 @@ def duties(actor: Actor) -> Rows:
     )
 
 
+def opinions(actor: Actor) -> Rows:
+    """Select the requests for an opinion that the actor made, answered or withdrew."""
+    asked = _is_actor(actor, firm=None, staff=Opinion.asked_by)
+    closed = _is_actor(actor, firm=None, staff=Opinion.closed_by)
+    return (
+        select(
+            Opinion.id.label("key"),
+            case((asked, Opinion.asked_at), else_=Opinion.closed_at).label("at"),
+            NUMBER,
+            Opinion.unit_name,
+            case((asked, Opinion.question), else_=None).label("question"),
+            case((closed, Opinion.answer), else_=None).label("answer"),
+        )
+        .join(Case, Case.id == Opinion.case_id)
+        .where(asked | closed, Opinion.utility == actor.utility)
+    )
+
+
 def _is_actor(actor: Actor, *, firm: Any, staff: Any = None) -> ColumnElement[bool]:
     """Match rows whose `firm` or `staff` column, depending on the actor's side, is the actor."""
     column = firm if actor.audience == "contractor" else staff
@@ -253,6 +272,7 @@ RECORDS = Records(
         Section("order", orders),
         Section("delivery", deliveries),
         Section("duty", duties),
+        Section("opinion", opinions),
         Section("draft_save", saves),
         Section("case_seen", seen),
         Section("saved_view", views),

@@ -41,6 +41,7 @@ LetterKind = Literal[
     "deficiency",
     "interim",
     "decision",
+    "acceptance",
     "statement",
     "closing",
     "appeal",

@@ -7,6 +7,7 @@ from typing import ClassVar
 
 from pydantic import BaseModel, ConfigDict
 
+from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.enums import Outcome, Severity, Texts
 from services.cases.contract.types.parties import ClientView, FirmRef, ZoneView
 from services.chassis.i18n import Language
@@ -151,6 +152,22 @@ class AppealContent(LetterContent):
     decided_at: datetime | None = None
 
 
+class AcceptanceContent(LetterContent):
+    """The data of the letter that accepts a notice."""
+
+    kind = "acceptance"
+    document_kind = "SVAR_PA_MELDING"
+
+    remark: str
+    rule: RuleRef | None
+    """The rule by which the notice was accepted automatically."""
+
+    @property
+    def signature(self) -> str:
+        """The name of the person who accepted the notice; empty if a rule did."""
+        return "" if self.rule else super().signature
+
+
 class StatementContent(LetterContent):
     """The data of a preliminary statement (forhåndsuttalelse)."""
 
@@ -222,6 +239,7 @@ CONTENTS: dict[LetterKind, type[LetterContent]] = {
         DeficiencyContent,
         DecisionContent,
         AppealContent,
+        AcceptanceContent,
         StatementContent,
         ClosingContent,
         InterimContent,

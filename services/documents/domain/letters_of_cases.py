@@ -8,6 +8,7 @@ from typing import Any
 
 from services.cases.contract.events.appeals import AppealPrepared
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.events.completion import NoticeAccepted
 from services.cases.contract.events.decisions import (
     DecisionCorrected,
     DecisionEvent,
@@ -23,6 +24,7 @@ from services.cases.contract.events.endings import CaseClosedUnanswered
 from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.waiting import InterimAnswerGiven
 from services.documents.domain.letter_content import (
+    AcceptanceContent,
     AppealContent,
     ClosingContent,
     DecisionContent,
@@ -147,6 +149,19 @@ def _appeal(event: AppealPrepared, _published_at: datetime, contact: Contact) ->
     )
 
 
+def _acceptance(event: NoticeAccepted, published_at: datetime, contact: Contact) -> LetterContent:
+    facts = _common_facts(event, published_at, contact)
+    if event.rule:  # a caseworker named by routing has not seen the notice
+        facts["handled_by"] = ""
+    return AcceptanceContent(
+        **facts,
+        signed_by=event.accepted_by.name if event.accepted_by else "",
+        remark=event.reason,
+        rule=event.rule,
+        client=event.client,
+    )
+
+
 def _statement(event: StatementGiven, _published_at: datetime, contact: Contact) -> LetterContent:
     return StatementContent(
         **_common_facts(event, event.given_at, contact),
@@ -180,6 +195,7 @@ _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent
     DecisionRecorded: _decision,
     DecisionCorrected: _correction,
     AppealPrepared: _appeal,
+    NoticeAccepted: _acceptance,
     StatementGiven: _statement,
     InterimAnswerGiven: _interim,
     CaseClosedUnanswered: _closing,

@@ -12,6 +12,7 @@ from typing import Any
 
 from services.chassis.i18n import BoundTexts, last_day, show_date, show_datetime, show_deadline
 from services.documents.domain.letter_content import (
+    AcceptanceContent,
     AppealContent,
     ClosingContent,
     DecisionContent,
@@ -173,6 +174,20 @@ def appeal(content: AppealContent, texts: BoundTexts) -> list[Block]:
         decided = show_date(content.decided_at, texts.language)
         return [*body, note(texts("appeal.enclosed", day=decided))]
     return body
+
+
+def acceptance(content: AcceptanceContent, texts: BoundTexts) -> list[Block]:
+    """Build the body of the letter that accepts a notice, naming the rule if it was automatic."""
+    body = [key_line(texts("acceptance.outcome"))]
+    if rule := content.rule:
+        body += [
+            heading(texts("acceptance.automatic_heading")),
+            paragraph(texts("acceptance.automatic", rule=rule.name, version=rule.version)),
+            paragraph(texts("acceptance.review")),
+        ]
+    if remark := paragraphs(content.remark):
+        body += [heading(texts("acceptance.remark_heading")), *remark]
+    return [*body, heading(texts("acceptance.next_heading")), paragraph(texts("acceptance.next"))]
 
 
 def statement(content: StatementContent, texts: BoundTexts) -> list[Block]:

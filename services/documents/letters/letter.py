@@ -28,6 +28,7 @@ BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
     "interim": bodies.interim,
     "decision": bodies.decision,
     "appeal": bodies.appeal,
+    "acceptance": bodies.acceptance,
     "statement": bodies.statement,
     "closing": bodies.closing,
     "firm_decision": bodies.firm_decision,

@@ -134,8 +134,27 @@ def duty(event: duties.DutyReminded, language: Language) -> Words:
     return {"duty": in_language(event.label, language), "day": day}
 
 
+def acceptance_rule(event: completion.NoticeAccepted, _language: Language) -> Words:
+    """Return the name and version of the rule by which a notice was accepted."""
+    rule = event.rule
+    return {"rule": rule.name, "version": str(rule.version)} if rule else {}
+
+
 WORK_NOTIFICATIONS = (
-    Notification(completion.NoticeAccepted, "notice_accepted", firm, case_values.reason),
+    Notification(
+        completion.NoticeAccepted,
+        "notice_accepted",
+        firm,
+        case_values.reason,
+        when=lambda event: event.rule is None,
+    ),
+    Notification(
+        completion.NoticeAccepted,
+        "notice_accepted_automatically",
+        firm,
+        acceptance_rule,
+        when=lambda event: event.rule is not None,
+    ),
     Notification(
         completion.CompletionReported,
         "documentation_delivered",

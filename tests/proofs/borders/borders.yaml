@@ -594,6 +594,10 @@
     GET /administrasjon:
     GET /oppsett:
     GET /soner:
+    GET /regler:
+    GET /api/v1/operator/case-rules:
+    GET /enheter:
+    GET /api/v1/operator/units:
     GET /api/v1/operator/zones:
     GET /api/v1/operator/caseworkers:
     GET /api/v1/operator/contacts:
@@ -613,6 +617,8 @@
   routes:
     GET /statistikk:
     GET /ubesvarte:
+    GET /uttalelser:
+    GET /api/v1/operator/opinions:
     GET /journal:
     GET /api/v1/operator/journal:
     GET /api/v1/operator/journal.csv:
@@ -654,6 +660,76 @@
     PUT /api/v1/operator/standard-texts/{text_id}: {body: {title: {nb: Egen}, text: {nb: "{ukjent}"}}}
     POST /api/v1/operator/standard-texts/{text_id}/retire:
     POST /api/v1/operator/standard-texts/{text_id}/restore:
+
+- rule: Staff read the versions of their own utility's rules
+  of: operator
+  in: [staff]
+  404: [neighbour]
+  routes:
+    GET /regler/{rule_id}:
+    GET /api/v1/operator/case-rules/{rule_id}/versions:
+
+- rule: Administrators add rules and units
+  of: operator
+  in: [administrator, neighbour]
+  else: 403
+  routes:
+    GET /regler/ny:
+    POST /regler/ny: {form: {}}
+    POST /api/v1/operator/case-rules: {body: {kind: routing, name: No target}}
+    POST /enheter: {form: {}}
+    POST /api/v1/operator/units: {body: {name: No members}}
+
+- rule: Administrators change their own utility's rules and units
+  of: operator
+  in: [administrator]
+  404: [neighbour]
+  else: 403
+  routes:
+    POST /regler/{rule_id}: {form: {seen: "", name: No target}}
+    POST /regler/{rule_id}/bryter: {form: {seen: "", enabled: "no"}}
+    POST /regler/{rule_id}/flytt: {form: {position: "1"}}
+    PUT /api/v1/operator/case-rules/{rule_id}: {body: {name: No target}}
+    PUT /api/v1/operator/case-rules/{rule_id}/enabled: {body: {enabled: false}}
+    PUT /api/v1/operator/case-rules/{rule_id}/position: {body: {position: 1}}
+    DELETE /api/v1/operator/case-rules/{rule_id}: {last: true}
+    GET /enheter/{unit_id}:
+    POST /enheter/{unit_id}: {form: {seen: "", name: Drift, member_ids: none}}
+    PUT /api/v1/operator/units/{unit_id}: {body: {name: Drift, member_ids: [none]}}
+    DELETE /api/v1/operator/units/{unit_id}: {last: true}
+
+- rule: An unknown rule or unit cannot be deleted
+  of: operator
+  404: [administrator, neighbour]
+  else: 403
+  routes:
+    POST /regler/{rule_id}/slett: {with: {rule_id: event_id}, form: {}}
+    POST /enheter/{unit_id}/slett: {with: {unit_id: event_id}, form: {}}
+
+- rule: Caseworkers and approvers ask for opinions
+  of: operator
+  in: [caseworker, approver]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /saker/{case_id}/uttalelser:
+    POST /saker/{case_id}/uttalelser: {form: {}}
+    POST /api/v1/cases/{case_id}/opinions: {body: {unit_id: none, question: Kapasitet, due_on: "$FUTURE_YEAR-01-15"}}
+
+- rule: An unknown request for an opinion cannot be withdrawn
+  of: operator
+  404: [caseworker, approver, neighbour]
+  else: 403
+  routes:
+    POST /saker/{case_id}/uttalelser/{opinion_id}/trekk: {form: {}}
+    POST /api/v1/cases/{case_id}/opinions/{opinion_id}/withdraw:
+
+- rule: An unknown request for an opinion cannot be answered
+  of: operator
+  404: [staff, neighbour]
+  routes:
+    POST /saker/{case_id}/uttalelser/{opinion_id}/svar: {form: {answer: Greit}}
+    POST /api/v1/cases/{case_id}/opinions/{opinion_id}/answer: {body: {answer: Greit}}
 
 - rule: Approvers and administrators say who is away
   of: operator

@@ -36,6 +36,7 @@ def objects_of(town: Town) -> Objects:
         **town.spare,
         **_of_people(town),
         **_of_the_utility(town),
+        **_of_case_handling(town),
         "draft": draft,
         "case_id": case,
         "document_id": document,
@@ -167,6 +168,16 @@ def _of_the_utility(town: Town) -> Objects:
         "number": "1",
         "remark_id": "none",
     }
+
+
+def _of_case_handling(town: Town) -> Objects:
+    """Create a routing rule, which stays switched off, and a unit."""
+    administrator = town["administrator"]
+    terms = {"kind": "routing", "name": "Grenseregel", "to_zone": "fordeling"}
+    rule = administrator.post("/operator/case-rules", terms)
+    member = administrator.get("/operator/units")["staff"][0]["person_id"]
+    unit = administrator.post("/operator/units", {"name": rule["rule_id"], "member_ids": [member]})
+    return {"rule_id": str(rule["rule_id"]), "unit_id": str(unit["unit_id"]), "opinion_id": "none"}
 
 
 def _seminar(editor: Visitor) -> str:

@@ -46,6 +46,10 @@ SAID: dict[str, Any] = {
     "person_id": "x",
     "approved": True,
     "freeze_id": "x",
+    "unit_id": "x",
+    "opinion_id": "x",
+    "question": "Kapasitet?",
+    "answer": "Ja",
     "zone": "fordeling",
     "letter": "Vi sender klagen til dere.",
 }

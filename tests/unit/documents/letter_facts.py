@@ -68,6 +68,12 @@ LETTERS: dict[LetterKind, dict[str, Any]] = {
         "conditions": ["Overvann fordrøyes på egen grunn."],
         "text": "Det er kapasitet på nettet.",
     },
+    "acceptance": {
+        **_COMMON,
+        "signed_by": "Arne Godkjenner",
+        "remark": "Husk plomben.",
+        "rule": None,
+    },
     "interim": {
         **_COMMON,
         "received_at": datetime(2023, 2, 13, 9, 30, tzinfo=UTC),

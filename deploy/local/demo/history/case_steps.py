@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from deploy.local.demo.history import orders
+from deploy.local.demo.history.case_handling import UNIT_MEMBER
 from deploy.local.demo.history.files import make_file
 from deploy.local.demo.history.forms import Form
 from deploy.local.demo.history.people import People
@@ -18,6 +19,7 @@ from services.cases.contract.operations import (
     drafts,
     endings,
     handling,
+    opinions,
     overview,
     sent_letters,
 )
@@ -27,6 +29,7 @@ from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.enums import Outcome
 from services.chassis import clock
 from services.chassis.messages import Actor, Request
+from services.chassis.norway import add_working_days
 from services.documents.contract.operations import CompleteUpload, StartUpload
 from services.documents.contract.surveys import SurveyCase, SurveyPlace
 
@@ -37,6 +40,7 @@ class CaseSteps:
     """The scripted steps of one demo case. `case` is its state after the latest step."""
 
     case: CaseView
+    _opinion_id: str
 
     def __init__(self, script: Script, people: People, form: Form, caseworker: Actor) -> None:
         self.script = script
@@ -154,6 +158,22 @@ class CaseSteps:
         """Write an internal note as the caseworker."""
         text = self._pick("notes")
         self._send(dialogue.SendMessage, self.caseworker, kind="internal_note", text=text)
+
+    def ask_for_opinion(self) -> None:
+        """Ask the demo's unit for its opinion within a week."""
+        units = self.script.timeline.cluster.call(opinions.ListUnits(), self.caseworker, "")
+        self._opinion_id = self._send(
+            opinions.RequestOpinion,
+            self.caseworker,
+            unit_id=units.items[0].unit_id,
+            question=TEXTS["opinion"]["question"],
+            due_on=add_working_days(clock.today(), 5),
+        ).opinion_id
+
+    def give_opinion(self) -> None:
+        """Answer the request as a member of the unit."""
+        member, answer = self.people[UNIT_MEMBER], TEXTS["opinion"]["answer"]
+        self._send(opinions.AnswerOpinion, member, opinion_id=self._opinion_id, answer=answer)
 
     def mark_seen(self) -> None:
         """Open the case as the applicant, which clears its unread marker."""

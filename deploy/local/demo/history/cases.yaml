@@ -33,7 +33,7 @@ groups:
               steps: [submit, assign, ask, supplement, accept_supplement, propose approved_with_conditions, decide, order, start, document, approve_documentation]}
   metered: {count: 6, last_step: [205, 8], types: [VMAL], steps: [submit, assign, question, answer, accept_notice, document, approve_documentation]}
   permitted: {count: 8, last_step: [220, 3], types: [VANNPOST, MIDL, VANNPOST, PASL-OLJE, VANNPOST, UTSL, VANNPOST, SPRI], steps: [submit, assign, propose, decide]}
-  conditional: {count: 3, last_step: [90, 2], types: [PASL-FETT, HOVED, MIDL], steps: [submit, assign, note, propose approved_with_conditions, decide]}
+  conditional: {count: 3, last_step: [90, 2], types: [PASL-FETT, HOVED, MIDL], steps: [submit, assign, note, ask_for_opinion, give_opinion, propose approved_with_conditions, decide]}
   advised: {count: 8, last_step: [215, 2], types: [FORH, FORH-DEL, FORH-BRUK], steps: [submit, assign, statement]}
   refused: {count: 3, last_step: [170, 9], types: [MIDL, VANNPOST], steps: [submit, assign, propose refused, decide]}
   dismissed: {count: 2, last_step: [150, 25], types: [VANNPOST, MIDL], steps: [submit, assign, propose dismissed, decide]}
@@ -51,13 +51,13 @@ groups:
 
   # Waiting for the firm
   drafts: {count: 4, last_step: [8, 1], types: [RORM, SAN, VMAL], steps: [draft], applicants: [admin@rorlegger.example, montor@rorlegger.example]}
-  asked: {count: 5, last_step: [19, 1], types: [RORM, FORH, VMAL, MIDL], steps: [submit, assign, ask]}
+  asked: {count: 5, last_step: [19, 1], types: [RORM, FORH, VMAL, MIDL], steps: [submit, assign, ask_for_opinion, ask]}
   asked_at_fjordby_ror: {count: 2, last_step: [6, 2], types: [RORM, SAN], steps: [submit, assign, ask], applicants: [montor@rorlegger.example]}
 
   # Waiting for the utility
   overdue: {count: 4, last_step: [27, 17], types: [FORH, RORM, FORH-DEL, MIDL], steps: [submit, assign, note]}
   handled: {count: 9, last_step: [8, 1], types: [RORM, VMAL, FORH-BRUK, HOVED, VMAL, PLUG, SPRI, VANNPOST, PASL-OLJE], steps: [submit, assign]}
-  questioned: {count: 3, last_step: [3, 1], types: [RORM, FORH, MIDL], steps: [submit, assign, question]}
+  questioned: {count: 3, last_step: [3, 1], types: [RORM, FORH, MIDL], steps: [submit, assign, ask_for_opinion, question]}
   supplemented: {count: 4, last_step: [4, 0], types: [RORM, VMAL, FORH, MIDL], steps: [submit, assign, ask, supplement]}
   proposed: {count: 3, last_step: [3, 1], types: [VANNPOST, MIDL, UTSL], steps: [submit, assign, propose],
              caseworkers: [saksbehandler@vann.example, saksbehandler2@vann.example]}

@@ -36,3 +36,7 @@ orders:
   tapping: Anboring for 32 mm PE. Hovedledningen er gravd fram og grøften er sikret.
   flushing: Ny ledning skal spyles før den tas i bruk.
   meter: Måleren er montert og klar til plombering.
+
+opinion:
+  question: Har dere planlagt arbeid eller kjente problemer på ledningsnettet her som vi bør ta hensyn til?
+  answer: Ingen planlagte arbeider. Hovedledningen er fra 1968, så vi vil være til stede hvis det skal graves nær den.

@@ -45,6 +45,10 @@ MENU = (
     MenuEntry("/katalog", "type_desk.title", "administration.types", ("administrator",)),
     MenuEntry("/standardtekster", "standard_texts.title", "standard_texts.lead", STAFF_READERS),
     MenuEntry("/soner", "zones.title", "administration.zones"),
+    MenuEntry(
+        "/regler", "case_rules.title", "case_rules.lead", ("caseworker", "administrator", "auditor")
+    ),
+    MenuEntry("/enheter", "units.title", "units.lead", ("administrator",)),
     MenuEntry("/nedetid", "freezes.title", "administration.freezes"),
     MenuEntry(
         "/kontaktpunkter",

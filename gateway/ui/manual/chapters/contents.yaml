@@ -39,7 +39,7 @@ operator:
   cases:
     title: {nb: Saker, nn: Saker, en: Cases}
     roles: [caseworker, approver, archivist]
-    chapters: [saksbehandling, finne-i-koen, dokumenter, klage-og-frister, kontrollere, rapporter]
+    chapters: [saksbehandling, finne-i-koen, dokumenter, uttalelser, klage-og-frister, kontrollere, rapporter]
   zone:
     title: {nb: Arbeid ute, nn: Arbeid ute, en: Work in the field}
     roles: [zone_operator]
@@ -59,4 +59,4 @@ operator:
   running:
     title: {nb: Administrasjon, nn: Administrasjon, en: Administration}
     roles: [administrator, auditor]
-    chapters: [ta-i-bruk, ansatte, sakstyper, sakstype-format, soner, nedetid, drift, feilmeldinger, sporing]
+    chapters: [ta-i-bruk, ansatte, sakstyper, sakstype-format, soner, regler, nedetid, drift, feilmeldinger, sporing]

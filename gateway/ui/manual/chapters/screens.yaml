@@ -176,6 +176,13 @@ operator:
   /saker/{case_id}/kart: saksbehandling
   /saker/{case_id}/rett-foretak: saksbehandling#rett-eller-bytt-foretak
   /saker/{case_id}/versjoner: saksbehandling
+  /saker/{case_id}/uttalelser: uttalelser
+  /regler: regler
+  /regler/ny: regler
+  /regler/{rule_id}: regler
+  /enheter: uttalelser#enheter
+  /enheter/{unit_id}: uttalelser#enheter
+  /uttalelser: uttalelser
   /soner: soner
   /sporing: sporing
   /ansatte/roller: sporing

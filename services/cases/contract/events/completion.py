@@ -3,16 +3,25 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from typing import ClassVar
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
+from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.parties import ClientView, PersonRef
 from services.chassis.messages import Message
 
 
 class NoticeAccepted(CaseEvent):
     """The utility has acknowledged a notice of work, so the work may start."""
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"client"})
     reason: str = ""
+    rule: RuleRef | None = None
+    """The rule by which the notice was accepted automatically."""
+    accepted_by: PersonRef | None = None
+    """None if acceptance was automatic, and in events from earlier releases."""
+    client: ClientView | None = None
 
 
 class ItemDelivered(SentWithFiles):

@@ -12,6 +12,7 @@ from services.cases.contract.types.actions import (
     ActionView as ActionView,  # noqa: PLC0414 - its deprecated import path
 )
 from services.cases.contract.types.appeals import AppealView
+from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.completion import Checklist
 from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.deficiencies import DeficiencyView, PreparedLetter
@@ -26,6 +27,7 @@ from services.cases.contract.types.enums import (
     WaitingOn,
 )
 from services.cases.contract.types.exemptions import ExemptionView
+from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import (
     CaseLink,
@@ -135,6 +137,12 @@ class CaseView(CaseRow):
     """Absences of approvers while a proposal is pending; visible to staff only."""
     waits_for_absent: bool = False
     """Whether every approver who could decide the proposal is absent; visible to staff only."""
+    intake_rules: IntakeRules | None = None
+    """The routing and acceptance rules that matched the case; visible to staff only."""
+    accepted_by_rule: RuleRef | None = None
+    """The rule by which the notice was accepted automatically."""
+    opinions: list[OpinionView] = []
+    """Requests for other units' opinions, oldest first; visible to staff only."""
     decision: DecisionView | None
     earlier_decisions: list[DecisionView] = []
     """Decisions superseded by a reopening or an appeal, oldest first."""

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
+from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import BadExtension
-from services.cases.contract.events.completion import NoticeAccepted
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
-from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.events.waiting import CaseExtended, WorkStarted
 from services.cases.contract.operations.endings import (
     AcceptNotice,
@@ -16,8 +15,7 @@ from services.cases.contract.operations.endings import (
     ReportStart,
 )
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.deadlines import FAR_AHEAD, lapses_at, local_day
+from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW
@@ -42,21 +40,12 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     if not request.sure and (left := _left_open(case)):
         raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
     if case.row.status == "received":
-        _take_if_unassigned(case)
+        take_if_unassigned(case)
     case.apply("close", facts={"reason": request.reason})
     case.row.interim_due_at = None
     case.emit(CaseClosed, reason=request.reason)
     LockedOrder.end_all(case, request.reason)
     return case.view()
-
-
-def _take_if_unassigned(case: LockedCase) -> None:
-    """Assign an unassigned case to the caseworker who is about to finish it."""
-    row, actor = case.row, case.work.actor
-    if row.caseworker is None and actor.has("caseworker"):
-        case.apply("assign", facts={"caseworker": actor.name})
-        row.caseworker = PersonRef(person_id=actor.user_id, name=actor.name)
-        case.emit(CaseAssigned, former=None, assigned_by=row.caseworker)
 
 
 def _left_open(case: LockedCase) -> list[str]:
@@ -82,13 +71,7 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     is unanswered, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
-    case.ensure_open("accept_notice", seen=request.seen)
-    case.ensure_no_question(sure=request.sure)
-    _take_if_unassigned(case)
-    case.apply("accept_notice", facts={"reason": request.reason})
-    case.row.proposal = case.row.interim_due_at = None
-    case.row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)
-    case.emit(NoticeAccepted, reason=request.reason)
+    accept(case, seen=request.seen, sure=request.sure, reason=request.reason)
     return case.view()
 
 

@@ -160,12 +160,14 @@ def accept_supplement(request: AcceptSupplement, work: Work) -> CaseView:
 
 
 def _reroute_by_property(case: LockedCase) -> None:
-    """Route the case to the zone of its properties, unless it was routed manually."""
+    """Route the case to the zone of its properties, unless a person or a rule chose its zone."""
     row, session = case.row, case.work.session
 
     def zone_of(form: dict[str, Any]) -> str:
         return zones.route(session, row.utility, case.type.properties(form))
 
+    if row.intake_rules and row.intake_rules.zone_set:
+        return
     if not case.type.property_field or (zone := zone_of(row.form)) == row.zone:
         return
     if row.zone in {zone_of(each.form) for each in submissions.list_versions(session, row.id)}:

@@ -146,3 +146,6 @@ ACCEPTING = Transition(
 """The transition that acknowledges a notice, which needs no decision, so that the work may
 start.
 """
+
+ACCEPTING_BY_RULE = replace(ACCEPTING, sources=("received",), by="system", guards=("work_follows",))
+"""Automatic acceptance, which is possible only until a caseworker takes the case."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.cases.appeals.steps import start_appeal_by_case
 from services.cases.case.locked import LockedCase
+from services.cases.case_rules import intake
 from services.cases.catalogue.receipt import answers_for_receipt
 from services.cases.contract.events.life import CaseFollowed, CaseReceived, CaseSubmitted
 from services.cases.contract.operations.drafts import SubmitCase
@@ -18,7 +19,8 @@ from services.chassis.messages import Actor
 def submit_case(request: SubmitCase, work: Work) -> CaseView:
     """Submit a draft; the reply includes the case number, zone and expected answer date.
 
-    Files may still be under inspection. Raises CaseNotFound, StaleVersion, ActionNotOpen,
+    Files may still be under inspection. A notice that meets an acceptance rule is accepted at once
+    if none is. Raises CaseNotFound, StaleVersion, ActionNotOpen,
     NotYourPart, RoleMissing, FirmNotApproved, NotForYourProfession, QualificationMissing,
     UtilityNotOpen, TypeNotOpen, DraftOutdated, IntakeFrozen, FormIncomplete, DocumentNotReady.
     """
@@ -37,7 +39,10 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         case.emit(CaseSubmitted, document_ids=list(attached))  # only for the audit log
         filenames = {document_id: file.filename for document_id, file in files.items()}
         _receive(case, filenames, by=Actor.system("cases", row.utility))
-        return case.view()
+        if row.intake_rules is None:
+            return case.view()
+    intake.accept_if_ready(work, row)
+    return case.view()
 
 
 def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
@@ -49,9 +54,10 @@ def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     else:  # no property field: inherit from the referenced case
         row.place, row.property_text = followed.row.place, followed.row.property_text
         zone = followed.row.zone or FALLBACK
-    if row.zone == FALLBACK:  # urgent orders may have been placed while it was a draft
-        orders.move_to_zone(work.session, row.id, zone)
-    case.move_to_zone(zone)
+    may_have_orders = row.zone == FALLBACK  # urgent ones, placed while it was a draft
+    intake.route(case, zone)
+    if may_have_orders:
+        orders.move_to_zone(work.session, row.id, row.zone or zone)
     case.schedule_interim_answer()
     # Allocate the number last: the counter's lock blocks the utility's other submissions.
     row.number = cases.next_number(work.session, row.utility, work.now)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.cases.case.locked import LockedCase
+from services.cases.case_rules import intake
 from services.cases.catalogue.letter_texts import replace_document
 from services.cases.contract.events.documents import DocumentPutIn
 from services.cases.contract.types.deficiencies import MissingItem
@@ -29,8 +30,12 @@ def on_document_uploaded(event: DocumentUploaded, work: Work) -> None:
 
 
 def on_document_accepted(event: DocumentAccepted, work: Work) -> None:
-    """Record that a file passed inspection, with its detected media type."""
+    """Record that a file passed inspection, and accept a notice that was waiting for that."""
+    # Lock the case before the file, as submission does, so that one of the two sees the other.
+    row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     documents.upsert_from_event(work, event, "accepted", media_type=event.media_type)
+    if row is not None:
+        intake.accept_if_ready(work, row)
 
 
 def on_document_rejected(event: DocumentRejected, work: Work) -> None:
@@ -42,6 +47,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     if row is None or row.submitted_at is None:
         return
+    intake.accept_if_ready(work, row)  # never accepts: it leaves the notice to a caseworker
     case, document_id = LockedCase(work, row), event.document_id
     if completion.remove_file(work.session, row.id, document_id):
         case.update_waiting_on()

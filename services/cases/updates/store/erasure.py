@@ -12,6 +12,7 @@ from services.cases.model import (
     MessageReading,
     QueueLayout,
     SavedView,
+    Unit,
     Zone,
 )
 from services.cases.store import absences
@@ -21,7 +22,7 @@ ERASED_NAME = "–"
 
 
 def erase_person(session: Session, person_id: str) -> None:
-    """Delete a person's views and absences, and blank their name in read receipts and drafts.
+    """Delete a person's views, absences and memberships; blank their name in receipts and drafts.
 
     Ids remain. Drafts are not archive records, because the utility has not received them.
     """
@@ -38,6 +39,8 @@ def erase_person(session: Session, person_id: str) -> None:
         .where(Zone.default_caseworker_id == person_id)
         .values(default_caseworker_id=None)
     )
+    for unit in session.scalars(select(Unit).where(Unit.member_ids.contains([person_id]))):
+        unit.member_ids = [each for each in unit.member_ids if each != person_id]
     absences.delete_for_person(session, person_id)
     _erase_in_drafts(session, person_id)
 

@@ -1,4 +1,7 @@
 # Fictional values of realistic length for message previews: one for all languages, or one per language.
+rule: Bytte av vanlig vannmåler
+version: "2"
+unit: Drift
 absent: Grete Godkjenner
 advice: {nb: Tapp kaldt vann til det er klart., nn: Tapp kaldt vatn til det er klart., en: Let cold water run until it is clear.}
 answer: {nb: takket ja, nn: takka ja, en: said yes}

@@ -238,6 +238,19 @@ def test_statement_says_that_it_is_not_a_decision() -> None:
     assert "Overvann fordrøyes på egen grunn." in text_of(letter)
 
 
+def test_acceptance_is_signed_by_a_person_or_names_the_rule() -> None:
+    manual = text_of(written("acceptance"))
+    rule = {"rule_id": "r", "version": 3, "name": "Målerbytte"}
+    automatic = text_of(written("acceptance", rule=rule))
+
+    assert "Husk plomben." in manual
+    assert "Arne Godkjenner" in manual
+    assert "automatisk" not in manual
+    assert "behandlet automatisk" in automatic
+    assert "«Målerbytte», utgave 3" in automatic
+    assert "Arne Godkjenner" not in automatic
+
+
 def test_the_interim_answer() -> None:
     letter = written("interim")
 
@@ -296,6 +309,7 @@ def test_user_text_is_printed_and_never_executed(kind: LetterKind) -> None:
         "decision": {"text": HOSTILE, "conditions": [HOSTILE], "signed_by": HOSTILE},
         "appeal": {"letter": HOSTILE, "view": HOSTILE, "text": HOSTILE},
         "statement": {"text": HOSTILE, "conditions": [HOSTILE], "signed_by": HOSTILE},
+        "acceptance": {"rule": {"rule_id": "r", "version": 1, "name": HOSTILE}},
         "interim": {"attention": HOSTILE},
         "closing": {"reason": HOSTILE},
     }

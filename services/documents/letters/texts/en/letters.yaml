@@ -97,6 +97,16 @@ appeal:
   text_heading: The appeal
   received: "{firm} appealed on {day}."
   enclosed: The decision of {day} and the other case documents are enclosed.
+acceptance:
+  filename: Reply to notice
+  title: Your notice has been accepted
+  outcome: We have accepted your notice.
+  automatic_heading: The notice was processed automatically
+  automatic: "The answers in the notice meet the rule “{rule}”, version {version}. No caseworker has assessed the notice."
+  review: If anything is wrong, or you want a caseworker to look at the notice, write to us on the case in the portal.
+  remark_heading: Remark
+  next_heading: What happens next?
+  next: If you need us to work on the public network, place an order on the case in the portal before you start. The case also shows what to deliver when the work is complete.
 statement:
   filename: Preliminary statement
   title: Preliminary statement

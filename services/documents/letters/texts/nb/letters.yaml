@@ -97,6 +97,16 @@ appeal:
   text_heading: Klagen
   received: "{firm} klaget {day}."
   enclosed: "Vedtaket av {day} og de andre dokumentene i saken følger med."
+acceptance:
+  filename: Svar på melding
+  title: Meldingen er tatt til etterretning
+  outcome: Vi har tatt meldingen til etterretning.
+  automatic_heading: Meldingen ble behandlet automatisk
+  automatic: "Svarene i meldingen oppfyller regelen «{rule}», utgave {version}. Ingen saksbehandler har vurdert meldingen."
+  review: Er noe feil, eller vil dere at en saksbehandler skal se på meldingen, skriver dere til oss på saken i Entreprenørportalen.
+  remark_heading: Merknad
+  next_heading: Hva skjer nå?
+  next: Trenger dere oss på det offentlige nettet, bestiller dere det på saken i Entreprenørportalen før dere starter. Der ser dere også hva dere skal levere når arbeidet er ferdig.
 statement:
   filename: Forhåndsuttalelse
   title: Forhåndsuttalelse

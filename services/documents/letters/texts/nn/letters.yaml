@@ -97,6 +97,16 @@ appeal:
   text_heading: Klaga
   received: "{firm} klaga {day}."
   enclosed: "Vedtaket av {day} og dei andre dokumenta i saka følgjer med."
+acceptance:
+  filename: Svar på melding
+  title: Meldinga er teken til etterretning
+  outcome: Vi har teke meldinga til etterretning.
+  automatic_heading: Meldinga vart behandla automatisk
+  automatic: "Svara i meldinga oppfyller regelen «{rule}», utgåve {version}. Ingen saksbehandlar har vurdert meldinga."
+  review: Er noko feil, eller vil de at ein saksbehandlar skal sjå på meldinga, skriv de til oss på saka i Entreprenørportalen.
+  remark_heading: Merknad
+  next_heading: Kva skjer no?
+  next: Treng de oss på det offentlege nettet, bestiller de det på saka i Entreprenørportalen før de startar. Der ser de òg kva de skal levere når arbeidet er ferdig.
 statement:
   filename: Førehandsfråsegn
   title: Førehandsfråsegn

@@ -12,12 +12,16 @@ from tests.unit.gateway.people import SIGRID
 @pytest.mark.parametrize(
     ("roles", "places"),
     [
-        (["caseworker"], ["/standardtekster", "/soner", "/nedetid", "/oppsett", "/meldinger"]),
+        (
+            ["caseworker"],
+            ["/standardtekster", "/soner", "/regler", "/nedetid", "/oppsett", "/meldinger"],
+        ),
         (
             ["auditor"],
             [
                 "/standardtekster",
                 "/soner",
+                "/regler",
                 "/nedetid",
                 "/ansatte",
                 "/oppsett",

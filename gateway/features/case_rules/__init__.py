@@ -1,0 +1,4 @@
+"""The utility's rules for routing cases and accepting notices automatically.
+
+Imports no other feature.
+"""

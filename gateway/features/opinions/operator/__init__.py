@@ -1,0 +1,1 @@
+"""Operator portal pages for opinions and units."""

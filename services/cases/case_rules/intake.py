@@ -1,0 +1,109 @@
+"""Application of the utility's rules to a case that it has just received."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from services.cases.case.acceptance import accept
+from services.cases.case.locked import LockedCase
+from services.cases.case.sweeping import lock_as_system
+from services.cases.case_rules import store
+from services.cases.case_rules.rules import find_faults, matches
+from services.cases.contract.types.case_rules import (
+    CaseRuleKind,
+    IntakeRules,
+    RuleRef,
+)
+from services.cases.model import Case, CaseRule
+from services.cases.store import identity, opinions
+from services.chassis.db.work import Work
+from services.chassis.messages import Actor, Refusal
+
+
+@dataclass
+class _Matches:
+    """The first applicable rule of each kind, and the faulty rules that matched before it."""
+
+    first: dict[CaseRuleKind, CaseRule] = field(default_factory=dict)
+    skipped: list[RuleRef] = field(default_factory=list)
+
+
+def route(case: LockedCase, property_zone: str) -> None:
+    """Set a new case's zone and caseworker: by the first matching rule, or else by its property.
+
+    Also records the matching acceptance rule, for `accept_if_ready`.
+    """
+    row, work = case.row, case.work
+    found = _find_matches(case, property_zone)
+    rule, acceptance = found.first.get("routing"), found.first.get("acceptance")
+    case.move_to_zone((rule and rule.terms.to_zone) or property_zone)
+    if rule and rule.terms.to_caseworker:
+        person_id = rule.terms.to_caseworker
+        row.caseworker = identity.find_caseworker(work.session, row.utility, person_id)
+    if found.first or found.skipped:
+        row.intake_rules = IntakeRules(
+            routed_by=rule.ref if rule else None,
+            zone_set=bool(rule and rule.terms.to_zone),
+            skipped=found.skipped,
+            pending_acceptance=acceptance.ref if acceptance else None,
+        )
+    if rule:
+        work.record(
+            "case_routed_by_rule",
+            chain=f"case:{row.id}",
+            facts={**rule.ref.model_dump(), "zone": row.zone, "caseworker": row.caseworker_name},
+            by=Actor.system("cases", row.utility),
+        )
+
+
+def _find_matches(case: LockedCase, property_zone: str) -> _Matches:
+    row, work, found = case.row, case.work, _Matches()
+    matching = [
+        rule
+        for rule in store.list_stored(work.session, row.utility)
+        if rule.terms.enabled and matches(rule.kind, rule.terms, row.type, property_zone, row.form)
+    ]
+    if not matching:
+        return found
+    setup = store.load_setup(work.session, row.utility, work.now)
+    for rule in matching:
+        if rule.kind in found.first:
+            continue
+        if any(find_faults(rule.kind, rule.terms, setup)):
+            found.skipped.append(rule.ref)
+        else:
+            found.first[rule.kind] = rule
+    return found
+
+
+def accept_if_ready(work: Work, row: Case) -> None:
+    """Accept a locked notice that matched an acceptance rule, once all its files are scanned.
+
+    There is one attempt. If anything prevents it, the notice is left to a caseworker.
+    """
+    intake = row.intake_rules
+    if intake is None or intake.pending_acceptance is None:
+        return
+    rule, files = intake.pending_acceptance, store.list_file_states(work.session, row.id)
+    if "quarantined" in files and "rejected" not in files:
+        return
+    accepted = "rejected" not in files and _try_to_accept(lock_as_system(work, row), rule)
+    outcome = {"pending_acceptance": None, "blocked_acceptance": None if accepted else rule}
+    row.intake_rules = intake.model_copy(update=outcome)
+
+
+def _try_to_accept(case: LockedCase, rule: RuleRef) -> bool:
+    """Accept the notice unless something has changed since it was submitted."""
+    row, session = case.row, case.work.session
+    if (
+        rule not in [each.ref for each in store.list_stored(session, row.utility)]
+        or identity.is_firm_stopped(session, row.firm_id, row.utility)
+        or any(each.closed_at is None for each in opinions.list_of_case(session, row.id))
+    ):
+        return False
+    try:
+        with case.work.savepoint():
+            accept(case, seen=row.submitted_at, rule=rule)
+    except Refusal:
+        return False
+    return True

@@ -1,0 +1,1 @@
+"""RPC operations for opinions and units."""

@@ -52,7 +52,7 @@ QUEUE = (
     "/?vis=aktive&type=RORM&zone=nord",
     "/?vis=alle&firm=benchfirm7",
 )
-"""Whole queue pages: 50 rows, the total, and the counts of the tabs, work lists and menu."""
+"""Whole queue pages: 30 rows, the total, and the counts of the tabs and work lists."""
 TEXT_SORTS = ("/?vis=aktive&sort=firm", "/?vis=min-tur&sort=place", "/?vis=mine&sort=status")
 KINDS = ("echo", "list", "filter", "search", "page")
 QUEUE_KINDS = {

@@ -131,7 +131,13 @@ def answer_excerpts(session: Session, case_ids: Sequence[str], q: str) -> dict[s
 
 
 def _listed(work: Work, wanted: ListCases) -> list[ListedCase]:
-    return _rows(work, wanted, select(Case).where(*_conditions(work, wanted)))
+    conditions = _conditions(work, wanted)
+    if sorting.has_index(wanted.sort):
+        return _rows(work, wanted, select(Case).where(*conditions))
+    # Sort ids and keys only, and join the other tables to the page alone.
+    order = sorting.order(wanted.sort, sorting.key(wanted.sort), Case.id)
+    top = select(Case.id).where(*conditions).order_by(*order).limit(wanted.limit + 1).subquery()
+    return _rows(work, wanted, select(Case).join(top, top.c.id == Case.id))
 
 
 def _searched_with_messages(work: Work, wanted: ListCases) -> list[ListedCase]:

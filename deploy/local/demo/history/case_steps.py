@@ -93,8 +93,11 @@ class CaseSteps:
 
     def decide(self) -> None:
         """Make the proposed decision, as an approver other than the caseworker."""
-        others = [each for each in self.people.staff("approver") if each != self.caseworker]
-        self._move(decisions.DecideCase, self.script.dice.choice(others))
+        self._move(decisions.DecideCase, self._other_approver())
+
+    def decline_proposal(self) -> None:
+        """Send the proposal back to the caseworker."""
+        self._move(decisions.DeclineProposal, self._other_approver(), reason=TEXTS["declined"])
 
     def accept_notice(self) -> None:
         """Acknowledge the firm's notice of work, a case type that needs no decision."""
@@ -178,6 +181,10 @@ class CaseSteps:
     def mark_seen(self) -> None:
         """Open the case as the applicant, which clears its unread marker."""
         self._send(overview.MarkCaseSeen, self.firm)
+
+    def _other_approver(self) -> Actor:
+        others = [each for each in self.people.staff("approver") if each != self.caseworker]
+        return self.script.dice.choice(others)
 
     def _fill_in(self, *, with_files: bool) -> None:
         create = drafts.CreateCase(type=self.form.kind.definition.code, title=self.form.title)

@@ -63,5 +63,7 @@ groups:
              caseworkers: [saksbehandler@vann.example, saksbehandler2@vann.example]}
   proposed_with_conditions: {count: 3, last_step: [2, 0], types: [SAN, PASL-FETT, MIDL], steps: [submit, assign, question, answer, propose approved_with_conditions],
                              caseworkers: [saksbehandler@vann.example, saksbehandler2@vann.example]}
+  sent_back: {count: 1, last_step: [1, 1], types: [MIDL], steps: [submit, assign, propose, decline_proposal], caseworkers: [saksbehandler@vann.example]}
+  meter_notices: {count: 8, last_step: [2, 0], types: [VMAL], steps: [submit]}
   received: {count: 10, last_step: [4, 1], types: [VMAL, RORM, VAKART, FORH, VMAL, SLAM, VANNPOST, PALEGG], steps: [submit]}
   received_today: {count: 4, last_step: [0, 0], types: [RORM, VMAL, SAN, VAKART], steps: [submit]}

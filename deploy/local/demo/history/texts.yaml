@@ -28,6 +28,7 @@ dismissed:
 statement:
   text: Eiendommen kan knyttes til offentlig vann og spillvann i veien. Kapasiteten er tilstrekkelig for tiltaket.
   conditions: [Overvann skal håndteres på egen grunn., Byggverk skal stå minst fire meter fra offentlig ledning.]
+declined: Vurder om vi bør stille vilkår om tilbakestrømningssikring.
 appeal: Vi klager på avslaget. Uttaket kan begrenses til 1 l/s og legges utenom morgen og ettermiddag, slik at trykket ikke påvirkes.
 met: Utført som beskrevet i vedtaket.
 returned: Dokumentasjonen viser ikke hele arbeidet. Send en ny som også viser tilkoblingen.

@@ -41,7 +41,9 @@ from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn, QueueOpt
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-PAGE = 50
+PAGE = 30
+"""Rows per page: enough to fill a large screen. Rendering them is most of the page's cost."""
+MAX_FOLLOWING = 50
 PREVIEW_ID = "forhandsvisning"
 """The id of the preview element. A request with this `HX-Target` gets only its content."""
 STATUSES = [status for status in get_args(Status) if status != "draft"]
@@ -185,7 +187,7 @@ class NextQuery(ListingQuery):
     """The query of the list from which a case was opened, and the ids of the following cases."""
 
     sak: str = Field(default="", max_length=100)
-    etter: list[str] = Field(default=[], max_length=PAGE)
+    etter: list[str] = Field(default=[], max_length=MAX_FOLLOWING)
 
 
 @router.get("/neste")

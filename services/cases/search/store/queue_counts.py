@@ -69,6 +69,7 @@ def _unanswered_letters() -> Select[Any]:
         select(Letter.case_id)
         .join(Case, Case.id == Letter.case_id)
         .where(
+            _VISIBLE,
             Letter.utility == _UTILITY,
             Letter.closed_at.is_(None),
             Letter.due_at <= _NOW,

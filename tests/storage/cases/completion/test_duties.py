@@ -9,6 +9,7 @@ from services.cases.contract.operations.completion import DeliverCompletion
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.duties import AnswerDuty, ListDuties
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase
+from services.cases.contract.operations.queue import GetQueueCounts
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.duties import DutyView
@@ -156,6 +157,8 @@ def test_firm_lists_its_open_obligations_and_the_utility_the_overdue_ones(desk: 
     assert desk.ask(overdue, CASEWORKER).items == []
     desk.later(days=340)
     late = desk.ask(overdue, CASEWORKER).items
+    counts = [desk.ask(GetQueueCounts(), each) for each in (CASEWORKER, OTHER_STAFF)]
+    assert [each.overdue_duties for each in counts] == [1, 0]
     assert [(each.case.number, each.firm.name) for each in late] == [(first.number, FIRM.firm_name)]
     for stranger in (STRANGER, OTHER_STAFF, EDITOR):
         assert desk.ask(ListDuties(), stranger).items == []

@@ -51,7 +51,7 @@ async def test_each_role_starts_on_its_own_work(
 ) -> None:
     log_in(bus, *roles)
     page = (await staff_client.get("/", headers=SIGNED)).text
-    assert bus.of(ListCases)[0].request == ListCases(sort="due", limit=50, **expected)
+    assert bus.of(ListCases)[0].request == ListCases(sort="due", limit=30, **expected)
     assert ('name="case_ids"' in page) == (roles != ("auditor",))
 
 

@@ -21,8 +21,7 @@ TABS = (
 
 def queue_listing(actor: Actor, query: ListingQuery) -> Listing:
     """Select the requested tab, or else the one with the cases that wait for the actor's role."""
-    is_caseworker = actor.has("caseworker")
-    tabs = [tab for tab in TABS if is_caseworker or tab.slug != MY_TURN]
-    if not query.vis and actor.has("approver") and not is_caseworker:
+    tabs = [tab for tab in TABS if actor.has("caseworker") or tab.slug != MY_TURN]
+    if not query.vis and actor.has("approver"):
         query = query.model_copy(update={"vis": APPROVAL})
     return Listing.of(query, tabs)

@@ -41,7 +41,7 @@ def log_in(bus: Bus, *roles: str, **case: Any) -> None:
     ("roles", "expected"),
     [
         (("caseworker",), {"my_turn": True}),
-        (("caseworker", "approver"), {"my_turn": True}),
+        (("caseworker", "approver"), {"status": ["awaiting_approval"]}),
         (("approver",), {"status": ["awaiting_approval"]}),
         (("auditor",), {"waiting_on": "utility"}),
     ],

@@ -80,3 +80,17 @@ trail:
     case_rule_reordered: Rule reordered
     case_rule_deleted: Rule deleted
     case_routed_by_rule: Case routed by rule
+audit:
+  fact:
+    rule: Rule
+    version: Version
+    enabled: Enabled
+    case_type: Case type
+    zones: Zones
+    to_zone: To zone
+    position: Position
+    accepted_by: Accepted by
+  value:
+    kind:
+      routing: Routing
+      acceptance: Automatic acceptance

@@ -80,3 +80,17 @@ trail:
     case_rule_reordered: Regel flyttet
     case_rule_deleted: Regel slettet
     case_routed_by_rule: Sak fordelt etter regel
+audit:
+  fact:
+    rule: Regel
+    version: Utgave
+    enabled: Slått på
+    case_type: Sakstype
+    zones: Soner
+    to_zone: Til sone
+    position: Plass i rekkefølgen
+    accepted_by: Tatt til etterretning av
+  value:
+    kind:
+      routing: Fordeling av saker
+      acceptance: Automatisk behandling

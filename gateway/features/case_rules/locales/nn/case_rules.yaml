@@ -80,3 +80,17 @@ trail:
     case_rule_reordered: Regel flytt
     case_rule_deleted: Regel sletta
     case_routed_by_rule: Sak fordelt etter regel
+audit:
+  fact:
+    rule: Regel
+    version: Utgåve
+    enabled: Slått på
+    case_type: Sakstype
+    zones: Soner
+    to_zone: Til sone
+    position: Plass i rekkjefølgja
+    accepted_by: Teken til etterretning av
+  value:
+    kind:
+      routing: Fordeling av saker
+      acceptance: Automatisk behandling

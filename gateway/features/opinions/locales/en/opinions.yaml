@@ -64,3 +64,9 @@ trail:
     opinion_overdue: Reminder of an internal opinion
     opinion_request_withdrawn: Request for an internal opinion withdrawn
     opinion_answered: Internal opinion given
+audit:
+  fact:
+    unit_name: Unit
+    due_on: Due date
+    asked_by: Asked by
+    answered_by: Answered by

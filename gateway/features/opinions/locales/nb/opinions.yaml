@@ -64,3 +64,9 @@ trail:
     opinion_overdue: Minnet om intern uttalelse
     opinion_request_withdrawn: Forespørsel om intern uttalelse trukket
     opinion_answered: Intern uttalelse gitt
+audit:
+  fact:
+    unit_name: Enhet
+    due_on: Svarfrist
+    asked_by: Spurt av
+    answered_by: Besvart av

@@ -64,3 +64,9 @@ trail:
     opinion_overdue: Minna om intern uttale
     opinion_request_withdrawn: Førespurnad om intern uttale trekt
     opinion_answered: Intern uttale gjeven
+audit:
+  fact:
+    unit_name: Eining
+    due_on: Svarfrist
+    asked_by: Spurd av
+    answered_by: Svart på av

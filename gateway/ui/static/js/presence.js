@@ -3,6 +3,9 @@ const INTERVAL_MS = 20_000;
 // After a reload, the previous page's withdrawal can arrive later than the report made when this page was rendered.
 const FIRST_MS = 2000;
 
+// Requests with an expired session count against the office's limit on failed authentications.
+const isSignedOut = () => !document.getElementById("signed-out").hidden;
+
 export function reportPresence(box) {
   const post = (fields) => fetch(box.dataset.presence, {
     method: "POST",
@@ -12,7 +15,7 @@ export function reportPresence(box) {
     keepalive: true,
   });
   const renew = async () => {
-    if (document.hidden) return;
+    if (document.hidden || isSignedOut()) return;
     const html = await post({}).then((answer) => (answer.ok ? answer.text() : "")).catch(() => "");
     const fresh = Object.assign(document.createElement("template"), { innerHTML: html }).content;
     // The box is a live region: replacing equal content would announce it again.
@@ -21,5 +24,5 @@ export function reportPresence(box) {
   setTimeout(renew, FIRST_MS);
   setInterval(renew, INTERVAL_MS);
   document.addEventListener("visibilitychange", renew);
-  window.addEventListener("pagehide", () => post({ leaving: "yes" }).catch(() => {}));
+  window.addEventListener("pagehide", () => { if (!isSignedOut()) post({ leaving: "yes" }).catch(() => {}); });
 }

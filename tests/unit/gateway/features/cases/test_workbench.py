@@ -18,10 +18,14 @@ from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CasePage
 from services.cases.contract.types.context import Colleagues
 from services.cases.contract.types.parties import PersonRef
+from services.chassis import clock
 from services.chassis.messages import FieldError, InvalidRequest
+from services.documents.contract.operations import ListDocuments
+from services.documents.contract.types import DocumentList
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, SIGRID, by_cookie
+from tests.unit.gateway.ui.test_document_names import document
 
 pytestmark = pytest.mark.anyio
 SIGNED = by_cookie("staff")
@@ -159,3 +163,28 @@ def test_photo_distance_is_to_the_nearest_property(
         checklist={"items": [{**item, "status": "delivered", "taken": photos}]},
     )
     assert photo_distances(case) == expected
+
+
+async def test_checker_sees_a_delivered_photo_with_its_distance(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    photo = document(1, "<grøft>.jpg", "ANNET", b"").model_copy(
+        update={"media_type": "image/jpeg", "pages": None, "sent_at": clock.now()}
+    )
+    item = {
+        "item": "photos",
+        "label": WORDS,
+        "kind": "BILDE",
+        "required": True,
+        "status": "delivered",
+        "delivered_at": clock.now(),
+        "document_ids": [photo.document_id],
+        "taken": [{"document_id": photo.document_id, "lat": 60.0, "lon": 5.0}],
+    }
+    place = {"kommunenr": "4601", "gnr": 1, "bnr": 1, "lat": 60.001, "lon": 5.0}
+    show_case(bus, status="completion_reported", properties=[place], checklist={"items": [item]})
+    bus.answer(ListDocuments, DocumentList(items=[photo]))
+    page = (await staff_client.get("/saker/case-1", headers=SIGNED)).text
+    delivered = page.partition('class="delivered-picture"')[2].partition("</p>")[0]
+    for part in ('<img class="thumb"', "&lt;grøft&gt;.jpg", "111 m fra eiendommen"):
+        assert part in delivered

@@ -31,10 +31,12 @@ groups:
           steps: [submit, assign, accept_notice, order, start, document, approve_documentation]}
   connected: {count: 2, last_step: [140, 30], types: [SAN],
               steps: [submit, assign, ask, supplement, accept_supplement, propose approved_with_conditions, decide, order, start, document, approve_documentation]}
-  metered: {count: 6, last_step: [205, 8], types: [VMAL], steps: [submit, assign, question, answer, accept_notice, document, approve_documentation]}
+  metered: {count: 6, last_step: [205, 8], types: [VMAL],
+            steps: [submit, assign, question, answer, ask, supplement, accept_supplement, accept_notice, document, approve_documentation]}
   permitted: {count: 8, last_step: [220, 3], types: [VANNPOST, MIDL, VANNPOST, PASL-OLJE, VANNPOST, UTSL, VANNPOST, SPRI], steps: [submit, assign, propose, decide]}
   conditional: {count: 3, last_step: [90, 2], types: [PASL-FETT, HOVED, MIDL], steps: [submit, assign, note, ask_for_opinion, give_opinion, propose approved_with_conditions, decide]}
-  advised: {count: 8, last_step: [215, 2], types: [FORH, FORH-DEL, FORH-BRUK], steps: [submit, assign, statement]}
+  advised: {count: 8, last_step: [215, 2], types: [FORH, FORH-DEL, FORH-BRUK],
+            steps: [submit, assign, ask, supplement, accept_supplement, statement]}
   refused: {count: 3, last_step: [170, 9], types: [MIDL, VANNPOST], steps: [submit, assign, propose refused, decide]}
   dismissed: {count: 2, last_step: [150, 25], types: [VANNPOST, MIDL], steps: [submit, assign, propose dismissed, decide]}
   withdrawn: {count: 4, last_step: [200, 15], types: [VMAL, FORH-DEL, VANNPOST, VAKART], steps: [submit, assign, withdraw]}

@@ -39,6 +39,10 @@ FROM (
 GROUP BY GROUPING SETS (
     (month, total_days), (month, utility_days), (type, total_days), (type, utility_days))
 """)
+# The planner has no statistics on computed columns. It expects a group for nearly every row, and
+# would sort the period four times on disk for what fits in a few small hash tables.
+_PREFER_HASHING = text("SET LOCAL enable_sort = off; SET LOCAL work_mem = '64MB'")
+_RESTORE_PLANNER = text("SET LOCAL enable_sort TO DEFAULT; SET LOCAL work_mem TO DEFAULT")
 _DAYS_BY_TYPE = text("""
 SELECT type, ended_on - started_on AS days, count(*) AS cases
 FROM handling_round WHERE utility = :utility AND ended_on BETWEEN :since AND :until
@@ -60,7 +64,10 @@ def tally(
     for day, code, cases in session.execute(_UNANSWERED, period):
         by_month[day.replace(day=1)].unanswered += cases
         by_type[code].unanswered += cases
-    for row in session.execute(_ANSWERED, period):
+    session.execute(_PREFER_HASHING)
+    answered = session.execute(_ANSWERED, period).all()
+    session.execute(_RESTORE_PLANNER)
+    for row in answered:
         group = by_month[row.month] if row.month else by_type[row.type]
         if row.total_days is None:
             group.utility_days[row.utility_days] = row.cases

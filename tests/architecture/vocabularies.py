@@ -11,7 +11,7 @@ from pydantic import BaseModel
 from gateway.emergency.receipt import ReceiptState
 from gateway.features.accounts.own_data import PARTS
 from gateway.features.administration.readiness import POINTS, State
-from gateway.features.cases.operator.case import FIRST_MOVES
+from gateway.features.cases.main_action import BY_STATUS, PREPARE_APPEAL
 from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
@@ -274,7 +274,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "practice.switch.": frozenset(get_args(Portal)),
     "practice.task.": frozenset(get_args(TaskName)),
     "practice.who.": frozenset(get_args(Portal)),
-    "next.yours.": frozenset(chain.from_iterable(FIRST_MOVES.values())),
+    "next.yours.": frozenset(each.name for each in chain([PREPARE_APPEAL], *BY_STATUS.values())),
     "seminars.state.": frozenset(get_args(SeminarState)),
     "setup.policy.": frozenset(get_args(TransferPolicy)),
 }

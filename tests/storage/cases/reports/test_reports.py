@@ -19,6 +19,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.reports import CaseTiming, TypicalHandlingTime
 from services.cases.store import handling_rounds
 from services.identity.contract.events.utilities import UtilityConfigured
+from tests.storage.cases.case_rules.test_acceptance import submit_scanned, switch
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.legacy_import.test_legacy_cases import ENDED, OPEN, brought, the_case
 from tests.storage.cases.ordering import FRIDAY, MONDAY, ZONE, ordering
@@ -128,6 +129,16 @@ def test_catalogue_needs_ten_cases_in_the_past_year(desk: Desk) -> None:
     assert _published(desk) is not None
     desk.later(days=1)
     assert _published(desk) is None
+
+
+def test_notice_accepted_at_submission_is_answered_in_no_days(desk: Desk) -> None:
+    desk.at(MONDAY)
+    switch(desk)
+    submit_scanned(desk)
+    total = desk.ask(GetCaseReport(), APPROVER).total
+    assert (total.received, total.answered, total.p90_days, total.within_deadline) == (1, 1, 0, 1)
+    recorded = rounds.stored()
+    assert (rounds.migrated(), rounds.replayed()) == (recorded, recorded)
 
 
 def test_training_utility_is_not_counted(desk: Desk) -> None:

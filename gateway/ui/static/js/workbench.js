@@ -7,7 +7,11 @@ const mainAction = () => document.querySelector("[data-main-action]");
 // The button of an action that needs input opens its form while that is closed, and sends it while it is open.
 function followForm() {
   const button = mainAction();
-  if (!button?.dataset.sendsAs) return;
+  if (!button?.form) return;
+  // While the user fills in another action's form, that form's button is the primary one.
+  const isElsewhere = [...document.querySelectorAll(".moves > details[open]")].some((each) => !each.contains(button.form));
+  button.dataset.variant = isElsewhere ? "secondary" : "primary";
+  if (!button.dataset.sendsAs) return;
   const { open } = button.form.closest("details");
   button.name = open ? button.dataset.sendsAs : "open_form";
   button.textContent = open ? button.dataset.openLabel : button.dataset.closedLabel;

@@ -73,8 +73,8 @@ async def show_queue(
         return redirect(start_page(caller.actor))
     listing = queue_listing(caller.actor, query)
     if request.headers.get("hx-target") == PREVIEW_ID:
-        values = {**_addresses(listing), "preview": await _preview(caller, query.se)}
-        return fragment(request, caller, "operator/queue/preview.html", **values)
+        part, preview = "operator/queue/preview.html", await _preview(caller, query.se)
+        return fragment(request, caller, part, preview=preview, **_addresses(listing))
     values = await _queue_values(caller, listing, query)
     form = await read_form(request)
     if case_ids := form.all("case_ids"):  # a rejected form: retain the versions that the user saw

@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, Text, and_, bindparam, func, select
+from sqlalchemy import ColumnElement, Executable, Select, Text, and_, bindparam, func, select
 
 from services.cases.contract.types.queue import MAX_TOTAL, QueueCounts
 from services.cases.domain.transitions.base import APPROVED, BUILDING
@@ -35,7 +35,7 @@ def count(work: Work) -> QueueCounts:
 
 
 @cache
-def _statement() -> Select[Any]:
+def _statement() -> Executable:
     """Build the statement once, because every page of the operator portal runs it."""
     ours, proposed = Case.waiting_on == "utility", Case.status == "awaiting_approval"
     tabs: dict[str, ColumnElement[bool]] = {

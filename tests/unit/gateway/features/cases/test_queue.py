@@ -156,3 +156,16 @@ async def test_rejected_form_retains_the_selection_and_the_version_seen(
     empty = await staff_client.post("/", data={"do": "accept"}, headers=SIGNED)
     assert empty.status_code == 422
     assert "Merk minst én sak" in empty.text
+
+
+async def test_preview_offers_the_enabled_action_for_the_version_shown(
+    staff_client: AsyncClient, bus: Bus
+) -> None:
+    actions = [{"name": "accept_notice", "enabled": True}, {"name": "decide", "enabled": False}]
+    log_in(bus, "caseworker", "approver", actions=actions, updated_at=SEEN)
+    headers = {**SIGNED, "HX-Request": "true", "HX-Target": "forhandsvisning"}
+    part = (await staff_client.get("/?se=case-1", headers=headers)).text
+    assert f'name="seen.case-1" value="{SEEN}"' in part
+    assert 'value="accept"' in part
+    assert 'value="approve"' not in part
+    assert bus.of(ListCases) == []

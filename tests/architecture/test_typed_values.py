@@ -48,6 +48,7 @@ EXEMPT = {
     "SaveForm.values": "field names; the case type normalises the answers",
     "CompareDraft.values": "field names; the case type normalises the answers",
     "PreviewLetter.facts": "field names",
+    "PreviewLetterText.facts": "field names",
     "StageLegacyCases.columns": "cells of an import file",
     "StageLegacyCases.rows": "cells of an import file",
     "ExplainLegacyWord.written": "must equal a stored cell",

@@ -43,6 +43,7 @@ SAID: dict[str, Any] = {
     "kind": "shut_off",
     "item": "trench_photos",
     "item_ids": ["x"],
+    "point_ids": ["item-sketch"],
     "person_id": "x",
     "approved": True,
     "freeze_id": "x",

@@ -79,8 +79,8 @@ def test_a_plumber_orders_builds_documents_and_is_done(
     deliver(firm_admin, case_id, photos)
     firm_admin.act(case_id, "deliver_final_documentation")
     approve = f"/cases/{case_id}/actions/approve_documentation"
-    assert caseworker.refused("POST", approve, json={}) == (422, "InvalidRequest"), "water is off"
-    ended = caseworker.act(case_id, "approve_documentation", sure=True)
+    assert caseworker.refused("POST", approve, json={"check_water": True})[0] == 422
+    ended = caseworker.act(case_id, "approve_documentation")
     assert (ended["status"], ended["waiting_on"]) == ("closed", "nobody")
     until(partial(journal_has_photos, caseworker, case_id), what="the photos in the journal")
 

@@ -162,6 +162,10 @@ def _ending(form: PostedForm) -> dict[str, Any]:
     return {"reason": form.text("reason"), "sure": form.text("sure") == "yes"}
 
 
+def _final_approval(form: PostedForm) -> dict[str, Any]:
+    return {**_ending(form), "check_water": True}
+
+
 def _extension(form: PostedForm) -> dict[str, Any]:
     sure = form.text("sure") == "yes"
     return {"until": form.text("until") or None, "reason": form.text("reason"), "sure": sure}
@@ -184,7 +188,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "forleng": (endings.ExtendCase, _extension),
     "avslutt": (endings.CloseCase, _ending),
     "til-etterretning": (endings.AcceptNotice, _ending),
-    "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _ending),
+    "godkjenn-dokumentasjon": (completion.ApproveDocumentation, _final_approval),
     "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),
     "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),
     "apne-igjen": (endings.ReopenCase, _reason),

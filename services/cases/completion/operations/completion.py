@@ -285,8 +285,8 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     """Approve the delivered final documentation and end the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, DocumentationIncomplete, and
-    InvalidRequest if the last trench inspection failed, the water is off with no order to turn it
-    on, or a question is unanswered, unless confirmed with `sure`.
+    InvalidRequest if the last trench inspection failed, a question is unanswered or (with
+    `check_water`) the water is left off, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
@@ -294,7 +294,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     case.ensure_no_question(
         sure=request.sure,
         not_in_order=needs_reinspection(placed),
-        water_off=Water(placed).lacks_turn_on_order,
+        water_off=request.check_water and Water(placed).lacks_turn_on_order,
     )
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():

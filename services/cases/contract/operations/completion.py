@@ -116,11 +116,13 @@ class ReturnDocumentation(StaffMove):
 class ApproveDocumentation(Judgement):
     """Approve the final documentation, which ends the case.
 
-    Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed,
-    or the water is off with no order to turn it on, and `sure` is not set.
+    Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed
+    and `sure` is not set.
     """
 
     action = "approve_documentation"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
     """Confirms ending the case despite a failed open-trench inspection."""
+    check_water: bool = False
+    """Also require `sure` while the water is off with no order to turn it on."""

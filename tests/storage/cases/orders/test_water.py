@@ -256,6 +256,6 @@ def test_approving_documentation_while_the_water_is_off_needs_confirmation(
     for part in desk.look(approved).checklist.owed:
         desk.ask(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
     desk.ask(DeliverCompletion(case_id=case_id), FIRM)
-    approve = ApproveDocumentation(case_id=case_id)
+    approve = ApproveDocumentation(case_id=case_id, check_water=True)
     assert [error.code for error in desk.refused(approve, CASEWORKER).errors] == ["water_off"]
     assert desk.ask(approve.model_copy(update={"sure": True}), CASEWORKER).status == "closed"

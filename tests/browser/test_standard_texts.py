@@ -8,11 +8,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from deploy.local.description import Description
 from tests.browser.conftest import Enter, Window
+from tests.browser.keyboard import press_by_keyboard
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -23,7 +24,6 @@ from tests.support.waiting import until
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 MOST_PRESSES = 8
-MOST_TABS = 250
 POINTS = ("Eiendom (gnr/bnr)", "Ledningskart", "Målsatt skisse")
 
 
@@ -49,17 +49,6 @@ def opened(enter: Enter, case_id: str, **options: Any) -> Window:
     desk.log_in(*STAFF["caseworker"])
     desk.open(f"/saker/{case_id}")
     return desk
-
-
-def press_by_keyboard(control: Locator, key: str) -> None:
-    """Move to a control with the Tab key, and press `key` on it."""
-    element = control.element_handle()
-    for _ in range(MOST_TABS):
-        if element.evaluate("control => control === document.activeElement"):
-            control.page.keyboard.press(key)
-            return
-        control.page.keyboard.press("Tab")
-    pytest.fail(f"Tab never reaches {control}")
 
 
 def letter_with(firm: Visitor, case_id: str, words: str) -> str:

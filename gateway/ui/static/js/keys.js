@@ -65,7 +65,8 @@ function pressMainAction(event) {
   if (!button) return;
   event.preventDefault();
   if (event.repeat) return;
-  if (buttons.length > 1) button.focus();
+  const isAnotherFormOpen = !buttons.length && button.dataset.variant === "secondary";
+  if (buttons.length > 1 || isAnotherFormOpen) button.focus();
   else button.click();
 }
 

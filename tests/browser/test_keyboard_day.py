@@ -1,0 +1,92 @@
+"""A caseworker's and an approver's day, without a pointer."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter
+from tests.browser.keyboard import press_by_keyboard
+from tests.journeys.cases import sent_in
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+from tests.storage.cases.complete_forms import PROPERTY
+from tests.support import seeded
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+LOADED = 30_000
+
+
+def find_in_queue(page: Page, address: str) -> None:
+    """Go to the queue, search for an address and move to its row."""
+    press_by_keyboard(page.locator(".nav a[href='/']"), "Enter")
+    page.wait_for_url(lambda url: url.endswith("/"))
+    page.keyboard.press("/")
+    page.keyboard.type(address)
+    page.keyboard.press("Enter")
+    page.wait_for_url(f"**q={address}")
+    page.keyboard.press("j")
+
+
+def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None:
+    streets = {code: f"{seeded.word(10)}veien" for code in ("VMAL", "RORM")}
+    with Visitor(bed) as firm:
+        firm.log_in(*FIRM_ADMIN)
+        notice, application = (
+            sent_in(firm, code, properties=[{**PROPERTY, "address": f"{street} 1"}])["case_id"]
+            for code, street in streets.items()
+        )
+        siri, geir = enter("operator"), enter("operator")
+        siri.log_in(*STAFF["caseworker"])
+        geir.log_in(*STAFF["approver"])
+        page, keys = siri.page, siri.page.keyboard
+
+        siri.open("/min-side")
+        find_in_queue(page, streets["VMAL"])
+        keys.press("x")
+        keys.press("Control+Enter")
+        expect(page.locator("#resultat")).to_contain_text("Én melding", timeout=LOADED)
+        assert firm.get(f"/cases/{notice}")["status"] == "approved"
+
+        find_in_queue(page, streets["RORM"])
+        keys.press("Enter")
+        page.wait_for_url(f"**/saker/{application}")
+        main_action = page.locator("[data-main-action]")
+        keys.press("Control+Enter")
+        expect(main_action).to_contain_text("Foreslå vedtak", timeout=LOADED)
+        page.wait_for_load_state()
+
+        press_by_keyboard(page.locator("summary", has_text="Skriv et internt notat"), "Enter")
+        press_by_keyboard(page.locator("[name=note_text]"), "End")
+        keys.type("Traseen er kontrollert.")
+        keys.press("Control+Enter")
+        expect(page.locator("#meldinger")).to_contain_text("er kontrollert", timeout=LOADED)
+        page.wait_for_load_state()
+
+        form = page.locator("form[action$='/foresla']")
+        press_by_keyboard(main_action, "Enter")
+        press_by_keyboard(form.locator("[name=outcome][value=approved]"), "Space")
+        press_by_keyboard(form.locator("[name=text]"), "End")
+        keys.type("Traseen er godtatt.")
+        keys.press("Control+Enter")
+        expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
+
+        page, keys = geir.page, geir.page.keyboard
+        geir.open("/min-side")
+        find_in_queue(page, streets["RORM"])
+        keys.press("Enter")
+        page.wait_for_url(f"**/saker/{application}")
+        expect(page.locator(".letter")).to_contain_text("Traseen er godtatt.")
+        # While another action's form is open, the shortcut only moves to the main action.
+        press_by_keyboard(
+            page.locator("details:has(form[action$='/avvis-forslag']) > summary"), "Enter"
+        )
+        main_action = page.locator("[data-main-action]")
+        expect(main_action).to_have_attribute("data-variant", "secondary")
+        keys.press("Control+Enter")
+        expect(main_action).to_be_focused()
+        assert firm.get(f"/cases/{application}")["status"] == "awaiting_approval"
+        keys.press("Enter")
+        expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
+        assert firm.get(f"/cases/{application}")["status"] == "approved"

@@ -161,6 +161,8 @@ def things(bed: Description) -> Iterator[dict[str, str]]:
             administrator.log_in(*STAFF["administrator"])
             [who] = administrator.get("/operator/users", params={"q": FIRM_ADMIN[0]})["items"]
             colleague = administrator.get("/operator/staff")["items"][0]
+            members = [administrator.get("/operator/units")["staff"][0]["person_id"]]
+            unit = administrator.post("/operator/units", {"name": case, "member_ids": members})
             until_soon = (clock.now() + timedelta(minutes=1)).isoformat()
             closure = {"kind": "acute_closure", "area": "Storgata", "ends_at": until_soon}
             notice, another = (
@@ -188,6 +190,7 @@ def things(bed: Description) -> Iterator[dict[str, str]]:
             "firm_id": who["firm_id"],
             "person_id": who["person_id"],
             "staff_id": colleague["person_id"],
+            "unit_id": unit["unit_id"],
         }
 
 

@@ -26,7 +26,13 @@ from services.cases.contract.operations.standard_texts import (
 from services.cases.contract.readers import STAFF_READERS, TEXT_EDITORS
 from services.cases.contract.types.deficiencies import ItemCode
 from services.cases.contract.types.enums import DeficiencyReason
-from services.cases.contract.types.standard_texts import Placeholder, StandardText, TextKind
+from services.cases.contract.types.standard_texts import (
+    Placeholder,
+    StandardText,
+    StandardTextView,
+    TextKind,
+)
+from services.chassis.messages import Command
 
 router = operator_pages()
 Reader = Annotated[Caller, operator(*STAFF_READERS)]
@@ -100,7 +106,9 @@ async def change_text(request: Request, caller: Editor, text_id: str, code: Chos
 async def set_in_use(request: Request, caller: Editor, text_id: str, code: ChosenType) -> Response:
     """Retire a text, or restore a retired one."""
     restore = (await read_form(request)).text("go") == "restore"
-    operation = RestoreStandardText if restore else RetireStandardText
+    operation: type[Command[StandardTextView]] = (
+        RestoreStandardText if restore else RetireStandardText
+    )
     return _to_list(await submit(request, caller, operation, text_id=text_id), code)
 
 

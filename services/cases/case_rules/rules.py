@@ -12,22 +12,6 @@ from services.cases.contract.types.case_rules import CaseRuleKind, RuleFault, Ru
 from services.cases.contract.types.enums import Texts
 from services.cases.domain.zones import FALLBACK
 
-METER_REPLACEMENT_ID = "meter-replacement"
-METER_REPLACEMENT = RuleTerms(
-    name="Bytte av vanlig vannmåler",
-    enabled=False,
-    case_type="VMAL",
-    answers={
-        "meter_work": ["replace"],
-        "meter_use": ["water", "sewer"],
-        "replace_reason": ["age", "broken"],
-        "meter_size": ["dn20"],
-        "has_sprinkler": ["no"],
-    },
-)
-"""The built-in acceptance rule. It leaves out frost damage, which the subscriber may have to pay
-for, and every replacement that needs an assessment of the meter's size.
-"""
 YES_NO: dict[str, Texts] = {
     "yes": {"nb": "Ja", "nn": "Ja", "en": "Yes"},
     "no": {"nb": "Nei", "nn": "Nei", "en": "No"},

@@ -9,7 +9,8 @@ from sqlalchemy import func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
-from services.cases.case_rules.rules import METER_REPLACEMENT, METER_REPLACEMENT_ID, Setup
+from services.cases.case_rules.rules import Setup
+from services.cases.catalogue.acceptance_rule import METER_REPLACEMENT_ID, meter_replacement
 from services.cases.contract.rule_errors import RuleNotFound
 from services.cases.contract.types.case_rules import CaseRuleKind, RuleTerms
 from services.cases.model import CaseDocument, CaseRule, Zone
@@ -63,7 +64,7 @@ def _built_in(utility: str) -> CaseRule:
         version=0,
         kind="acceptance",
         position=1,
-        terms=METER_REPLACEMENT,
+        terms=meter_replacement(),
     )
 
 

@@ -656,8 +656,8 @@
     GET /standardtekster/{text_id}:
     POST /standardtekster/{text_id}: {form: {}}
     POST /standardtekster/{text_id}/bruk: {form: {go: restore}}
-    POST /api/v1/operator/standard-texts: {body: {kind: reason, title: {nb: Egen}, text: {nb: "{ukjent}"}}}
-    PUT /api/v1/operator/standard-texts/{text_id}: {body: {title: {nb: Egen}, text: {nb: "{ukjent}"}}}
+    POST /api/v1/operator/standard-texts: {body: {kind: reason, title: {nb: Egen}, text: {nb: ""}}}
+    PUT /api/v1/operator/standard-texts/{text_id}: {body: {title: {nb: Egen}, text: {nb: ""}}}
     POST /api/v1/operator/standard-texts/{text_id}/retire:
     POST /api/v1/operator/standard-texts/{text_id}/restore:
 

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
+import yaml
+
 from deploy.local.demo.history.people import LAST_YEAR, People
 from deploy.local.demo.history.timeline import Script, Story, Timeline
 from services.cases.contract.operations.case_rules import AddCaseRule
 from services.cases.contract.operations.opinions import AddUnit
 
+RULES = Path(__file__).with_name("routing_rules.yaml")
 UNIT_MEMBER = "sone@vann.example"
 
 
@@ -18,16 +23,6 @@ def story(timeline: Timeline, people: People) -> Story:
     script.call(AddUnit(name="Drift", member_ids=[people[UNIT_MEMBER].user_id]), administrator)
     yield timeline.at(5, 6)
     specialist = people["saksbehandler2@vann.example"].user_id
-    for name, case_type, answers in (
-        ("Store vannmålere", "VMAL", {"meter_size": ["dn40", "larger"]}),
-        ("Fettutskillere", "PASL-FETT", {}),
-    ):
-        rule = AddCaseRule(
-            kind="routing",
-            name=name,
-            enabled=True,
-            case_type=case_type,
-            answers=answers,
-            to_caseworker=specialist,
-        )
-        script.call(rule, administrator)
+    for rule in yaml.safe_load(RULES.read_text(encoding="utf-8")):
+        request = AddCaseRule(kind="routing", enabled=True, to_caseworker=specialist, **rule)
+        script.call(request, administrator)

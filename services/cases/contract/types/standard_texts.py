@@ -8,14 +8,13 @@ from pydantic import Field
 
 from services.cases.contract.types.deficiencies import ItemCode, MissingItem
 from services.cases.contract.types.enums import DeficiencyReason
-from services.chassis.i18n import Language
 from services.chassis.messages import Message, version_of
 
 TextKind = Literal["deficiency_item", "condition", "reason", "legal_basis"]
 Placeholder = Literal["saksnummer", "sakstype", "foretak", "eiendom", "tiltakshaver", "mottatt"]
 """Names that a text can use in braces, besides `{svar.<field name>}` for an answer."""
 ANSWER_PREFIX = "svar."
-Translations = dict[Language, str]
+Translations = dict[Literal["nb", "nn", "en"], str]
 """A text by language. Bokmål is always present, and replaces a missing translation."""
 
 

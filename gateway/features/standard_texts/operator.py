@@ -29,10 +29,8 @@ from services.cases.contract.types.enums import DeficiencyReason
 from services.cases.contract.types.standard_texts import (
     Placeholder,
     StandardText,
-    StandardTextView,
     TextKind,
 )
-from services.chassis.messages import Command
 
 router = operator_pages()
 Reader = Annotated[Caller, operator(*STAFF_READERS)]
@@ -105,11 +103,11 @@ async def change_text(request: Request, caller: Editor, text_id: str, code: Chos
 @on_refusal(show_texts)
 async def set_in_use(request: Request, caller: Editor, text_id: str, code: ChosenType) -> Response:
     """Retire a text, or restore a retired one."""
-    restore = (await read_form(request)).text("go") == "restore"
-    operation: type[Command[StandardTextView]] = (
-        RestoreStandardText if restore else RetireStandardText
-    )
-    return _to_list(await submit(request, caller, operation, text_id=text_id), code)
+    if (await read_form(request)).text("go") == "restore":
+        text = await submit(request, caller, RestoreStandardText, text_id=text_id)
+    else:
+        text = await submit(request, caller, RetireStandardText, text_id=text_id)
+    return _to_list(text, code)
 
 
 async def _form_page(request: Request, caller: Caller, text: StandardText, code: str) -> Response:

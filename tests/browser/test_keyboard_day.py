@@ -30,7 +30,7 @@ def find_in_queue(page: Page, address: str) -> None:
 
 
 def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None:
-    streets = {code: f"{seeded.word(10)}veien" for code in ("VMAL", "RORM")}
+    streets = {code: f"{seeded.word(10)}veien" for code in ("VMAL", "MIDL")}
     with Visitor(bed) as firm:
         firm.log_in(*FIRM_ADMIN)
         notice, application = (
@@ -49,7 +49,7 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
         expect(page.locator("#resultat")).to_contain_text("Én melding", timeout=LOADED)
         assert firm.get(f"/cases/{notice}")["status"] == "approved"
 
-        find_in_queue(page, streets["RORM"])
+        find_in_queue(page, streets["MIDL"])
         keys.press("Enter")
         page.wait_for_url(f"**/saker/{application}")
         main_action = page.locator("[data-main-action]")
@@ -66,7 +66,12 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
 
         form = page.locator("form[action$='/foresla']")
         press_by_keyboard(main_action, "Enter")
-        press_by_keyboard(form.locator("[name=outcome][value=approved]"), "Space")
+        press_by_keyboard(form.locator("[data-pick-texts] summary").first, "Enter")
+        kept = form.locator("[data-field=conditions]").first
+        dropped = form.locator("[data-field=undocumented]").first
+        for box in (kept, dropped, dropped):
+            press_by_keyboard(box, "Space")
+        condition = kept.input_value()
         press_by_keyboard(form.locator("[name=text]"), "End")
         keys.type("Traseen er godtatt.")
         keys.press("Control+Enter")
@@ -74,10 +79,10 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
 
         page, keys = geir.page, geir.page.keyboard
         geir.open("/min-side")
-        find_in_queue(page, streets["RORM"])
+        find_in_queue(page, streets["MIDL"])
         keys.press("Enter")
         page.wait_for_url(f"**/saker/{application}")
-        expect(page.locator(".letter")).to_contain_text("Traseen er godtatt.")
+        expect(page.locator(".letter")).to_contain_text(condition)
         # While another action's form is open, the shortcut only moves to the main action.
         press_by_keyboard(
             page.locator("details:has(form[action$='/avvis-forslag']) > summary"), "Enter"
@@ -89,4 +94,5 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
         assert firm.get(f"/cases/{application}")["status"] == "awaiting_approval"
         keys.press("Enter")
         expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
-        assert firm.get(f"/cases/{application}")["status"] == "approved"
+        decision = firm.get(f"/cases/{application}")["decision"]
+        assert (decision["conditions"], decision["undocumented"]) == ([condition], [])

@@ -190,6 +190,7 @@ def test_the_overdue_list_and_the_counts_can_be_read(enter: Enter) -> None:
         ("/statistikk", "Statistikk over mangler"),
     ):
         leader.open("/")
+        leader.press("Verktøy")
         leader.page.click(f'a[href="{path}"]')
         expect(leader.page.locator("h1")).to_have_text(heading)
     leader.open("/statistikk?since=2026-02-31&until=x")

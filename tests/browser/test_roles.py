@@ -59,7 +59,7 @@ def test_colleagues_are_notified_of_each_others_actions(
     assert "venter på godkjenning" in str(phones.next_to(GEIR, seen, holding=case_id))
     geir, siri = enter("operator"), enter("operator", viewport={"width": 390, "height": 844})
     geir.log_in(*STAFF["approver"])
-    expect(geir.page.locator(".tabs")).to_contain_text("Til godkjenning (")
+    expect(geir.page.locator("#faner [aria-current]")).to_contain_text("Til godkjenning")
     geir.open(f"/saker/{case_id}")
     expect(geir.page.locator("#status")).to_contain_text("Forslaget venter på deg")
     seen = phones.ids(SIRI)

@@ -29,6 +29,23 @@ def find_in_queue(page: Page, address: str) -> None:
     page.keyboard.press("j")
 
 
+def propose_with_a_standard_condition(page: Page) -> str:
+    """Tick two standard conditions, untick one and send the proposal. Return the other."""
+    form = page.locator("form[action$='/foresla']")
+    press_by_keyboard(page.locator("[data-main-action]"), "Enter")
+    press_by_keyboard(form.locator("[data-pick-texts] summary").first, "Enter")
+    kept = form.locator("[data-field=conditions]").first
+    dropped = form.locator("[data-field=undocumented]").first
+    for box in (kept, dropped, dropped):
+        press_by_keyboard(box, "Space")
+    condition = kept.input_value()
+    press_by_keyboard(form.locator("[name=text]"), "End")
+    page.keyboard.type("Traseen er godtatt.")
+    page.keyboard.press("Control+Enter")
+    expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
+    return condition
+
+
 def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None:
     streets = {code: f"{seeded.word(10)}veien" for code in ("VMAL", "MIDL")}
     with Visitor(bed) as firm:
@@ -64,18 +81,7 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
         expect(page.locator("#meldinger")).to_contain_text("er kontrollert", timeout=LOADED)
         page.wait_for_load_state()
 
-        form = page.locator("form[action$='/foresla']")
-        press_by_keyboard(main_action, "Enter")
-        press_by_keyboard(form.locator("[data-pick-texts] summary").first, "Enter")
-        kept = form.locator("[data-field=conditions]").first
-        dropped = form.locator("[data-field=undocumented]").first
-        for box in (kept, dropped, dropped):
-            press_by_keyboard(box, "Space")
-        condition = kept.input_value()
-        press_by_keyboard(form.locator("[name=text]"), "End")
-        keys.type("Traseen er godtatt.")
-        keys.press("Control+Enter")
-        expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
+        condition = propose_with_a_standard_condition(page)
 
         page, keys = geir.page, geir.page.keyboard
         geir.open("/min-side")

@@ -89,6 +89,9 @@ def copy_cases(superuser_url: str, database: str, crowd: Crowd, first: int, last
         connection.autocommit = True
         with connection.cursor() as cursor:
             cursor.execute('VACUUM (ANALYZE) "case", case_history, case_message, letter')
+            # A task that waited for the copy's locks holds an older snapshot, which keeps the first
+            # vacuum from marking any page as visible.
+            cursor.execute('VACUUM "case"')
             cursor.execute("CHECKPOINT")
     finally:
         connection.close()

@@ -49,7 +49,9 @@ SELECT id, utility, 'B-' || number, id, firm_id,
     jsonb_build_object('firm_id', firm_id, 'name', firm_name, 'orgnr', firm_orgnr),
     (ARRAY['shut_off', 'turn_on', 'inspection'])[1 + floor(random() * 3)], 'done', false, place,
     zone, '', received_at + interval '4 days', received_at + interval '4 days 2 hours', '{}', 0,
-    '[]', received_at
+    jsonb_build_array(jsonb_build_object(
+        'at', received_at, 'action', 'complete', 'status', 'done', 'by', 'Lag nord')),
+    received_at
 FROM "case" WHERE id LIKE '0bench%' AND right(id, 1) IN ('0', '5') AND ball = 'nobody'
 ON CONFLICT DO NOTHING
 """

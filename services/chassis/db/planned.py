@@ -12,7 +12,8 @@ import zlib
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Engine, event
+from sqlalchemy import BindParameter, Connection, Engine, Executable, Select, event
+from sqlalchemy.sql import visitors
 
 PLANNED = {"planned": True}
 _PARAMETER = re.compile(r"%\((\w+)\)s")
@@ -22,6 +23,21 @@ class _Planned(NamedTuple):
     name: str
     prepare: str
     execute: str
+
+
+def planned_with_constants(statement: Select[Any]) -> Executable:
+    """Mark a statement as `PLANNED`, with its constants written into the SQL.
+
+    A prepared plan can use a partial index only if it knows the values in the index's condition.
+    Parameters that are declared without a value remain parameters.
+    """
+
+    def inline(parameter: BindParameter[Any]) -> None:
+        if not parameter.required:
+            parameter.literal_execute = True
+
+    copy = visitors.cloned_traverse(statement, {}, {"bindparam": inline})
+    return copy.execution_options(**PLANNED)
 
 
 def plan_marked(engine: Engine) -> None:

@@ -126,9 +126,9 @@ def _bulk_action(form: PostedForm) -> BulkAction:
 async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> dict[str, Any]:
     """Return the queue's template context. Only the list itself is required to load."""
     is_filtered = bool(listing.query.chosen.keys() - {"sort"})
-    found, counts, options, preview = await asyncio.gather(
+    counts, found, options, preview = await asyncio.gather(
+        or_none(caller.call(GetQueueCounts())),  # first, so that the database counts meanwhile
         caller.call(listing.request(PAGE).model_copy(update={"with_total": is_filtered})),
-        or_none(caller.call(GetQueueCounts())),
         or_none(caller.call(GetQueueOptions())),
         or_none(_preview(caller, query.se)),
     )

@@ -16,6 +16,7 @@ from services.cases.domain.zones import FALLBACK
 from services.cases.model import Case, DeliveredItem, Duty, Letter
 from services.cases.store import filters
 from services.cases.store.access import visible_to
+from services.chassis.db.planned import planned_with_constants
 from services.chassis.db.work import Work
 
 _UTILITY, _ME = bindparam("utility", type_=Text), bindparam("me", type_=Text)
@@ -55,13 +56,14 @@ def _statement() -> Executable:
         "overdue_duties": _overdue_duties(),
     }
     # The tabs share one index-only scan of `ix_case_queue_counts`.
-    return select(
+    counts = select(
         *(func.count().filter(condition).label(name) for name, condition in tabs.items()),
         *(
             select(func.count()).select_from(rows.subquery()).scalar_subquery().label(name)
             for name, rows in lists.items()
         ),
     ).where(_VISIBLE, Case.waiting_on != "nobody")
+    return planned_with_constants(counts)
 
 
 def _unanswered_letters() -> Select[Any]:

@@ -403,7 +403,8 @@
     POST /api/v1/cases/{case_id}/actions/decide: {body: {outcome: approved, text: Ja takk til alt dette.}}
     POST /api/v1/cases/{case_id}/actions/answer_statement: {body: {text: Svar på det dere spurte om.}}
     POST /api/v1/cases/{case_id}/actions/prepare_appeal: {body: {letter: Til dere, reason: Vi endrer ikke vedtaket.}}
-    POST /api/v1/cases/{case_id}/actions/close:
+    POST /api/v1/cases/{case_id}/actions/close: {with: {case_id: application}}
+    POST /api/v1/cases/{case_id}/actions/accept_notice: {with: {case_id: application}}
     POST /api/v1/cases/{case_id}/actions/return_documentation:
       body: {returned: [{item: trench_photos, reason: Vis tilknytningen}]}
     POST /api/v1/cases/{case_id}/actions/*: {body: {reason: Nye opplysninger}}
@@ -1026,6 +1027,13 @@
     POST /nytt-bilde: {form: {credit: a}}
     POST /vedlegg/{shown_on}: {form: {caption.nb: a}}
 
+- rule: Only an editor may ask about a picture's inspection, and not about a case's document
+  of: operator
+  404: [editor, neighbour]
+  else: 403
+  routes:
+    GET /nytt-bilde/{document_id}:
+
 - rule: A picture of the utility's post
   of: operator
   in: [editor]
@@ -1037,7 +1045,6 @@
     PUT /api/v1/operator/public-files/{document_id}/attachment: {with: {document_id: attachment}, body: {shown_on: "{shown_on}", caption: {nb: a}}}
     DELETE /api/v1/operator/public-files/{document_id}: {last: true, with: {document_id: attachment}}
     GET /filer/{document_id}: {with: {document_id: picture}}
-    GET /nytt-bilde/{document_id}: {with: {document_id: picture}}
     POST /filer/{document_id}: {with: {document_id: picture}, form: {alt.nb: a, caption.nb: a, credit: a}}
     POST /filer/{document_id}/fjern: {last: true, with: {document_id: picture}, form: {}}
 
@@ -1460,10 +1467,9 @@
     GET /bestillinger:
     GET /plikter:
 
-- rule: Staff who deal with firms can read an order's contact
+- rule: Staff who deal with firms may ask for an order's contact, here of an order that does not exist
   of: operator
-  in: [caseworker, approver, zone_operator, duty_officer]
-  404: [neighbour]
+  404: [caseworker, approver, zone_operator, duty_officer, neighbour]
   else: 403
   routes:
     GET /api/v1/operator/orders/{order_id}/contact:

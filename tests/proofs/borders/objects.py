@@ -6,6 +6,7 @@ from datetime import timedelta
 from functools import partial
 
 from services.chassis import clock
+from tests.journeys.cases import sent_in
 from tests.journeys.seminars import seminar_plan
 from tests.journeys.test_main_job_api import accepted, attach_and_submit, the_letter
 from tests.journeys.visitor import Visitor
@@ -39,6 +40,7 @@ def objects_of(town: Town) -> Objects:
         **_of_case_handling(town),
         "draft": draft,
         "case_id": case,
+        "application": str(sent_in(admin, "MIDL")["case_id"]),
         "document_id": document,
         "letter_id": receipt,
         "upload_id": upload,

@@ -25,7 +25,7 @@ class _Planned(NamedTuple):
     execute: str
 
 
-def planned_with_constants(statement: Select[Any]) -> Executable:
+def planned_with_constants(statement: Select[*tuple[Any, ...]]) -> Executable:
     """Mark a statement as `PLANNED`, with its constants written into the SQL.
 
     A prepared plan can use a partial index only if it knows the values in the index's condition.

@@ -131,7 +131,7 @@ def _reminded(when: str) -> LetterReminded:
             happened(LapseWarned, status="approved", lapses_at=DAY),
             ["til og med 17. september 2026", "Meld oppstart"],
         ),
-        (happened(CaseLapsed, status="lapsed", lapsed_at=DAY), ["gjelder ikke lenger"]),
+        (happened(CaseLapsed, status="lapsed", lapsed_at=DAY), ["saken er falt bort"]),
         (
             happened(AppealHandled, step="sent_on", reason="Vi står fast", body=None),
             ["sendt til klageinstansen", "Vi står fast"],

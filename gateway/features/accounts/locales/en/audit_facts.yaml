@@ -2,6 +2,8 @@ audit:
   fact:
     accepted: Accepted
     active: Active account
+    added_files: Added files
+    added_items: Added items
     address: Address
     advice: Advice
     after: After
@@ -109,6 +111,7 @@ audit:
     letter: Letter
     line: On-call line
     media_type: File format
+    mentioned: Mentioned
     method: Method
     missing: Missing
     municipality: Municipality

@@ -2,6 +2,8 @@ audit:
   fact:
     accepted: Godtatt
     active: Aktiv konto
+    added_files: Nye filer
+    added_items: Nye punkter
     address: Adresse
     advice: Råd
     after: Etter
@@ -109,6 +111,7 @@ audit:
     letter: Brev
     line: Vaktlinje
     media_type: Filformat
+    mentioned: Nevnt
     method: Metode
     missing: Mangler
     municipality: Kommune

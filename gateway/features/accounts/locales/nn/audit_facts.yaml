@@ -2,6 +2,8 @@ audit:
   fact:
     accepted: Godteke
     active: Aktiv konto
+    added_files: Nye filer
+    added_items: Nye punkt
     address: Adresse
     advice: Råd
     after: Etter
@@ -109,6 +111,7 @@ audit:
     letter: Brev
     line: Vaktline
     media_type: Filformat
+    mentioned: Nemnd
     method: Metode
     missing: Manglar
     municipality: Kommune

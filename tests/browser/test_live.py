@@ -104,7 +104,8 @@ def test_a_new_version_is_offered_and_not_forced(enter: Enter) -> None:
 
 
 def note(request: Request, asked: list[str]) -> None:
-    if not request.url.endswith("/api/v1/events"):
+    """Record a request, except the event stream and thumbnails, which load lazily."""
+    if request.resource_type != "image" and not request.url.endswith("/api/v1/events"):
         asked.append(request.url)
 
 

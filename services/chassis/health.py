@@ -35,8 +35,13 @@ def readiness(checks: Mapping[str, Check]) -> dict[str, str]:
     return parts
 
 
-def serve(port: int, checks: Mapping[str, Check]) -> WSGIServer | None:
-    """Serve `/healthz`, `/readyz` and `/metrics` in a thread; port 0 disables the server."""
+def serve(
+    port: int, checks: Mapping[str, Check], stopping: threading.Event | None = None
+) -> WSGIServer | None:
+    """Serve `/healthz`, `/readyz` and `/metrics` in a thread; port 0 disables the server.
+
+    Readiness fails once `stopping` is set.
+    """
     if not port:
         return None
 
@@ -47,7 +52,7 @@ def serve(port: int, checks: Mapping[str, Check]) -> WSGIServer | None:
         elif path == "/healthz":
             body = b'{"status": "alive"}'
         elif path == "/readyz":
-            parts = readiness(checks)
+            parts = {"draining": "yes"} if stopping and stopping.is_set() else readiness(checks)
             if any(state != "ok" for state in parts.values()):
                 status = "503 Service Unavailable"
             body = json.dumps(parts).encode()

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import logging
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from typing import Any
 
 import structlog
@@ -27,8 +26,9 @@ def set_up(process: str) -> None:
         else structlog.processors.JSONRenderer()
     )
     structlog.configure(
-        processors=[*shared, structlog.stdlib.ProcessorFormatter.wrap_for_formatter],
-        logger_factory=structlog.stdlib.LoggerFactory(),
+        processors=[*shared, renderer],
+        wrapper_class=structlog.make_filtering_bound_logger(logging.INFO),
+        logger_factory=structlog.WriteLoggerFactory(sys.stdout),
         cache_logger_on_first_use=True,
     )
     handler = logging.StreamHandler(sys.stdout)
@@ -55,8 +55,19 @@ def logger(name: str) -> Any:
     return structlog.get_logger(name)
 
 
-@contextmanager
-def traced(trace: str, **facts: Any) -> Iterator[None]:
+def traced(trace: str, **facts: Any) -> AbstractContextManager[None]:
     """Add the trace id and `facts` to every line logged inside the block."""
-    with structlog.contextvars.bound_contextvars(trace=trace, **facts):
-        yield
+    return _Bound({"trace": trace, **facts})
+
+
+class _Bound(AbstractContextManager[None]):
+    """structlog's `bound_contextvars`, without its scan of all context variables."""
+
+    def __init__(self, facts: dict[str, Any]) -> None:
+        self._facts = facts
+
+    def __enter__(self) -> None:
+        self._tokens = structlog.contextvars.bind_contextvars(**self._facts)
+
+    def __exit__(self, *_failure: object) -> None:
+        structlog.contextvars.reset_contextvars(**self._tokens)

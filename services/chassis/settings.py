@@ -7,9 +7,6 @@ from typing import Literal
 
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
-KEEPALIVES = {"keepalives_idle": 5, "keepalives_interval": 2, "keepalives_count": 3}
-"""TCP keepalive options for database connections, which detect a dead server within seconds."""
-
 
 class ProcessSettings(BaseSettings):
     """The settings of one process: its broker user, database role and keys.
@@ -27,6 +24,10 @@ class ProcessSettings(BaseSettings):
     """Name of the service, used in logs, audit entries and database sessions."""
     amqp_uri: str = ""
     """RabbitMQ URL with this process's own broker user."""
+    broker_clustered: bool = False
+    """Read by the topology task. Set it if RabbitMQ has several nodes: the RPC queues then become
+    quorum queues, which survive the loss of a node but write every call to disk.
+    """
     database_url: str = ""
     """SQLAlchemy URL of the service's own PostgreSQL database."""
     metrics_port: int = 0

@@ -16,6 +16,10 @@ class Worker(Protocol):
         """Make the worker poll immediately."""
 
 
+class Drained(int):
+    """The count that a worker returns if it knows that no more work is due, to skip a last poll."""
+
+
 _workers: defaultdict[str, list[Worker]] = defaultdict(list)
 
 

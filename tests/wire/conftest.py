@@ -91,6 +91,14 @@ class Probe:
         self._running[name].kill()
         self._running.pop(name).wait()
 
+    def terminate(self, name: str) -> None:
+        """Send SIGTERM without waiting for the exit."""
+        self._running[name].terminate()
+
+    def readiness(self, name: str) -> dict[str, str]:
+        """Return the body of the process's `/readyz`."""
+        return dict(requests.get(f"http://127.0.0.1:{self._ports[name]}/readyz", timeout=10).json())
+
     def has_died(self, name: str) -> bool:
         """Return whether the process has exited."""
         return self._running[name].poll() is not None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,7 +11,8 @@ import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
-from gateway.platform.rpc import CallTimedOut, RemoteRefusal
+from gateway.platform.rpc import CallTimedOut, RemoteRefusal, Services
+from services.chassis.messages.batch import Batch, BatchedQuery
 from tests.support import seeded
 from tests.support.waiting import until
 from tests.wire.conftest import Probe
@@ -19,6 +21,7 @@ from tests.wire.services.probe.contract.operations import (
     CountGuesses,
     CountNotes,
     Echo,
+    Echoed,
     Guess,
     GuessInVain,
     IssueSecret,
@@ -41,6 +44,42 @@ def test_a_call_is_answered(probe: Probe) -> None:
     assert probe.call(Echo(text="vann")).text == "vann"
 
 
+def test_each_query_of_a_batch_is_authorised_and_answered_on_its_own(probe: Probe) -> None:
+    async def together() -> list[object]:
+        services = Services(probe.bed.amqp_admin)
+        await services.start()
+        how = {"token": probe.token("contractor"), "trace": "wire"}
+        try:
+            asked = (Echo(text="one\ntwo"), StaffOnly(), Echo(text="three"))
+            calls = (services.call(request, **how) for request in asked)
+            return await asyncio.gather(*calls, return_exceptions=True)
+        finally:
+            await services.stop()
+
+    first, refusal, last = asyncio.run(together())
+    assert (first, last) == (Echoed(text="one\ntwo"), Echoed(text="three"))
+    assert isinstance(refusal, RemoteRefusal)
+    assert refusal.code == "RoleMissing"
+
+
+def test_a_batch_does_not_run_commands(probe: Probe) -> None:
+    command = BatchedQuery(operation="write_note", body=WriteNote(text="batched").model_dump_json())
+    with raw_channel(probe) as channel:
+        name = f"reply.gateway.{seeded.identifier()}"
+        channel.queue_declare(name, exclusive=True)
+        channel.queue_bind(name, "nameko-rpc", name)
+        headers = {"x-deadline": "99999999999", "x-key": seeded.identifier()}
+        channel.basic_publish(
+            "nameko-rpc",
+            "probe.batch",
+            Batch(queries=[command]).model_dump_json(),
+            pika.BasicProperties(reply_to=name, correlation_id="1", headers=headers),
+        )
+        reply = until(lambda: channel.basic_get(name, auto_ack=True)[2], what="the refusal")
+    assert json.loads(reply)["error"]["code"] == "NoSuchOperation"
+    assert probe.call(CountNotes(text="batched")).count == 0
+
+
 def test_a_note_is_written_and_its_event_has_one_effect(probe: Probe) -> None:
     probe.call(WriteNote(text="one"))
     until(lambda: probe.call(CountEffects(text="one")).count == 1, what="the effect")
@@ -60,6 +99,13 @@ def test_retry_with_the_same_key_and_body_is_idempotent(probe: Probe) -> None:
     first = probe.call(WriteNote(text="twice"), key=key)
     assert probe.call(WriteNote(text="twice"), key=key) == first
     assert probe.call(CountNotes(text="twice")).count == 1
+
+
+def test_retry_may_differ_in_a_field_that_the_gateway_looks_up(probe: Probe) -> None:
+    key = seeded.identifier()
+    first = probe.call(WriteNote(text="looked up"), key=key)
+    assert probe.call(WriteNote(text="looked up", hint="found"), key=key) == first
+    assert probe.call(CountNotes(text="looked up")).count == 1
 
 
 def test_the_same_key_with_another_body_is_refused(probe: Probe) -> None:

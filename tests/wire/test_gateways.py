@@ -63,7 +63,7 @@ def has_room(rates: CallerRates, address: str) -> bool:
     return True
 
 
-def test_gateway_ignores_events_from_the_wrong_publisher(bed: Description) -> None:
+def test_every_gateway_receives_an_event_unless_its_publisher_is_wrong(bed: Description) -> None:
     """Otherwise a compromised documents service could end any user's session."""
 
     def told(event: str, source: str) -> Envelope:
@@ -84,17 +84,19 @@ def test_gateway_ignores_events_from_the_wrong_publisher(bed: Description) -> No
     genuine = told("document_accepted.v1", "documents")
 
     async def listen() -> list[str]:
-        gateway = Services(broker_of(bed, "gateway"))
+        gateways = [Services(broker_of(bed, "gateway")) for _ in range(2)]
         heard: list[str] = []
-        gateway.events(lambda envelope: heard.append(envelope.id))
-        await gateway.start()
+        for gateway in gateways:
+            gateway.events(lambda envelope: heard.append(envelope.id))
+            await gateway.start()
         try:
             await asyncio.to_thread(publish, [*forged, genuine])
             async with asyncio.timeout(LONGEST_WAIT):
-                while genuine.id not in heard:
+                while heard.count(genuine.id) < len(gateways):
                     await asyncio.sleep(0.02)
         finally:
-            await gateway.stop()
+            for gateway in gateways:
+                await gateway.stop()
         return heard
 
     def publish(envelopes: list[Envelope]) -> None:

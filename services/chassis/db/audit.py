@@ -12,7 +12,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 from services.chassis.db.tables import Audit, AuditHead
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor
@@ -79,9 +79,7 @@ def _locked_heads(session: Session, chains: Collection[str]) -> dict[str, tuple[
     """Lock or create each chain's head, in sorted order, and return its position and hash."""
     if not chains:
         return {}
-    heads = session.connection().exec_driver_sql(
-        _LOCK_HEADS, {"chains": sorted(chains), "start": START}, PLANNED
-    )
+    heads = run_planned(session, _LOCK_HEADS, {"chains": sorted(chains), "start": START})
     return {chain: (position, hash) for chain, position, hash in heads}
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import delete, select
 
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 from services.chassis.db.tables import Idempotency
 from services.chassis.db.work import Work
 from services.chassis.keyed_hash import keyed_hash, same
@@ -16,7 +16,7 @@ from services.chassis.messages import AlreadyDone, KeyReused
 
 _CLAIM = """
 INSERT INTO idempotency (scope, body, at) VALUES (%(scope)s, %(body)s, %(at)s)
-ON CONFLICT DO NOTHING
+ON CONFLICT DO NOTHING RETURNING true
 """
 
 
@@ -40,10 +40,7 @@ def claim(work: Work, operation: str, key: str, body: bytes) -> Claim:
     asked = "\0".join((actor.key, actor.utility, actor.firm_id, operation, key))
     scope = hashlib.sha256(asked.encode()).hexdigest()
     body_hash = keyed_hash("idempotency", body.decode())
-    inserted = work.session.connection().exec_driver_sql(
-        _CLAIM, {"scope": scope, "body": body_hash, "at": work.now}, PLANNED
-    )
-    if inserted.rowcount:
+    if run_planned(work.session, _CLAIM, {"scope": scope, "body": body_hash, "at": work.now}):
         return Claim(scope)
     earlier_body, reply = work.session.execute(
         select(Idempotency.body, Idempotency.reply).where(Idempotency.scope == scope)

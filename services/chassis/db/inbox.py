@@ -9,6 +9,7 @@ from sqlalchemy import case, func, literal, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import run_planned
 from services.chassis.db.tables import Inbox
 from services.chassis.messages import Envelope
 from services.chassis.settings import settings
@@ -21,14 +22,13 @@ _ARRIVE = """
 SELECT pg_advisory_xact_lock(hashtextextended(%(source)s || ':' || %(aggregate)s, 0));
 INSERT INTO inbox (event_id, type, source, aggregate, sequence, envelope, received_at,
     attempts, next_attempt_at, handled_at)
-SELECT %(event_id)s, %(type)s, %(source)s, %(aggregate)s, %(sequence)s,
-    CASE WHEN waits THEN %(envelope)s::jsonb ELSE '{}' END, %(at)s,
-    CASE WHEN waits THEN 0 ELSE 1 END, %(at)s, CASE WHEN waits THEN NULL ELSE %(at)s END
-FROM (SELECT EXISTS (
-    SELECT 1 FROM inbox
+SELECT %(event_id)s, %(type)s, %(source)s, %(aggregate)s, %(sequence)s::bigint, '{}', %(at)s,
+    1, %(at)s, %(at)s
+WHERE NOT EXISTS (
+    SELECT FROM inbox
     WHERE source = %(source)s AND aggregate = %(aggregate)s AND sequence < %(sequence)s
-      AND handled_at IS NULL AND parked_at IS NULL) AS waits) AS before
-ON CONFLICT DO NOTHING RETURNING handled_at IS NOT NULL
+      AND handled_at IS NULL AND parked_at IS NULL)
+ON CONFLICT DO NOTHING RETURNING true
 """
 """Two statements in one round trip; the second sees commits made while the first waited."""
 _DUE = text(
@@ -70,22 +70,17 @@ def arrive(session: Session, envelope: Envelope, at: datetime) -> Arrival:
     The aggregate is locked until the transaction ends, so its events are never handled
     concurrently.
     """
-    entered = session.connection().exec_driver_sql(
-        _ARRIVE,
-        {
-            "event_id": envelope.id,
-            "type": envelope.type,
-            "source": envelope.source,
-            "aggregate": envelope.aggregate,
-            "sequence": envelope.sequence,
-            "envelope": envelope.model_dump_json(),
-            "at": at,
-        },
-    )
-    row = entered.one_or_none()
-    if row is None:
-        return "known"
-    return "new" if row[0] else "behind"
+    row = {
+        "event_id": envelope.id,
+        "type": envelope.type,
+        "source": envelope.source,
+        "aggregate": envelope.aggregate,
+        "sequence": envelope.sequence,
+        "at": at,
+    }
+    if run_planned(session, _ARRIVE, row):
+        return "new"
+    return "behind" if store(session, envelope, at) else "known"
 
 
 def store(session: Session, envelope: Envelope, at: datetime, attempts: int = 0) -> bool:
@@ -151,12 +146,20 @@ def has_crashed(session: Session, at: datetime) -> bool:
 
 
 def lock_unhandled(session: Session, event_id: str) -> Inbox | None:
-    """Lock an event for handling; return None if it is already handled or locked."""
-    return session.scalars(
+    """Lock an event and its aggregate for handling; return None if it is handled or locked.
+
+    The aggregate lock is the one that `arrive` takes: another replica may be handling an earlier
+    event that reached it later.
+    """
+    row = session.scalars(
         select(Inbox)
         .where(Inbox.event_id == event_id, Inbox.handled_at.is_(None))
         .with_for_update(skip_locked=True)
     ).one_or_none()
+    if row is not None:
+        aggregate = func.hashtextextended(f"{row.source}:{row.aggregate}", 0)
+        session.execute(select(func.pg_advisory_xact_lock(aggregate)))
+    return row
 
 
 def pause_after(attempts: int) -> float:

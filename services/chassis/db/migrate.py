@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from alembic.config import Config
 
 HERE = Path(__file__).parent
+CONNECT_SECONDS = 30
 
 
 def folders(service: str) -> tuple[Path, Path]:
@@ -39,24 +40,33 @@ def configuration(service: str, url: str) -> Config:
     return config
 
 
-def is_current(service: str, url: str) -> bool:
-    """Return whether the database is at the latest migration of both branches.
+def heads(service: str) -> set[str]:
+    """Return the latest revision of both branches, such as `cases_0012`.
 
     This relies on file names that start with the revision and on linear branches, which
     tests/architecture/test_migrations.py checks.
     """
     steps = [sorted(step.stem for step in folder.glob("*_*.py")) for folder in folders(service)]
-    last = {branch[-1] for branch in steps if branch}
-    connection = psycopg2.connect(url.replace("postgresql+psycopg2", "postgresql"))
+    return {"_".join(branch[-1].split("_")[:2]) for branch in steps if branch}
+
+
+def applied(url: str) -> set[str]:
+    """Return the database's revision of each branch. Raises psycopg2.Error."""
+    dsn = url.replace("postgresql+psycopg2", "postgresql")
+    connection = psycopg2.connect(dsn, connect_timeout=CONNECT_SECONDS)
     try:
         cursor = connection.cursor()
         cursor.execute("SELECT version_num FROM alembic_version")
-        applied = {revision for (revision,) in cursor.fetchall()}
+        return {revision for (revision,) in cursor.fetchall()}
     except psycopg2.errors.UndefinedTable:
-        return False
+        return set()
     finally:
         connection.close()
-    return applied == {"_".join(name.split("_")[:2]) for name in last}
+
+
+def is_current(service: str, url: str) -> bool:
+    """Return whether the database is at the latest migration of both branches."""
+    return applied(url) == heads(service)
 
 
 def migrate(service: str, url: str) -> None:

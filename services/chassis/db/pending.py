@@ -9,45 +9,49 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from dataclasses import dataclass, field
-from datetime import datetime
-from functools import cache
+from operator import methodcaller
 from typing import Any
 
 from sqlalchemy.orm import DeclarativeBase, Session
 
 from services.chassis import relay
 from services.chassis.db import audit
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 
-_WRITE = """
-WITH entries AS (
+APPENDABLE = {"appendable": True}
+"""Table `info` for plain rows without column defaults. One that is still unflushed at commit joins
+the buffer, instead of costing a statement of its own.
+"""
+_WRITE_ENTRIES = """entries AS (
     INSERT INTO audit (id, chain, position, at, utility, actor, trace, tag, facts, previous, hash)
     SELECT id, chain, position, at, utility, actor, trace, tag, facts, previous, hash
     FROM jsonb_to_recordset(%(entries)s::jsonb) AS entry (
         id text, chain text, position int, at timestamptz, utility text, actor jsonb, trace text,
         tag text, facts jsonb, previous text, hash text)
 ), heads AS (
-    UPDATE audit_head SET position = head.position, hash = head.hash
-    FROM jsonb_to_recordset(%(heads)s::jsonb) AS head (chain text, position int, hash text)
-    WHERE audit_head.chain = head.chain
-), events AS (
-    INSERT INTO outbox (id, type, utility, aggregate, at, actor, trace, data)
-    SELECT id, type, utility, aggregate, at, actor, trace, data
+    INSERT INTO audit_head (chain, position, hash)
+    SELECT * FROM jsonb_to_recordset(%(heads)s::jsonb) AS head (chain text, position int, hash text)
+    ON CONFLICT (chain) DO UPDATE SET position = excluded.position, hash = excluded.hash
+)"""
+"""The heads exist, but an upsert always uses their index, where a join may scan the table."""
+_WRITE_EVENTS = """events AS (
+    INSERT INTO outbox (id, type, utility, aggregate, at, actor, trace, traceparent, data)
+    SELECT id, type, utility, aggregate, at, actor, trace, traceparent, data
     FROM jsonb_to_recordset(%(events)s::jsonb) AS event (
         n int, id text, type text, utility text, aggregate text, at timestamptz,
-        actor jsonb, trace text, data jsonb)
+        actor jsonb, trace text, traceparent text, data jsonb)
     ORDER BY n
     RETURNING CASE WHEN pg_try_advisory_xact_lock_shared(%(relay_rests)s) THEN true
         ELSE pg_notify('outbox', '') IS NULL END
 )"""
-_WRITE_ROWS = """, new_{table} AS (
+_WRITE_ROWS = """new_{table} AS (
     INSERT INTO {table} ({columns})
     SELECT {columns} FROM jsonb_populate_recordset(NULL::{table}, %({table})s::jsonb)
 )"""
 """Columns are listed because, during an upgrade, the table may have one unknown to this release."""
-_WRITE_REPLY = """
-UPDATE idempotency SET reply = %(reply)s::jsonb WHERE scope = %(scope)s
-"""
+_WRITE_REPLY = """reply AS (
+    UPDATE idempotency SET reply = %(reply)s::jsonb WHERE scope = %(scope)s
+)"""
 
 
 @dataclass
@@ -72,25 +76,35 @@ class Pending:
         """Discard everything buffered since `length` was read."""
         del self.entries[length[0] :], self.events[length[1] :], self.rows[length[2] :]
 
+    def take_unflushed(self, session: Session) -> None:
+        """Move the session's new rows of `APPENDABLE` tables to the buffer."""
+        for row in session.new:
+            if row.__table__.info.get("appendable"):
+                session.expunge(row)
+                self.rows.append(row)
+
     def write(self, session: Session) -> None:
         """Write the buffered rows in the current transaction and clear the buffers."""
-        if not (self.entries or self.events or self.rows or self.scope):
-            return
-        chained, heads = audit.chained(session, self.entries)
-        tables = self._rows_by_table()
-        session.connection().exec_driver_sql(
-            _write(tuple((table, *added[0]) for table, added in tables.items())),
-            {
-                **{table: _as_json(added) for table, added in tables.items()},
-                "entries": _as_json(chained),
-                "heads": _as_json(heads),
-                "events": _as_json([{**row, "n": n} for n, row in enumerate(self.events)]),
-                "relay_rests": relay.SLEEP_LOCK,
-                "reply": self.reply,
-                "scope": self.scope,
-            },
-            execution_options=PLANNED,
-        )
+        # PostgreSQL opens the table and indexes of every part, even of one that writes nothing.
+        parts: list[str] = []
+        values: dict[str, Any] = {}
+        if self.entries:
+            chained, heads = audit.chained(session, self.entries)
+            parts.append(_WRITE_ENTRIES)
+            values |= {"entries": _as_json(chained), "heads": _as_json(heads)}
+        if self.events:
+            events = _as_json([{**row, "n": n} for n, row in enumerate(self.events)])
+            parts.append(_WRITE_EVENTS)
+            values |= {"events": events, "relay_rests": relay.SLEEP_LOCK}
+        for table, rows in sorted(self._rows_by_table().items()):
+            columns = ", ".join(f'"{name}"' for name in rows[0])
+            parts.append(_WRITE_ROWS.format(table=table, columns=columns))
+            values[table] = _as_json(rows)
+        if self.scope:
+            parts.append(_WRITE_REPLY)
+            values |= {"reply": self.reply, "scope": self.scope}
+        if parts:
+            run_planned(session, f"WITH {', '.join(parts)} SELECT true", values)
         self.entries, self.events, self.rows, self.scope, self.reply = [], [], [], "", None
 
     def _rows_by_table(self) -> dict[str, list[dict[str, Any]]]:
@@ -101,15 +115,6 @@ class Pending:
         return tables
 
 
-@cache
-def _write(tables: tuple[tuple[str, ...], ...]) -> str:
-    """Build the write statement for the given (table, *columns) tuples."""
-    rows = (
-        _WRITE_ROWS.format(table=table, columns=", ".join(f'"{name}"' for name in names))
-        for table, *names in tables
-    )
-    return _WRITE + "".join(rows) + _WRITE_REPLY
-
-
 def _as_json(rows: list[dict[str, Any]]) -> str:
-    return json.dumps(rows, ensure_ascii=False, separators=(",", ":"), default=datetime.isoformat)
+    in_iso_format = methodcaller("isoformat")
+    return json.dumps(rows, ensure_ascii=False, separators=(",", ":"), default=in_iso_format)

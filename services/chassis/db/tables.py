@@ -34,6 +34,8 @@ class Outbox(Base):
     trace: Mapped[str]
     data: Mapped[dict[str, Any]]
     published_at: Mapped[datetime | None]
+    traceparent: Mapped[str | None]
+    """The W3C trace context of the emitting span; NULL if tracing is off."""
 
 
 class Inbox(Base):

@@ -13,11 +13,12 @@ from sqlalchemy.orm import Session, sessionmaker
 from sqlalchemy.pool import ConnectionPoolEntry
 
 from services.chassis import clock, faults
+from services.chassis.connections import database_arguments
 from services.chassis.db.planned import plan_marked
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Envelope, Refusal
-from services.chassis.settings import KEEPALIVES, settings
+from services.chassis.settings import settings
 
 PING_AFTER_IDLE_SECONDS = 1.0
 
@@ -51,6 +52,20 @@ def begin(actor: Actor, *, trace: str = "", cause: Envelope | None = None) -> It
 
 
 @contextmanager
+def read(actor: Actor, *, trace: str) -> Iterator[Work]:
+    """Run a unit of work that only reads, without the round trips of BEGIN and COMMIT.
+
+    Under READ COMMITTED each statement has its own snapshot anyway. The work cannot use locks,
+    savepoints or SET LOCAL. Raises RuntimeError if it leaves rows, events or audit entries to save.
+    """
+    with plain_connection() as connection, Session(connection, autoflush=False) as session:
+        work = Work(session=session, actor=actor, now=clock.now(), trace=trace or new_id())
+        yield work
+        if any(work.pending.length) or session.new or session.dirty or session.deleted:
+            raise RuntimeError("a query without a transaction tried to write")
+
+
+@contextmanager
 def plain_connection() -> Iterator[Connection]:
     """Yield an autocommit connection, on which each statement is its own transaction."""
     with engine().connect() as connection:
@@ -76,13 +91,11 @@ def engine() -> Engine:
         max_overflow=8,
         pool_timeout=3,
         pool_use_lifo=True,
-        connect_args={
-            "connect_timeout": 3,
-            "application_name": settings().service,
-            "options": "-c lock_timeout=4000 -c statement_timeout=10000 -c jit=off"
+        connect_args=database_arguments(
+            settings().service,
+            "-c lock_timeout=4000 -c statement_timeout=10000 -c jit=off"
             " -c plan_cache_mode=force_generic_plan",
-            **KEEPALIVES,
-        },
+        ),
         hide_parameters=True,
     )
     plan_marked(made)

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 
 from sqlalchemy.orm import DeclarativeBase, Session
 
+from services.chassis import tracing
 from services.chassis.db.audit import Entry
 from services.chassis.db.pending import Pending
 from services.chassis.ids import new_id
@@ -62,6 +63,7 @@ class Work:
                     "at": self.now.isoformat(),
                     "actor": actor.as_it_was(),
                     "trace": self.trace,
+                    "traceparent": tracing.traceparent(),
                     "data": data,
                 }
             )
@@ -116,6 +118,7 @@ class Work:
 
     def commit(self) -> None:
         """Write the buffered rows and commit atomically. Only `transaction.begin` calls this."""
+        self.pending.take_unflushed(self.session)
         self.session.flush()
         self.pending.write(self.session)
         self.session.commit()

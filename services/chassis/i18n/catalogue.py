@@ -102,6 +102,8 @@ def has_stray_brace(text: str) -> bool:
 
 def fill(text: str, values: Mapping[str, object]) -> str:
     """Replace each placeholder, without recursion. Raises KeyError for a missing value."""
+    if "{" not in text:
+        return text
     return _PLACEHOLDER.sub(lambda match: str(values[match[1]]), text)
 
 

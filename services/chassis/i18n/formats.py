@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
+from functools import lru_cache
 from typing import Literal
 
 from babel import Locale
@@ -35,7 +36,13 @@ _INSTANT = timedelta(microseconds=1)
 def show_date(day: date | datetime, language: Language = "nb", style: DateStyle = "long") -> str:
     """Format a date, or a datetime's date in Oslo. Raises ValueError for a naive datetime."""
     local = _local(day).date() if isinstance(day, datetime) else day
-    return str(format_date(local, style, locale=_LOCALES[language]))
+    return _format_day(local, language, style)
+
+
+@lru_cache(maxsize=4096)
+def _format_day(day: date, language: Language, style: DateStyle) -> str:
+    """Cached, because a list formats several dates a row and Babel is slow."""
+    return str(format_date(day, style, locale=_LOCALES[language]))
 
 
 def show_weekday(day: date | datetime, language: Language = "nb") -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from datetime import datetime
+from functools import cache
 from typing import Any, ClassVar, Generic, Literal, TypeVar, cast
 
 from pydantic import BaseModel, ConfigDict
@@ -91,23 +92,28 @@ class Request(Message, Generic[Reply]):
     mutates: ClassVar[bool] = True
     secret_reply: ClassVar[bool] = False
     """Whether the reply contains a secret, and so is not stored for idempotent retries."""
+    looked_up: ClassVar[frozenset[str]] = frozenset()
+    """Fields that the gateway fills from another service, and so may differ in a retry."""
     heavy: ClassVar[bool] = False
     """Whether the request hashes a password or reads a file; few of these run concurrently."""
     seconds: ClassVar[float] = 5.0
     """The caller's timeout in seconds; a request is not started after it has passed."""
 
     @classmethod
+    @cache
     def operation(cls) -> str:
         """Return the RPC method name: `RequestInformation` -> `request_information`."""
         return snake_case(cls.__name__)
 
     @classmethod
+    @cache
     def served_by(cls) -> str:
         """Return the name of the service whose contract defines the request."""
         parts = cls.__module__.split(".")
         return parts[parts.index("services") + 1]
 
     @classmethod
+    @cache
     def reply_type(cls) -> type[Reply]:
         """Return the model that the reply is validated against."""
         for base in cls.__mro__:
@@ -179,6 +185,8 @@ class Envelope(BaseModel):
     actor: dict[str, Any]
     trace: str
     data: dict[str, Any]
+    traceparent: str | None = None
+    """The W3C trace context; None if tracing is off."""
 
     @classmethod
     def received(cls, body: bytes, exchange: str, routing_key: str) -> Envelope:

@@ -2,15 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
-from pydantic import (
-    BaseModel,
-    ConfigDict,
-    Field,
-    SerializerFunctionWrapHandler,
-    model_serializer,
-)
+from pydantic import BaseModel, ConfigDict, Field
 
 Kommunenr = Annotated[str, Field(pattern=r"^[0-9]{4}$")]
 """Municipality number, four digits: 4601 is Bergen."""
@@ -40,17 +34,9 @@ class Property(BaseModel):
     fnr: int = Field(default=0, ge=0, le=_HIGHEST)
     snr: int = Field(default=0, ge=0, le=_HIGHEST)
     address: str = Field(default="", max_length=200)
-    lat: Latitude | None = None
-    lon: Longitude | None = None
+    lat: Latitude | None = Field(default=None, exclude_if=lambda value: value is None)
+    lon: Longitude | None = Field(default=None, exclude_if=lambda value: value is None)
     """Position in degrees, from a map or an address lookup; omitted from JSON if unknown."""
-
-    @model_serializer(mode="wrap")
-    def _without_what_is_unknown(self, write: SerializerFunctionWrapHandler) -> dict[str, Any]:
-        return {
-            name: value
-            for name, value in write(self).items()
-            if name not in {"lat", "lon"} or value is not None
-        }
 
     @property
     def key(self) -> str:

@@ -9,6 +9,8 @@ CONTENTS = "sha256"
 """Key prefix of content-addressed objects, which are named by their SHA-256."""
 LAST_BACKUP = "backups/last"
 """Key of the object that records the time of the last backup: `{"at": "<RFC 3339>"}`."""
+LAST_RESTORE = "backups/restored"
+"""Key of the note that a restore leaves for the gateways: `{"backup_at": ..., "at": ...}`."""
 LAST_DIAGNOSIS = "doctor/last"
 """Key of the last report of `entreprenorportalen doctor`, stored as JSON."""
 _KEY = re.compile(r"[a-z0-9_-]+(?:/[a-z0-9_-]+)*")

@@ -3,10 +3,15 @@
 The table is polled with a prepared statement, every 50 ms while there are events and then with
 backoff. After about a second without events, the relay sleeps until a NOTIFY. No NOTIFY is sent
 under load, because it was measured to halve the commit rate.
+
+Of several relays, the one that holds an advisory lock is active. If it loses the lock in the middle
+of a batch, its successor publishes the same events in the same order. Both wait for each confirm,
+so events can be repeated, but none arrives before its predecessor.
 """
 
 from __future__ import annotations
 
+import json
 import select
 import threading
 import zlib
@@ -19,12 +24,12 @@ from sqlalchemy import Connection, Row, create_engine, text
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.pool import NullPool
 
-from services.chassis import clock, faults
+from services.chassis import clock, faults, tracing
+from services.chassis.connections import broker_parameters, database_arguments
 from services.chassis.logging import logger
 from services.chassis.messages import events_exchange
 from services.chassis.metrics import OUTBOX_PUBLISHED, OUTBOX_WAITING, RELAY_ACTIVE
 from services.chassis.relay import SLEEP_LOCK
-from services.chassis.settings import KEEPALIVES
 
 log = logger(__name__)
 BATCH = 100
@@ -34,10 +39,18 @@ MAX_SLEEP_SECONDS = 5.0
 HEARTBEAT_SECONDS = 1.0
 """How often a sleeping relay services the broker connection and checks for shutdown."""
 STALE_SECONDS = 30
+RECONNECT_SECONDS = 1.0
+STANDBY_SECONDS = 0.5
+"""How often a standby tries to take the lock."""
+LEASE_SECONDS = 15
+"""PostgreSQL ends a session that is idle for this long, which releases a hung relay's lock."""
+MAX_BATCH_SECONDS = 5.0
+"""A slow batch is cut short after this long, so that it is marked within the lease."""
 
 _PREPARE = """
 PREPARE waiting AS
-SELECT sequence, id, type, trace, jsonb_build_object('id', id, 'type', type, 'source', %(source)s,
+SELECT sequence, id, type, trace, traceparent,
+    jsonb_build_object('id', id, 'type', type, 'source', %(source)s,
     'utility', utility, 'aggregate', aggregate, 'sequence', sequence, 'at', at, 'actor', actor,
     'trace', trace, 'data', data)::text AS envelope
 FROM outbox WHERE published_at IS NULL ORDER BY sequence LIMIT %(batch)s
@@ -60,13 +73,11 @@ class Relay:
             poolclass=NullPool,
             isolation_level="AUTOCOMMIT",  # an empty poll is one statement, not three
             hide_parameters=True,
-            connect_args={
-                "connect_timeout": 3,
-                "application_name": f"{service}-relay",
+            connect_args=database_arguments(
+                f"{service}-relay",
                 # If a crash loses the published mark, the event is simply published again.
-                "options": "-c synchronous_commit=off",
-                **KEEPALIVES,
-            },
+                f"-c synchronous_commit=off -c idle_session_timeout={LEASE_SECONDS}s",
+            ),
         )
         self._amqp_uri = amqp_uri
         self._stopping = stopping
@@ -79,28 +90,30 @@ class Relay:
 
     def run(self) -> None:
         """Relay events until stopped, reconnecting after any loss of the database or the broker."""
-        pause = 0.2
         while not self._stopping.is_set():
             try:
                 with self._engine.connect() as database:
-                    if self._is_active(database):
+                    if self._wait_for_lock(database):
                         self._relay(database)
-                pause = 0.2
             except (AMQPError, DBAPIError, OSError) as problem:
                 log.warning("relay_connection_lost", problem=type(problem).__name__)
-                pause = min(pause * 2, 5)
             RELAY_ACTIVE.set(0)
-            self._stopping.wait(pause)
+            self._stopping.wait(RECONNECT_SECONDS)
 
-    def _is_active(self, database: Connection) -> bool:
+    def _wait_for_lock(self, database: Connection) -> bool:
+        """Wait as a standby until this relay has the lock; return False if it is stopped first."""
         lock = zlib.crc32(f"relay:{self._service}".encode())
-        mine = bool(database.scalar(text("SELECT pg_try_advisory_lock(:n)"), {"n": lock}))
-        self._round_at = clock.monotonic()
-        return mine
+        while True:
+            mine = database.scalar(text("SELECT pg_try_advisory_lock(:n)"), {"n": lock})
+            self._round_at = clock.monotonic()
+            if mine:
+                return True
+            OUTBOX_WAITING.set(0)  # only the active relay reports the backlog
+            if self._stopping.wait(STANDBY_SECONDS):
+                return False
 
     def _relay(self, database: Connection) -> None:
-        parameters = pika.URLParameters(self._amqp_uri)
-        parameters.heartbeat = 10
+        parameters = broker_parameters(self._amqp_uri)
         parameters.blocked_connection_timeout = 10
         with pika.BlockingConnection(parameters) as broker:
             channel = broker.channel()
@@ -150,8 +163,13 @@ class Relay:
         """Publish one batch in order, mark it once the broker confirms, and return its size."""
         rows = database.exec_driver_sql(_WAITING).all()
         OUTBOX_WAITING.set(len(rows))
-        for row in rows:
-            self._publish(channel, row)
+        until = clock.monotonic() + MAX_BATCH_SECONDS
+        for count, row in enumerate(rows, start=1):
+            with tracing.event_send(self._service, row.type, row.id, row.trace, row.traceparent):
+                self._publish(channel, row)
+            if clock.monotonic() > until:
+                rows = rows[:count]
+                break
         if rows:
             faults.point("between-publish-and-mark")
             database.exec_driver_sql(_PUBLISHED, {"sequences": [row.sequence for row in rows]})
@@ -161,7 +179,7 @@ class Relay:
         channel.basic_publish(
             self._exchange,
             row.type,
-            row.envelope.encode(),
+            _with_context(row.envelope, tracing.traceparent() or row.traceparent).encode(),
             pika.BasicProperties(
                 content_type="application/json",
                 delivery_mode=2,
@@ -171,3 +189,13 @@ class Relay:
             mandatory=True,
         )
         OUTBOX_PUBLISHED.labels(row.type).inc()
+
+
+def _with_context(envelope: str, traceparent: str | None) -> str:
+    """Add `traceparent` to a serialised envelope without parsing it.
+
+    It travels in the body, so that an inbox stores it with the event for retries.
+    """
+    if not traceparent:
+        return envelope
+    return f'{envelope.removesuffix("}")}, "traceparent": {json.dumps(traceparent)}}}'

@@ -20,6 +20,12 @@ from services.chassis.transport.replies import Replies
 
 log = logger(__name__)
 REPLY_TO = re.compile(r"^reply\.gateway\.[0-9a-f]{32}$")
+NO_SUCH_OPERATION = json.dumps(
+    {
+        "result": None,
+        "error": {"code": "NoSuchOperation", "kind": "not_found", "facts": {}, "errors": []},
+    }
+)
 
 
 @dataclass(frozen=True)
@@ -35,6 +41,7 @@ class Call:
     trace: str = ""
     token: str = ""
     key: str = ""
+    traceparent: str = ""
 
     @property
     def late(self) -> bool:
@@ -63,6 +70,7 @@ def read_call(message: Any) -> Call | None:
         trace=str(headers.get("x-trace", "")),
         token=str(headers.get("x-token", "")),
         key=str(headers.get("x-key", "")),
+        traceparent=str(headers.get("traceparent", "")),
     )
 
 
@@ -70,6 +78,23 @@ class CallConsumer(RpcConsumer):
     """nameko's RPC consumer with this project's message format for calls and replies."""
 
     queue_consumer = RawQueueConsumer()
+    drains = True
+    """At shutdown, the connection stays open until every delivered call is answered."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._operations: dict[str, Any] = {}
+
+    def register_provider(self, provider: Any) -> None:
+        """Add an operation. It remains callable at shutdown, for calls delivered just before."""
+        super().register_provider(provider)
+        self._operations[provider.method_name] = provider
+
+    def stop(self) -> None:
+        """Wait until the last call is answered, and close the reply connection."""
+        super().stop()
+        self.queue_consumer.stop()
+        self._replies.close()
 
     @property
     def prefetch(self) -> int:
@@ -105,13 +130,11 @@ class CallConsumer(RpcConsumer):
             self._drop(message, "failed")
 
     def _dispatch(self, call: Call, message: Any) -> None:
-        for provider in self._providers:
-            if provider.method_name == call.method:
-                traffic.note_call()
-                provider.handle_call(call, message)
-                return
-        refusal = {"code": "NoSuchOperation", "kind": "not_found", "facts": {}, "errors": []}
-        self.answer(call, message, json.dumps({"result": None, "error": refusal}))
+        if provider := self._operations.get(call.method):
+            traffic.note_call()
+            provider.handle_call(call, message)
+            return
+        self.answer(call, message, NO_SUCH_OPERATION)
 
     def _drop(self, message: Any, reason: str) -> None:
         RPC_DROPPED.labels(reason).inc()

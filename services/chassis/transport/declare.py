@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pika
 from pika.adapters.blocking_connection import BlockingChannel
+from pika.exceptions import ChannelClosedByBroker
+from pika.spec import PRECONDITION_FAILED
 
 from services.chassis.logging import logger, set_up
 from services.chassis.messages import events_exchange
@@ -21,6 +25,7 @@ DISCARD_QUEUE = "unheard"
 
 The relay blocks on an unroutable event, and the gateways that consume these may not be running.
 """
+LIFELINES_EXCHANGE = "lifeline.events"
 EXTRA_LISTENERS = {
     "lifeline.standdown": (
         "notify",
@@ -47,12 +52,40 @@ def declare(channel: BlockingChannel) -> None:
         channel.queue_declare(queue, durable=True, arguments=topology.quorum(source))
         for event_type in types:
             channel.queue_bind(queue, events_exchange(source), event_type)
+    declare_lifelines(channel)
     declare_discard_queue(channel)
+
+
+def declare_lifelines(channel: BlockingChannel) -> None:
+    """Declare the exchange from which each lifeline replica gets its own copy of its events."""
+    source, types = EXTRA_LISTENERS["lifeline.standdown"]
+    channel.exchange_declare(LIFELINES_EXCHANGE, "fanout", durable=True, internal=True)
+    for event_type in types:
+        channel.exchange_bind(LIFELINES_EXCHANGE, events_exchange(source), event_type)
+
+
+def declare_transient_queue(channel: BlockingChannel, name: str, arguments: dict[str, Any]) -> None:
+    """Declare a queue whose messages need not survive a restart.
+
+    A classic queue is cheaper, but is unavailable while its one node is down, so a cluster gets a
+    quorum queue. A queue's type cannot be changed: one of the other type is replaced.
+    """
+    if settings().broker_clustered:
+        arguments = {**arguments, "x-queue-type": "quorum"}
+    try:
+        with channel.connection.channel() as attempt:
+            attempt.queue_declare(name, durable=True, arguments=arguments)
+    except ChannelClosedByBroker as refusal:
+        if refusal.reply_code != PRECONDITION_FAILED:
+            raise
+        log.warning("queue_replaced", queue=name, reason=refusal.reply_text)
+        channel.queue_delete(name)
+        channel.queue_declare(name, durable=True, arguments=arguments)
 
 
 def declare_discard_queue(channel: BlockingChannel) -> None:
     """Bind every event that no service subscribes to to the zero-length queue."""
-    channel.queue_declare(DISCARD_QUEUE, durable=True, arguments={"x-max-length": 0})
+    declare_transient_queue(channel, DISCARD_QUEUE, {"x-max-length": 0})
     subscribed = {
         spec.event for service in topology.SERVICES for spec in topology.subscriptions(service)
     }
@@ -82,7 +115,7 @@ def declare_queues(
     Removed subscriptions are not unbound: the inbox records their events without running a handler.
     """
     calls = topology.rpc_queue(service)
-    channel.queue_declare(calls, durable=True)
+    declare_transient_queue(channel, calls, {})
     channel.queue_bind(calls, topology.RPC_EXCHANGE, f"{service}.*")
     channel.queue_declare(
         topology.dead_queue(service), durable=True, arguments={"x-queue-type": "quorum"}

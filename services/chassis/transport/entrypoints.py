@@ -118,12 +118,15 @@ def expose(
     request: type[Request[Any]] | None = None,
     *,
     open_to: OpenTo | tuple[OpenTo, ...],
+    autocommit: bool = False,
 ) -> Any:
     """Expose an operation as an RPC method. `open_to`, the allowed callers, has no default.
 
     The request type is the annotation of the operation's first argument, or its subclass `request`.
+    `autocommit` is for frequent queries that only read (see `transaction.read`).
     """
-    spec = operation_spec(operation, request or first_argument(operation), open_to)
+    request = request or first_argument(operation)
+    spec = operation_spec(operation, request, open_to, autocommit=autocommit)
 
     def method(service: Any, call: Call) -> str:
         reply: str = service.unit_of_work.serve(spec, call)

@@ -22,7 +22,7 @@ from services.chassis.transport.loops import SHUTDOWN_TIMEOUT_SECONDS
 from services.chassis.transport.raw_consumer import RawQueueConsumer
 
 log = logger(__name__)
-MAX_PAUSE_SECONDS = 5.0
+MAX_PAUSE_SECONDS = 1.0
 
 
 class EventConsumer(SharedExtension):
@@ -34,6 +34,7 @@ class EventConsumer(SharedExtension):
     queue_consumer = RawQueueConsumer()
     handler = EventHandler()
     prefetch = 32
+    drains = False
 
     def __init__(self) -> None:
         self._lanes = [Semaphore(1) for _ in range(settings().handlers)]

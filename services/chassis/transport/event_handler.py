@@ -6,13 +6,15 @@ crashed the previous process, so it is stored first and then handled in isolatio
 
 from __future__ import annotations
 
+from contextlib import ExitStack
+
 import eventlet
 from nameko.extensions import SharedExtension
 from pydantic import ValidationError
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from services.chassis import clock
+from services.chassis import clock, tracing
 from services.chassis.db import inbox
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
@@ -73,9 +75,10 @@ class EventHandler(SharedExtension):
             self._store(envelope)
             return
         try:
-            with self._gate.shared(), begin(self._self_as_actor()) as work:
+            with self._gate.shared(), ExitStack() as spans, begin(self._self_as_actor()) as work:
                 arrival = inbox.arrive(work.session, envelope, work.now)
                 if arrival == "new":
+                    spans.enter_context(tracing.event_process(envelope, 1))  # ends after commit
                     self._react(envelope, work)
         except Exception as problem:
             if is_database_unavailable(problem):
@@ -134,10 +137,12 @@ class EventHandler(SharedExtension):
             return 0
         event_id, attempts = claimed
         try:
-            with begin(self._self_as_actor()) as work:
+            with ExitStack() as spans, begin(self._self_as_actor()) as work:
                 row = inbox.lock_unhandled(work.session, event_id)
                 if row is not None:
-                    self._react(Envelope.model_validate(row.envelope), work)
+                    envelope = Envelope.model_validate(row.envelope)
+                    spans.enter_context(tracing.event_process(envelope, attempts))
+                    self._react(envelope, work)
                     row.handled_at = clock.now()
         except Exception as problem:
             with begin(self._self_as_actor()) as work:

@@ -17,7 +17,7 @@ from services.chassis.messages import Actor
 from services.chassis.metrics import SWEEPS, SWEPT
 from services.chassis.transport import traffic
 from services.chassis.transport.specs import PumpSpec, SweepSpec
-from services.chassis.wake import on_wake
+from services.chassis.wake import Drained, on_wake
 
 log = logger(__name__)
 MAX_PAUSE_SECONDS = 5.0
@@ -126,7 +126,8 @@ class Loop:
             except Exception as problem:
                 log.warning("round_failed", loop=self.name, problem=type(problem).__name__)
                 found, pause = 0, min(max(0.2, pause * 2), MAX_PAUSE_SECONDS)
-            rest = self._pace if found else max(self._every, pause)
+            has_more = found and not isinstance(found, Drained)
+            rest = self._pace if has_more else max(self._every, pause)
             if rest:
                 self._sleep(rest)
             else:

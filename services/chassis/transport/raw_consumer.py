@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+import socket
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
 
@@ -11,6 +12,13 @@ from amqp.exceptions import AMQPError
 from eventlet.timeout import Timeout
 from nameko.messaging import QueueConsumer
 
+from services.chassis import clock
+from services.chassis.connections import TCP_OPTIONS
+
+TRANSPORT_OPTIONS: dict[str, Any] = {
+    "socket_settings": {getattr(socket, name): value for name, value in TCP_OPTIONS.items()}
+}
+DRAIN_SECONDS = 20.0
 MAX_PAUSE_SECONDS = 2.0
 SETUP_TIMEOUT_SECONDS = 5.0
 _consuming = False
@@ -33,6 +41,28 @@ class ConsumerSetupTimeout(OSError):
 class RawQueueConsumer(QueueConsumer):
     """A queue consumer that passes undecoded messages to its providers and declares no queues."""
 
+    def __init__(self) -> None:
+        super().__init__()
+        self._unanswered: set[Any] = set()
+        self._drain_until = float("inf")
+
+    def handle_message(self, provider: Any, body: None, message: Any) -> None:
+        """Pass a message to its provider in a new green thread."""
+        if provider.drains:
+            self._unanswered.add(message)
+        super().handle_message(provider, body, message)
+
+    def on_iteration(self) -> None:
+        """Cancel consumers on request, and stop when the last is gone and its calls are answered.
+
+        nameko would close the connection at once. The broker would then redeliver the calls in
+        progress, and they would run a second time in another process.
+        """
+        self._cancel_consumers_if_requested()
+        if not self._consumers:
+            self._drain_until = min(self._drain_until, clock.monotonic() + DRAIN_SECONDS)
+            self.should_stop = not self._unanswered or clock.monotonic() > self._drain_until
+
     def get_consumers(self, consumer_cls: Any, channel: Any) -> Any:
         """Create one consumer per provider, each with its own prefetch count."""
         del channel
@@ -50,8 +80,8 @@ class RawQueueConsumer(QueueConsumer):
         """Connect with short retry intervals, instead of kombu's backoff of up to 30 seconds.
 
         kombu has no timeout for consumer setup, so a slow setup is abandoned and retried on a new
-        connection. The old one is dropped without a close handshake, which the broker may not
-        answer.
+        connection. A failed connection is dropped without a close handshake, which has no timeout
+        either.
         """
         global _consuming  # noqa: PLW0603 - one consumer per process
         _consuming = False
@@ -66,7 +96,7 @@ class RawQueueConsumer(QueueConsumer):
             self._setting_up = Timeout(SETUP_TIMEOUT_SECONDS, ConsumerSetupTimeout())
             try:
                 yield connection
-            except ConsumerSetupTimeout:
+            except Exception:
                 connection.collect()
                 raise
             finally:
@@ -79,10 +109,22 @@ class RawQueueConsumer(QueueConsumer):
         super().on_consume_ready(connection, channel, consumers, **more)
         _consuming = True
 
+    def ack_message(self, message: Any) -> None:
+        """Acknowledge a message, unless its connection is lost."""
+        self._settle(message, message.ack)
+
+    def requeue_message(self, message: Any) -> None:
+        """Return a message to its queue."""
+        self._settle(message, message.requeue)
+
     def reject_message(self, message: Any) -> None:
         """Dead-letter a message, using reject rather than nack so that every broker counts it."""
+        self._settle(message, partial(message.reject, requeue=False))
+
+    def _settle(self, message: Any, send: Callable[[], None]) -> None:
         if message.channel is not None and message.channel.connection:
-            try:
-                message.reject(requeue=False)
-            except (AMQPError, OSError):
-                return  # the broker has already requeued it
+            # The broker requeues the messages of a lost connection. eventlet raises EOFError in a
+            # writer whose socket another green thread closes.
+            with suppress(AMQPError, OSError, EOFError):
+                send()
+        self._unanswered.discard(message)

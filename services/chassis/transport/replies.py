@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
+import eventlet
 from amqp.basic_message import Message
 from eventlet.semaphore import Semaphore
 from kombu.connection import Connection
 
+from services.chassis.connections import HEARTBEAT_SECONDS
 from services.chassis.transport import topology
+from services.chassis.transport.raw_consumer import TRANSPORT_OPTIONS
 
 
 class Replies:
@@ -19,7 +23,9 @@ class Replies:
     """
 
     def __init__(self, amqp_uri: str) -> None:
-        self._connection = Connection(amqp_uri)
+        self._connection = Connection(
+            amqp_uri, heartbeat=HEARTBEAT_SECONDS, transport_options=TRANSPORT_OPTIONS
+        )
         self._channel: Any = None
         self._turn = Semaphore()
 
@@ -40,12 +46,44 @@ class Replies:
             except Exception:
                 self._publish(message, to)
 
+    def close(self) -> None:
+        """Close the connection with a handshake, so that the broker routes the last replies."""
+        with self._turn:
+            with suppress(Exception), eventlet.Timeout(2, False):
+                if self._channel is not None:
+                    self._watcher.kill()
+                    self._channel.close()
+                    self._connection.release()
+            self._discard(self._connection)
+
     def _publish(self, message: Message, to: str) -> None:
+        connection = self._connection
         try:
             if self._channel is None:
-                self._channel = self._connection.ensure_connection(max_retries=0).channel()
+                self._channel = connection.ensure_connection(max_retries=0).channel()
+                self._watcher = eventlet.spawn(self._watch, connection)
             self._channel.basic_publish(message, topology.RPC_EXCHANGE, to)
         except BaseException:  # includes a worker killed mid-frame
-            self._connection.collect()
-            self._connection, self._channel = self._connection.clone(), None
+            self._discard(connection)
             raise
+
+    def _watch(self, connection: Connection) -> None:
+        """Exchange heartbeats, and discard the connection as soon as it is closed or silent.
+
+        Replies are not confirmed, so one that is written to a dead connection is lost without an
+        error.
+        """
+        driver = connection.connection
+        with suppress(Exception):
+            while connection is self._connection:
+                with suppress(TimeoutError):
+                    driver.drain_events(timeout=1)
+                with self._turn:
+                    driver.heartbeat_tick()
+        self._discard(connection)
+
+    def _discard(self, connection: Connection) -> None:
+        if connection is self._connection:
+            self._connection, self._channel = connection.clone(), None
+            with suppress(Exception):
+                connection.collect()

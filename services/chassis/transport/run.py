@@ -9,6 +9,7 @@ eventlet.monkey_patch()
 import importlib  # noqa: E402 - patched before anything else is imported
 import signal  # noqa: E402
 import sys  # noqa: E402
+import threading  # noqa: E402
 from typing import Any  # noqa: E402
 
 from eventlet import tpool  # noqa: E402
@@ -16,7 +17,8 @@ from eventlet.semaphore import Semaphore  # noqa: E402
 from nameko.runners import ServiceRunner  # noqa: E402
 from sqlalchemy import text  # noqa: E402
 
-from services.chassis import garbage, health, offload  # noqa: E402
+from services.chassis import garbage, health, offload, tracing  # noqa: E402
+from services.chassis.connections import HEARTBEAT_SECONDS  # noqa: E402
 from services.chassis.db.inbox import count_unhandled, park_spent  # noqa: E402
 from services.chassis.db.tidying import tidy  # noqa: E402
 from services.chassis.db.transaction import begin, engine  # noqa: E402
@@ -27,13 +29,12 @@ from services.chassis.settings import settings  # noqa: E402
 from services.chassis.transport import names  # noqa: E402
 from services.chassis.transport.event_handler import BACKLOG  # noqa: E402
 from services.chassis.transport.loops import Loop  # noqa: E402
-from services.chassis.transport.raw_consumer import ensure_consuming  # noqa: E402
+from services.chassis.transport.raw_consumer import TRANSPORT_OPTIONS, ensure_consuming  # noqa: E402
 from services.chassis.transport.specs import StartSpec, declared, service_class  # noqa: E402
 from services.chassis.wake import wake  # noqa: E402
 
 log = logger(__name__)
-HEARTBEAT_SECONDS = 10
-TRANSPORT = {"max_retries": 3, "interval_start": 0.2, "interval_step": 0.5, "interval_max": 2}
+RETRIES = {"max_retries": 3, "interval_start": 0.2, "interval_step": 0.5, "interval_max": 2}
 
 
 def _database() -> None:
@@ -77,12 +78,13 @@ def main(named: str) -> None:
     service_type = service_class(module)
     service: str = service_type.name  # type: ignore[attr-defined]  # nameko's convention
     set_up(service)
+    tracing.start(service)
     offload.use(tpool.execute, Semaphore(offload.CONCURRENCY))
     runner = ServiceRunner(
         {
             "AMQP_URI": settings().amqp_uri,
             "HEARTBEAT": HEARTBEAT_SECONDS,
-            "TRANSPORT_OPTIONS": TRANSPORT,
+            "TRANSPORT_OPTIONS": RETRIES | TRANSPORT_OPTIONS,
             "max_workers": settings().workers,
         }
     )
@@ -91,14 +93,18 @@ def main(named: str) -> None:
     house = Loop("house", 5, _housekeeping)
     tidying = Loop("tidying", 600, _tidy)
 
+    stopping = threading.Event()
+
     def leave(_signal: int, _frame: Any) -> None:
+        stopping.set()
         eventlet.spawn_n(house.stop)
         eventlet.spawn_n(tidying.stop)
         eventlet.spawn_n(runner.stop)
 
     signal.signal(signal.SIGTERM, leave)
     signal.signal(signal.SIGINT, leave)
-    health.serve(settings().metrics_port, {"database": _database, "broker": ensure_consuming})
+    checks = {"database": _database, "broker": ensure_consuming}
+    health.serve(settings().metrics_port, checks, stopping)
     eventlet.spawn(house.run)
     eventlet.spawn(tidying.run)
     runner.start()
@@ -111,6 +117,7 @@ def main(named: str) -> None:
         except InterruptedError:
             continue
         break
+    tracing.stop()
     log.info("service_stopped", service=service)
 
 

@@ -23,6 +23,7 @@ class OperationSpec:
     run: Callable[[Any, Work], BaseModel]
     request: type[Request[Any]]
     open_to: frozenset[OpenTo]
+    autocommit: bool = False
 
     @property
     def name(self) -> str:
@@ -89,15 +90,20 @@ def operation_spec(
     operation: Callable[[Any, Work], BaseModel],
     request: type[Request[Any]],
     open_to: OpenTo | tuple[OpenTo, ...],
+    *,
+    autocommit: bool = False,
 ) -> OperationSpec:
     """Build an operation's spec.
 
-    Raises TypeError unless the function is named after its request.
+    Raises TypeError unless the function is named after its request, or if a command is to run
+    without a transaction.
     """
     if request.operation() != operation.__name__:
         raise TypeError(f"{operation.__name__} answers {request.__name__}: names must agree")
+    if autocommit and request.mutates:
+        raise TypeError(f"{request.__name__} is a command and needs a transaction")
     callers = (open_to,) if isinstance(open_to, str) else open_to
-    return OperationSpec(operation, request, frozenset(callers))
+    return OperationSpec(operation, request, frozenset(callers), autocommit)
 
 
 def declared(service: type, kind: type[Any]) -> Iterator[Any]:

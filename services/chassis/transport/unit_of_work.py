@@ -12,9 +12,10 @@ from pydantic import ValidationError
 from sqlalchemy.exc import DBAPIError, IntegrityError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
+from services.chassis import tracing
 from services.chassis.db import idempotency
 from services.chassis.db.ended_sessions import EndedSessions
-from services.chassis.db.transaction import begin, engine
+from services.chassis.db.transaction import begin, engine, read
 from services.chassis.logging import logger, traced
 from services.chassis.messages import (
     Actor,
@@ -79,11 +80,13 @@ class UnitOfWork(DependencyProvider):
     def serve(self, spec: OperationSpec, call: Call) -> str:
         """Run an operation and return its result or error as JSON; never raises."""
         started = time.perf_counter()
-        with traced(call.trace, operation=spec.name):
+        span = tracing.rpc_server(settings().service, spec.name, call.trace, call.traceparent)
+        with traced(call.trace, operation=spec.name), span:
             try:
                 reply, outcome = f'{{"result":{self._run(spec, call)},"error":null}}', "ok"
             except Refusal as refusal:
                 reply, outcome = refused(refusal), refusal.code
+                span.refused(refusal.code, refusal.kind)
         RPC_CALLS.labels(spec.name, outcome).inc()
         RPC_SECONDS.labels(spec.name).observe(time.perf_counter() - started)
         return reply
@@ -136,12 +139,15 @@ class UnitOfWork(DependencyProvider):
             raise InvalidRequest(errors=[FieldError(field="", code="string_unicode")])
         request = spec.request.model_validate_json(call.body)
         if not spec.request.mutates:
-            with begin(actor, trace=call.trace) as work:
+            with (read if spec.autocommit else begin)(actor, trace=call.trace) as work:
                 return spec.run(request, work).model_dump_json()
         if not call.key:
             raise InvalidRequest(errors=[FieldError(field="Idempotency-Key", code="missing")])
+        body = call.body
+        if request.looked_up:
+            body = request.model_dump_json(exclude=set(request.looked_up)).encode()
         with begin(actor, trace=call.trace) as work:
-            claim = idempotency.claim(work, spec.name, call.key, call.body)
+            claim = idempotency.claim(work, spec.name, call.key, body)
             if claim.reply is not None:
                 return claim.reply
             try:

@@ -6,6 +6,7 @@ from types import ModuleType
 
 import pytest
 
+from services.cases.contract.operations.housekeeping import ReplayParked
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.transport.specs import operation_spec, service_class
@@ -18,6 +19,14 @@ def test_operation_must_be_named_after_its_request() -> None:
 
     with pytest.raises(TypeError, match="list_letters answers ListDocuments"):
         operation_spec(list_letters, ListDocuments, "operator")
+
+
+def test_command_cannot_run_without_a_transaction() -> None:
+    def replay_parked(_request: ReplayParked, _work: Work) -> Nothing:
+        return Nothing()
+
+    with pytest.raises(TypeError, match="needs a transaction"):
+        operation_spec(replay_parked, ReplayParked, "staff", autocommit=True)
 
 
 @pytest.mark.parametrize("names", [(), ("One", "Another")])

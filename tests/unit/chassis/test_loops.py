@@ -11,6 +11,7 @@ from eventlet.semaphore import Semaphore
 from services.chassis import clock
 from services.chassis.transport import traffic
 from services.chassis.transport.loops import Loop, Pool
+from services.chassis.wake import Drained
 
 EVERY = 0.02
 LONGEST_SECONDS = 20
@@ -50,6 +51,18 @@ def test_first_loop_to_become_idle_is_the_poller() -> None:
     for loop in loops:
         pool.leave(loop)
     assert [pool.join(loop) for loop in (loops[1], loops[0])] == [True, False]
+
+
+@pytest.mark.parametrize(("found", "polls"), [(1, 2), (Drained(1), 1)])
+def test_loop_polls_again_unless_its_worker_drained_the_queue(found: int, polls: int) -> None:
+    results = [found, 0]
+    loop = Loop("draining", LONGEST_SECONDS, lambda: results.pop(0))
+    thread = eventlet.spawn(loop.run)
+    while not loop.is_idle:
+        eventlet.sleep(0)
+    loop.stop()
+    thread.wait()
+    assert 2 - len(results) == polls
 
 
 class Crew:

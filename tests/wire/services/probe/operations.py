@@ -25,6 +25,7 @@ from tests.wire.services.probe.contract.operations import (
     ForgottenGuess,
     Guess,
     GuessInVain,
+    Hold,
     IssueSecret,
     ListParked,
     ReplayParked,
@@ -114,6 +115,16 @@ def wait_on(request: WaitOn, work: Work) -> Nothing:
     work.session.execute(text("SELECT pg_sleep(:s)"), {"s": request.sleep})
     work.session.execute(text("INSERT INTO note VALUES (:t)"), {"t": request.mark})
     return Nothing()
+
+
+def hold(request: Hold, work: Work) -> Echoed:
+    gate = Path(request.gate)
+    with gate.open("a") as file:
+        file.write("entered\n")
+    while gate.exists():
+        time.sleep(0.02)
+    work.session.execute(text("INSERT INTO note VALUES (:t)"), {"t": request.gate})
+    return Echoed(text="released")
 
 
 def issue_secret(request: IssueSecret, work: Work) -> Echoed:

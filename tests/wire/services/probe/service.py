@@ -1,6 +1,7 @@
 """The probe's entrypoints."""
 
 from services.chassis.transport import UnitOfWork, expose, listen
+from services.chassis.transport.batches import expose_batch
 from tests.wire.services.probe import operations
 
 
@@ -10,6 +11,7 @@ class ProbeService:
     name = "probe"
     unit_of_work = UnitOfWork()
 
+    batch = expose_batch()
     canary = expose(operations.canary, open_to="public")
     list_parked = expose(operations.list_parked, open_to="public")
     replay_parked = expose(operations.replay_parked, open_to="public")
@@ -21,6 +23,7 @@ class ProbeService:
     count_notes = expose(operations.count_notes, open_to="public")
     count_effects = expose(operations.count_effects, open_to="public")
     wait_on = expose(operations.wait_on, open_to="public")
+    hold = expose(operations.hold, open_to="public")
     issue_secret = expose(operations.issue_secret, open_to="public")
     staff_only = expose(operations.staff_only, open_to="staff")
 

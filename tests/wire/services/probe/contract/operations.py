@@ -39,8 +39,11 @@ class Echo(Query[Echoed]):
 class WriteNote(Command[Echoed]):
     """Insert a note and publish an event; `then` selects a failure to simulate afterwards."""
 
+    looked_up: ClassVar[frozenset[str]] = frozenset({"hint"})
+
     text: str
     then: str = ""
+    hint: str = ""
 
 
 class Guess(Command[Nothing]):
@@ -85,6 +88,13 @@ class WaitOn(Command[Nothing]):
     seconds: ClassVar[float] = 1.0
     sleep: float
     mark: str
+
+
+class Hold(Command[Echoed]):
+    """Append a line to the file `gate`, wait until the file is deleted, and insert a note."""
+
+    seconds: ClassVar[float] = 30.0
+    gate: str
 
 
 class IssueSecret(Command[Echoed]):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, pump, sweep
+from services.chassis.transport.batches import expose_batch
 from services.identity.accounts import reactions as accounts_reactions
 from services.identity.accounts import sweeps as accounts_sweeps
 from services.identity.accounts.operations import (
@@ -29,10 +30,12 @@ from services.identity.firms.operations import (
 )
 from services.identity.login import sweeps as login_sweeps
 from services.identity.login.operations import (
+    ansattporten,
     factors,
     login,
     mobile,
     oidc,
+    passwordless,
     passwords,
     sessions,
     step_up,
@@ -49,6 +52,7 @@ class IdentityService:
     name = "identity"
     unit_of_work = UnitOfWork()
 
+    batch = expose_batch()
     canary = expose(housekeeping.canary, Canary, open_to="public")
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
@@ -62,6 +66,8 @@ class IdentityService:
     set_two_factor_policy = expose(utilities.set_two_factor_policy, open_to="staff")
     get_inactivity_times = expose(utilities.get_inactivity_times, open_to="staff")
     set_inactivity_times = expose(utilities.set_inactivity_times, open_to="staff")
+    get_remember_policy = expose(utilities.get_remember_policy, open_to="staff")
+    set_remember_policy = expose(utilities.set_remember_policy, open_to="staff")
 
     find_firms = expose(firms.find_firms, open_to="public")
     name_firm = expose(firms.name_firm, open_to="public")
@@ -91,6 +97,7 @@ class IdentityService:
     confirm_firm = expose(firm_profile.confirm_firm, open_to="public")
     list_firm_standings = expose(firm_profile.list_firm_standings, open_to="firm")
     ask_utility = expose(firm_profile.ask_utility, open_to="firm")
+    get_applicant = expose(qualifications.get_applicant, open_to="firm", autocommit=True)
     list_qualifications = expose(qualifications.list_qualifications, open_to=("firm", "staff"))
     state_qualification = expose(qualifications.state_qualification, open_to="firm")
     drop_qualification = expose(qualifications.drop_qualification, open_to="firm")
@@ -102,6 +109,7 @@ class IdentityService:
     list_users = expose(users.list_users, open_to=("firm", "staff"))
     change_user_roles = expose(users.change_user_roles, open_to=("firm", "staff"))
     lock_user = expose(users.lock_user, open_to=("firm", "staff"))
+    end_remembered_sessions = expose(users.end_remembered_sessions, open_to=("firm", "staff"))
     unlock_user = expose(users.unlock_user, open_to=("firm", "staff"))
     remove_user = expose(users.remove_user, open_to=("firm", "staff"))
     leave_firm = expose(users.leave_firm, open_to="firm")
@@ -134,6 +142,9 @@ class IdentityService:
     resend_joining_code = expose(invitations.resend_joining_code, open_to="public")
     confirm_joining = expose(invitations.confirm_joining, open_to="public")
 
+    get_login_options = expose(login.get_login_options, open_to="public")
+    ask_passwordless_challenge = expose(passwordless.ask_passwordless_challenge, open_to="public")
+    log_in_with_passkey = expose(passwordless.log_in_with_passkey, open_to="public")
     begin_login = expose(login.begin_login, open_to="public")
     resend_code = expose(login.resend_code, open_to="public")
     complete_factor = expose(login.complete_factor, open_to="public")
@@ -152,6 +163,13 @@ class IdentityService:
     get_staff_login = expose(oidc.get_staff_login, open_to="public")
     begin_provider_login = expose(oidc.begin_provider_login, open_to="public")
     complete_provider_login = expose(oidc.complete_provider_login, open_to="public")
+
+    begin_ansattporten_login = expose(ansattporten.begin_ansattporten_login, open_to="public")
+    complete_ansattporten_login = expose(ansattporten.complete_ansattporten_login, open_to="public")
+    get_ansattporten_logout = expose(ansattporten.get_ansattporten_logout, open_to="public")
+    begin_ansattporten_link = expose(ansattporten.begin_ansattporten_link, open_to="firm")
+    complete_ansattporten_link = expose(ansattporten.complete_ansattporten_link, open_to="firm")
+    unlink_ansattporten = expose(ansattporten.unlink_ansattporten, open_to="firm")
 
     check_session = expose(sessions.check_session, open_to="public")
     end_session = expose(sessions.end_session, open_to=("firm", "staff"))

@@ -13,6 +13,7 @@ from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.utilities import InactivityTimes
+from services.identity.domain.ansattporten import Ansattporten
 from services.identity.domain.oidc import LoginProvider
 
 
@@ -36,6 +37,8 @@ class IdentitySettings(BaseSettings):
     """JSON list of OpenID Connect providers for staff login, at most one per utility."""
     oidc_client_secrets: dict[str, SecretStr] = {}
     """JSON object that maps a utility's code to its OpenID Connect client secret."""
+    ansattporten: tuple[Ansattporten, ...] = ()
+    """JSON list of Ansattporten clients for the login of firms' users, at most one per utility."""
     registry_url: str = "https://data.brreg.no/enhetsregisteret/api"
     """Base URL of Enhetsregisteret, the national register of firms."""
     registry_seconds: float = Field(default=3.0, gt=0, le=3.0)
@@ -72,6 +75,10 @@ class IdentitySettings(BaseSettings):
     @classmethod
     def _listed(cls, given: object) -> object:
         return tuple(filter(None, given.split(","))) if isinstance(given, str) else given
+
+    def ansattporten_of(self, utility: str) -> Ansattporten | None:
+        """Return the utility's Ansattporten client, or None."""
+        return next((each for each in self.ansattporten if each.utility == utility), None)
 
     def url_of(self, portal: Portal) -> str:
         """Return the portal's origin as browsers send it, without a trailing slash."""

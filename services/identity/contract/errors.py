@@ -16,7 +16,14 @@ class WrongLogin(Refusal):
 
 
 class BlockedByFirm(Refusal):
-    """The user's firm has locked them out. Raised only after a correct password."""
+    """The user's firm has locked them out. Raised only once the user is authenticated."""
+
+    kind = "forbidden"
+    keeps = True
+
+
+class LoginNotAllowed(Refusal):
+    """The user is authenticated, but deactivated or without access to the portal by this method."""
 
     kind = "forbidden"
     keeps = True
@@ -140,6 +147,45 @@ class ProviderUnavailable(Refusal):
     """The utility's SSO provider is unavailable. Nothing was changed."""
 
     kind = "unavailable"
+
+
+class NoAnsattporten(Refusal):
+    """The utility has not configured Ansattporten."""
+
+    kind = "not_found"
+
+
+class AnsattportenDenied(Refusal):
+    """The login at Ansattporten was cancelled, or its result failed verification."""
+
+    kind = "forbidden"
+    keeps = True
+
+
+class AnsattportenUnavailable(Refusal):
+    """Ansattporten is unavailable or rejects the portal's client. Nothing was changed."""
+
+    kind = "unavailable"
+
+
+class AnsattportenNotLinked(Refusal):
+    """No account is linked to the identity."""
+
+    kind = "forbidden"
+    keeps = True
+
+
+class AnsattportenInUse(Refusal):
+    """The identity is linked to another account."""
+
+    keeps = True
+
+
+class NotInRepresentedFirm(Refusal):
+    """The user is not a member of the firm that they chose at Ansattporten."""
+
+    kind = "forbidden"
+    keeps = True
 
 
 class FirmNotFound(Refusal):
@@ -275,6 +321,20 @@ class PasskeyRefused(Refusal):
     """The passkey response failed verification, or its challenge is invalid. The user may retry."""
 
     kind = "invalid"
+    keeps = True
+
+
+class PasskeyUnknown(Refusal):
+    """No account has this passkey at this portal."""
+
+    kind = "invalid"
+    keeps = True
+
+
+class PasskeyNeedsPassword(Refusal):
+    """The passkey is valid, but counts as only one factor."""
+
+    kind = "forbidden"
     keeps = True
 
 

@@ -21,6 +21,8 @@ PASSWORD_RESET = timedelta(minutes=30)
 MOBILE_CHANGE = timedelta(minutes=15)
 KNOWN_DEVICE = timedelta(days=400)
 """How long an unused browser remains a known device; the maximum lifetime of a cookie."""
+REMEMBERED_DEVICE = timedelta(days=30)
+"""How long a session on a remembered device lasts, unless the utility has chosen a period."""
 STEP_UP_WINDOW = timedelta(minutes=10)
 """How long after a second-factor check sensitive operations need no step-up (ASVS 7.5)."""
 MOBILE_CHANGE_HOLD = timedelta(hours=24)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
-from pydantic import BaseModel, ConfigDict, field_validator
+from pydantic import AfterValidator, BaseModel, ConfigDict
 
 from services.identity.contract.errors import ProviderDenied
 from services.identity.contract.types.enums import StaffRole
@@ -19,6 +19,15 @@ OFFLINE = "offline_access"
 """The scope that requests a refresh token (OpenID Connect Core, 11)."""
 
 
+def _validate_issuer(issuer: str) -> str:
+    if not issuer.startswith(("https://", "http://127.0.0.1:")):
+        raise ValueError("the issuer must be an HTTPS URL")
+    return issuer.rstrip("/")
+
+
+Issuer = Annotated[str, AfterValidator(_validate_issuer)]
+
+
 class LoginProvider(BaseModel):
     """Configuration of an SSO provider. The client secret is a separate setting."""
 
@@ -28,7 +37,7 @@ class LoginProvider(BaseModel):
     """Code of the utility whose staff use this provider."""
     name: str
     """Shown on the button: "Logg inn med {name}"."""
-    issuer: str
+    issuer: Issuer
     """Issuer URL (HTTPS), which serves `/.well-known/openid-configuration`."""
     client_id: str
     """The portal's client id at the provider."""
@@ -52,13 +61,6 @@ class LoginProvider(BaseModel):
     """`acr` values that replace the portal's own second factor."""
     verified_email: bool = True
     """If false, e-mail addresses are accepted without `email_verified` or `xms_edov`."""
-
-    @field_validator("issuer")
-    @classmethod
-    def _validate_issuer(cls, issuer: str) -> str:
-        if not issuer.startswith(("https://", "http://127.0.0.1:")):
-            raise ValueError("the issuer must be an HTTPS URL")
-        return issuer.rstrip("/")
 
     def scopes_at(self, description: Mapping[str, Any]) -> list[str]:
         """Return the scopes to request from a provider with that discovery document."""

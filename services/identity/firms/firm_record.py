@@ -353,4 +353,5 @@ def firm_row(firm: Firm, known: FirmAtUtility, answer: RegistryAnswer | None) ->
 
 def edition_of(row: FirmRow) -> str:
     """Return a version tag that changes when the firm's details or Enhetsregisteret data change."""
-    return sha256(row.model_dump_json().encode()).hexdigest()[:16]
+    facts = row.model_dump_json(exclude={"registry": {"suggested_name"}})  # derived from the name
+    return sha256(facts.encode()).hexdigest()[:16]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis import clock, ids
+from services.chassis.db.locks import try_lock
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.logging import logger
@@ -25,20 +26,23 @@ log = logger(__name__)
 def look_up_waiting() -> int:
     """Look up one unchecked or stale firm in Enhetsregisteret, outside any transaction.
 
-    Returns 1, or 0 if no firm is due or the register is unavailable.
+    Returns 1, or 0 if no firm is due, another replica is looking it up or the register is
+    unavailable.
     """
     with begin(SYSTEM) as work:
         orgnr = firms.next_unchecked(work.session, work.now, skip=enhetsregisteret.paused_firms())
         answer = enhetsregisteret.recent_answer(work.session, orgnr, work.now) if orgnr else None
     if orgnr is None:
         return 0
-    if answer is None:
-        answer = enhetsregisteret.look_up(orgnr)
-    if answer.source == "unavailable":
-        return 0
-    with begin(SYSTEM) as work:
-        enhetsregisteret.save_answer(work.session, answer, work.now)
-        apply_registry_answer(work, answer)
+    with try_lock(f"registry:{orgnr}") as is_held:
+        if not is_held:
+            return 0
+        answer = answer or enhetsregisteret.look_up(orgnr)
+        if answer.source == "unavailable":
+            return 0
+        with begin(SYSTEM) as work:
+            enhetsregisteret.save_answer(work.session, answer, work.now)
+            apply_registry_answer(work, answer)
     return 1
 
 

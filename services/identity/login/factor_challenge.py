@@ -136,7 +136,7 @@ class FactorChallenge:
 
     def _check_passkey(self, answer: str) -> None:
         """Verify a passkey, counting failures separately so that code guessing cannot block it."""
-        subject = self._throttle_key(f"passkey:{self.person.person_id}")
+        subject = self._throttle_key(guards.passkey_subject(self.person.person_id))
         with guards.counted_try(self.work.session, subject, self.work.now):
             self.passkey.use(answer)
 

@@ -19,6 +19,7 @@ from webauthn.helpers import (
 )
 from webauthn.helpers.exceptions import WebAuthnException
 from webauthn.helpers.structs import (
+    AuthenticationCredential,
     AuthenticatorSelectionCriteria,
     AuthenticatorTransport,
     PublicKeyCredentialCreationOptions,
@@ -84,27 +85,16 @@ class PasskeyExchange:
     def use(self, answer: str) -> None:
         """Consume the challenge and verify the assertion. Raises PasskeyRefused.
 
-        A counter that did not grow indicates a cloned key, unless it is always zero, as with synced
-        passkeys.
+        A passkey that verifies its user after the login's first factor can then log in alone.
         """
         challenge = self._take_challenge()
-        by_id = {key.credential_id: key for key in self._keys()}
-        try:
-            credential = parse_authentication_credential_json(answer)
-            key = by_id[credential.id]
-            verified = webauthn.verify_authentication_response(
-                credential=credential,
-                expected_challenge=challenge,
-                expected_rp_id=self._host,
-                expected_origin=self._origin,
-                credential_public_key=base64url_to_bytes(key.public_key),
-                credential_current_sign_count=key.sign_count,
-            )
-        except MALFORMED_RESPONSE_ERRORS:
-            raise PasskeyRefused from None
-        if credential.response.user_handle not in (None, b"", self.person.person_id.encode()):
+        assertion = parse_assertion(answer)
+        key = next((key for key in self._keys() if key.credential_id == assertion.id), None)
+        if key is None:
             raise PasskeyRefused
-        passkeys.record_use(self.work.session, key, verified.new_sign_count, self.work.now)
+        user_verified = verify_assertion(self.work, key, assertion, challenge)
+        if user_verified and self.purpose == "login":
+            key.verifies_user = True
 
     def options_for_adding(self) -> PasskeyOptions:
         """Create a registration challenge that excludes the user's existing passkeys."""
@@ -144,7 +134,7 @@ class PasskeyExchange:
             raise PasskeyRefused
         credential_id = bytes_to_base64url(verified.credential_id)
         session = self.work.session
-        if passkeys.is_known(session, self.portal, credential_id):
+        if passkeys.find(session, self.portal, credential_id) is not None:
             raise PasskeyRefused
         key = Passkey(
             passkey_id=ids.new_id(),
@@ -154,6 +144,7 @@ class PasskeyExchange:
             public_key=bytes_to_base64url(verified.credential_public_key),
             sign_count=verified.sign_count,
             transports=sorted({each.value for each in credential.response.transports or ()}),
+            verifies_user=verified.user_verified,
             name=name,
             added_at=self.work.now,
             used_at=None,
@@ -185,7 +176,45 @@ class PasskeyExchange:
 
     @property
     def _host(self) -> str:
-        return urlsplit(self._origin).hostname or ""
+        return relying_party(self.portal)
+
+
+def relying_party(portal: Portal) -> str:
+    """Return the portal's relying party id."""
+    return urlsplit(identity_settings().url_of(portal)).hostname or ""
+
+
+def parse_assertion(answer: str) -> AuthenticationCredential:
+    """Parse the browser's response without verifying it. Raises PasskeyRefused."""
+    try:
+        return parse_authentication_credential_json(answer)
+    except MALFORMED_RESPONSE_ERRORS:
+        raise PasskeyRefused from None
+
+
+def verify_assertion(
+    work: Work, key: Passkey, assertion: AuthenticationCredential, challenge: bytes
+) -> bool:
+    """Verify an assertion, record the use and return its UV flag. Raises PasskeyRefused.
+
+    A counter that did not grow indicates a cloned key, unless it is always zero, as with synced
+    passkeys.
+    """
+    try:
+        verified = webauthn.verify_authentication_response(
+            credential=assertion,
+            expected_challenge=challenge,
+            expected_rp_id=relying_party(key.portal),
+            expected_origin=identity_settings().url_of(key.portal),
+            credential_public_key=base64url_to_bytes(key.public_key),
+            credential_current_sign_count=key.sign_count,
+        )
+    except MALFORMED_RESPONSE_ERRORS:
+        raise PasskeyRefused from None
+    if assertion.response.user_handle not in (None, b"", key.person_id.encode()):
+        raise PasskeyRefused
+    passkeys.record_use(work.session, key, verified.new_sign_count, work.now)
+    return verified.user_verified
 
 
 def _descriptors(keys: list[Passkey]) -> list[PublicKeyCredentialDescriptor]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Self
 
 from services.chassis import ids
@@ -18,7 +19,7 @@ from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Portal, Proof
 from services.identity.contract.types.login import LoginStep, OpenedSession
 from services.identity.domain.acting import Acting, initial_firm, initial_utility
-from services.identity.domain.lifetimes import ATTEMPT, session_limits
+from services.identity.domain.lifetimes import ATTEMPT, SessionLimits, session_limits
 from services.identity.login.factor_challenge import FactorChallenge
 from services.identity.login.model.sessions import LoginAttempt, LoginSession
 from services.identity.login.provider_account import ProviderLink, link_account
@@ -34,7 +35,7 @@ from services.identity.people.memberships import (
     usable_memberships,
 )
 from services.identity.settings import identity_settings
-from services.identity.store import people, sends
+from services.identity.store import people, sends, utilities
 
 MAX_DEVICE_LENGTH = 200
 
@@ -52,6 +53,10 @@ class LoginContext:
     """The SSO account to link once the second factor proves ownership of the portal account."""
     secret: str = field(default="", repr=False)
     """Secret that identifies the login attempt; generated if empty."""
+    remember: bool = False
+    """Whether the user asked to stay logged in on this device."""
+    prefer_passkey: bool = True
+    """Whether a user with a passkey gets an SMS code only on request."""
 
 
 @dataclass(frozen=True)
@@ -72,9 +77,10 @@ class PendingLogin:
         methods = methods_to_offer(context.portal, available)
         stage: LoginStage = "factor" if methods else "enrol_mobile"
         secret, login = cls.start(work, person, context, stage)
+        withheld = context.prefer_passkey and "passkey" in methods
         if not methods:
             login._send_enrolment_link()
-        elif person.mobile is not None:
+        elif person.mobile is not None and not withheld:
             login._send_first_code(alone=set(methods) == {"sms"})
         return LoginStep(
             attempt=secret,
@@ -82,7 +88,17 @@ class PendingLogin:
             methods=methods,
             hint=mask_phone(person.mobile) if person.mobile and not context.link else "",
             resend_after=identity_settings().resend_seconds,
+            code_withheld=withheld,
         )
+
+    @classmethod
+    def complete(
+        cls, work: Work, person: Person, context: LoginContext, caller: Caller, method: Proof
+    ) -> OpenedSession:
+        """Open a session for a user who has given both factors in one step."""
+        _, login = cls.start(work, person, context)
+        work.session.flush()
+        return login.open_session(caller, method)
 
     @classmethod
     def start(
@@ -100,6 +116,7 @@ class PendingLogin:
             vouched_by=context.vouched_by,
             link=context.link.model_dump() if context.link else None,
             next=stage,
+            remember=context.remember and context.portal == "contractor",
             created_at=work.now,
             expires_at=work.now + ATTEMPT,
         )
@@ -147,6 +164,7 @@ class PendingLogin:
             portal=session.portal,
             method=method,
             device=session.device,
+            remembered_until=session.ends_at if session.remembered else None,
         )
         work.emit(opened, utility=session.utility)
         known_as = self._recognise_device(session, caller.known_as)
@@ -159,6 +177,9 @@ class PendingLogin:
         limits = session_limits(
             attempt.portal, people.roles_at(memberships.positions, acting.utility)
         )
+        days = self._days_to_remember(acting.utility)
+        if days:
+            limits = SessionLimits(idle=timedelta(days=days), total=timedelta(days=days))
         session = LoginSession(
             session_id=ids.new_id(),
             secret_hash=sessions.secret_hash(secret),
@@ -168,6 +189,7 @@ class PendingLogin:
             firm_id=acting.firm_id,
             vouched_by=attempt.vouched_by,
             device=device[:MAX_DEVICE_LENGTH],
+            remembered=days > 0,
             opened_at=now,
             seen_at=now,
             idle_until=now + limits.idle,
@@ -175,6 +197,11 @@ class PendingLogin:
         )
         self.work.session.add(session)
         return session
+
+    def _days_to_remember(self, utility: str) -> int:
+        if not self.attempt.remember:
+            return 0
+        return utilities.remember_days(self.work.session, utility, lock=True)
 
     def _initial_acting(self, memberships: Memberships) -> Acting:
         attempt = self.attempt

@@ -17,8 +17,8 @@ from services.identity.contract.types.qualifications import QualificationState
 
 LoginStage = Literal["factor", "enrol_mobile", "practice"]
 """The next step of a login attempt. `practice` needs only the sandbox ticket."""
-ChallengePurpose = Literal["login", "step_up", "adding"]
-"""The operation that a passkey challenge was issued for."""
+ChallengePurpose = Literal["login", "step_up", "adding", "spent"]
+"""The operation that a passkey challenge was issued for; `spent` marks a used passwordless one."""
 ENUMS = (
     AddressPurpose,
     ChallengePurpose,

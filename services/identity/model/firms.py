@@ -48,6 +48,8 @@ class Utility(Base):
     chosen_two_factor: Mapped[dict[str, Any] | None]
     chosen_inactivity: Mapped[dict[str, Any] | None]
     """Inactivity periods set in the portal; None means the defaults from the settings."""
+    chosen_remember_days: Mapped[int | None]
+    """Days for which a device is remembered, set in the portal; None means the default."""
 
 
 class Firm(Base):

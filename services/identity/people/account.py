@@ -19,7 +19,14 @@ from services.identity.contract.types.people import FirmPlace, StaffPost
 from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.rules.passwords import validate_password
-from services.identity.login.store import attempts, factors, resets, sessions
+from services.identity.login.store import (
+    ansattporten_links,
+    attempts,
+    factors,
+    passkeys,
+    resets,
+    sessions,
+)
 from services.identity.model.people import Person
 from services.identity.people.store import personal_data
 from services.identity.store import hashing, invitations, people
@@ -95,6 +102,12 @@ class Account:
             if open_session.session_id != keep:
                 end_session(self.work, open_session, why)
 
+    def end_remembered_sessions(self) -> None:
+        """End the person's sessions on remembered devices."""
+        for session in sessions.of_person(self.work.session, self.person.person_id, self.work.now):
+            if session.remembered:
+                end_session(self.work, session, "ended_elsewhere")
+
     def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
         """Withdraw the open invitations that the person sent for a firm or for the staff."""
         work, person_id = self.work, self.person.person_id
@@ -139,12 +152,15 @@ class Account:
     ) -> None:
         """Set a new password, invalidate reset links and end all sessions except `keep`.
 
-        Notifies the owner's email address and mobile. Raises WeakPassword.
+        Logins that need no password are revoked too, since an intruder may have added one. Notifies
+        the owner's email address and mobile. Raises WeakPassword.
         """
         person = self.person
         validate_password(password, personal=(person.name, person.email), common=is_common)
         person.password = hashing.hash_password(password)
         resets.invalidate_links(self.work.session, person.person_id, self.work.now)
+        passkeys.require_password(self.work.session, person.person_id)
+        ansattporten_links.remove(self.work.session, person.person_id)
         self.end_sessions("credentials_changed", keep=keep)
         self.notify_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
 

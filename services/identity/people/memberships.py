@@ -98,4 +98,5 @@ def opened_session(
         ends_at=session.ends_at,
         person=person_view(person, memberships, Acting(session.utility, session.firm_id)),
         known_as=known_as,
+        remembered=session.remembered,
     )

@@ -51,6 +51,8 @@ _BY_FACT: dict[type[Event], tuple[str, dict[str, str]]] = {
                 "totp_removed",
                 "passkey_added",
                 "passkey_removed",
+                "ansattporten_linked",
+                "ansattporten_unlinked",
                 "recovery_codes_made",
             )
         },

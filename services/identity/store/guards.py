@@ -104,6 +104,11 @@ def code_subject(person_id: str) -> str:
     return f"code:{person_id}"
 
 
+def passkey_subject(person_id: str) -> str:
+    """Return the throttling key for an account's passkeys, with or without a password."""
+    return f"passkey:{person_id}"
+
+
 def record_success(session: Session, subject: str, at: datetime) -> None:
     """Reset the failure counters after a successful attempt."""
     _set(session, subject, in_row=0, in_window=0, not_before=func.least(Guard.not_before, at))

@@ -6,10 +6,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from sqlalchemy import delete, exists, func, select
+from sqlalchemy import bindparam, delete, exists, func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import PLANNED
 from services.chassis.ids import new_id
 from services.identity.contract.types.enums import Language
 from services.identity.model.firms import Firm, FirmAtUtility
@@ -77,19 +78,29 @@ def create(
     return person
 
 
+_FIRMS_OF = (
+    select(Membership, FirmAtUtility, Firm.orgnr)
+    .join(
+        FirmAtUtility,
+        (FirmAtUtility.firm_id == Membership.firm_id)
+        & (FirmAtUtility.utility == Membership.utility),
+    )
+    .join(Firm, Firm.firm_id == Membership.firm_id)
+    .where(Membership.person_id == bindparam("person_id"), Membership.locked_at.is_(None))
+    .order_by(Membership.utility, FirmAtUtility.name, Membership.firm_id)
+    .execution_options(**PLANNED)
+)
+_POSITIONS_OF = (
+    select(Staff)
+    .where(Staff.person_id == bindparam("person_id"), Staff.locked_at.is_(None))
+    .order_by(Staff.utility)
+    .execution_options(**PLANNED)
+)
+
+
 def firms_of(session: Session, person_id: str) -> list[FirmMembership]:
     """Return the person's unlocked firm memberships at all utilities, in a stable order."""
-    rows = session.execute(
-        select(Membership, FirmAtUtility, Firm.orgnr)
-        .join(
-            FirmAtUtility,
-            (FirmAtUtility.firm_id == Membership.firm_id)
-            & (FirmAtUtility.utility == Membership.utility),
-        )
-        .join(Firm, Firm.firm_id == Membership.firm_id)
-        .where(Membership.person_id == person_id, Membership.locked_at.is_(None))
-        .order_by(Membership.utility, FirmAtUtility.name, Membership.firm_id)
-    ).all()
+    rows = session.execute(_FIRMS_OF, {"person_id": person_id})
     return [FirmMembership(membership, firm, orgnr) for membership, firm, orgnr in rows]
 
 
@@ -101,11 +112,7 @@ def is_blocked_in_firm(session: Session, person_id: str) -> bool:
 
 def positions_of(session: Session, person_id: str) -> Sequence[Staff]:
     """Return the person's unlocked staff positions, ordered by utility."""
-    return session.scalars(
-        select(Staff)
-        .where(Staff.person_id == person_id, Staff.locked_at.is_(None))
-        .order_by(Staff.utility)
-    ).all()
+    return session.scalars(_POSITIONS_OF, {"person_id": person_id}).all()
 
 
 def roles_at(positions: Sequence[Staff], utility: str) -> list[str]:

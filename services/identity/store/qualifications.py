@@ -5,21 +5,43 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import Select, bindparam, or_, select
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import PLANNED, run_planned
+from services.chassis.messages import Actor
 from services.identity.contract.errors import QualificationNotFound
+from services.identity.contract.types.qualifications import Applicant
 from services.identity.domain.qualifications import REMINDERS
 from services.identity.model.firms import FirmAtUtility, Qualification
 
 Row = tuple[Qualification, FirmAtUtility]
 MAX_ROWS = 100
+_APPLICANT = """
+SELECT (SELECT mobile FROM person WHERE person_id = %(person_id)s), (
+    SELECT coalesce(json_agg(json_build_object(
+        'type', type, 'number', number, 'holder', holder, 'issued_on', issued_on)
+        ORDER BY issued_on DESC, qualification_id DESC), '[]')
+    FROM qualification
+    WHERE firm_id = %(firm_id)s AND utility = %(utility)s AND holder <> '' AND state <> 'refused'
+        AND (expires_on IS NULL OR expires_on >= %(today)s))
+"""
 
 
 def for_firm(session: Session, firm_id: str, utility: str) -> list[Row]:
     """Return a firm's qualifications at the utility, newest first."""
     query = _with_firm().where(Qualification.firm_id == firm_id, Qualification.utility == utility)
     return _rows(session, query.order_by(Qualification.qualification_id.desc()))
+
+
+def get_applicant(session: Session, actor: Actor, today: date) -> Applicant:
+    """Return the actor's mobile number and their firm's personal certificates, newest first.
+
+    Refused and expired certificates are omitted. Every new case runs this query.
+    """
+    asked = {"person_id": actor.user_id, "firm_id": actor.firm_id, "utility": actor.utility}
+    [(mobile, certificates)] = run_planned(session, _APPLICANT, {**asked, "today": today})
+    return Applicant(mobile=mobile, certificates=certificates)
 
 
 def waiting(session: Session, utility: str) -> list[Row]:
@@ -41,17 +63,22 @@ def lock(session: Session, qualification_id: str, utility: str, firm_id: str = "
     return row[0], row[1]
 
 
+_VALID_CODES = (
+    select(Qualification.type)
+    .where(
+        Qualification.firm_id == bindparam("firm_id"),
+        Qualification.utility == bindparam("utility"),
+        Qualification.state == "verified",
+        or_(Qualification.expires_on.is_(None), Qualification.expires_on >= bindparam("today")),
+    )
+    .execution_options(**PLANNED)
+)
+
+
 def valid_codes(session: Session, firm_id: str, utility: str, today: date) -> frozenset[str]:
     """Return the types of the firm's verified, unexpired qualifications at the utility."""
-    codes = session.scalars(
-        select(Qualification.type).where(
-            Qualification.firm_id == firm_id,
-            Qualification.utility == utility,
-            Qualification.state == "verified",
-            or_(Qualification.expires_on.is_(None), Qualification.expires_on >= today),
-        )
-    )
-    return frozenset(codes)
+    asked = {"firm_id": firm_id, "utility": utility, "today": today}
+    return frozenset(session.scalars(_VALID_CODES, asked))
 
 
 def lock_expiring(session: Session, today: date) -> list[Row]:

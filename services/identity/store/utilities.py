@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from services.identity.contract.errors import NoTraining, UnknownUtility
+from services.identity.domain.lifetimes import REMEMBERED_DEVICE
 from services.identity.model.firms import Utility
 
 
@@ -44,3 +45,13 @@ def get(session: Session, utility: str, *, lock: bool = False) -> Utility:
     if found is None:
         raise UnknownUtility
     return found
+
+
+def remember_days(session: Session, utility: str, *, lock: bool = False) -> int:
+    """Return the days for which the utility remembers a device; 0 if it does not.
+
+    With `lock`, the period cannot be changed until the transaction ends.
+    """
+    query = select(Utility.chosen_remember_days).where(Utility.utility == utility)
+    chosen = session.scalar(query.with_for_update(read=True) if lock else query)
+    return REMEMBERED_DEVICE.days if chosen is None else chosen

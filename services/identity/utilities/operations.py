@@ -13,20 +13,24 @@ from services.identity.contract.operations.utilities import (
     DescribeUtility,
     GetInactivityTimes,
     GetLogo,
+    GetRememberPolicy,
     ListUtilities,
     SetInactivityTimes,
     SetLogo,
+    SetRememberPolicy,
     SetTwoFactorPolicy,
 )
 from services.identity.contract.types.utilities import (
     InactivityView,
     Logo,
+    RememberPolicyView,
     TwoFactorPolicy,
     Utilities,
     UtilityView,
 )
 from services.identity.domain.pictures import media_type_of, name_of
 from services.identity.domain.roles import ensure_administrator
+from services.identity.login.store import sessions
 from services.identity.model.firms import Utility
 from services.identity.people.views import (
     configured_columns,
@@ -143,6 +147,31 @@ def set_inactivity_times(request: SetInactivityTimes, work: Work) -> InactivityV
         facts={"before": before, "now": utility.chosen_inactivity},
     )
     return _inactivity_view(utility)
+
+
+def get_remember_policy(request: GetRememberPolicy, work: Work) -> RememberPolicyView:
+    """Return the utility's period for remembered devices, or the default if it has set none."""
+    del request
+    return RememberPolicyView(days=utilities.remember_days(work.session, work.actor.utility))
+
+
+def set_remember_policy(request: SetRememberPolicy, work: Work) -> RememberPolicyView:
+    """Set the period for remembered devices, and shorten the sessions that exceed it.
+
+    Records the old period in the audit log. Raises RoleMissing, Overtaken.
+    """
+    ensure_administrator(work.actor)
+    utility = utilities.get(work.session, work.actor.utility, lock=True)
+    before = get_remember_policy(GetRememberPolicy(), work)
+    request.ensure_newest(before.version)
+    utility.chosen_remember_days = request.days
+    sessions.limit_remembered(work.session, utility.utility, request.days)
+    work.record(
+        "remember_policy_set",
+        chain=f"utility:{utility.utility}",
+        facts={"before": {"days": before.days}, "now": {"days": request.days}},
+    )
+    return RememberPolicyView(days=request.days)
 
 
 def _inactivity_view(utility: Utility) -> InactivityView:

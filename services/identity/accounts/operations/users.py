@@ -8,6 +8,7 @@ from services.chassis.messages import Nothing
 from services.identity.contract.errors import InOtherFirms, TwoPersonsNeeded
 from services.identity.contract.operations.users import (
     ChangeUserRoles,
+    EndRememberedSessions,
     LeaveFirm,
     ListUsers,
     LockUser,
@@ -68,6 +69,13 @@ def lock_user(request: LockUser, work: Work) -> UserRow:
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_not_self(work.actor, request.person_id)
     editor.lock(may_be_last=work.actor.audience != "contractor")
+    return user_row(editor.member)
+
+
+def end_remembered_sessions(request: EndRememberedSessions, work: Work) -> UserRow:
+    """Log a user out of every remembered device. Raises RoleMissing, UserNotFound."""
+    editor = edit_firm_membership(work, request.person_id, request.firm_id)
+    Account(work, editor.person).end_remembered_sessions()
     return user_row(editor.member)
 
 

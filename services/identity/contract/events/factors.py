@@ -9,7 +9,13 @@ from services.identity.contract.events.aggregates import PersonEvent
 from services.identity.contract.types.enums import Language, Portal
 
 FactorChange = Literal[
-    "totp_added", "totp_removed", "passkey_added", "passkey_removed", "recovery_codes_made"
+    "totp_added",
+    "totp_removed",
+    "passkey_added",
+    "passkey_removed",
+    "recovery_codes_made",
+    "ansattporten_linked",
+    "ansattporten_unlinked",
 ]
 
 

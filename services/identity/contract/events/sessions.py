@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import ClassVar, Literal
 
 from services.identity.contract.events.aggregates import PersonEvent
@@ -17,6 +18,7 @@ class SessionOpened(PersonEvent):
     portal: Portal
     method: str
     device: str = ""
+    remembered_until: datetime | None = None
 
 
 class SteppedUp(PersonEvent):

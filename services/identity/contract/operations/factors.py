@@ -21,6 +21,9 @@ from services.identity.contract.types.factors import (
 class GetFactors(Query[FactorsView]):
     """Return a summary of the caller's login factors."""
 
+    utility: str = ""
+    """The utility whose portal the browser is on; by default the one that the caller acts at."""
+
 
 class BeginTotp(Command[NewTotp]):
     """Generate a TOTP key for an authenticator app. The key is inactive until `ConfirmTotp`.

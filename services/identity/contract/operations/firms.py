@@ -24,7 +24,7 @@ from services.identity.contract.types.trades import TradeCode
 
 
 class FindFirms(Query[FirmHits]):
-    """Search firms by fuzzy name or organisation number, for "Finn mitt firma" (public)."""
+    """Search firms by fuzzy name or organisation number, for "Finn foretaket" (public)."""
 
     q: Annotated[str, Field(min_length=2, max_length=100), OneLine]
     utility: str

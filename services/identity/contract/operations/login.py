@@ -6,12 +6,19 @@ from typing import ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, StoredEmail
+from services.chassis.messages import Command, Nothing, Query, StoredEmail
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import FactorMethod, Portal, SecretText
 from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
-from services.identity.contract.types.login import LoginStep, OpenedSession
+from services.identity.contract.types.login import LoginOptions, LoginStep, OpenedSession
+
+
+class GetLoginOptions(Query[LoginOptions]):
+    """Return the ways of logging in that a portal offers (public). Raises UnknownUtility."""
+
+    portal: Portal
+    utility: str
 
 
 class BeginLogin(Command[LoginStep]):
@@ -34,6 +41,34 @@ class BeginLogin(Command[LoginStep]):
 
     A client that supplies it can continue the login even if the response times out.
     """
+    remember: bool = False
+    """Stay logged in on this device for as long as the utility allows. Ignored for staff."""
+    prefer_passkey: bool = False
+    """Send no SMS code if the user has a passkey."""
+    caller: Caller = Caller()
+
+
+class AskPasswordlessChallenge(Query[PasskeyOptions]):
+    """Create a challenge that any of the portal's passkeys can answer (public)."""
+
+    portal: Portal
+
+
+class LogInWithPasskey(Command[OpenedSession]):
+    """Open a session with a passkey that verified its user, which is both factors (public).
+
+    Raises PasskeyUnknown, PasskeyRefused, PasskeyNeedsPassword, TooManyTries, BlockedByFirm,
+    LoginNotAllowed.
+    """
+
+    secret_reply: ClassVar[bool] = True
+    credential: FactorAnswer
+    portal: Portal
+    utility: str
+    firm_id: str = Field(default="", max_length=100)
+    """The firm to act for; ignored if the user has no access to it."""
+    remember: bool = False
+    """Stay logged in on this device for as long as the utility allows. Ignored for staff."""
     caller: Caller = Caller()
 
 

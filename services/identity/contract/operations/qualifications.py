@@ -9,7 +9,11 @@ from pydantic import Field
 from services.chassis.messages import Command, Nothing, OneLine, Query
 from services.chassis.norway import Day, NoNationalId
 from services.identity.contract.types.enums import Reason
-from services.identity.contract.types.qualifications import Qualifications, QualificationView
+from services.identity.contract.types.qualifications import (
+    Applicant,
+    Qualifications,
+    QualificationView,
+)
 from services.identity.contract.types.trades import TradeCode
 
 
@@ -20,6 +24,10 @@ class ListQualifications(Query[Qualifications]):
     """
 
     firm_id: str = Field(default="", max_length=100)
+
+
+class GetApplicant(Query[Applicant]):
+    """Return the caller's mobile number and their firm's certificates, to prefill a form."""
 
 
 class StateQualification(Command[QualificationView]):

@@ -48,6 +48,13 @@ class LockUser(Command[UserRow]):
     firm_id: str = ""
 
 
+class EndRememberedSessions(Command[UserRow]):
+    """Log a user out of every remembered device, without locking them. Raises UserNotFound."""
+
+    person_id: str
+    firm_id: str = ""
+
+
 class UnlockUser(Command[UserRow]):
     """Restore a locked user's access to the firm."""
 

@@ -16,6 +16,8 @@ from services.identity.contract.types.utilities import (
     InactivityView,
     Logo,
     MapCentre,
+    RememberPolicy,
+    RememberPolicyView,
     Theme,
     TwoFactorPolicy,
     Utilities,
@@ -99,4 +101,16 @@ class SetInactivityTimes(InactivityTimes, Edit[InactivityView]):
     """Set the utility's account inactivity periods, which cannot be disabled (administrator).
 
     An account at several utilities gets the longest of each period. Raises RoleMissing, Overtaken.
+    """
+
+
+class GetRememberPolicy(Query[RememberPolicyView]):
+    """Return how long the devices of firms' users are remembered (staff)."""
+
+
+class SetRememberPolicy(RememberPolicy, Edit[RememberPolicyView]):
+    """Set how long the devices of firms' users are remembered (administrator).
+
+    A shorter period also applies to open sessions, and a longer one only to new logins. Raises
+    RoleMissing, Overtaken.
     """

@@ -38,8 +38,11 @@ StaffRole = Literal[
 FactorMethod = Literal["sms", "totp", "passkey", "recovery"]
 
 
-Proof = FactorMethod | Literal["provider", "practice"]
-"""How a session was authenticated: a second factor, an SSO provider or a sandbox ticket."""
+Proof = FactorMethod | Literal["passwordless", "provider", "ansattporten", "practice"]
+"""How a session was authenticated.
+
+It is a second factor, a passkey alone, an SSO provider, Ansattporten or a sandbox ticket.
+"""
 
 
 def _without_link(name: str) -> str:

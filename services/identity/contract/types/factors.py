@@ -37,6 +37,8 @@ class PasskeyRow(Message):
     name: str
     added_at: datetime
     used_at: datetime | None
+    needs_password: bool = True
+    """Whether the passkey works only as a second factor, not as a whole login."""
 
 
 class PasskeyRows(Message):
@@ -49,6 +51,14 @@ class NewRecoveryCodes(Message):
     """Ten new recovery codes, shown only once. They replace any earlier codes."""
 
     codes: list[str]
+
+
+class AnsattportenStatus(Message):
+    """Whether the user can log in with Ansattporten at the current utility."""
+
+    offered: bool
+    linked_at: datetime | None
+    used_at: datetime | None
 
 
 class FactorsView(Message):
@@ -65,3 +75,5 @@ class FactorsView(Message):
     """Time after which sensitive operations require step-up authentication."""
     held_until: datetime | None
     """End of the block on sensitive operations that follows a mobile number change."""
+    ansattporten: AnsattportenStatus | None = None
+    """None in the operator portal, and if Ansattporten is neither offered nor linked."""

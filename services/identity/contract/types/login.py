@@ -23,6 +23,18 @@ class LoginStep(Message):
     hint: str
     resend_after: int = 60
     """Seconds until a new code may be requested."""
+    code_withheld: bool = False
+    """Whether no SMS was sent because the user has a passkey. `ResendCode` sends one."""
+
+
+class LoginOptions(Message):
+    """The ways of logging in that a utility's portal offers besides a password."""
+
+    passkey: bool
+    """Whether passkeys work at this portal's address."""
+    remember_days: int
+    """Days for which a device can be remembered; 0 if it cannot."""
+    ansattporten: bool
 
 
 class OpenedSession(Message):
@@ -38,6 +50,8 @@ class OpenedSession(Message):
     person: PersonView
     known_as: str = ""
     """Device id for the browser to present at later logins; empty after a step-up."""
+    remembered: bool = False
+    """Whether the session has no idle timeout, so that its cookie must last until `ends_at`."""
 
 
 class ActingChoice(Message):
@@ -64,6 +78,8 @@ class CheckedSession(Message):
     """Whether to show the portal's introductory tour, which the user has not seen yet."""
     scopes: frozenset[ApiScope] | None = None
     """The API key's scopes; None for a person, whose access depends only on roles."""
+    remembered: bool = False
+    """Whether the session is on a remembered device, and so has no idle timeout."""
 
 
 class SessionRow(Message):
@@ -75,6 +91,8 @@ class SessionRow(Message):
     opened_at: datetime
     seen_at: datetime
     current: bool
+    remembered_until: datetime | None = None
+    """When a remembered device must log in again; None for an ordinary session."""
 
 
 class SessionRows(Message):

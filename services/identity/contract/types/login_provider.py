@@ -1,8 +1,11 @@
-"""Types for staff login through a utility's SSO provider."""
+"""Types for login through an OpenID Connect provider: a utility's own, or Ansattporten."""
 
 from __future__ import annotations
 
+from pydantic import Field
+
 from services.chassis.messages import Message
+from services.identity.contract.types.enums import SecretText
 from services.identity.contract.types.login import LoginStep, OpenedSession
 
 
@@ -24,3 +27,19 @@ class BackFromProvider(Message):
 
     opened: OpenedSession | None = None
     step: LoginStep | None = None
+
+
+class ProviderCallback(Message):
+    """A callback's parameters, and the secret that proves that this browser started the login."""
+
+    attempt: SecretText
+    state: str = Field(max_length=500)
+    code: str = Field(default="", max_length=4000)
+    issuer: str = Field(default="", max_length=500)
+    """The callback's `iss` parameter (RFC 9207)."""
+
+
+class ProviderLogout(Message):
+    """The URL that ends the browser's session at the provider and returns to the portal."""
+
+    address: str

@@ -37,3 +37,20 @@ class Qualifications(Message):
     """A list of qualifications: newest first for a firm, oldest first in the registrar's queue."""
 
     items: list[QualificationView]
+
+
+class Certificate(Message):
+    """A personal qualification that is neither refused nor expired."""
+
+    type: str
+    number: str
+    holder: str
+    issued_on: date
+
+
+class Applicant(Message):
+    """What the identity service knows that a user's forms would otherwise ask for."""
+
+    mobile: str | None = None
+    certificates: list[Certificate] = []
+    """The certificates registered by the user's firm, most recently issued first."""

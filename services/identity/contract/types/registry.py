@@ -17,6 +17,8 @@ class RegistryAnswer(Message):
     found: bool = False
     orgnr: str = ""
     name: str = ""
+    suggested_name: str = ""
+    """The name in ordinary capitalisation, for prefilling a form."""
     address: str = ""
     municipality: str = ""
     language: Language = "nb"

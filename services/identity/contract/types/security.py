@@ -20,6 +20,8 @@ SecurityTag = Literal[
     "totp_removed",
     "passkey_added",
     "passkey_removed",
+    "ansattporten_linked",
+    "ansattporten_unlinked",
     "recovery_codes_made",
     "recovery_code_used",
     "password_changed",

@@ -54,6 +54,19 @@ class InactivityView(InactivityTimes):
     version: str = Field(default_factory=version_of)
 
 
+class RememberPolicy(Message):
+    """How long a firm's user stays logged in on a device that they chose to remember."""
+
+    days: int = Field(ge=0, le=90)
+    """Days from the login; 0 turns the option off."""
+
+
+class RememberPolicyView(RememberPolicy):
+    """The period for remembered devices in effect at a utility."""
+
+    version: str = Field(default_factory=version_of)
+
+
 class MapCentre(Message):
     """The initial centre of the utility's maps, in degrees."""
 

@@ -65,7 +65,7 @@ MERGE_TARGET_STATUSES: tuple[FirmStatus, ...] = ("waiting", "approved")
 
 
 def find_firms(request: FindFirms, work: Work) -> FirmHits:
-    """Search firms for "Finn mitt firma", best match first. An unknown utility gives no results."""
+    """Search firms for "Finn foretaket", best match first. An unknown utility gives no results."""
     rows = firm_search.search(work.session, request.q, request.utility)
     return FirmHits(items=[FirmHit.model_validate(dict(row._mapping)) for row in rows])
 

@@ -13,12 +13,14 @@ from services.identity.contract.events.qualifications import (
 )
 from services.identity.contract.operations.qualifications import (
     DropQualification,
+    GetApplicant,
     ListQualifications,
     RefuseQualification,
     StateQualification,
     VerifyQualification,
 )
 from services.identity.contract.types.qualifications import (
+    Applicant,
     Qualifications,
     QualificationState,
     QualificationView,
@@ -48,6 +50,12 @@ def list_qualifications(request: ListQualifications, work: Work) -> Qualificatio
         else:
             rows = qualifications.waiting(work.session, actor.utility)
     return Qualifications(items=[_view(row, firm) for row, firm in rows])
+
+
+def get_applicant(request: GetApplicant, work: Work) -> Applicant:
+    """Return the caller's mobile number and the firm's certificates, verified or not yet."""
+    del request
+    return qualifications.get_applicant(work.session, work.actor, clock.today())
 
 
 def state_qualification(request: StateQualification, work: Work) -> QualificationView:

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis import clock
 from services.chassis.logging import logger
+from services.chassis.norway.firm_names import in_ordinary_case
 from services.chassis.retry_after import pause_after
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.model.firms import RegistryEntry
@@ -159,6 +160,7 @@ def _unit(orgnr: str, unit: dict[str, Any], *, is_branch: bool) -> RegistryAnswe
             "found": True,
             "orgnr": orgnr,
             "name": unit["navn"],
+            "suggested_name": in_ordinary_case(str(unit["navn"])),
             "address": ", ".join(filter(None, [*place.get("adresse", []), town])),
             "municipality": place.get("kommune", ""),
             "language": "nn" if unit.get("maalform") == "Nynorsk" else "nb",

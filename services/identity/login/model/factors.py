@@ -49,6 +49,12 @@ class Passkey(Base):
     sign_count: Mapped[int] = mapped_column(BigInteger)
     transports: Mapped[list[str]]
     """How the browser reaches the authenticator, such as `usb` or `hybrid`; empty if unknown."""
+    verifies_user: Mapped[bool] = mapped_column(default=False)
+    """Whether its user verification is trusted as a factor (`uvInitialized` in WebAuthn Level 3).
+
+    It is set at registration or after a correct password, never by the passkey alone: a thief can
+    set a PIN on a security key that has none.
+    """
     name: Mapped[str]
     added_at: Mapped[datetime]
     used_at: Mapped[datetime | None]
@@ -64,6 +70,20 @@ class PasskeyChallenge(Base):
     bound_to: Mapped[str] = mapped_column(primary_key=True)
     challenge: Mapped[str]
     expires_at: Mapped[datetime]
+
+
+class AnsattportenLink(Base):
+    """The Ansattporten identity that may log in to an account at one utility's portal."""
+
+    __tablename__ = "ansattporten_link"
+    __table_args__ = (Index("uq_ansattporten_link_subject_hash", "subject_hash", unique=True),)
+
+    person_id: Mapped[str] = mapped_column(ForeignKey("person.person_id"), primary_key=True)
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    subject_hash: Mapped[str]
+    """Keyed hash of the pairwise `sub` claim. The national identity number is never stored."""
+    linked_at: Mapped[datetime]
+    used_at: Mapped[datetime | None]
 
 
 class RecoveryCode(Base):

@@ -37,6 +37,8 @@ class LoginAttempt(Base):
     proof_hash: Mapped[str | None]
     """Hash of the token emailed during this login, if a mobile must be enrolled."""
     new_mobile: Mapped[str | None]
+    remember: Mapped[bool] = mapped_column(default=False)
+    """Whether the user asked to stay logged in on this device."""
     created_at: Mapped[datetime]
     expires_at: Mapped[datetime]
     done_at: Mapped[datetime | None]
@@ -78,6 +80,8 @@ class LoginSession(Base):
     vouched_by: Mapped[str]
     """The utility whose SSO opened the session, which is valid only there; empty without SSO."""
     device: Mapped[str]
+    remembered: Mapped[bool] = mapped_column(default=False)
+    """Whether the session has no idle timeout: `idle_until` then equals `ends_at`."""
     opened_at: Mapped[datetime]
     seen_at: Mapped[datetime]
     idle_until: Mapped[datetime]

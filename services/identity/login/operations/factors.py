@@ -22,6 +22,7 @@ from services.identity.contract.operations.factors import (
     RenamePasskey,
 )
 from services.identity.contract.types.factors import (
+    AnsattportenStatus,
     FactorsView,
     NewRecoveryCodes,
     NewTotp,
@@ -35,7 +36,7 @@ from services.identity.login.passkey_exchange import PasskeyExchange
 from services.identity.login.rules import totp
 from services.identity.login.rules.codes import RECOVERY_CODES, new_recovery_code
 from services.identity.login.rules.factors import MAX_PASSKEYS, REGULAR_FACTORS, methods_to_offer
-from services.identity.login.store import at_rest, factors, passkeys, totps
+from services.identity.login.store import ansattporten_links, at_rest, factors, passkeys, totps
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up, own_session
 from services.identity.settings import identity_settings
@@ -44,7 +45,6 @@ from services.identity.store import guards, people
 
 def get_factors(request: GetFactors, work: Work) -> FactorsView:
     """Return the caller's login methods, passkeys and number of unused recovery codes."""
-    del request
     session = own_session(work)
     person = people.get(work.session, session.person_id)
     available = factors.available_factors(work.session, person.person_id, session.portal)
@@ -58,6 +58,7 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
         has_password=person.password is not None,
         stepped_up_until=step_up_expiry(session.opened_at, session.stepped_up_at),
         held_until=person.held_until,
+        ansattporten=_ansattporten_status(work, request.utility or session.utility),
     )
 
 
@@ -182,6 +183,18 @@ def _caller(work: Work) -> Account:
     return Account(work, people.get(work.session, work.actor.user_id))
 
 
+def _ansattporten_status(work: Work, utility: str) -> AnsattportenStatus | None:
+    link = ansattporten_links.of_person(work.session, work.actor.user_id, utility)
+    offered = identity_settings().ansattporten_of(utility) is not None
+    if work.actor.audience != "contractor" or not (offered or link):
+        return None
+    return AnsattportenStatus(
+        offered=offered,
+        linked_at=link.linked_at if link else None,
+        used_at=link.used_at if link else None,
+    )
+
+
 def _new_passkey(work: Work) -> PasskeyExchange:
     session = own_session(work)
     person = people.get(work.session, session.person_id)
@@ -203,4 +216,5 @@ def _row(key: Passkey) -> PasskeyRow:
         name=key.name,
         added_at=key.added_at,
         used_at=key.used_at,
+        needs_password=not key.verifies_user,
     )

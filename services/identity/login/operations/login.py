@@ -19,17 +19,32 @@ from services.identity.contract.operations.login import (
     BeginMobileEnrolment,
     CompleteFactor,
     ConfirmMobileEnrolment,
+    GetLoginOptions,
     ResendCode,
 )
 from services.identity.contract.types.factors import PasskeyOptions
-from services.identity.contract.types.login import LoginStep, OpenedSession
+from services.identity.contract.types.login import LoginOptions, LoginStep, OpenedSession
+from services.identity.login.admission import is_blocked_by_firm
 from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.login.store import devices
 from services.identity.model.people import Person
 from services.identity.people.account import Account
 from services.identity.people.memberships import may_use_portal
+from services.identity.settings import identity_settings
 from services.identity.store import guards, hashing, people, sends, utilities
 from services.identity.store.guards import password_subject
+
+
+def get_login_options(request: GetLoginOptions, work: Work) -> LoginOptions:
+    """Return the ways of logging in that a utility's portal offers. Raises UnknownUtility."""
+    utility, settings = utilities.get(work.session, request.utility), identity_settings()
+    for_firms = request.portal == "contractor"
+    own_url = utility.contractor_url if for_firms else utility.operator_url
+    return LoginOptions(
+        passkey=own_url.rstrip("/") in ("", settings.url_of(request.portal)),
+        remember_days=utilities.remember_days(work.session, utility.utility) if for_firms else 0,
+        ansattporten=for_firms and settings.ansattporten_of(utility.utility) is not None,
+    )
 
 
 def begin_login(request: BeginLogin, work: Work) -> LoginStep:
@@ -50,11 +65,18 @@ def begin_login(request: BeginLogin, work: Work) -> LoginStep:
     may_try = guards.claim(work.session, subject, work.now, disables=not known_browser) is not None
     if person is None or not (may_try and right and may_use_portal(work, person, request.portal)):
         _record_refusal(request, work, person, "password" if may_try else "locked")
-        if may_try and right and _is_blocked_by_firm(request, work, person):
+        if person and may_try and right and is_blocked_by_firm(work, person, request.portal):
             raise BlockedByFirm
         raise WrongLogin
     guards.record_success(work.session, subject, work.now)
-    context = LoginContext(request.portal, request.utility, request.firm_id, secret=request.attempt)
+    context = LoginContext(
+        request.portal,
+        request.utility,
+        request.firm_id,
+        secret=request.attempt,
+        remember=request.remember,
+        prefer_passkey=request.prefer_passkey,
+    )
     return PendingLogin.begin(work, person, context)
 
 
@@ -126,13 +148,6 @@ def confirm_mobile_enrolment(request: ConfirmMobileEnrolment, work: Work) -> Ope
 def _is_known_browser(request: BeginLogin, work: Work, person: Person | None) -> bool:
     name = request.caller.known_as
     return bool(name) and devices.is_known(work.session, person.person_id if person else "", name)
-
-
-def _is_blocked_by_firm(request: BeginLogin, work: Work, person: Person | None) -> bool:
-    """Return whether a firm has locked the user out. Called only after a correct password."""
-    if person is None or not person.active or request.portal != "contractor":
-        return False
-    return people.is_blocked_in_firm(work.session, person.person_id)
 
 
 def _record_refusal(

@@ -62,6 +62,5 @@ def complete_provider_login(request: CompleteProviderLogin, work: Work) -> BackF
     context = LoginContext("operator", provider.utility, vouched_by=provider.utility, link=link)
     if link or not provider.proved_twice(vouched.claims):
         return BackFromProvider(step=PendingLogin.begin(work, person, context))
-    _, login = PendingLogin.start(work, person, context)
-    work.session.flush()
-    return BackFromProvider(opened=login.open_session(request.caller, "provider"))
+    opened = PendingLogin.complete(work, person, context, request.caller, "provider")
+    return BackFromProvider(opened=opened)

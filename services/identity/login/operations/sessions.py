@@ -34,7 +34,7 @@ from services.identity.people.caller import own_session, sso_only_utility
 from services.identity.people.memberships import person_view, usable_memberships, usable_positions
 from services.identity.people.security_events import AUDITED, security_event
 from services.identity.people.store import audit_log
-from services.identity.store import people
+from services.identity.store import people, utilities
 
 
 def check_session(request: CheckSession, work: Work) -> CheckedSession:
@@ -58,7 +58,8 @@ def check_session(request: CheckSession, work: Work) -> CheckedSession:
         )
     if not request.passive and work.now - session.seen_at >= IDLE_REFRESH_INTERVAL:
         session.seen_at = work.now
-        session.idle_until = work.now + session_limits(request.portal, actor.roles).idle
+        if not session.remembered:
+            session.idle_until = work.now + session_limits(request.portal, actor.roles).idle
     return CheckedSession(
         token=signer().sign(actor),
         actor=actor,
@@ -68,6 +69,7 @@ def check_session(request: CheckSession, work: Work) -> CheckedSession:
         ends_at=session.ends_at,
         choices=choices,
         introduce=request.portal not in person.introduced,
+        remembered=session.remembered,
     )
 
 
@@ -117,6 +119,7 @@ def list_sessions(request: ListSessions, work: Work) -> SessionRows:
                 opened_at=session.opened_at,
                 seen_at=session.seen_at,
                 current=session.session_id == work.actor.session_id,
+                remembered_until=session.ends_at if session.remembered else None,
             )
             for session in _visible_sessions(work)
         ]
@@ -126,8 +129,9 @@ def list_sessions(request: ListSessions, work: Work) -> SessionRows:
 def act_for(request: ActFor, work: Work) -> PersonView:
     """Switch the session to another firm or, for staff, utility, from the next session check.
 
-    Raises FirmNotFound if the user is not in that firm at that utility, and UnknownUtility if a
-    staff member has no position there that this session may use.
+    A remembered session is shortened to that utility's period, which may end it. Raises
+    FirmNotFound if the user is not in that firm at that utility, and UnknownUtility if a staff
+    member has no position there that this session may use.
     """
     session = own_session(work)
     memberships = usable_memberships(work, session.person_id, session.vouched_by)
@@ -138,6 +142,10 @@ def act_for(request: ActFor, work: Work) -> PersonView:
     elif wanted not in [Acting(position.utility) for position in memberships.positions]:
         raise UnknownUtility
     session.utility, session.firm_id = wanted.utility, wanted.firm_id
+    if session.remembered:
+        work.session.flush()
+        days = utilities.remember_days(work.session, wanted.utility)
+        sessions.limit_remembered(work.session, wanted.utility, days, person_id=session.person_id)
     return person_view(people.get(work.session, session.person_id), memberships, wanted)
 
 

@@ -11,7 +11,13 @@ from sqlalchemy.orm import Session
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import WrongCode
 from services.identity.contract.types.enums import FactorMethod, Portal
-from services.identity.login.model.factors import MobileChange, Passkey, RecoveryCode, Totp
+from services.identity.login.model.factors import (
+    AnsattportenLink,
+    MobileChange,
+    Passkey,
+    RecoveryCode,
+    Totp,
+)
 from services.identity.login.rules.codes import normalise_recovery_code
 from services.identity.login.store.codes import COMPARED
 from services.identity.model.people import Person
@@ -39,8 +45,8 @@ def available_factors(session: Session, person_id: str, portal: Portal) -> froze
 
 
 def remove_all(session: Session, person_id: str) -> None:
-    """Delete the person's TOTP key, passkeys, recovery codes and pending mobile change."""
-    for table in (Totp, Passkey, RecoveryCode, MobileChange):
+    """Delete the person's login methods, except password and mobile, and any mobile change."""
+    for table in (Totp, Passkey, RecoveryCode, AnsattportenLink, MobileChange):
         session.execute(delete(table).where(table.person_id == person_id))
 
 

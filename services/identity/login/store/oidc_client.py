@@ -1,4 +1,4 @@
-"""The OpenID Connect client for staff login: authorization, code exchange and refresh.
+"""The OpenID Connect client: authorization, code exchange and refresh.
 
 Checks follow OpenID Connect Core 3.1.3.7 and RFC 9700: signature by the key of the provider's own
 set that `kid` names; issuer, audience, authorized party, nonce, times and `at_hash`.
@@ -24,6 +24,7 @@ from services.identity.contract.errors import ProviderDenied, ProviderUnavailabl
 from services.identity.domain.oidc import OFFLINE, LoginProvider
 from services.identity.login.rules.oidc_errors import Cause, TokenError
 from services.identity.login.store import oidc_endpoints
+from services.identity.login.store.oidc_endpoints import Provider
 from services.identity.login.store.provider_logins import Proofs
 
 log = logger(__name__)
@@ -41,6 +42,7 @@ FAULT = Gauge(
     ["utility", "setting"],
 )
 Setting = Literal[
+    "ANSATTPORTEN",
     "OIDC_CLIENT_SECRETS",
     "OIDC_PROVIDERS.client_id",
     "OIDC_PROVIDERS.issuer",
@@ -95,42 +97,65 @@ def report_fault(utility: str, setting: Setting, problem: str) -> None:
     FAULT.labels(utility, setting).set(clock.now().timestamp())
 
 
-def authorization_url(provider: LoginProvider, proofs: Proofs) -> str:
-    """Return the authorization URL, with PKCE. Raises ProviderUnavailable."""
+def describe(provider: Provider) -> dict[str, Any]:
+    """Return the provider's cached discovery document. Raises ProviderUnavailable."""
     with _provider_request(provider):
-        description = _description(provider)
-    endpoint = str(description["authorization_endpoint"])
+        return _description(provider)
+
+
+def with_query(endpoint: str, query: dict[str, str]) -> str:
+    """Append parameters to an endpoint's URL, which may already have some."""
+    return f"{endpoint}{'&' if '?' in endpoint else '?'}{urlencode(query)}"
+
+
+def code_request_url(provider: Provider, proofs: Proofs, **parameters: str) -> str:
+    """Return the URL of an authorization code request with PKCE. Raises ProviderUnavailable."""
     query = {
         "response_type": "code",
         "client_id": provider.client_id,
-        "redirect_uri": oidc_endpoints.redirect_uri(),
-        "scope": " ".join(provider.scopes_at(description)),
         "state": proofs.state,
         "nonce": proofs.nonce,
         "code_challenge": _base64url(hashlib.sha256(proofs.verifier.encode()).digest()),
         "code_challenge_method": "S256",
-        **({"prompt": provider.prompt} if provider.prompt else {}),
     }
-    return f"{endpoint}{'&' if '?' in endpoint else '?'}{urlencode(query)}"
+    return with_query(str(describe(provider)["authorization_endpoint"]), query | parameters)
 
 
-def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> VerifiedIdentity:
+def exchange_code(
+    provider: Provider, code: str, proofs: Proofs, redirect_uri: str
+) -> VerifiedIdentity:
     """Exchange an authorization code. Raises ProviderDenied, ProviderUnavailable."""
     try:
         with _provider_request(provider):
-            description = _description(provider)
             answer = oidc_endpoints.request_tokens(
                 provider,
-                description,
+                _description(provider),
                 grant_type="authorization_code",
                 code=code,
                 code_verifier=proofs.verifier,
-                redirect_uri=oidc_endpoints.redirect_uri(),
+                redirect_uri=redirect_uri,
             )
-            vouched = _verified_identity(provider, answer, proofs.nonce)
+            return _verified_identity(provider, answer, proofs.nonce)
     except TokenError:
         raise ProviderDenied from None
-    if not vouched.refresh_token and OFFLINE in provider.scopes_at(description):
+
+
+def authorization_url(provider: LoginProvider, proofs: Proofs) -> str:
+    """Return the URL that starts a staff login. Raises ProviderUnavailable."""
+    return code_request_url(
+        provider,
+        proofs,
+        redirect_uri=oidc_endpoints.redirect_uri(),
+        scope=" ".join(provider.scopes_at(describe(provider))),
+        **({"prompt": provider.prompt} if provider.prompt else {}),
+    )
+
+
+def redeem(provider: LoginProvider, code: str, proofs: Proofs) -> VerifiedIdentity:
+    """Exchange the code of a staff login. Raises ProviderDenied, ProviderUnavailable."""
+    vouched = exchange_code(provider, code, proofs, oidc_endpoints.redirect_uri())
+    scopes = provider.scopes_at(_caches[provider.issuer].description)
+    if not vouched.refresh_token and OFFLINE in scopes:
         report_fault(provider.utility, "OIDC_PROVIDERS.scopes", "no refresh token was issued")
     return vouched
 
@@ -163,7 +188,7 @@ def clear_cache() -> None:
 
 
 @contextmanager
-def _provider_request(provider: LoginProvider) -> Iterator[None]:
+def _provider_request(provider: Provider) -> Iterator[None]:
     """Limit concurrent requests, and pause them after an outage.
 
     An outage or a fault of our client becomes ProviderUnavailable. A TokenError that concerns one
@@ -178,7 +203,7 @@ def _provider_request(provider: LoginProvider) -> Iterator[None]:
     except TokenError as problem:
         log.warning("provider_refused", error=str(problem))
         if problem.cause in _SETTING_OF:
-            report_fault(provider.utility, _SETTING_OF[problem.cause], str(problem))
+            _report(provider, _SETTING_OF[problem.cause], str(problem))
         if problem.cause in ("expired", "removed", "consent"):
             raise
         if problem.cause == "outage":
@@ -186,7 +211,7 @@ def _provider_request(provider: LoginProvider) -> Iterator[None]:
         raise unavailable from None
     except oidc_endpoints.FAILURES as problem:
         if isinstance(problem, oidc_endpoints.WrongIssuerError):
-            report_fault(provider.utility, "OIDC_PROVIDERS.issuer", str(problem))
+            _report(provider, "OIDC_PROVIDERS.issuer", str(problem))
         known.paused_until = clock.monotonic() + PAUSE_SECONDS
         log.warning("provider_unavailable", problem=type(problem).__name__)
         raise unavailable from None
@@ -194,11 +219,16 @@ def _provider_request(provider: LoginProvider) -> Iterator[None]:
         _slots.release()
 
 
+def _report(provider: Provider, setting: Setting, problem: str) -> None:
+    is_staff_login = isinstance(provider, LoginProvider)
+    report_fault(provider.utility, setting if is_staff_login else "ANSATTPORTEN", problem)
+
+
 def _base64url(content: bytes) -> str:
     return base64.urlsafe_b64encode(content).rstrip(b"=").decode()
 
 
-def _description(provider: LoginProvider) -> dict[str, Any]:
+def _description(provider: Provider) -> dict[str, Any]:
     known = _caches[provider.issuer]
     if clock.monotonic() - known.described_at > DISCOVERY_TTL_SECONDS:
         known.description = oidc_endpoints.discover(provider)
@@ -206,17 +236,16 @@ def _description(provider: LoginProvider) -> dict[str, Any]:
     return known.description
 
 
-def _verified_identity(
-    provider: LoginProvider, answer: dict[str, Any], nonce: str
-) -> VerifiedIdentity:
+def _verified_identity(provider: Provider, answer: dict[str, Any], nonce: str) -> VerifiedIdentity:
     access_token = answer.get("access_token")
     try:
         claims = _verify_id_token(provider, str(answer["id_token"]), nonce, access_token)
     except (jwt.PyJWTError, ProviderDenied) as problem:
         log.warning("id_token_refused", reason=type(problem).__name__)
-        report_fault(provider.utility, "OIDC_PROVIDERS.issuer", "the ID token failed verification")
+        _report(provider, "OIDC_PROVIDERS.issuer", "the ID token failed verification")
         raise ProviderDenied from None
-    claims |= _from_userinfo(provider, claims, access_token)
+    if isinstance(provider, LoginProvider):
+        claims |= _from_userinfo(provider, claims, access_token)
     return VerifiedIdentity(claims, str(answer.get("refresh_token") or ""))
 
 
@@ -246,7 +275,7 @@ def _from_userinfo(
 
 
 def _verify_id_token(
-    provider: LoginProvider, id_token: str, nonce: str, access_token: str | None
+    provider: Provider, id_token: str, nonce: str, access_token: str | None
 ) -> dict[str, Any]:
     """Return the ID token's claims. Raises PyJWTError or ProviderDenied when a check fails."""
     header = jwt.get_unverified_header(id_token)
@@ -305,7 +334,7 @@ def _matches_access_token(claims: dict[str, Any], access_token: str | None) -> b
     )
 
 
-def _key_for(provider: LoginProvider, kid: str) -> dict[str, Any]:
+def _key_for(provider: Provider, kid: str) -> dict[str, Any]:
     """Return the provider's signing key for `kid`.
 
     An unknown `kid` triggers a rate-limited refetch.

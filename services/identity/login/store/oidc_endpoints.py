@@ -7,10 +7,12 @@ from urllib.parse import quote
 
 import requests
 
+from services.identity.domain.ansattporten import Ansattporten
 from services.identity.domain.oidc import LoginProvider
 from services.identity.login.rules.oidc_errors import TokenError
 from services.identity.settings import identity_settings
 
+Provider = LoginProvider | Ansattporten
 TIMEOUT = (1.0, 2.0)
 """Connect and read timeouts in seconds, so that a slow provider cannot tie up workers."""
 FAILURES = (requests.RequestException, ValueError, KeyError, TypeError)
@@ -28,7 +30,7 @@ def redirect_uri() -> str:
     return identity_settings().url_of("operator") + _CALLBACK
 
 
-def discover(provider: LoginProvider) -> dict[str, Any]:
+def discover(provider: Provider) -> dict[str, Any]:
     """Fetch the discovery document (Discovery 1.0, 4). Raises WrongIssuerError, or FAILURES."""
     url = f"{provider.issuer}/.well-known/openid-configuration"
     response = requests.get(url, timeout=TIMEOUT, allow_redirects=False)
@@ -51,11 +53,13 @@ def signing_keys(description: dict[str, Any]) -> dict[str, dict[str, Any]]:
     return {str(key.get("kid")): key for key in found if key.get("use", "sig") == "sig"}
 
 
-def request_tokens(
-    provider: LoginProvider, description: dict[str, Any], **grant: str
-) -> dict[str, Any]:
+def request_tokens(provider: Provider, description: dict[str, Any], **grant: str) -> dict[str, Any]:
     """Call the token endpoint with `client_secret_basic`. Raises TokenError, or FAILURES."""
-    secret = identity_settings().oidc_client_secrets[provider.utility].get_secret_value()
+    if isinstance(provider, Ansattporten):
+        secret = provider.client_secret.get_secret_value()
+        grant["client_id"] = provider.client_id  # Digdir requires it in the body as well
+    else:
+        secret = identity_settings().oidc_client_secrets[provider.utility].get_secret_value()
     response = requests.post(
         description["token_endpoint"],
         data=grant,

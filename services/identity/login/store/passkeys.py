@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Literal
 
 from sqlalchemy import delete, select, update
 from sqlalchemy.dialects.postgresql import insert
@@ -14,8 +13,7 @@ from services.identity.contract.errors import FactorNotFound, PasskeyRefused
 from services.identity.contract.types.enums import Portal
 from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
 from services.identity.login.model.factors import Passkey, PasskeyChallenge
-
-Purpose = Literal["login", "step_up", "adding"]
+from services.identity.model.base import ChallengePurpose
 
 
 def of_person(session: Session, person_id: str) -> Sequence[Passkey]:
@@ -40,12 +38,18 @@ def get(session: Session, person_id: str, passkey_id: str) -> Passkey:
     return found
 
 
-def is_known(session: Session, portal: Portal, credential_id: str) -> bool:
-    """Return whether any account has registered this credential at the portal."""
-    known = select(Passkey.passkey_id).where(
-        Passkey.portal == portal, Passkey.credential_id == credential_id
+def find(session: Session, portal: Portal, credential_id: str) -> Passkey | None:
+    """Return the portal's passkey with this credential id, whichever account has it."""
+    return session.scalars(
+        select(Passkey).where(Passkey.portal == portal, Passkey.credential_id == credential_id)
+    ).one_or_none()
+
+
+def require_password(session: Session, person_id: str) -> None:
+    """Make a person's passkeys second factors until each has been used with the password again."""
+    session.execute(
+        update(Passkey).where(Passkey.person_id == person_id).values(verifies_user=False)
     )
-    return session.execute(known).scalar_one_or_none() is not None
 
 
 def record_use(session: Session, key: Passkey, sign_count: int, at: datetime) -> None:
@@ -70,7 +74,7 @@ def remove(session: Session, key: Passkey) -> None:
 
 
 def save_challenge(
-    session: Session, purpose: Purpose, bound_to: str, challenge: str, at: datetime
+    session: Session, purpose: ChallengePurpose, bound_to: str, challenge: str, at: datetime
 ) -> None:
     """Store a challenge, replacing any earlier one for the same purpose and `bound_to`."""
     fresh = {"challenge": challenge, "expires_at": at + PASSKEY_CHALLENGE}
@@ -81,7 +85,7 @@ def save_challenge(
     )
 
 
-def take_challenge(session: Session, purpose: Purpose, bound_to: str, at: datetime) -> str:
+def take_challenge(session: Session, purpose: ChallengePurpose, bound_to: str, at: datetime) -> str:
     """Delete and return the challenge, so that it works only once.
 
     Raises PasskeyRefused if there is none.
@@ -98,6 +102,18 @@ def take_challenge(session: Session, purpose: Purpose, bound_to: str, at: dateti
     if challenge is None:
         raise PasskeyRefused
     return challenge
+
+
+def spend_challenge(session: Session, challenge: str, expires_at: datetime) -> None:
+    """Record a passwordless challenge as used. Raises PasskeyRefused if it already is."""
+    spent = session.execute(
+        insert(PasskeyChallenge)
+        .values(purpose="spent", bound_to=challenge, challenge="", expires_at=expires_at)
+        .on_conflict_do_nothing()
+        .returning(PasskeyChallenge.bound_to)
+    ).scalar_one_or_none()
+    if spent is None:
+        raise PasskeyRefused
 
 
 def purge_challenges(session: Session, at: datetime) -> int:

@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import delete, select
+from sqlalchemy import bindparam, delete, select
 from sqlalchemy.orm import Session
 
 from services.chassis import ids
+from services.chassis.db.planned import PLANNED
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import LoginExpired
 from services.identity.login.model.sessions import LoginSession, ProviderAccount, ProviderLogin
@@ -30,13 +31,13 @@ class Proofs:
         return cls(*(keyed_hash(f"provider-{part}", secret) for part in ("s", "n", "v")))
 
 
-def begin(session: Session, utility: str, until: datetime) -> str:
-    """Store a new SSO login and return the secret for its cookie."""
+def begin(session: Session, utility: str, until: datetime, *, purpose: str = "") -> str:
+    """Store a new SSO login and return its cookie's secret, which is valid only for `purpose`."""
     secret = ids.secret()
     session.add(
         ProviderLogin(
             login_id=ids.new_id(),
-            secret_hash=_hash(secret),
+            secret_hash=_hash(secret, purpose),
             utility=utility,
             expires_at=until,
         )
@@ -44,13 +45,13 @@ def begin(session: Session, utility: str, until: datetime) -> str:
     return secret
 
 
-def finish(session: Session, secret: str, at: datetime) -> ProviderLogin:
+def finish(session: Session, secret: str, at: datetime, *, purpose: str = "") -> ProviderLogin:
     """Mark the pending SSO login as used and return it. Raises LoginExpired."""
-    guards.try_lock(session, f"provider:{_hash(secret)}")
+    guards.try_lock(session, f"provider:{_hash(secret, purpose)}")
     found = session.scalars(
         select(ProviderLogin)
         .where(
-            ProviderLogin.secret_hash == _hash(secret),
+            ProviderLogin.secret_hash == _hash(secret, purpose),
             ProviderLogin.expires_at > at,
             ProviderLogin.done_at.is_(None),
         )
@@ -71,10 +72,16 @@ def lock_account(
     )
 
 
+_UTILITIES_OF = (
+    select(ProviderAccount.utility)
+    .where(ProviderAccount.person_id == bindparam("person_id"))
+    .execution_options(**PLANNED)
+)
+
+
 def utilities_of(session: Session, person_id: str) -> frozenset[str]:
     """Return the utilities where an SSO provider controls the person's staff position."""
-    found = select(ProviderAccount.utility).where(ProviderAccount.person_id == person_id)
-    return frozenset(session.scalars(found))
+    return frozenset(session.scalars(_UTILITIES_OF, {"person_id": person_id}))
 
 
 def next_due(session: Session, before: datetime, at: datetime) -> ProviderAccount | None:
@@ -104,5 +111,5 @@ def purge_expired(session: Session, at: datetime) -> int:
     return len(session.execute(gone.returning(ProviderLogin.login_id)).all())
 
 
-def _hash(secret: str) -> str:
-    return keyed_hash("provider-login", secret)
+def _hash(secret: str, purpose: str) -> str:
+    return keyed_hash(f"provider-login{purpose}", secret)

@@ -5,12 +5,22 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from sqlalchemy import ColumnElement, delete, select
+from sqlalchemy import (
+    BindParameter,
+    ColumnElement,
+    bindparam,
+    delete,
+    func,
+    select,
+    update,
+)
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import PLANNED
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import SessionEnded
 from services.identity.contract.types.enums import Portal
+from services.identity.domain.lifetimes import SESSION
 from services.identity.login.model.sessions import LoginSession
 from services.identity.model.people import Person
 
@@ -23,7 +33,7 @@ def secret_hash(secret: str) -> str:
     return keyed_hash("session", secret)
 
 
-def is_active(at: datetime) -> ColumnElement[bool]:
+def is_active(at: datetime | BindParameter[datetime]) -> ColumnElement[bool]:
     """Build the SQL condition that a session has not ended, timed out or expired."""
     return (
         LoginSession.ended_at.is_(None)
@@ -32,20 +42,25 @@ def is_active(at: datetime) -> ColumnElement[bool]:
     )
 
 
+_BY_SECRET = (
+    select(LoginSession, Person)
+    .join(Person, Person.person_id == LoginSession.person_id)
+    .where(
+        LoginSession.secret_hash == bindparam("secret_hash"),
+        LoginSession.portal == bindparam("portal"),
+        is_active(bindparam("at")).is_(True),  # `IS TRUE` keeps the plan on the secret's index
+        Person.active,
+    )
+    .execution_options(**PLANNED)
+)
+
+
 def get_by_secret(
     session: Session, secret: str, portal: Portal, at: datetime
 ) -> tuple[LoginSession, Person]:
     """Return the portal's active session with this secret, and its user. Raises SessionEnded."""
-    row = session.execute(
-        select(LoginSession, Person)
-        .join(Person, Person.person_id == LoginSession.person_id)
-        .where(
-            LoginSession.secret_hash == secret_hash(secret),
-            LoginSession.portal == portal,
-            is_active(at),
-            Person.active,
-        )
-    ).one_or_none()
+    asked = {"secret_hash": secret_hash(secret), "portal": portal, "at": at}
+    row = session.execute(_BY_SECRET, asked).one_or_none()
     if row is None:
         raise SessionEnded
     return row[0], row[1]
@@ -89,6 +104,28 @@ def lock(session: Session, person_id: str, session_id: str, at: datetime) -> Log
     if found is None:
         raise SessionEnded
     return found
+
+
+def limit_remembered(session: Session, utility: str, days: int, *, person_id: str = "") -> None:
+    """Shorten the utility's remembered sessions, or one person's, to `days` from their login.
+
+    With 0 days they become ordinary sessions. No session is extended, and one that is now overdue
+    is rejected at its next check.
+    """
+    ordinary = SESSION["contractor"]
+    total = timedelta(days=days) if days else ordinary.total
+    ends_at = func.least(LoginSession.ends_at, LoginSession.opened_at + total)
+    shorten = (
+        update(LoginSession)
+        .filter_by(utility=utility, remembered=True, ended_at=None)
+        .values(
+            remembered=days > 0,
+            ends_at=ends_at,
+            idle_until=ends_at if days else LoginSession.seen_at + ordinary.idle,
+        )
+        .execution_options(synchronize_session=False)
+    )
+    session.execute(shorten.filter_by(person_id=person_id) if person_id else shorten)
 
 
 def lock_overdue(session: Session, at: datetime) -> Sequence[LoginSession]:

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from services.chassis.db.tables import Audit, Outbox
 from services.chassis.db.tidying import EVENT_RETENTION
 from services.identity.login.model.factors import (
+    AnsattportenLink,
     Passkey,
     PasswordReset,
     RecoveryCode,
@@ -35,7 +36,12 @@ from services.identity.model.people import (
 )
 
 MAX_ENTRIES = 1000
-FACTORS: dict[str, Any] = {"totp": Totp, "passkey": Passkey, "recovery": RecoveryCode}
+FACTORS: dict[str, Any] = {
+    "totp": Totp,
+    "passkey": Passkey,
+    "recovery": RecoveryCode,
+    "ansattporten": AnsattportenLink,
+}
 BATCH_SIZE = 100
 
 

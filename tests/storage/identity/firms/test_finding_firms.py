@@ -1,4 +1,4 @@
-"""Firm search ("Finn mitt firma") and look-ups in Enhetsregisteret."""
+"""Firm search ("Finn foretaket") and look-ups in Enhetsregisteret."""
 
 from __future__ import annotations
 
@@ -24,6 +24,7 @@ from services.identity.contract.operations.firms import (
 )
 from services.identity.contract.operations.practice import OpenPractice
 from services.identity.contract.types.registry import RegistryAnswer
+from services.identity.firms.store import enhetsregisteret
 from services.identity.firms.store.enhetsregisteret import _pause
 from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
@@ -162,6 +163,7 @@ def test_registry_response_is_cached_for_a_day(desk: Desk, register: _Register) 
             found=True,
             orgnr=ORGNR,
             name="TRESTIEN RØR AS",
+            suggested_name="Trestien Rør AS",
             address="Trestien 4, 5003 BERGEN",
             municipality="BERGEN",
         )
@@ -216,6 +218,21 @@ def test_registrar_sees_the_registry_data(desk: Desk, register: _Register) -> No
     [row] = desk.ask(ListFirms(status="waiting"), desk.registrar()).items
     assert row.registry is not None
     assert row.registry.name == "TRESTIEN RØR AS"
+
+
+def test_only_one_replica_looks_up_a_waiting_firm(
+    desk: Desk, register: _Register, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    look_up, by_other_replica = enhetsregisteret.look_up, []
+
+    def look_up_while_another_polls(orgnr: str) -> RegistryAnswer:
+        monkeypatch.setattr(enhetsregisteret, "look_up", look_up)
+        by_other_replica.append(look_up_waiting())
+        return look_up(orgnr)
+
+    monkeypatch.setattr(enhetsregisteret, "look_up", look_up_while_another_polls)
+    desk.firm(status="waiting")
+    assert (look_up_waiting(), by_other_replica, register.asked) == (1, [0], 1)
 
 
 def test_nothing_is_cached_when_the_registry_fails(desk: Desk, register: _Register) -> None:

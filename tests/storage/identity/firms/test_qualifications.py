@@ -13,6 +13,7 @@ from services.identity.contract.errors import QualificationNotFound, Qualificati
 from services.identity.contract.operations.firms import SuspendFirm
 from services.identity.contract.operations.qualifications import (
     DropQualification,
+    GetApplicant,
     ListQualifications,
     RefuseQualification,
     StateQualification,
@@ -20,7 +21,7 @@ from services.identity.contract.operations.qualifications import (
 )
 from services.identity.contract.types.login import OpenedSession
 from services.identity.firms.sweeps import remind_of_qualifications
-from tests.storage.identity.desk import OTHER_ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.desk import NORAS_MOBILE, OTHER_ORGNR, SYSTEM, TRAINING, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
 DAY = 24 * 3600
@@ -177,3 +178,21 @@ def test_no_reminder_if_unverified_or_the_firm_is_suspended(desk: Desk, nora: Ac
     desk.ask(SuspendFirm(firm_id=nora.firm_id, reason="Konkurs"), registrar)
     with begin(SYSTEM) as work:
         assert remind_of_qualifications(work) == 0
+
+
+def test_forms_are_prefilled_from_certificates_that_are_neither_refused_nor_expired(
+    desk: Desk, nora: Actor
+) -> None:
+    refused = desk.ask(adk1(), nora)
+    refusal = RefuseQualification(qualification_id=refused.qualification_id, reason="Uleselig")
+    desk.ask(refusal, desk.registrar())
+    desk.ask(adk1(days=1), nora)
+    desk.ask(adk1(days=None).model_copy(update={"number": "ADK-1"}), nora)
+    desk.later(3 * DAY)
+
+    applicant = desk.ask(GetApplicant(), nora)
+
+    assert [(each.number, each.holder) for each in applicant.certificates] == [
+        ("ADK-1", "Nora Nordvik")
+    ]
+    assert applicant.mobile == NORAS_MOBILE

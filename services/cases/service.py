@@ -10,6 +10,7 @@ from services.cases.case_types import startup
 from services.cases.case_types.operations import catalogue, publishing, utility_rules
 from services.cases.completion import sweeps as completion_sweeps
 from services.cases.completion.operations import completion, duties
+from services.cases.completion.operations import letter as completion_letter
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
 from services.cases.contract.operations.privacy import (
     ExportMine,
@@ -23,6 +24,8 @@ from services.cases.deficiencies import sweeps as deficiencies_sweeps
 from services.cases.deficiencies.operations import deficiencies, sent_letters, supplement_case
 from services.cases.drafts import sweeps as drafts_sweeps
 from services.cases.drafts.operations import create_case, drafts, files, submit_case
+from services.cases.firm_requests import sweeps as firm_requests_sweeps
+from services.cases.firm_requests.operations import more_time, own_requests, takeovers
 from services.cases.freezes import sweeps as freezes_sweeps
 from services.cases.freezes.operations import exemptions, freezes
 from services.cases.legacy_import import operations as legacy_import
@@ -36,13 +39,14 @@ from services.cases.parties.operations import corrections, parties, transfer_cas
 from services.cases.reports import operations as reports
 from services.cases.reports import sweeps as reports_sweeps
 from services.cases.search import sweeps as search_sweeps
-from services.cases.search.operations import context, maps, overview, queue, reading
+from services.cases.search.operations import context, jobs, maps, overview, queue, reading
 from services.cases.standard_texts import operations as standard_texts
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify
 from services.cases.zones.operations import handling, zones
 from services.chassis import housekeeping
+from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
 from services.chassis.transport.unit_of_work import UnitOfWork
 
@@ -57,6 +61,7 @@ class CasesService:
 
     publish_catalogue = at_start(startup.publish_catalogue)
 
+    batch = expose_batch()
     canary = expose(housekeeping.canary, Canary, open_to="public")
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
@@ -65,7 +70,7 @@ class CasesService:
     list_deeds = expose(RECORDS.list_deeds, ListDeeds, open_to=("firm", "staff"))  # deprecated
     list_trail = expose(RECORDS.list_trail, ListTrail, open_to="staff")
 
-    list_case_types = expose(catalogue.list_case_types, open_to="public")
+    list_case_types = expose(catalogue.list_case_types, open_to="public", autocommit=True)
     get_case_type = expose(catalogue.get_case_type, open_to="public")
     find_old_form = expose(catalogue.find_old_form, open_to="public")
     configure_catalogue = expose(catalogue.configure_catalogue, open_to=("staff", "system"))
@@ -76,6 +81,7 @@ class CasesService:
     publish_type_version = expose(publishing.publish_type_version, open_to="staff")
     renew_draft = expose(publishing.renew_draft, open_to="firm")
 
+    get_prefilled_answers = expose(create_case.get_prefilled_answers, open_to="firm")
     create_case = expose(create_case.create_case, open_to="firm")
     save_form = expose(drafts.save_form, open_to="firm")
     compare_draft = expose(drafts.compare_draft, open_to="firm")
@@ -87,30 +93,36 @@ class CasesService:
     withdraw_case = expose(drafts.withdraw_case, open_to="firm")
     supplement_case = expose(supplement_case.supplement_case, open_to="firm")
 
-    get_case = expose(reading.get_case, open_to=("firm", "staff"))
-    list_cases = expose(reading.list_cases, open_to=("firm", "staff"))
+    get_case = expose(reading.get_case, open_to=("firm", "staff"), autocommit=True)
+    list_cases = expose(reading.list_cases, open_to=("firm", "staff"), autocommit=True)
     get_submissions = expose(deficiencies.get_submissions, open_to=("firm", "staff"))
     get_case_map = expose(maps.get_case_map, open_to=("firm", "staff"))
-    get_timeline = expose(reading.get_timeline, open_to=("firm", "staff"))
+    get_timeline = expose(reading.get_timeline, open_to=("firm", "staff"), autocommit=True)
     export_cases = expose(overview.export_cases, open_to=("firm", "staff"))
-    get_overview = expose(overview.get_overview, open_to="firm")
+    list_jobs = expose(jobs.list_jobs, open_to="firm")
+    get_overview = expose(overview.get_overview, open_to="firm", autocommit=True)
+    list_usual_types = expose(overview.list_usual_types, open_to="firm", autocommit=True)
+    list_fitters = expose(overview.list_fitters, open_to="firm", autocommit=True)
     count_cases = expose(overview.count_cases, open_to="staff")  # deprecated
-    get_queue_counts = expose(queue.get_queue_counts, open_to="staff")
-    get_queue_options = expose(queue.get_queue_options, open_to="staff")
+    get_queue_counts = expose(queue.get_queue_counts, open_to="staff", autocommit=True)
+    get_queue_options = expose(queue.get_queue_options, open_to="staff", autocommit=True)
     choose_queue_columns = expose(queue.choose_queue_columns, open_to="staff")
     mark_case_seen = expose(overview.mark_case_seen, open_to=("firm", "staff"))
-    list_views = expose(overview.list_views, open_to=("firm", "staff"))
+    list_views = expose(overview.list_views, open_to=("firm", "staff"), autocommit=True)
     save_view = expose(overview.save_view, open_to=("firm", "staff"))
     drop_view = expose(overview.drop_view, open_to=("firm", "staff"))
 
-    list_cases_on_property = expose(context.list_cases_on_property, open_to="staff")
+    list_cases_on_property = expose(
+        context.list_cases_on_property, open_to="staff", autocommit=True
+    )
     report_presence = expose(context.report_presence, open_to="staff")
 
-    list_colleagues = expose(messages.list_colleagues, open_to="staff")
-    list_messages = expose(messages.list_messages, open_to=("firm", "staff"))
+    list_colleagues = expose(messages.list_colleagues, open_to="staff", autocommit=True)
+    list_messages = expose(messages.list_messages, open_to=("firm", "staff"), autocommit=True)
     send_message = expose(messages.send_message, open_to=("firm", "staff"))
     settle_question = expose(messages.settle_question, open_to="staff")
     read_messages = expose(messages.read_messages, open_to=("firm", "staff"))
+    attach_file = expose(files.attach_file, open_to="firm")
     remove_file = expose(files.remove_file, open_to=("firm", "staff"))
 
     invite_party = expose(parties.invite_party, open_to="firm")
@@ -122,6 +134,14 @@ class CasesService:
     list_former_cases = expose(parties.list_former_cases, open_to="firm")
     get_rules = expose(utility_rules.get_rules, open_to="public")
     set_rules = expose(utility_rules.set_rules, open_to=("staff", "system"))
+
+    request_more_time = expose(more_time.request_more_time, open_to="firm")
+    answer_time_request = expose(more_time.answer_time_request, open_to="staff")
+    list_time_requests = expose(more_time.list_time_requests, open_to="staff")
+    request_takeover = expose(takeovers.request_takeover, open_to="firm")
+    answer_takeover = expose(takeovers.answer_takeover, open_to="firm")
+    withdraw_firm_request = expose(own_requests.withdraw_firm_request, open_to="firm")
+    list_firm_requests = expose(own_requests.list_firm_requests, open_to="firm", autocommit=True)
 
     assign_case = expose(handling.assign_case, open_to="staff")
     assign_cases = expose(handling.assign_cases, open_to="staff")
@@ -169,7 +189,7 @@ class CasesService:
     place_order = expose(orders.place_order, open_to="firm")
     register_urgent_order = expose(urgent_orders.register_urgent_order, open_to="staff")
     list_order_days = expose(orders.list_order_days, open_to=("firm", "staff"))
-    get_calendar = expose(calendar.get_calendar, open_to=("firm", "staff"))
+    get_calendar = expose(calendar.get_calendar, open_to=("firm", "staff"), autocommit=True)
     list_orders = expose(orders.list_orders, open_to=("firm", "staff"))
     get_order = expose(orders.get_order, open_to=("firm", "staff"))
     change_order = expose(orders.change_order, open_to="firm")
@@ -197,6 +217,7 @@ class CasesService:
     deliver_final_documentation = expose(completion.deliver_final_documentation, open_to="firm")
     return_documentation = expose(completion.return_documentation, open_to="staff")
     approve_documentation = expose(completion.approve_documentation, open_to="staff")
+    order_completion_letter = expose(completion_letter.order_completion_letter, open_to="firm")
 
     list_duties = expose(duties.list_duties, open_to=("firm", "staff"))
     answer_duty = expose(duties.answer_duty, open_to="firm")
@@ -226,11 +247,12 @@ class CasesService:
     list_freezes = expose(freezes.list_freezes, open_to="staff")
     get_notices = expose(freezes.get_notices, open_to="public")
 
-    list_zones = expose(zones.list_zones, open_to="staff")
+    list_zones = expose(zones.list_zones, open_to="staff", autocommit=True)
+    get_service_area = expose(zones.get_service_area, open_to=("firm", "staff"))
     set_zone = expose(zones.set_zone, open_to="staff")
     set_zone_contact = expose(zones.set_zone_contact, open_to="staff")
     route_case = expose(zones.route_case, open_to="staff")
-    list_caseworkers = expose(zones.list_caseworkers, open_to="staff")
+    list_caseworkers = expose(zones.list_caseworkers, open_to="staff", autocommit=True)
     configure_zone = expose(handling.configure_zone, open_to="system")
 
     list_case_rules = expose(case_rules.list_case_rules, open_to="staff")
@@ -294,6 +316,7 @@ class CasesService:
     remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
     remind_of_opinions = sweep(opinions_sweeps.remind_of_opinions, every=60)
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
+    expire_requests = sweep(firm_requests_sweeps.expire_requests, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
     remove_forgotten_files = sweep(drafts_sweeps.remove_forgotten_files, every=600)
     lapse_approvals = sweep(completion_sweeps.lapse_approvals, every=60)

@@ -4,12 +4,21 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from services.cases.case import answer_warnings, completion_letter, done_report
 from services.cases.case.locked import LockedCase
-from services.cases.contract.events.completion import NoticeAccepted
+from services.cases.contract.events.completion import (
+    DocumentationApproved,
+    DutyDue,
+    ItemDelivered,
+    NoticeAccepted,
+)
 from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import lapses_at
+from services.cases.store import completion
+from services.chassis.messages import Actor
+from services.chassis.norway import start_of_day
 
 
 def accept(
@@ -17,18 +26,22 @@ def accept(
     *,
     seen: datetime | None,
     sure: bool = False,
+    check_meters: bool = False,
     reason: str = "",
     rule: RuleRef | None = None,
 ) -> None:
     """Accept the notice as the case's actor; `rule` is set if the system does so.
 
-    A caseworker who accepts an unassigned notice also takes it.
+    A caseworker who accepts an unassigned notice also takes it. A notice that reports its work as
+    done is closed, and the caller must then end its orders.
 
     Raises, before changing anything: RoleMissing, ActionNotOpen, CaseChanged if the firm has sent
-    something after `seen`, and InvalidRequest if a question is unanswered, unless `sure`.
+    something after `seen`, and InvalidRequest if a question is unanswered or (with `check_meters`)
+    a meter number has a warning, unless `sure`.
     """
     case.ensure_open("accept_notice", seen=seen)
-    case.ensure_no_question(sure=sure)
+    meter_in_doubt = check_meters and bool(answer_warnings.about_meters(case))
+    case.ensure_no_question(sure=sure, meter_in_doubt=meter_in_doubt)
     row, actor = case.row, case.actor
     person = None if rule else PersonRef(person_id=actor.user_id, name=actor.name)
     take_if_unassigned(case)
@@ -37,13 +50,51 @@ def accept(
     row.proposal = row.interim_due_at = None
     row.lapses_at = lapses_at(case.work.now, case.type.definition.lapse_years)
     row.accepted_by_rule = rule
+    done = done_report.find(case)
+    if done:
+        _complete(case, done, checked_by=person)
+    remaining = (
+        [each for each in case.after_approval.duties if not each.answered_at] if done else []
+    )
     case.emit(
         NoticeAccepted,
         reason=reason,
         rule=rule,
         accepted_by=person,
         client=case.type.client(row.form),
+        completed_on=done.completed_on if done else None,
+        duties=[DutyDue(label=each.terms.label, due_at=each.due_at) for each in remaining],
     )
+    if done:
+        _close(case)
+        completion_letter.order(case, closed_by=person.name if person else "")
+
+
+def _complete(
+    case: LockedCase, done: done_report.DoneWork, *, checked_by: PersonRef | None
+) -> None:
+    """Record the work as completed, with the form's files as its approved documentation.
+
+    The case passes through `completion_reported`, so that reopening it returns it there.
+    """
+    row, work = case.row, case.work
+    for item, document_ids in done.files.items():
+        delivery = completion.get_or_add(work.session, row.id, item)
+        delivery.status, delivery.document_ids, delivery.reason = "approved", document_ids, ""
+        delivery.delivered_at, delivery.delivered_by = row.submitted_at, row.contact
+        delivery.checked_at, delivery.checked_by = work.now, checked_by
+        case.emit(ItemDelivered, item=item, document_ids=document_ids)
+    facts = {"completed_on": done.completed_on.isoformat(), "reason": ""}
+    case.apply("deliver_completion", facts=facts, actor=Actor.system("cases", row.utility))
+    # Set after the transition, so that obligations run from today: the firm did not cause the wait.
+    row.completed_on, row.started_at = done.completed_on, start_of_day(done.completed_on)
+    row.lapses_at = None
+
+
+def _close(case: LockedCase) -> None:
+    system = Actor.system("cases", case.row.utility)
+    case.apply("approve_documentation", facts={"reason": ""}, actor=system)
+    case.emit(DocumentationApproved, reason="", on_acceptance=True)
 
 
 def take_if_unassigned(case: LockedCase) -> None:

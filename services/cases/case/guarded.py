@@ -26,6 +26,7 @@ from services.cases.store import (
     case_types,
     cases,
     documents,
+    firm_requests,
     freezes,
     letters,
 )
@@ -86,7 +87,9 @@ class GuardedCase:
         problems = self.find_problems() if by_firm and row.status == "draft" else []
         urgent = self.type.is_urgent(row.form)
         restrictions = (
-            freezes.find_hindrances(work, row, self.actor) if by_firm else FirmRestrictions()
+            freezes.find_hindrances(work, row, self.actor, self.related)
+            if by_firm
+            else FirmRestrictions()
         )
         return GuardContext(
             actor=self.actor,
@@ -109,8 +112,22 @@ class GuardedCase:
             appeal_prepared=bool(its_appeal and its_appeal.prepared_at),
             appeal_case_open=row.status == "appealed" and self._has_open_appeal_case(),
             closes_after=None if by_firm else self._closes_after(),
+            time_requested=not by_firm
+            and row.status == "information_requested"
+            and firm_requests.is_time_requested(work, row.id),
             expires_at=None if by_firm else draft_expires_at(row.updated_at, row.reminded_at),
         )
+
+    @cached_property
+    def related(self) -> cases.RelatedRows:
+        """Which tables hold rows for the case, as of the first access or the last refresh."""
+        return cases.find_related(self.work, self.row, self.actor)
+
+    def refresh_related(self) -> None:
+        """Load `related` again, including the rows that this transaction has added."""
+        if self.work.session.autoflush:
+            self.work.session.flush()
+        self.related = cases.find_related(self.work, self.row, self.actor)
 
     @cached_property
     def type(self) -> CaseType:

@@ -20,7 +20,8 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
 from services.cases.domain.roles import FIRM_WRITERS, ensure_role
-from services.cases.domain.transitions.base import IN_FORCE, TO_BE_BUILT, Transition
+from services.cases.domain.statuses import ENDED
+from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
 from services.cases.store import (
     access,
@@ -35,6 +36,8 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
 
 E = TypeVar("E", bound=CaseEvent)
+_SETTLES_QUESTION_TO_FIRM = frozenset({"supplemented", "statement_given", *DECIDED, *ENDED})
+"""Statuses that show that the firm has answered, or that the utility needs no answer."""
 
 
 class LockedCase(VisibleCase):
@@ -100,6 +103,8 @@ class LockedCase(VisibleCase):
             self.row.status = transition.target
             if lifecycle.waiting_on(self.row.lifecycle, before) == "nobody":
                 self.row.due_at = None  # clear the due date set by an open question
+            if transition.target in _SETTLES_QUESTION_TO_FIRM:
+                self.row.firm_asked_at = None
             self._set_turn()
             obligations.update_for_status(self, before)
         elif transition.target and self.row.appeal:  # under appeal: restored afterwards
@@ -210,6 +215,8 @@ class LockedCase(VisibleCase):
             contact=row.contact,
             caseworker=row.caseworker,
             place=row.place,
+            customer=row.customer,
+            own_reference=row.own_reference,
             properties=[each.line for each in self.type.properties(row.form)],
             parties=row.parties,
             duties_open=row.status in IN_FORCE and self.after_approval.duties_open,

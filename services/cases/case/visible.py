@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
+from services.cases.case import answer_warnings, done_report
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.comparison import newer_version
@@ -14,17 +15,19 @@ from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.types.absences import AbsenceView
 from services.cases.contract.types.appeals import AppealView
-from services.cases.contract.types.case import CaseRow, CaseView
+from services.cases.contract.types.case import CaseRow, CaseView, MatchedAnswer
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.deficiencies import PreparedLetter
 from services.cases.contract.types.duties import DutyView
 from services.cases.contract.types.exemptions import ExemptionView
+from services.cases.contract.types.firm_requests import FirmRequestView, TimeLimit
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import CaseLink, PartyView, ZoneView
 from services.cases.contract.types.publishing import NewerVersion
-from services.cases.domain import lifecycle
+from services.cases.domain import lifecycle, time_limits
 from services.cases.domain.inspections import needs_reinspection
+from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import IN_FORCE
 from services.cases.domain.water import Water
 from services.cases.model import Absence, Case, WorkOrder, Zone
@@ -34,6 +37,7 @@ from services.cases.store import (
     cases,
     dialogue,
     exemptions,
+    firm_requests,
     identity,
     letters,
     opinions,
@@ -43,8 +47,7 @@ from services.cases.store import (
     utility_rules,
     zones,
 )
-from services.cases.store.search import ListedCase
-from services.chassis.messages import Actor
+from services.cases.store.list_rows import ListedCase
 
 
 class VisibleCase(GuardedCase):
@@ -80,25 +83,33 @@ class VisibleCase(GuardedCase):
         if self.row.status != "draft":
             raise ActionNotOpen(action=action, status=self.row.status, reason="status")
 
-    def view(self) -> CaseView:
-        """Build the view for the case page. A proposed decision is shown to staff only."""
+    def view(self, *, same_related: bool = False) -> CaseView:
+        """Build the view for the case page. A proposed decision is shown to staff only.
+
+        `same_related` saves a query if the operation added no row that `related` has a flag for.
+        """
+        if not same_related:
+            self.refresh_related()
         row, session, after = self.row, self.work.session, self._after_approval_fields()
         listed, applicant = shared_fields(row), self._applicant()
         prepared, newer = self._prepared_letter(), self._newer_version()
         actions = lifecycle.available_actions(self.context)
-        related = cases.find_related(self.work, row)
+        related = self.related
         placed = orders.list_of_case(session, row.id) if related.orders else []
+        requests = self._requests() if related.requests else []
         return CaseView(
             **listed,
             **after,
+            tasks=[],  # pydantic deep-copies the default of an omitted list
+            matched_answers=[],
             utility=row.utility,
             type_version=row.type_version,
             case_class=row.case_class,
             created_at=row.created_at,
             received_at=row.received_at,
             complete_at=row.complete_at,
-            zone_contact=self.zone_contact,
-            zone_name=self.zone.name if self.zone else "",
+            zone_contact=related.zone,
+            zone_name=related.zone.name if related.zone else "",
             values=row.form,
             unfinished=row.unfinished,
             origin=row.origin,
@@ -111,11 +122,17 @@ class VisibleCase(GuardedCase):
             waits_for_absent=self._waits_for_absent(),
             intake_rules=None if self.by_firm else row.intake_rules,
             accepted_by_rule=row.accepted_by_rule,
+            closes_on_acceptance=row.status in BEING_HANDLED and done_report.find(self) is not None,
+            meter_warnings=[] if self.by_firm else answer_warnings.about_meters(self),
             opinions=self._opinions() if related.opinions else [],
             decision=row.decision,
             earlier_decisions=row.earlier_decisions,
             appeal=self.appeal,
             started_at=row.started_at,
+            completed=row.is_completed,
+            completion_letter_at=row.completion_letter_at if row.is_completed else None,
+            requests=requests,
+            time_limit=self._time_limit(requests),
             lapses_at=None if row.status == "closed" else row.lapses_at,
             orders=self._order_views(placed) if placed else [],
             turn_on_missing=Water(placed).lacks_turn_on_order,
@@ -137,7 +154,7 @@ class VisibleCase(GuardedCase):
     def _after_approval_fields(self) -> dict[str, Any]:
         """Return the view fields for the checklist and the orders required before work starts."""
         if self.row.status not in IN_FORCE:
-            return {}
+            return {"orders_first": []}
         first = self.after_approval.list_orders_first()
         return {
             "checklist": self.after_approval.checklist(),
@@ -158,6 +175,18 @@ class VisibleCase(GuardedCase):
 
     def _opinions(self) -> list[OpinionView]:
         return [] if self.by_firm else opinions.list_views(self.work, self.row)
+
+    def _requests(self) -> list[FirmRequestView]:
+        if access.access_level_of(self.row, self.actor) not in {"applicant", "utility"}:
+            return []
+        return firm_requests.list_of_case(self.work, self.row)
+
+    def _time_limit(self, requests: Sequence[FirmRequestView]) -> TimeLimit | None:
+        row = self.row
+        if access.access_level_of(row, self.actor) != "applicant":
+            return None
+        limit = time_limits.current(row.status, row.due_at, row.lapses_at)
+        return limit if limit and not time_limits.is_already_requested(limit, requests) else None
 
     def _proposal(self) -> ProposalView | None:
         proposal, news_at = self.row.proposal, self.row.utility_news_at
@@ -228,11 +257,10 @@ class VisibleCase(GuardedCase):
         return [exemption.view() for exemption in valid]
 
     def _count_unread(self) -> int:
-        counts = dialogue.count_unread(self.work.session, self.actor, [self.row.id])
-        return counts.get(self.row.id, 0)
+        return dialogue.count_unread(self.work.session, self.actor, self.row.id)
 
 
-def shared_fields(case: Case) -> dict[str, Any]:
+def shared_fields(case: Case | ListedCase) -> dict[str, Any]:
     """Return the view fields that case lists and the case page have in common."""
     return {
         "case_id": case.id,
@@ -243,9 +271,14 @@ def shared_fields(case: Case) -> dict[str, Any]:
         "status": case.status,
         "waiting_on": case.waiting_on,
         "question": case.asked_at is not None,
-        "noted": case.status == "approved" and case.case_class == "notice" and not case.decision,
+        "noted": case.status == "approved"
+        and case.case_class == "notice"
+        and not case.has_decision,
         "firm": case.firm,
         "place": case.place,
+        "customer": case.customer,
+        "own_reference": case.own_reference,
+        "fitter": case.fitter,
         "zone": case.zone,
         "caseworker": case.caseworker,
         "submitted_at": case.submitted_at,
@@ -258,18 +291,18 @@ def shared_fields(case: Case) -> dict[str, Any]:
     }
 
 
-def case_row(listed: ListedCase, actor: Actor, unread: int = 0, found_in: str = "") -> CaseRow:
+def case_row(case: ListedCase, matched: Sequence[MatchedAnswer] = ()) -> CaseRow:
     """Build a list row, flagged if the other side changed the case since it was last viewed."""
-    case, seen_at = listed.case, listed.seen_at
-    news_at = case.firm_news_at if actor.audience == "contractor" else case.utility_news_at
-    proposal = case.proposal if actor.audience == "operator" and case.is_running else None
+    news_at, seen_at, proposal = case.news_at, case.seen_at, case.proposal
     return CaseRow(
         **shared_fields(case),
-        zone_name=listed.zone_name or "",
-        unread=unread,
+        zone_name=case.zone_name or "",
+        unread=case.unread,
         news=news_at is not None and (seen_at is None or seen_at < news_at),
-        found_in=found_in,
-        found_in_message=listed.found_in_message,
+        tasks=case.tasks or [],
+        found_in=" · ".join(each.value for each in matched),
+        matched_answers=list(matched),
+        found_in_message=case.found_in_message,
         proposed_outcome=proposal.outcome
         if proposal and case.status == "awaiting_approval"
         else None,

@@ -15,6 +15,7 @@ from services.cases.contract.types.case_rules import (
     RuleRef,
 )
 from services.cases.model import Case, CaseRule
+from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import identity, opinions
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Refusal
@@ -37,6 +38,7 @@ def route(case: LockedCase, property_zone: str) -> None:
     found = _find_matches(case, property_zone)
     rule, acceptance = found.first.get("routing"), found.first.get("acceptance")
     case.move_to_zone((rule and rule.terms.to_zone) or property_zone)
+    case.related = case.related._replace(zone=case.zone_contact)
     if rule and rule.terms.to_caseworker:
         person_id = rule.terms.to_caseworker
         row.caseworker = identity.find_caseworker(work.session, row.utility, person_id)
@@ -58,6 +60,8 @@ def route(case: LockedCase, property_zone: str) -> None:
 
 def _find_matches(case: LockedCase, property_zone: str) -> _Matches:
     row, work, found = case.row, case.work, _Matches()
+    if not case.related.rules:
+        return found
     matching = [
         rule
         for rule in store.list_stored(work.session, row.utility)
@@ -93,7 +97,7 @@ def accept_if_ready(work: Work, row: Case) -> None:
 
 
 def _try_to_accept(case: LockedCase, rule: RuleRef) -> bool:
-    """Accept the notice unless something has changed since it was submitted."""
+    """Accept the notice unless it has a meter warning or has changed since it was submitted."""
     row, session = case.row, case.work.session
     if (
         rule not in [each.ref for each in store.list_stored(session, row.utility)]
@@ -103,7 +107,9 @@ def _try_to_accept(case: LockedCase, rule: RuleRef) -> bool:
         return False
     try:
         with case.work.savepoint():
-            accept(case, seen=row.submitted_at, rule=rule)
+            accept(case, seen=row.submitted_at, check_meters=True, rule=rule)
+            if row.status == "closed":
+                LockedOrder.end_all(case, "")
     except Refusal:
         return False
     return True

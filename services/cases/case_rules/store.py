@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import func, select
+from sqlalchemy import bindparam, func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -15,16 +15,20 @@ from services.cases.contract.rule_errors import RuleNotFound
 from services.cases.contract.types.case_rules import CaseRuleKind, RuleTerms
 from services.cases.model import CaseDocument, CaseRule, Zone
 from services.cases.store import case_types, identity
+from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
+
+_CURRENT = (
+    select(CaseRule)
+    .where(CaseRule.utility == bindparam("utility"), CaseRule.retired_at.is_(None))
+    .order_by(CaseRule.kind.desc(), CaseRule.position, CaseRule.id)
+    .execution_options(**PLANNED)
+)
 
 
 def list_stored(session: Session, utility: str) -> Sequence[CaseRule]:
     """Return the current version of each stored rule, routing rules first, in order."""
-    return session.scalars(
-        select(CaseRule)
-        .where(CaseRule.utility == utility, CaseRule.retired_at.is_(None))
-        .order_by(CaseRule.kind.desc(), CaseRule.position, CaseRule.id)
-    ).all()
+    return session.scalars(_CURRENT, {"utility": utility}).all()
 
 
 def list_current(session: Session, utility: str) -> Sequence[CaseRule]:

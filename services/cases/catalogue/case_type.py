@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 from pydantic import BaseModel, ValidationError
 
-from services.cases.catalogue import checks
+from services.cases.catalogue import checks, checks_of_quick_form
 from services.cases.catalogue.answers import form_model
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.durations import with_time
@@ -54,6 +54,8 @@ class CaseType:
         except ValidationError as problem:
             raise CatalogueInvalid(name, from_validation_error(problem, source)) from None
         wrong = [] if published else checks.faults(self.definition, source)
+        if not published and not wrong:  # presets can only be checked against a valid form
+            wrong = checks_of_quick_form.faults(self.definition, source)
         if wrong:
             raise CatalogueInvalid(name, wrong)
         # Exclude defaults, so that a new key in the format does not change published fingerprints.
@@ -191,17 +193,22 @@ class CaseType:
                 for shape in value:
                     yield self.fields[name], [Corner.model_validate(corner) for corner in shape]
 
-    def free_text(self, values: Values) -> str:
-        """Return all free-text answers, including those in rows, for the search index."""
-        written: list[str] = []
+    def text_answers(self, values: Values) -> Iterator[tuple[FieldView, str]]:
+        """Yield each free-text answer with its field, including those in rows."""
         for name, value in values.items():
-            kind = self.fields[name].type if name in self.fields else ""
-            if kind in _FREE_TEXT:
-                written.append(str(value))
-            elif kind == "rows":
-                free = [each.name for each in self.fields[name].columns if each.type in _FREE_TEXT]
-                written += [str(row[each]) for row in value or [] for each in free if each in row]
-        return " ".join(written)
+            field = self.fields.get(name)
+            if field and field.type in _FREE_TEXT:
+                yield field, str(value)
+            elif field and field.type == "rows":
+                free = [each for each in field.columns if each.type in _FREE_TEXT]
+                for row in value or []:
+                    yield from ((each, str(row[each.name])) for each in free if each.name in row)
+
+    def free_text(self, values: Values) -> str:
+        """Return the text to index: free-text answers, and the last digits of meter numbers."""
+        answers = list(self.text_answers(values))
+        tails = (meter_number_tail(field, value) for field, value in answers)
+        return " ".join([*(value for _field, value in answers), *filter(None, tails)])
 
     def client(self, values: Values) -> ClientView | None:
         """Return the client named in the form; None if the type has no client fields or the name is
@@ -255,6 +262,16 @@ class CaseType:
             "opens_at": opens_at,
             "open": self.definition.is_open(at) and (opens_at is None or opens_at <= at),
         }
+
+
+def meter_number_tail(field: FieldView, value: str) -> str:
+    """Return the last four digits of a meter number, by which fitters know a meter.
+
+    Empty for any field whose name does not end in `meter_number`.
+    """
+    if not field.name.endswith("meter_number"):
+        return ""
+    return "".join(filter(str.isdecimal, value))[-4:]
 
 
 def _later(one: datetime | None, other: datetime | None) -> datetime | None:

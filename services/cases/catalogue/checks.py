@@ -39,6 +39,7 @@ def faults(definition: CaseTypeDefinition, source: Any) -> list[Fault]:
         *_property_field(definition, source),
         *_rules(definition, source),
         *_work(definition, source),
+        *_reported_done(definition, source),
         *_interval(definition, source),
         *_appeal(definition, source),
     ]
@@ -134,6 +135,23 @@ def _work(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
         if duty.counted_from and (counted_from is None or counted_from.type != "date"):
             path = ("work", "duties", at, "counted_from")
             yield fault("rule_field", source, path, field=duty.counted_from)
+
+
+def _reported_done(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
+    """Check that each report of finished work names fields of the right type and known items."""
+    if definition.work is None:
+        return
+    fields = {field.name: field for field in definition.fields()}
+    items = {part.code for part in definition.work.documentation}
+    for at, report in enumerate(definition.work.reported_done):
+        path = ("work", "reported_done", at)
+        yield from faults_of_condition(report.when, fields, source, (*path, "when"))
+        types = {report.date: "date", **dict.fromkeys(report.documentation.values(), "attachment")}
+        for name in report.fields:
+            if name not in fields or (name in types and fields[name].type != types[name]):
+                yield fault("rule_field", source, path, field=name)
+        for item in sorted(report.documentation.keys() - items):
+            yield fault("unknown_list", source, (*path, "documentation"), name=item)
 
 
 def _is_well_formed(rule: FormRule) -> bool:

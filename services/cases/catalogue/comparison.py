@@ -35,6 +35,7 @@ NON_BINDING_TERMS = frozenset(
         "old_names",
         "keywords",
         "preconditions",
+        "quick",
         "work",
     }
 )

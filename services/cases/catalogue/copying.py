@@ -27,10 +27,10 @@ class CopiedAnswers:
 
 
 def copy_answers(source: CaseType, form: Values, target: CaseType, today: date) -> CopiedAnswers:
-    """Copy each answer that is valid in the target form. Attachments are never copied.
+    """Copy each technical answer that is valid in the target form.
 
-    Past dates are dropped, since a stale start date could go unnoticed. Dates that are the same
-    from job to job, such as a certificate's, are copied.
+    Attachments and the answers under `not_copied` in prefill.yaml are dropped. So are past dates,
+    except a certificate's, since a stale start date could go unnoticed.
     """
     copied = CopiedAnswers()
     for name, value in source.visible(form).items():
@@ -43,6 +43,13 @@ def copy_answers(source: CaseType, form: Values, target: CaseType, today: date) 
     return copied
 
 
+def copy_title(title: str, place: str, form: Values) -> str:
+    """Return the title of a copy: empty if it names the address or an answer that is not copied."""
+    names = [name for group in prefill().not_copied.values() for name in group]
+    specific = [each for each in (place, *map(form.get, names)) if each and isinstance(each, str)]
+    return "" if any(each.casefold() in title.casefold() for each in specific) else title
+
+
 def _drop_reason(
     source: CaseType, name: str, value: Any, target: CaseType, today: date
 ) -> DropReason | None:
@@ -50,6 +57,9 @@ def _drop_reason(
         return "attachment"
     if name not in target.fields:
         return "gone"
+    for reason, names in prefill().not_copied.items():
+        if name in names:
+            return reason
     if _has_passed(target.fields[name], value, today):
         return "date_passed"
     try:
@@ -60,7 +70,7 @@ def _drop_reason(
 
 
 def _has_passed(asked: FieldView, value: Any, today: date) -> bool:
-    planned = asked.type == "date" and asked.name not in prefill().last
+    planned = asked.type == "date" and asked.name != prefill().person.certificate_date
     return planned and str(value) < today.isoformat()
 
 

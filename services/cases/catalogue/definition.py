@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.cases.contract.types.catalogue import FieldView, FormRule, StepView
+from services.cases.contract.types.catalogue import FieldView, FormRule, QuickForm, StepView
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import CaseClass, Texts, Topic
 from services.cases.domain.deadlines import DeadlineRule
@@ -68,6 +68,7 @@ class CaseTypeDefinition(Message):
     preconditions: list[Texts] = []
     steps: list[StepView] = Field(min_length=1)
     rules: list[FormRule] = []
+    quick: QuickForm | None = None
 
     def fields(self) -> Iterator[FieldView]:
         """Yield every field in form order."""

@@ -1,5 +1,5 @@
-# Fields that are prefilled in a new draft; fields that a form lacks are skipped. This file is not part of a case type's
-# version, because it does not affect what a case must contain.
+# What a new draft starts with; fields that a form lacks are skipped. This file is not part of a case type's version,
+# because it does not affect what a case must contain.
 
 # Copied from the case that the new draft follows up: location and client.
 reference:
@@ -19,10 +19,65 @@ firm:
   plumber_name: name
   plumber_orgnr: orgnr
 
-# Copied from the same user's latest case of any type, since these answers rarely change.
-last:
-  - qualification
-  - responsible_name
-  - responsible_mobile
-  - adk1_number
-  - adk1_date
+# The repeating group that starts with a row for the applicant firm, in the columns `orgnr` and `name`.
+firm_rows: firms
+
+# The person responsible for the work. Each answer comes from the user's latest case that has it for the same person, or
+# else from the user's account and the firm's registered certificates.
+person:
+  name: responsible_name
+  mobile: responsible_mobile
+  qualification: qualification
+  certificate_type: adk1
+  certificate_number: adk1_number
+  certificate_date: adk1_date
+
+# The registered certificates that prove each answer to the qualification question; the first that is proved applies.
+proofs:
+  - {answer: adk_plumber, certificates: [adk1, svennebrev_rorlegger]}
+  - {answer: adk_plumber, certificates: [adk1, mesterbrev_rorlegger]}
+  - {answer: adk_machine, certificates: [adk1, fagbrev_anleggsmaskinforer]}
+  - {answer: adk_roads, certificates: [adk1, fagbrev_vei_og_anlegg]}
+
+# A required choice with one option is answered for the user, except these promises, which only the user can make.
+promises: [keeps_to_itself]
+
+# Left out of a copy, by the reason that the user is given.
+not_copied:
+  customer:
+    - place_description
+    - owner_kind
+    - owner_name
+    - owner_orgnr
+    - owner_contact
+    - owner_address
+    - owner_email
+    - owner_mobile
+    - subscriber_is_owner
+    - subscriber_name
+    - business_name
+    - business_orgnr
+    - business_contact
+    - business_email
+  meter:
+    - meter_number
+    - meter_reading
+    - old_meter_number
+    - old_meter_reading
+    - new_meter_number
+    - new_meter_reading
+    - handed_out_on
+    - fitted_on
+  this_job:
+    - own_reference
+    - order_number
+    - building_case
+    - archive_case
+    - framework_plan_case
+    - earlier_case
+    - followed_case
+    - done_on
+    - emptied_on
+    - plugs
+    - neighbours_notified_on
+    - decision_received_on

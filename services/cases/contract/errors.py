@@ -41,6 +41,14 @@ class FormIncomplete(Refusal):
     kind = "invalid"
 
 
+class WarningsUnconfirmed(Refusal):
+    """Some answers are probably mistakes; `errors` lists them, each with the facts `key` and
+    `value`.
+    """
+
+    kind = "invalid"
+
+
 class NotForYourProfession(Refusal):
     """The case type is restricted to other professions; facts: `professions`."""
 

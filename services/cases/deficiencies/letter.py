@@ -130,6 +130,16 @@ def due_at(case: LockedCase, due_on: date | None) -> datetime:
     return end_of_day(due_on)
 
 
+def move_due_date(case: LockedCase, due_on: date) -> Letter:
+    """Set the open letter's due date, postponed past any freeze window. Raises DateInThePast."""
+    session = case.work.session
+    letter = letters.get_open(session, case.row.id)
+    letter.asked_due_at = due_at(case, due_on)
+    letter.due_at = freezes.move_out_of_freezes(session, case.row.utility, letter.asked_due_at)
+    case.row.due_at = letter.due_at
+    return letter
+
+
 def ensure_room(count: int) -> None:
     """Raise InvalidRequest if `count` open items are more than a letter can have."""
     if count > MAX_ITEMS:

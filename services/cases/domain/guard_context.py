@@ -66,6 +66,8 @@ class GuardContext:
     """Whether the appeal was submitted as a separate case that is still open."""
     closes_after: datetime | None = None
     """When the case may be closed as unanswered; None until the firm has been warned."""
+    time_requested: bool = False
+    """Whether the firm awaits an answer to a request for a later reply deadline."""
     started: bool = False
     """Whether the firm has reported that the work has started."""
     lapses_at: datetime | None = None

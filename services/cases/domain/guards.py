@@ -154,6 +154,12 @@ def _closing_announced(context: GuardContext) -> Refusal | None:
     return ClosingNotAnnounced(closes_after=after)
 
 
+def _no_time_request(context: GuardContext) -> Refusal | None:
+    if not context.time_requested:
+        return None
+    return ActionNotOpen(action="close_unanswered", status=context.status, reason="time_requested")
+
+
 def _may_appeal(context: GuardContext) -> Refusal | None:
     return None if context.may_appeal else NothingToAppeal()
 
@@ -265,6 +271,7 @@ GUARDS: dict[str, Guard] = {
     "form_complete": Guard("form_incomplete", _form_complete),
     "not_own_proposal": Guard("own_proposal", _not_own_proposal),
     "limit_running": Guard("limit_passed", _limit_running),
+    "no_time_request": Guard("time_requested", _no_time_request),
     "closing_announced": Guard("closing_not_announced", _closing_announced),
     "decided": Guard("no_decision", _decided),
     "may_appeal": Guard("nothing_to_appeal", _may_appeal),

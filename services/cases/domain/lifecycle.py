@@ -28,7 +28,13 @@ from services.cases.domain.transitions.ending import (
     undo_closing,
 )
 from services.cases.domain.transitions.intake import APPEAL_GUARDS, intake, reassign, withdraw
-from services.cases.domain.transitions.working import ACCEPTING, ACCEPTING_BY_RULE, DUTIES, WORKING
+from services.cases.domain.transitions.working import (
+    ACCEPTING,
+    ACCEPTING_BY_RULE,
+    DUTIES,
+    REPORTED_DONE,
+    WORKING,
+)
 
 _CLOSED_OR_WITHDRAWN: tuple[Status, ...] = ("closed", "closed_unanswered", "withdrawn")
 _ANSWERED: tuple[Transition, ...] = (
@@ -53,6 +59,7 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
         *_ANSWERED,
         ACCEPTING,
         ACCEPTING_BY_RULE,
+        *REPORTED_DONE,
         close("received", "in_progress", *DECIDED),
         reopen(*_CLOSED_OR_WITHDRAWN, "refused", "dismissed", "lapsed"),
     ),

@@ -26,7 +26,7 @@ from services.chassis.messages import Nothing
 
 def list_messages(request: ListMessages, work: Work) -> Dialogue:
     """Return the latest page of a case's messages, or older ones by cursor. Raises CaseNotFound."""
-    cases.get(work, request.case_id)
+    cases.ensure_visible(work, request.case_id)
     messages, older = dialogue.list_page(work.session, work.actor, request)
     return Dialogue(items=_entries(work, messages), next=older)
 

@@ -126,6 +126,8 @@ def _notify_other_side(case: LockedCase, message: CaseMessage) -> None:
     case.mark_unread_change(case.actor)
     store.cancel(session, case.row, own)
     store.schedule(session, case.row, other, case.work.now)
+    asks_firm = own == "utility" and message.kind == "question"
+    case.row.firm_asked_at = message.at if asks_firm else None
     if own == "utility":
         case.settle_question()
     elif message.kind == "question":

@@ -13,6 +13,7 @@ from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice
 from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
 from services.cases.model.exemptions import FreezeExemption, FreezeReminder
+from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
 from services.cases.model.legacy_cases import (
@@ -59,6 +60,7 @@ __all__ = [
     "DeliveredItem",
     "DraftChange",
     "Duty",
+    "FirmRequest",
     "FreezeExemption",
     "FreezeReminder",
     "FreezeWindow",
@@ -83,6 +85,7 @@ __all__ = [
     "SavedView",
     "StagedCase",
     "Submission",
+    "TakeoverAttempt",
     "Unit",
     "UtilityRules",
     "UtilityText",

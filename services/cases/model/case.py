@@ -16,9 +16,19 @@ from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import CaseClass, Status, Texts, WaitingOn
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
 from services.cases.domain.transitions.base import LifecycleName
+from services.cases.model import shown_names
 from services.cases.model.base import Base, Json
-from services.cases.model.case_indexes import INDEXES, NOT_DUE, PIECES, SEARCH, SEARCH_TEXT
+from services.cases.model.case_indexes import (
+    FITTER_FIELD,
+    INDEXES,
+    NOT_DUE,
+    OWN_REFERENCE_FIELD,
+    PIECES,
+    SEARCH,
+    SEARCH_TEXT,
+)
 from services.cases.model.read_models import current_firm, current_name
+from services.chassis.db.planned import PLANNED
 
 
 class Case(Base):
@@ -43,6 +53,7 @@ class Case(Base):
             use_alter=True,
         ),
         *INDEXES,
+        {"info": PLANNED},
     )
 
     id: Mapped[str] = mapped_column(primary_key=True)
@@ -90,7 +101,7 @@ class Case(Base):
     urgent: Mapped[bool] = mapped_column(default=False)
     """Whether the case is urgent. Derived from its type and answers, and stored for the queue."""
     answers_text: Mapped[str] = mapped_column(default="", deferred=True)
-    """The form's free-text answers, for search."""
+    """The form's free-text answers and the last digits of its meter numbers, for search."""
     form: Mapped[dict[str, Any]]
     unfinished: Mapped[dict[str, Any]] = mapped_column(default=dict)
     """A draft's incomplete or invalid input, as typed. A field is never both here and in `form`."""
@@ -126,6 +137,8 @@ class Case(Base):
     due_at: Mapped[datetime | None]
     asked_at: Mapped[datetime | None]
     """When the firm asked a question that is still unanswered."""
+    firm_asked_at: Mapped[datetime | None]
+    """When the utility asked the firm a question that is still unanswered."""
     proposal: Mapped[ProposalView | None] = mapped_column(Json(ProposalView))
     decision: Mapped[DecisionView | None] = mapped_column(Json(DecisionView))
     earlier_decisions: Mapped[list[DecisionView]] = mapped_column(
@@ -141,6 +154,8 @@ class Case(Base):
     started_at: Mapped[datetime | None]
     completed_on: Mapped[date | None]
     """Completion date of the work, as reported by the firm."""
+    completion_letter_at: Mapped[datetime | None]
+    """When the latest completion letter was ordered."""
     lapses_at: Mapped[datetime | None]
     lapse_warnings: Mapped[int] = mapped_column(default=0)
     due_order: Mapped[datetime] = mapped_column(
@@ -164,9 +179,34 @@ class Case(Base):
         return {**self.form, **self.unfinished}
 
     @property
+    def customer(self) -> str:
+        """The client's name, without the organisation number."""
+        return shown_names.customer(self.client_text)
+
+    @property
+    def own_reference(self) -> str:
+        """The firm's own reference for the job."""
+        return str(self.form.get(OWN_REFERENCE_FIELD) or "")
+
+    @property
+    def fitter(self) -> str:
+        """The name of the person responsible for the work on site."""
+        return str(self.form.get(FITTER_FIELD) or "")
+
+    @property
     def is_running(self) -> bool:
         """Whether the case is waiting on the firm or the utility."""
         return self.waiting_on != "nobody"
+
+    @property
+    def has_decision(self) -> bool:
+        """Whether a decision is in force."""
+        return self.decision is not None
+
+    @property
+    def is_completed(self) -> bool:
+        """Whether the case is closed and its work was reported as completed."""
+        return self.status == "closed" and self.completed_on is not None
 
     @property
     def work_status(self) -> Status:
@@ -183,10 +223,13 @@ class Case(Base):
     @property
     def firm(self) -> FirmRef:
         """The applicant, or the firm it was merged into."""
-        current = self.current_firm or self.stored_firm
-        if self.is_running:
-            return current
-        return FirmRef(firm_id=current.firm_id, name=self.firm_name, orgnr=self.firm_orgnr)
+        return shown_names.firm(
+            self.firm_id,
+            self.firm_name,
+            self.firm_orgnr,
+            self.current_firm,
+            running=self.is_running,
+        )
 
     @firm.setter
     def firm(self, firm: FirmRef) -> None:
@@ -200,8 +243,9 @@ class Case(Base):
         """
         if not self.contact_id:
             return None
-        current = self.current_contact_name if self.is_running else None
-        return PersonRef(person_id=self.contact_id, name=current or self.contact_name)
+        return shown_names.person(
+            self.contact_id, self.contact_name, self.current_contact_name, running=self.is_running
+        )
 
     @contact.setter
     def contact(self, person: PersonRef | None) -> None:
@@ -213,8 +257,12 @@ class Case(Base):
         """The assigned caseworker, if any."""
         if self.caseworker_id is None:
             return None
-        current = self.current_caseworker_name if self.is_running else None
-        return PersonRef(person_id=self.caseworker_id, name=current or self.caseworker_name or "")
+        return shown_names.person(
+            self.caseworker_id,
+            self.caseworker_name,
+            self.current_caseworker_name,
+            running=self.is_running,
+        )
 
     @caseworker.setter
     def caseworker(self, person: PersonRef | None) -> None:
@@ -229,10 +277,7 @@ class Case(Base):
     @property
     def last_edit(self) -> Edited | None:
         """Author and time of the draft's last save."""
-        if self.edited_at is None:
-            return None
-        by = PersonRef(person_id=self.edited_by_id or "", name=self.edited_by_name or "")
-        return Edited(by=by, at=self.edited_at)
+        return shown_names.edit(self.edited_by_id, self.edited_by_name, self.edited_at)
 
     @property
     def ref(self) -> CaseRef:

@@ -19,12 +19,22 @@ PLACED_LAT, PLACED_LON = (
 """SQL for the coordinates of the case's first property, in degrees; null if it has none."""
 PLANNED_START = "(form ->> 'planned_start')"
 """SQL for the form's planned start date; null if the form has no such answer."""
+OWN_REFERENCE_FIELD, FITTER_FIELD = "own_reference", "responsible_name"
+"""The form fields of `blocks/reference.yaml` and `blocks/responsible.yaml` that lists show."""
+FITTER_KEY = f"lower(form ->> '{FITTER_FIELD}')"
+"""SQL for the fitter's name as the filter compares it; null if the form names none."""
 PROPOSER_ID = "(proposal #>> '{proposed_by,person_id}')"
 """SQL for the id of the person who proposed the decision; null without a proposal."""
 TO_BE_BUILT = text("status IN ('approved', 'approved_with_conditions', 'under_construction')")
 """SQL condition for approved cases whose work is not yet reported complete."""
 OWING = text("ball = 'firm' AND status IN ('completion_reported', 'documentation_returned')")
 """SQL condition for cases whose work is complete and whose firm still owes documentation."""
+MAY_HAVE_TASK = text(
+    "(firm_asked_at IS NOT NULL OR status IN ('information_requested', 'approved', "
+    "'approved_with_conditions', 'under_construction', 'completion_reported', "
+    "'documentation_returned'))"
+)
+"""SQL condition that holds for every case with a task for its firm (`store/firm_tasks.py`)."""
 SEARCH = (
     "to_tsvector('norwegian', coalesce(number, '') || ' ' || title || ' ' || place || ' ' || "
     "property_text || ' ' || type_text || ' ' || firm_name || ' ' || client_text || ' ' || "
@@ -48,7 +58,17 @@ FOUND_BY = ("search", "pieces", "utility", "firm_id", "updated_at")
 """Columns in the full-text index: a case's words, its utility and firm, and the 180-day period of
 its last change (decision 43).
 """
+METER_FIELDS = ("old_meter_number", "new_meter_number")
+"""The form fields that are indexed by `meter_key`, an SQL function that normalises the number."""
 INDEXES = (
+    *(
+        Index(
+            f"ix_case_{field}",
+            *("utility", text(f"meter_key(form ->> '{field}')"), "submitted_at"),
+            postgresql_where=text(f"submitted_at IS NOT NULL AND form ? '{field}'"),
+        )
+        for field in METER_FIELDS
+    ),
     Index("ix_case_firm_updated", "utility", "firm_id", "updated_at", "id"),
     Index("ix_case_firm_due", "utility", "firm_id", "due_order", "id"),
     Index("ix_case_firm_sent", "utility", "firm_id", "sent_order", "id"),
@@ -57,6 +77,17 @@ INDEXES = (
         *("utility", "firm_id", "ball", "due_order", "id"),
         postgresql_where=text("ball <> 'nobody'"),
     ),
+    Index(
+        "ix_case_firm_tasks",
+        *("utility", "firm_id", "due_order", "id"),
+        postgresql_where=MAY_HAVE_TASK,
+    ),
+    Index(
+        "ix_case_firm_asked",
+        *("utility", "firm_id"),
+        postgresql_where=text("firm_asked_at IS NOT NULL"),
+    ),
+    Index("ix_case_firm_fitter", "utility", "firm_id", text(FITTER_KEY), "updated_at", "id"),
     Index("ix_case_draft_age", "updated_at", postgresql_where=text("status = 'draft'")),
     Index("ix_case_firm_type", "utility", "firm_id", "type", "updated_at", "id"),
     Index("ix_case_firm_status", "utility", "firm_id", "status", "updated_at", "id"),

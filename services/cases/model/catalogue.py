@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
+from sqlalchemy import Computed
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
@@ -28,6 +29,8 @@ class CaseTypeVersion(Base):
     """
     fingerprint: Mapped[str]
     source: Mapped[dict[str, Any]]
+    has_work: Mapped[bool] = mapped_column(Computed("source ? 'work'", persisted=True))
+    """Whether work follows an approval. Stored, so that lists need not decompress every source."""
     valid_from: Mapped[datetime | None]
     """When new cases start to use this version; None means always."""
     published_at: Mapped[datetime]

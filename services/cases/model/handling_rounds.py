@@ -9,6 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types.enums import Status
 from services.cases.model.base import Base
+from services.chassis.db.pending import APPENDABLE
 
 
 class HandlingRound(Base):
@@ -33,6 +34,7 @@ class HandlingRound(Base):
             postgresql_include=["case_id", "started_on"],
             postgresql_where=text("ended_on IS NULL"),
         ),
+        {"info": APPENDABLE},
     )
 
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"), primary_key=True)

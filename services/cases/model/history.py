@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from services.cases.contract.types.case import TimelineEntry
 from services.cases.contract.types.enums import Status
 from services.cases.model.base import Base
+from services.chassis.db.pending import APPENDABLE
 
 
 class CaseHistory(Base):
@@ -54,6 +55,7 @@ class ClockInterval(Base):
     """A period in which a case waited on one side, used to compute the processing deadline."""
 
     __tablename__ = "clock_interval"
+    __table_args__ = ({"info": APPENDABLE},)
 
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"), primary_key=True)
     position: Mapped[int] = mapped_column(primary_key=True)

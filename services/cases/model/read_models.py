@@ -154,7 +154,7 @@ def current_firm(firm_id: Mapped[str], utility: Mapped[str]) -> ScalarSelect[Any
 def current_name(person_id: Mapped[Any]) -> ScalarSelect[Any]:
     """Build a subquery for a person's current name; NULL if the person is unknown or erased."""
     return (
-        select(func.nullif(KnownPerson.name, ""))
+        select(func.nullif(KnownPerson.name, literal_column("''")))
         .where(KnownPerson.person_id == person_id)
         .correlate_except(KnownPerson)
         .scalar_subquery()

@@ -2,98 +2,116 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator
 from datetime import date
+from functools import cache
+from typing import Any
 
-from sqlalchemy import Text, and_, literal_column, or_, select
+from sqlalchemy import Executable, Select, Text, and_, bindparam, literal_column, or_, select
 from sqlalchemy.orm import load_only
 
 from services.cases.domain.transitions.base import BUILDING
 from services.cases.model import Case, Duty
 from services.cases.model.case_indexes import PLANNED_START, TO_BE_BUILT
-from services.cases.store import search
-from services.cases.store.access import in_list, side_of
+from services.cases.store.access import Side, in_list_of, parameters, side_of
+from services.chassis.db.planned import planned_with_constants
 from services.chassis.db.work import Work
 from services.chassis.norway import end_of_day, start_of_day
 
 MAX_ENTRIES = 2000
 """Maximum calendar entries of each kind; the largest utility has a few hundred a week."""
-CALENDAR_COLUMNS = (*search.LIST_COLUMNS, Case.started_at, Case.moves)
-"""Columns loaded for the calendar: the list columns, the start time and the entry's revision."""
+_LOAD_CALENDAR_COLUMNS = load_only(
+    *(Case.number, Case.type_title, Case.status, Case.waiting_on, Case.place, Case.zone),
+    *(Case.firm_id, Case.firm_name, Case.firm_orgnr, Case.current_firm),
+    *(Case.due_at, Case.started_at, Case.moves, Case.updated_at),
+    raiseload=True,
+)
 _STARTS_ON = literal_column(PLANNED_START, Text)
 
 
 def list_starting(work: Work, first: date, last: date, zone: str = "") -> list[tuple[Case, date]]:
     """Return the approved cases with a planned start in the period, each with its start date."""
-    found: list[tuple[Case, date]] = []
-    for shared in _shared_flags(work):
-        rows = work.session.execute(
-            select(Case, _STARTS_ON)
-            .where(
-                in_list(work.actor, shared=shared),
-                TO_BE_BUILT,
-                _STARTS_ON.between(first.isoformat(), last.isoformat()),
-                *([Case.zone == zone] if zone else []),
-            )
-            .options(load_only(*CALENDAR_COLUMNS, raiseload=True))
-            .order_by(_STARTS_ON, Case.id)
-            .limit(MAX_ENTRIES)
+    period = {"first": first.isoformat(), "last": last.isoformat(), "zone": zone}
+    return [(case, date.fromisoformat(day)) for case, day in _run(work, _starting, period)]
+
+
+@cache
+def _starting(side: Side, shared: bool) -> Select[Case, str]:
+    """Not prepared: the best index depends on the size of the firm."""
+    zone = bindparam("zone", type_=Text)
+    return (
+        select(Case, _STARTS_ON)
+        .where(
+            in_list_of(side, shared=shared),
+            TO_BE_BUILT,
+            _STARTS_ON.between(bindparam("first"), bindparam("last")),
+            or_(zone == "", Case.zone == zone),
         )
-        found += [(case, date.fromisoformat(day)) for case, day in rows]
-    return found
+        .options(_LOAD_CALENDAR_COLUMNS)
+        .order_by(_STARTS_ON, Case.id)
+        .limit(MAX_ENTRIES)
+    )
 
 
 def list_owing(work: Work, first: date, last: date) -> list[Case]:
-    """Return the firm's cases for which an answer to a deficiency letter, or the final
-    documentation, is due in the period.
-    """
+    """Return the firm's cases whose answer or final documentation is due in the period."""
+    return [case for (case,) in _run(work, _owing, _instants(first, last))]
+
+
+@cache
+def _owing(side: Side, shared: bool) -> Executable:
     owing = or_(
         Case.status == "information_requested",
         and_(Case.status.in_(BUILDING), Case.waiting_on == "firm"),
     )
-    found: list[Case] = []
-    for shared in _shared_flags(work):
-        found += work.session.scalars(
-            select(Case)
-            .where(
-                in_list(work.actor, shared=shared),
-                owing,
-                Case.due_at > start_of_day(first),
-                Case.due_at <= end_of_day(last),
-            )
-            .options(load_only(*CALENDAR_COLUMNS, raiseload=True))
-            .order_by(Case.due_at, Case.id)
-            .limit(MAX_ENTRIES)
+    return planned_with_constants(
+        select(Case)
+        .where(
+            in_list_of(side, shared=shared),
+            owing,
+            Case.due_at.is_not(None),
+            Case.due_order > bindparam("start"),  # equal to `due_at` here, and indexed
+            Case.due_order <= bindparam("end"),
         )
-    return found
+        .options(_LOAD_CALENDAR_COLUMNS)
+        .order_by(Case.due_at, Case.id)
+        .limit(MAX_ENTRIES)
+    )
 
 
 def list_duties(work: Work, first: date, last: date) -> list[tuple[Duty, Case]]:
     """Return the firm's unfulfilled permit obligations that are due in the period."""
-    found: list[tuple[Duty, Case]] = []
-    for shared in _shared_flags(work):
-        rows = work.session.execute(
-            select(Duty, Case)
-            .join(Case, Case.id == Duty.case_id)
-            .where(
-                in_list(work.actor, shared=shared),
-                Duty.answered_at.is_(None),
-                Duty.due_at > start_of_day(first),
-                Duty.due_at <= end_of_day(last),
-            )
-            .options(load_only(*CALENDAR_COLUMNS, raiseload=True))
-            .order_by(Duty.due_at, Duty.id)
-            .limit(MAX_ENTRIES)
+    return [(duty, case) for duty, case in _run(work, _duties, _instants(first, last))]
+
+
+@cache
+def _duties(side: Side, shared: bool) -> Executable:
+    return planned_with_constants(
+        select(Duty, Case)
+        .join(Case, Case.id == Duty.case_id)
+        .where(
+            in_list_of(side, shared=shared),
+            Duty.answered_at.is_(None),
+            Duty.due_at > bindparam("start"),
+            Duty.due_at <= bindparam("end"),
         )
-        found += [(duty, case) for duty, case in rows]
-    return found
+        .options(_LOAD_CALENDAR_COLUMNS)
+        .order_by(Duty.due_at, Duty.id)
+        .limit(MAX_ENTRIES)
+    )
 
 
-def _shared_flags(work: Work) -> Sequence[bool]:
-    """Return the values of the `shared` list filter to query: both for a firm, only False for
-    staff.
+def _instants(first: date, last: date) -> dict[str, Any]:
+    return {"start": start_of_day(first), "end": end_of_day(last)}
 
-    A firm's own cases and those it is a party to are queried separately, because they use separate
-    indexes.
+
+def _run(
+    work: Work, statement: Callable[[Side, bool], Executable], values: dict[str, Any]
+) -> Iterator[Any]:
+    """Yield the rows for the actor's own cases, then for those that their firm is a party to.
+
+    The two are queried separately, because they use separate indexes.
     """
-    return (False, True) if side_of(work.actor) == "firm" else (False,)
+    side = side_of(work.actor)
+    for shared in (False, True) if side == "firm" else (False,):
+        yield from work.session.execute(statement(side, shared), parameters(work.actor) | values)

@@ -9,9 +9,9 @@ covers both, plus the cases of firms merged into the actor's firm; those reach t
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Any, Literal
 
-from sqlalchemy import BindParameter, ColumnElement, and_, exists, false, or_
+from sqlalchemy import BindParameter, ColumnElement, Text, and_, bindparam, exists, false, or_
 
 from services.cases.contract.readers import FIRM_READERS, STAFF_READERS
 from services.cases.contract.types.parties import Standing
@@ -21,6 +21,13 @@ from services.chassis.messages import Actor
 Side = Literal["firm", "staff", "nobody"]
 Value = str | BindParameter[str]
 """A literal string, or a bind parameter of a cached statement."""
+UTILITY, FIRM_ID, ME = (bindparam(name, type_=Text) for name in ("utility", "firm_id", "me"))
+"""The actor in a cached statement; `parameters` gives their values."""
+
+
+def parameters(actor: Actor) -> dict[str, Any]:
+    """Return the values of `UTILITY`, `FIRM_ID` and `ME`."""
+    return {"utility": actor.utility, "firm_id": actor.firm_id, "me": actor.user_id}
 
 
 def side_of(actor: Actor) -> Side:
@@ -63,8 +70,15 @@ def in_list(actor: Actor, *, shared: bool = False) -> ColumnElement[bool]:
     return _in_list(side_of(actor), actor.utility, actor.firm_id, shared=shared)
 
 
-def visible_to(side: Side, utility: Value, firm_id: Value) -> ColumnElement[bool]:
-    """Return the `visible` condition for a given side, utility and firm instead of an actor."""
+def in_list_of(side: Side, *, shared: bool = False) -> ColumnElement[bool]:
+    """Return the `in_list` condition for a cached statement, to be run with `parameters`."""
+    return _in_list(side, UTILITY, FIRM_ID, shared=shared)
+
+
+def visible_to(
+    side: Side, utility: Value = UTILITY, firm_id: Value = FIRM_ID
+) -> ColumnElement[bool]:
+    """Return the `visible` condition for a side, by default with the actor as `parameters`."""
     own, shared = (_in_list(side, utility, firm_id, shared=each) for each in (False, True))
     if side != "firm":
         return own

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import bindparam, or_, select
 from sqlalchemy.dialects.postgresql import distinct_on, insert
 from sqlalchemy.orm import Session
 
@@ -13,12 +13,25 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.contract.errors import NoSuchCaseType
 from services.cases.model import CaseTypeVersion
+from services.chassis.db.planned import PLANNED
 
 _compiled: dict[tuple[str, int], CaseType] = {}
 _newest: dict[tuple[str, str], tuple[datetime, CaseType]] = {}
 """Cache of the newest case type version by utility and code, with the time of the lookup."""
 CACHE_TTL = timedelta(seconds=1)
 """Lifetime of a cache entry: how long a version published by another process can go unnoticed."""
+_NEWEST_VALID = (
+    select(CaseTypeVersion.code, CaseTypeVersion.version)
+    .ext(distinct_on(CaseTypeVersion.code))
+    .where(
+        CaseTypeVersion.utility.in_(["", bindparam("utility")]),
+        or_(CaseTypeVersion.valid_from.is_(None), CaseTypeVersion.valid_from <= bindparam("at")),
+    )
+    .order_by(CaseTypeVersion.code, CaseTypeVersion.utility.desc(), CaseTypeVersion.version.desc())
+    .execution_options(**PLANNED)
+)
+"""The newest valid version of each type, preferring the utility's own versions."""
+_NEWEST_OF_TYPE = _NEWEST_VALID.where(CaseTypeVersion.code == bindparam("code"))
 
 
 def publish(session: Session, types: Iterable[CaseType], at: datetime) -> int:
@@ -74,8 +87,7 @@ def get_newest(session: Session, utility: str, code: str, at: datetime) -> CaseT
     cached_at, cached = _newest.get((utility, code), (None, None))
     if cached and cached_at and timedelta(0) <= at - cached_at < CACHE_TTL:
         return cached
-    newest = _newest_valid(utility, at).where(CaseTypeVersion.code == code)
-    row = session.execute(newest).first()
+    row = session.execute(_NEWEST_OF_TYPE, {"utility": utility, "at": at, "code": code}).first()
     if row is None:
         raise NoSuchCaseType
     case_type = get(session, row.code, row.version)
@@ -93,7 +105,7 @@ def find_newest(session: Session, utility: str, code: str, at: datetime) -> Case
 
 def list_newest(session: Session, utility: str, at: datetime) -> list[CaseType]:
     """Return the newest valid version of every case type, in catalogue order."""
-    rows = session.execute(_newest_valid(utility, at)).all()
+    rows = session.execute(_NEWEST_VALID, {"utility": utility, "at": at}).all()
     types = [get(session, row.code, row.version) for row in rows]
     return sorted(
         types, key=lambda case_type: (case_type.definition.order, case_type.definition.code)
@@ -106,18 +118,3 @@ def get_visible(session: Session, utility: str, code: str, version: int) -> Case
     if row is None or row.utility not in {"", utility}:
         raise NoSuchCaseType
     return get(session, code, version)
-
-
-def _newest_valid(utility: str, at: datetime) -> Select[str, int]:
-    """Select the newest valid version of each type, preferring the utility's own versions."""
-    return (
-        select(CaseTypeVersion.code, CaseTypeVersion.version)
-        .ext(distinct_on(CaseTypeVersion.code))
-        .where(
-            CaseTypeVersion.utility.in_(["", utility]),
-            or_(CaseTypeVersion.valid_from.is_(None), CaseTypeVersion.valid_from <= at),
-        )
-        .order_by(
-            CaseTypeVersion.code, CaseTypeVersion.utility.desc(), CaseTypeVersion.version.desc()
-        )
-    )

@@ -12,13 +12,21 @@ from sqlalchemy.orm import Session
 
 from services.cases.contract.errors import CaseNotFound
 from services.cases.contract.types.enums import Status
-from services.cases.contract.types.parties import CaseLink
+from services.cases.contract.types.parties import CaseLink, ZoneView
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
 from services.cases.model import Case, CaseHistory
-from services.cases.store.access import Side, side_of, visible, visible_to
-from services.chassis.db.planned import PLANNED
+from services.cases.store.access import (
+    Side,
+    access_level_of,
+    parameters,
+    side_of,
+    visible,
+    visible_to,
+)
+from services.chassis.db.planned import PLANNED, run_planned, sql_of
 from services.chassis.db.work import Work
+from services.chassis.messages import Actor
 
 _ONE_OF_UTILITY = (
     select(Case)
@@ -34,7 +42,15 @@ SELECT EXISTS (SELECT FROM letter WHERE case_id = %(case_id)s),
         WHERE utility = %(utility)s AND revoked_at IS NULL AND ends_at > %(at)s),
     EXISTS (SELECT FROM work_order WHERE case_id = %(case_id)s),
     EXISTS (SELECT FROM duty WHERE case_id = %(case_id)s),
-    EXISTS (SELECT FROM opinion WHERE case_id = %(case_id)s)
+    EXISTS (SELECT FROM opinion WHERE case_id = %(case_id)s),
+    EXISTS (SELECT FROM firm_request WHERE case_id = %(case_id)s),
+    EXISTS (SELECT FROM case_rule WHERE utility = %(utility)s AND retired_at IS NULL),
+    EXISTS (SELECT FROM freeze_window
+        WHERE utility = %(utility)s AND starts_at <= %(at)s AND ends_at > %(at)s),
+    (SELECT status FROM known_firm WHERE firm_id = %(applicant)s AND utility = %(utility)s),
+    (SELECT opens_at FROM utility_rules WHERE utility = %(utility)s),
+    (SELECT json_build_object('code', code, 'name', name, 'email', email, 'phone', phone)
+        FROM zone WHERE utility = %(utility)s AND code = %(zone)s)
 """
 _NEXT_NUMBER = """
 INSERT INTO case_number (utility, year, last) VALUES (%(utility)s, %(year)s, 1)
@@ -42,6 +58,13 @@ ON CONFLICT (utility, year) DO UPDATE SET last = case_number.last + 1 RETURNING 
 """
 MAX_HISTORY_ENTRIES = 500
 """Maximum history entries returned; newer ones are omitted. A typical case has a few dozen."""
+_HISTORY = (
+    select(CaseHistory)
+    .where(CaseHistory.case_id == bindparam("case_id"))
+    .order_by(CaseHistory.sequence)
+    .limit(MAX_HISTORY_ENTRIES)
+    .execution_options(**PLANNED)
+)
 
 
 def get(work: Work, case_id: str) -> Case:
@@ -55,6 +78,25 @@ def get(work: Work, case_id: str) -> Case:
 def find(work: Work, case_id: str) -> Case | None:
     """Return the case, or None if it does not exist or the actor may not see it."""
     return _select_visible(work, case_id, lock=False)
+
+
+def is_visible(work: Work, case_id: str) -> bool:
+    """Return whether the actor may see the case, without loading it."""
+    asked = {**parameters(work.actor), "case_id": case_id}
+    return bool(run_planned(work.session, _is_visible(side_of(work.actor)), asked))
+
+
+def ensure_visible(work: Work, case_id: str) -> None:
+    """Raise CaseNotFound unless the actor may see the case."""
+    if not is_visible(work, case_id):
+        raise CaseNotFound
+
+
+@cache
+def _is_visible(side: Side) -> str:
+    return sql_of(
+        select(Case.id).where(Case.id == bindparam("case_id"), visible_to(side).is_(True))
+    )
 
 
 def find_by_number(work: Work, number: str) -> Case | None:
@@ -112,6 +154,17 @@ def find_status_before_end(session: Session, case_id: str) -> Status | None:
     )
 
 
+def find_last_closing(session: Session, case_id: str) -> CaseHistory | None:
+    """Return the latest history entry that closed the case; None if it was imported as closed."""
+    closings = CaseHistory.action.in_(("close", "approve_documentation"))
+    return session.scalar(
+        select(CaseHistory)
+        .where(CaseHistory.case_id == case_id, closings)
+        .order_by(CaseHistory.sequence.desc())
+        .limit(1)
+    )
+
+
 def get_status(session: Session, case_id: str) -> Status | None:
     """Return the status of a case, without an access check."""
     return session.scalar(select(Case.status).where(Case.id == case_id))
@@ -126,7 +179,10 @@ def get_link(session: Session, case_id: str | None) -> CaseLink | None:
 
 
 class RelatedRows(NamedTuple):
-    """Flags for which tables may hold rows related to a case; access is checked on fetching."""
+    """Which tables may hold rows related to a case, what its guards need, and its zone.
+
+    Access is checked on fetching.
+    """
 
     letters: bool
     parties: bool
@@ -136,15 +192,29 @@ class RelatedRows(NamedTuple):
     orders: bool
     duties: bool
     opinions: bool
+    requests: bool
+    rules: bool
+    """Whether the utility has any routing or acceptance rule."""
+    freezes: bool
+    """Whether any freeze window of the utility spans the present time."""
+    applicant_status: str | None
+    """The applicant firm's status at the utility. For its own users, a merged firm has its own
+    status, and not that of the firm that took over its cases.
+    """
+    utility_opens_at: datetime | None
+    zone: ZoneView | None
 
 
-def find_related(work: Work, case: Case) -> RelatedRows:
-    """Check in one query which tables hold rows for the case, so that empty ones can be skipped."""
-    if work.session.autoflush:  # include rows added in this transaction
-        work.session.flush()
-    asked = {"case_id": case.id, "utility": case.utility, "at": work.now}
-    found = work.session.connection().exec_driver_sql(_FIND_RELATED, asked, PLANNED)
-    return RelatedRows(*found.one())
+def find_related(work: Work, case: Case, actor: Actor) -> RelatedRows:
+    """Check in one query which tables hold rows for the case, so that empty ones can be skipped.
+
+    The session is not flushed.
+    """
+    own = access_level_of(case, actor) == "applicant"
+    applicant = actor.firm_id if own else case.firm.firm_id
+    asked = {"case_id": case.id, "utility": case.utility, "zone": case.zone, "at": work.now}
+    [(*found, zone)] = run_planned(work.session, _FIND_RELATED, {**asked, "applicant": applicant})
+    return RelatedRows._make([*found, ZoneView(**zone) if zone else None])
 
 
 def next_number(session: Session, utility: str, at: datetime) -> str:
@@ -153,15 +223,10 @@ def next_number(session: Session, utility: str, at: datetime) -> str:
     The counter stays locked until the transaction ends, so the sequence has no gaps.
     """
     counter = {"utility": utility, "year": local_day(at).year}
-    last = session.connection().exec_driver_sql(_NEXT_NUMBER, counter, PLANNED).scalar_one()
+    [(last,)] = run_planned(session, _NEXT_NUMBER, counter)
     return f"VA-{counter['year']}-{last:06d}"
 
 
 def list_history(session: Session, case_id: str) -> Sequence[CaseHistory]:
     """Return the history entries of a case, oldest first."""
-    return session.scalars(
-        select(CaseHistory)
-        .where(CaseHistory.case_id == case_id)
-        .order_by(CaseHistory.sequence)
-        .limit(MAX_HISTORY_ENTRIES)
-    ).all()
+    return session.scalars(_HISTORY, {"case_id": case_id}).all()

@@ -8,12 +8,10 @@ from functools import cache
 from typing import Any
 
 from sqlalchemy import (
-    ARRAY,
     ColumnElement,
+    ScalarSelect,
     Select,
     SQLColumnExpression,
-    Text,
-    any_,
     bindparam,
     exists,
     func,
@@ -27,6 +25,8 @@ from services.cases.contract.operations.dialogue import ListMessages, SendMessag
 from services.cases.contract.types.dialogue import Side
 from services.cases.contract.types.parties import PersonRef
 from services.cases.model import Case, CaseMessage, MessageReading
+from services.cases.store.access import ME
+from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Audience
@@ -48,16 +48,27 @@ def list_page(
     session: Session, actor: Actor, wanted: ListMessages
 ) -> tuple[Sequence[CaseMessage], str | None]:
     """Return the latest messages before the cursor, oldest first, and the cursor for older ones."""
-    query = select(CaseMessage).where(
-        CaseMessage.case_id == wanted.case_id, readable_by(actor.audience)
-    )
-    if wanted.cursor:
-        query = query.where(CaseMessage.number < int(wanted.cursor))
-    rows = session.scalars(query.order_by(CaseMessage.number.desc()).limit(wanted.limit + 1))
-    newest = list(rows)
+    before = int(wanted.cursor) if wanted.cursor else None
+    asked = {"case_id": wanted.case_id, "before": before, "limit": wanted.limit + 1}
+    newest = session.scalars(_newest(actor.audience), asked).all()
     shown = newest[: wanted.limit]
     older = str(shown[-1].number) if len(newest) > wanted.limit else None
     return shown[::-1], older
+
+
+@cache
+def _newest(audience: Audience) -> Select[CaseMessage]:
+    before = bindparam("before", type_=CaseMessage.number.type)
+    return (
+        select(CaseMessage)
+        .where(
+            CaseMessage.case_id == bindparam("case_id"),
+            readable_by(audience),
+            or_(before.is_(None), CaseMessage.number < before),
+        )
+        .order_by(CaseMessage.number.desc())
+        .limit(bindparam("limit"))
+    )
 
 
 def add(
@@ -127,6 +138,8 @@ def list_readings(
 ) -> dict[str, list[MessageReading]]:
     """Return the read receipts of each message, earliest first."""
     readings: dict[str, list[MessageReading]] = {message.id: [] for message in messages}
+    if not readings:
+        return readings
     rows = session.scalars(
         select(MessageReading)
         .where(MessageReading.message_id.in_(readings))
@@ -137,35 +150,29 @@ def list_readings(
     return readings
 
 
-def count_unread(session: Session, actor: Actor, case_ids: Collection[str]) -> dict[str, int]:
-    """Count the actor's unread messages per case, omitting cases that have none.
-
-    For staff, a message also counts as read once the caseworker has read it.
-    """
-    if not case_ids:
-        return {}
-    asked = {"case_ids": list(case_ids), "reader": actor.user_id}
-    return {row[0]: row[1] for row in session.execute(_unread_by_case(actor.audience), asked)}
+def count_unread(session: Session, actor: Actor, case_id: str) -> int:
+    """Count the messages of a case that the actor has not read."""
+    asked = {"case_id": case_id, "me": actor.user_id}
+    return session.scalar(_unread_of_case(actor.audience), asked) or 0
 
 
 @cache
-def _unread_by_case(audience: Audience) -> Select[str, int]:
-    """Build the query for unread counts; cached because every case list runs it."""
-    reader = bindparam("reader", type_=Text)
-    read = _read_by(reader)
+def _unread_of_case(audience: Audience) -> Select[int]:
+    of_case = select(unread_count(audience)).select_from(Case)
+    return of_case.where(Case.id == bindparam("case_id")).execution_options(**PLANNED)
+
+
+def unread_count(audience: Audience) -> ScalarSelect[int]:
+    """Return the subquery that counts the selected case's messages unread by `access.ME`.
+
+    For staff, a message also counts as read once the caseworker has read it.
+    """
+    read = _read_by(ME)
     if audience == "operator":
         read = or_(read, _read_by(Case.caseworker_id))
-    return (
-        select(CaseMessage.case_id, func.count())
-        .join(Case, Case.id == CaseMessage.case_id)
-        .where(
-            CaseMessage.case_id == any_(bindparam("case_ids", type_=ARRAY(Text))),
-            CaseMessage.by_id != reader,
-            readable_by(audience),
-            ~read,
-        )
-        .group_by(CaseMessage.case_id)
-    )
+    unread = (CaseMessage.by_id != ME, readable_by(audience), ~read)
+    count = select(func.count()).select_from(CaseMessage)
+    return count.where(CaseMessage.case_id == Case.id, *unread).correlate(Case).scalar_subquery()
 
 
 def count_unread_by_side(session: Session, case: Case, side: Side) -> int:
@@ -202,4 +209,8 @@ def count_mailed(session: Session, case_id: str, person_id: str, since: datetime
 
 def _read_by(person_id: str | SQLColumnExpression[Any]) -> ColumnElement[bool]:
     reading = aliased(MessageReading)
-    return exists().where(reading.message_id == CaseMessage.id, reading.person_id == person_id)
+    return (
+        exists()
+        .where(reading.message_id == CaseMessage.id, reading.person_id == person_id)
+        .correlate_except(reading)
+    )

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from sqlalchemy import and_, select, text
+from sqlalchemy import and_, bindparam, select, text
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.contract.errors import DocumentNotReady
 from services.cases.model import CaseDocument
+from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
 from services.documents.contract.events import (
@@ -66,6 +67,12 @@ def upsert_from_event(
         )
 
 
+def is_quarantined(session: Session, document_id: str) -> bool:
+    """Return whether the file is known and awaits its first inspection."""
+    state = select(CaseDocument.state).where(CaseDocument.document_id == document_id)
+    return session.scalar(state) == "quarantined"
+
+
 def add_letter(work: Work, event: LetterIssued) -> bool:
     """Record a letter issued by the utility; return False if it is already recorded."""
     values = {**event.model_dump(), "at": work.now}
@@ -100,15 +107,16 @@ def upsert_shielding(work: Work, event: DocumentShielded | ShieldingLifted) -> N
     )
 
 
+_SHIELDED = (
+    select(CaseDocument.document_id)
+    .where(CaseDocument.case_id == bindparam("case_id"), CaseDocument.shielded)
+    .execution_options(**PLANNED)
+)
+
+
 def list_shielded(session: Session, case_id: str) -> frozenset[str]:
     """Return the ids of the case's documents that are shielded (hidden from firms)."""
-    return frozenset(
-        session.scalars(
-            select(CaseDocument.document_id).where(
-                CaseDocument.case_id == case_id, CaseDocument.shielded
-            )
-        )
-    )
+    return frozenset(session.scalars(_SHIELDED, {"case_id": case_id}))
 
 
 def is_published(session: Session, document_id: str) -> bool:
@@ -143,8 +151,10 @@ def mark_submitted(work: Work, case_id: str, ids: Collection[str]) -> dict[str, 
                 document_id=document_id, state="unknown", retry_after=RETRY_SECONDS
             )
         if document.state in ("rejected", "removed") or document.letter:
+            is_named = document.state == "rejected" and document.reason and not document.shielded
+            facts = {"filename": document.filename, "reason": document.reason} if is_named else {}
             raise DocumentNotReady(
-                errors=[FieldError(field="document_ids", code="document_rejected")],
+                errors=[FieldError(field="document_ids", code="document_rejected", facts=facts)],
                 document_id=document_id,
                 state=document.state,
             )

@@ -2,26 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from services.cases.model import Case, DraftChange
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 
 BATCH_SIZE = 100
-_LAST_FORM = """
-SELECT form FROM (
-    SELECT form, contact_id, submitted_at FROM "case"
-    WHERE utility = %(utility)s AND firm_id = %(firm_id)s
-    ORDER BY updated_at DESC, id DESC LIMIT 200) AS recent
-WHERE contact_id = %(person_id)s AND submitted_at IS NOT NULL AND form ?| %(fields)s
-LIMIT 1
+_LAST_FORMS = """
+SELECT form FROM "case" WHERE id = ANY(ARRAY(
+    SELECT DISTINCT ON (type COLLATE "C") id FROM (
+        SELECT id, type, contact_id, submitted_at FROM "case"
+        WHERE utility = %(utility)s AND firm_id = %(firm_id)s
+        ORDER BY updated_at DESC, id DESC LIMIT 200) AS recent
+    WHERE contact_id = %(person_id)s AND submitted_at IS NOT NULL
+    ORDER BY type COLLATE "C", submitted_at DESC))
+ORDER BY submitted_at DESC
 """
-"""Query for a person's latest submitted form, limited to the firm's 200 most recent cases."""
 
 
 def add_change(work: Work, case: Case, before: dict[str, Any], page: str) -> None:
@@ -66,14 +67,11 @@ def delete_ended(session: Session) -> int:
     return len(ids)
 
 
-def find_last_form(work: Work, fields: Collection[str]) -> dict[str, Any]:
-    """Return the actor's latest submitted form that answers any of `fields`, or an empty dict."""
+def list_last_forms(work: Work) -> list[dict[str, Any]]:
+    """Return the actor's latest submitted form of each case type, newest first.
+
+    Only the firm's 200 most recently changed cases are searched.
+    """
     actor = work.actor
-    asked = {
-        "utility": actor.utility,
-        "firm_id": actor.firm_id,
-        "person_id": actor.user_id,
-        "fields": list(fields),
-    }
-    found = work.session.connection().exec_driver_sql(_LAST_FORM, asked, PLANNED)
-    return found.scalar_one_or_none() or {}
+    asked = {"utility": actor.utility, "firm_id": actor.firm_id, "person_id": actor.user_id}
+    return [form for (form,) in run_planned(work.session, _LAST_FORMS, asked)]

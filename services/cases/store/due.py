@@ -19,6 +19,7 @@ from services.cases.domain.lifecycle import statuses_waiting_on
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
 from services.cases.model.case_indexes import OWING
+from services.cases.store.firm_requests import has_time_request
 
 BATCH_SIZE = 50
 """Maximum cases per run of a periodic task; the next run takes the rest."""
@@ -45,7 +46,7 @@ def lock_lapsing(session: Session, at: datetime) -> Sequence[Case]:
     horizon = at + timedelta(days=100)
     approvals = session.scalars(
         select(Case)
-        .where(Case.lapses_at <= horizon, Case.status.in_(APPROVED))
+        .where(Case.lapses_at <= horizon, Case.status.in_(APPROVED), ~has_time_request(at))
         .order_by(Case.lapses_at)
         .with_for_update(skip_locked=True)
     )
@@ -68,6 +69,7 @@ def lock_unanswered_letters(session: Session, at: datetime) -> list[tuple[Letter
             Letter.closed_at.is_(None),
             Letter.due_at <= at + REMINDER_LOOKAHEAD,
             Case.status == "information_requested",
+            ~has_time_request(at),
             (Letter.overdue_told_at.is_(None)) | (Letter.overdue_told_at < Letter.due_at),
             (Letter.due_at <= at)
             | (Letter.reminded_of.is_(None))

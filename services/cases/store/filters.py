@@ -1,58 +1,153 @@
-"""SQL conditions for the filters of a case list. Access control is in `access.py`."""
+"""SQL conditions for the filters of a case list. Access control is in `access.py`.
+
+Building a statement costs more than running it. The SQL therefore depends only on a list's `Shape`,
+so that it can be cached, and everything else is a bind parameter, given by `values`.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import date, datetime, timedelta
-from typing import Any
+from functools import lru_cache
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Text, and_, false, literal_column, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Text,
+    and_,
+    bindparam,
+    exists,
+    false,
+    func,
+    literal_column,
+    or_,
+    select,
+)
+from sqlalchemy.orm import aliased
 
 from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.types.enums import FirmTask, Status
 from services.cases.domain.deadlines import local_day
-from services.cases.model import Case, KnownFirm
-from services.cases.model.case_indexes import PROPOSER_ID
-from services.cases.store.access import Value
+from services.cases.model import Case, CaseSeen, KnownFirm
+from services.cases.model.case_indexes import FITTER_KEY, PROPOSER_ID
+from services.cases.store import access, firm_tasks
+from services.cases.store.access import ME, Side, Value
 from services.cases.store.words import ungroup_orgnr
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
 from services.chassis.norway import end_of_day
 
 DAYS = {"week": 7, "month": 30}
+RECENT = timedelta(days=30)
+"""How long an unviewed change counts as news."""
 PROPOSER = literal_column(PROPOSER_ID, Text)
+MAX_SHAPES = 256
+"""Size of the caches of statements by `Shape`; the portal's own pages use a few dozen."""
+_BY_VALUE: dict[str, ColumnElement[bool]] = {
+    "type": Case.type == bindparam("type"),
+    "zone": Case.zone == bindparam("zone"),
+    "fitter": literal_column(FITTER_KEY, Text) == func.lower(bindparam("fitter", type_=Text)),
+    "due": Case.due_order < bindparam("due_before"),
+    "urgent": Case.urgent.is_(True),
+}
+"""The filters whose SQL is the same for every value, by field of `ListCases`."""
+
+
+class Shape(NamedTuple):
+    """All that the SQL of a list's conditions depends on."""
+
+    side: Side
+    shared: bool
+    by_value: tuple[str, ...]
+    statuses: tuple[Status, ...]
+    tasks: tuple[FirmTask, ...]
+    waiting_on: str | None
+    assigned: bool | None
+    """Whether the case must have a given caseworker or none; None without the filter."""
+    by_firm: bool
+    by_orgnr: bool
+    turn_of: frozenset[str] | None
+    """The actor's roles, if only the cases that wait for the actor are wanted."""
+    news: bool
+
+
+def shape_of(actor: Actor, wanted: ListCases) -> Shape:
+    """Return the shape of the actor's list with these filters."""
+    return Shape(
+        side=access.side_of(actor),
+        shared=wanted.shared,
+        by_value=tuple(name for name in _BY_VALUE if getattr(wanted, name)),
+        statuses=tuple(sorted({*wanted.status})),
+        tasks=tuple(sorted({*wanted.task})),
+        waiting_on=wanted.waiting_on,
+        assigned=wanted.assignee != "none" if wanted.assignee else None,
+        by_firm=bool(wanted.firm),
+        by_orgnr=ungroup_orgnr(wanted.firm).isdigit(),
+        turn_of=actor.roles if wanted.my_turn else None,
+        news=wanted.news,
+    )
 
 
 def has_filters(wanted: ListCases) -> bool:
     """Return whether the request has any filter other than the search text."""
     exact = (wanted.type, wanted.zone, wanted.status, wanted.waiting_on, wanted.assignee)
-    return any((*exact, wanted.firm, wanted.my_turn, wanted.urgent, wanted.due, wanted.shared))
+    of_firm = (wanted.task, wanted.fitter, wanted.news)
+    return any(
+        (*exact, *of_firm, wanted.firm, wanted.my_turn, wanted.urgent, wanted.due, wanted.shared)
+    )
 
 
-def conditions(work: Work, wanted: ListCases) -> list[ColumnElement[bool]]:
-    """Return one SQL condition per requested filter; deleted drafts are always excluded.
+def values(work: Work, wanted: ListCases) -> dict[str, Any]:
+    """Return the bind parameters of `conditions`. Raises InvalidRequest for an invalid date."""
+    actor = work.actor
+    return {
+        **access.parameters(actor),
+        "type": wanted.type,
+        "zone": wanted.zone,
+        "fitter": wanted.fitter,
+        "due_before": due_before(wanted.due, work.now) if wanted.due else None,
+        "assignee": actor.user_id if wanted.assignee == "me" else wanted.assignee,
+        "recent": work.now - RECENT,
+        **(_firm_values(work, wanted.firm) if wanted.firm else {}),
+    }
 
-    Raises InvalidRequest for an invalid date.
-    """
-    exact: dict[Any, str] = {Case.type: wanted.type, Case.zone: wanted.zone}
-    filters: list[ColumnElement[bool]] = [c == v for c, v in exact.items() if v]
-    if wanted.status:
-        filters.append(Case.status.in_(wanted.status))
-    if work.actor.audience == "contractor":
+
+@lru_cache(maxsize=MAX_SHAPES)
+def conditions(shape: Shape) -> tuple[ColumnElement[bool], ...]:
+    """Return the list's access condition and one per filter; deleted drafts are excluded."""
+    filters = [access.in_list_of(shape.side, shared=shape.shared)]
+    filters += [_BY_VALUE[name] for name in shape.by_value]
+    if shape.statuses:
+        filters.append(Case.status.in_(shape.statuses))
+    if shape.side == "firm":
         filters.append(or_(Case.status != "withdrawn", Case.submitted_at.is_not(None)))
-    if wanted.waiting_on == "somebody":
+    if shape.waiting_on == "somebody":
         filters.append(Case.waiting_on != "nobody")
-    elif wanted.waiting_on:
-        filters.append(Case.waiting_on == wanted.waiting_on)
-    if wanted.assignee:
-        filters.append(_assigned(work.actor.user_id, wanted.assignee))
-    if wanted.firm:
-        filters.append(_of_firm(work, wanted.firm))
-    if wanted.my_turn:
-        filters.append(_my_turn(work.actor))
-    if wanted.urgent:
-        filters.append(Case.urgent.is_(True))
-    if wanted.due:
-        filters.append(Case.due_order < due_before(wanted.due, work.now))
-    return filters
+    elif shape.waiting_on:
+        filters.append(Case.waiting_on == shape.waiting_on)
+    if shape.assigned is not None:
+        filters.append(Case.caseworker_id == (bindparam("assignee") if shape.assigned else None))
+    if shape.by_firm:
+        filters.append(_of_firm(by_orgnr=shape.by_orgnr))
+    if shape.turn_of is not None:
+        filters.append(_my_turn(shape.turn_of))
+    return (*filters, *_job_conditions(shape))
+
+
+def _job_conditions(shape: Shape) -> Iterator[ColumnElement[bool]]:
+    if shape.tasks:
+        yield firm_tasks.has_any(shape.tasks)
+        if shape.shared:  # a party that may only read has nothing to do
+            yield Case.parties.op("->>", return_type=Text)(access.FIRM_ID) == "contribute"
+    if shape.news:
+        yield _has_news(shape.side)
+
+
+def _has_news(side: Side) -> ColumnElement[bool]:
+    news_at = Case.firm_news_at if side == "firm" else Case.utility_news_at
+    seen, recent = aliased(CaseSeen), bindparam("recent", type_=Case.updated_at.type)
+    viewed = exists().where(seen.case_id == Case.id, seen.person_id == ME, seen.at >= news_at)
+    return and_(Case.updated_at > recent, news_at > recent, ~viewed)
 
 
 def due_before(due: str, now: datetime) -> datetime:
@@ -76,31 +171,27 @@ def to_handle(user_id: Value) -> ColumnElement[bool]:
     )
 
 
-def _my_turn(actor: Actor) -> ColumnElement[bool]:
+def _my_turn(roles: frozenset[str]) -> ColumnElement[bool]:
     by_role = {
-        "caseworker": to_handle(actor.user_id),
+        "caseworker": to_handle(ME),
         "approver": and_(
             Case.waiting_on == "utility",
             Case.status == "awaiting_approval",
-            PROPOSER.is_distinct_from(actor.user_id),
+            PROPOSER.is_distinct_from(ME),
         ),
     }
-    return or_(false(), *(condition for role, condition in by_role.items() if actor.has(role)))
+    return or_(false(), *(condition for role, condition in by_role.items() if role in roles))
 
 
-def _of_firm(work: Work, firm: str) -> ColumnElement[bool]:
-    """Match a firm's cases. The ids are looked up first, so that the planner can estimate them."""
+def _firm_values(work: Work, firm: str) -> dict[str, Any]:
+    """Look up the ids of the matching firms first, so that the planner can estimate their cases."""
     orgnr = ungroup_orgnr(firm)
     named = or_(KnownFirm.orgnr == orgnr, KnownFirm.name.icontains(firm, autoescape=True))
     known = select(KnownFirm.firm_id).where(KnownFirm.utility == work.actor.utility, named)
-    registered = Case.firm_id.in_([firm, *work.session.scalars(known)])
-    if not orgnr.isdigit():
-        return registered
-    imported = and_(Case.firm_id == "", Case.firm_orgnr == orgnr)  # the firm has no account yet
-    return or_(registered, imported)
+    return {"firm_ids": [firm, *work.session.scalars(known)], "orgnr": orgnr}
 
 
-def _assigned(user_id: str, assignee: str) -> ColumnElement[bool]:
-    if assignee == "none":
-        return Case.caseworker_id.is_(None)
-    return Case.caseworker_id == (user_id if assignee == "me" else assignee)
+def _of_firm(*, by_orgnr: bool) -> ColumnElement[bool]:
+    registered = Case.firm_id.in_(bindparam("firm_ids", expanding=True))
+    without_account = and_(Case.firm_id == "", Case.firm_orgnr == bindparam("orgnr"))
+    return or_(registered, without_account) if by_orgnr else registered

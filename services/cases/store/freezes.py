@@ -14,33 +14,17 @@ from services.cases.domain import freezes
 from services.cases.domain.guard_context import FirmRestrictions
 from services.cases.model import Case, FreezeWindow, Letter
 from services.cases.model.case_indexes import OWING
-from services.cases.store import access, exemptions
+from services.cases.store import exemptions
+from services.cases.store.cases import RelatedRows
 from services.cases.store.identity import STOPPED
-from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 
-_FIND_HINDRANCES = """
-SELECT
-    (SELECT status FROM known_firm WHERE firm_id = %(applicant)s AND utility = %(utility)s),
-    (SELECT opens_at FROM utility_rules WHERE utility = %(utility)s),
-    EXISTS (SELECT FROM freeze_window
-        WHERE utility = %(utility)s AND starts_at <= %(at)s AND ends_at > %(at)s)
-"""
 
-
-def find_hindrances(work: Work, case: Case, actor: Actor) -> FirmRestrictions:
-    """Return what currently blocks the firm: its status, the utility's opening date and freezes.
-
-    One query reads all three. A merged firm is blocked; the firm that took over its cases is not.
-    """
-    own = access.access_level_of(case, actor) == "applicant"
-    applicant = actor.firm_id if own else case.firm.firm_id
-    asked = {"applicant": applicant, "utility": case.utility, "at": work.now}
-    found = work.session.connection().exec_driver_sql(_FIND_HINDRANCES, asked, PLANNED)
-    firm_status, opens_at, is_frozen = found.one()
-    blocked = frozen_until(work.session, case, actor.firm_id, work.now) if is_frozen else {}
-    return FirmRestrictions(firm_status in STOPPED, opens_at, blocked)
+def find_hindrances(work: Work, case: Case, actor: Actor, related: RelatedRows) -> FirmRestrictions:
+    """Return what currently blocks the firm: its status, the utility's opening date and freezes."""
+    blocked = frozen_until(work.session, case, actor.firm_id, work.now) if related.freezes else {}
+    return FirmRestrictions(related.applicant_status in STOPPED, related.utility_opens_at, blocked)
 
 
 def frozen_until(

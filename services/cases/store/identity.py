@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import or_, select, update
+from sqlalchemy import bindparam, or_, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.contract.party_errors import FirmCannotTakePart
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model import KnownFirm, KnownPerson, KnownUtility
+from services.chassis.db.planned import PLANNED
 from services.chassis.i18n import Language, as_language
 from services.chassis.messages import Actor
 
@@ -102,10 +103,16 @@ def is_training_utility(session: Session, utility: str) -> bool:
     return bool(session.scalar(training))
 
 
+_PROFESSIONS = (
+    select(KnownUtility.professions)
+    .filter_by(utility=bindparam("utility"))
+    .execution_options(**PLANNED)
+)
+
+
 def list_professions(session: Session, utility: str) -> list[str]:
     """Return the professions that firms may choose at the utility; empty means all."""
-    chosen = select(KnownUtility.professions).where(KnownUtility.utility == utility)
-    return session.scalar(chosen) or []
+    return session.scalar(_PROFESSIONS, {"utility": utility}) or []
 
 
 def is_firm_stopped(session: Session, firm_id: str, utility: str) -> bool:
@@ -168,15 +175,19 @@ def find_caseworker(session: Session, utility: str, person_id: str | None) -> Pe
     return PersonRef(person_id=person.person_id, name=person.name)
 
 
+_STAFF = (
+    select(KnownPerson.person_id, KnownPerson.name)
+    .where(
+        KnownPerson.active,
+        KnownPerson.staff_of.contains(bindparam("utilities", type_=KnownPerson.staff_of.type)),
+        KnownPerson.staff_roles.contains(bindparam("roles", type_=KnownPerson.staff_roles.type)),
+    )
+    .order_by(KnownPerson.name, KnownPerson.person_id)
+    .execution_options(**PLANNED)
+)
+
+
 def list_staff(session: Session, utility: str, role: str) -> list[PersonRef]:
     """Return the active staff who have the role at the utility, sorted by name."""
-    people = session.scalars(
-        select(KnownPerson)
-        .where(
-            KnownPerson.active,
-            KnownPerson.staff_of.contains([utility]),
-            KnownPerson.staff_roles.contains([role]),
-        )
-        .order_by(KnownPerson.name, KnownPerson.person_id)
-    )
-    return [PersonRef(person_id=person.person_id, name=person.name) for person in people]
+    people = session.execute(_STAFF, {"utilities": [utility], "roles": [role]})
+    return [PersonRef(person_id=person_id, name=name) for person_id, name in people]

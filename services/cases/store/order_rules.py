@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import bindparam, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -13,11 +13,16 @@ from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.orders import OrderRules
 from services.cases.domain.deadlines import local_day
 from services.cases.model import OrderSetup
+from services.chassis.db.planned import PLANNED
+
+_OF_UTILITY = (
+    select(OrderSetup).filter_by(utility=bindparam("utility")).execution_options(**PLANNED)
+)
 
 
 def get(session: Session, utility: str) -> OrderRules:
     """Return the utility's current order rules, without locking."""
-    return view(session.get(OrderSetup, utility))
+    return view(session.scalar(_OF_UTILITY, {"utility": utility}))
 
 
 def lock(session: Session, utility: str) -> OrderSetup:

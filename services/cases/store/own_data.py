@@ -30,6 +30,7 @@ from services.cases.model import (
     DeliveredItem,
     DraftChange,
     Duty,
+    FirmRequest,
     MessageReading,
     Opinion,
     QueueLayout,
@@ -254,6 +255,24 @@ def opinions(actor: Actor) -> Rows:
     )
 
 
+def requests(actor: Actor) -> Rows:
+    """Select the requests for more time or a takeover that the actor made or settled."""
+    asked = _is_actor(actor, firm=FirmRequest.asked_by)
+    settled = _is_actor(actor, firm=FirmRequest.settled_by, staff=FirmRequest.settled_by)
+    return (
+        select(
+            FirmRequest.id.label("key"),
+            case((asked, FirmRequest.asked_at), else_=FirmRequest.settled_at).label("at"),
+            NUMBER,
+            FirmRequest.kind,
+            case((asked, FirmRequest.reason), else_=None).label("reason"),
+            case((settled, FirmRequest.answer), else_=None).label("answer"),
+        )
+        .join(Case, Case.id == FirmRequest.case_id)
+        .where(asked | settled, FirmRequest.utility == actor.utility)
+    )
+
+
 def _is_actor(actor: Actor, *, firm: Any, staff: Any = None) -> ColumnElement[bool]:
     """Match rows whose `firm` or `staff` column, depending on the actor's side, is the actor."""
     column = firm if actor.audience == "contractor" else staff
@@ -273,6 +292,7 @@ RECORDS = Records(
         Section("delivery", deliveries),
         Section("duty", duties),
         Section("opinion", opinions),
+        Section("firm_request", requests),
         Section("draft_save", saves),
         Section("case_seen", seen),
         Section("saved_view", views),

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from services.cases.contract.party_errors import CaseInvitationNotFound
 from services.cases.model import Case, CaseParty, KnownFirm
-from services.cases.store.access import is_firm_reader
+from services.cases.store.access import Value, is_firm_reader
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 
@@ -25,11 +25,11 @@ def list_current(session: Session, case_id: str) -> Sequence[CaseParty]:
     ).all()
 
 
-def is_invited(actor: Actor) -> ColumnElement[bool]:
-    """Return the SQL condition for unanswered case invitations to the actor's firm."""
+def is_invited(utility: Value, firm_id: Value) -> ColumnElement[bool]:
+    """Return the SQL condition for unanswered case invitations to a firm."""
     return and_(
-        CaseParty.utility == actor.utility,
-        CaseParty.firm_id == actor.firm_id,
+        CaseParty.utility == utility,
+        CaseParty.firm_id == firm_id,
         CaseParty.state == "invited",
     )
 
@@ -41,7 +41,7 @@ def list_invitations(session: Session, actor: Actor) -> Sequence[tuple[CaseParty
     rows = session.execute(
         select(CaseParty, Case)
         .join(Case, Case.id == CaseParty.case_id)
-        .where(is_invited(actor))
+        .where(is_invited(actor.utility, actor.firm_id))
         .order_by(CaseParty.invited_at.desc(), CaseParty.id)
     )
     return [(party, case) for party, case in rows]

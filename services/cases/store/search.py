@@ -1,28 +1,34 @@
-"""Case lists with filters, keyset pagination and full-text search."""
+"""Case lists with filters, keyset pagination and full-text search.
+
+A page takes two statements. The first finds its ids, and is planned for its actual values because
+the best index depends on them. The second reads the rows (`list_rows.py`).
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import lru_cache
+from typing import Any, NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
     Select,
     and_,
+    bindparam,
     func,
     select,
     true,
     union,
 )
-from sqlalchemy.orm import Session, load_only
 
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.queue import MAX_TOTAL
-from services.cases.model import Case, CaseSeen, Zone
-from services.cases.store import filters, message_search, sorting
-from services.cases.store.access import in_list, side_of
+from services.cases.model import Case
+from services.cases.store import filters, list_rows, message_search, sorting
+from services.cases.store.access import side_of
+from services.cases.store.list_rows import ListedCase
 from services.cases.store.words import (
     firm_mark,
     half_year_marks,
@@ -34,153 +40,148 @@ from services.cases.store.words import (
 )
 from services.chassis.db.work import Work
 
-LIST_COLUMNS = (
-    Case.id,
-    Case.number,
-    Case.type,
-    Case.type_title,
-    Case.title,
-    Case.status,
-    Case.case_class,
-    Case.decision,
-    Case.waiting_on,
-    Case.firm_id,
-    Case.firm_name,
-    Case.firm_orgnr,
-    Case.current_firm,
-    Case.place,
-    Case.zone,
-    Case.caseworker_id,
-    Case.caseworker_name,
-    Case.current_caseworker_name,
-    Case.submitted_at,
-    Case.expected_by,
-    Case.due_at,
-    Case.asked_at,
-    Case.updated_at,
-    Case.version,
-    Case.urgent,
-    Case.edited_by_id,
-    Case.edited_by_name,
-    Case.edited_at,
-    Case.firm_news_at,
-    Case.utility_news_at,
-    Case.proposal,
-)
-_LOAD_LIST_COLUMNS = load_only(*LIST_COLUMNS, raiseload=True)
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
-Conditions = list[ColumnElement[bool]]
+Conditions = tuple[ColumnElement[bool], ...]
+Hits = Sequence[tuple[str, str | datetime]]
+"""The ids and sort keys of a page and of the first case after it, in list order."""
 FREQUENT, FIRST = 0.01, 4000
 """Thresholds for searching by scanning in list order: a term that occurs in more than the share
 `FREQUENT` of all cases is expected to fill a page within the first `FIRST` cases.
 """
 MAX_ID_LOOKUPS = 300
 """Maximum hits that are fetched by id, without narrowing by firm or date first."""
-_EXCERPTS = """
-SELECT id, ts_headline('norwegian', answers_text, query, %(options)s)
-FROM "case", websearch_to_tsquery('norwegian', %(q)s) AS query
-WHERE id = ANY(%(ids)s) AND to_tsvector('norwegian', answers_text) @@ query
-"""
 
 
-@dataclass(frozen=True)
-class ListedCase:
-    """A case in a list, with its zone name and the time the user last viewed it."""
+class _Listing(NamedTuple):
+    """A requested list, and the bind parameters of its conditions."""
 
-    case: Case
-    seen_at: datetime | None
-    zone_name: str | None
-    sort_key: str | datetime
-    found_in_message: str = ""
+    work: Work
+    wanted: ListCases
+    shape: filters.Shape
+    values: dict[str, Any]
+
+    @classmethod
+    def of(cls, work: Work, wanted: ListCases) -> _Listing:
+        if wanted.q:
+            wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q)})
+        values = filters.values(work, wanted) | sorting.cursor_values(wanted.sort, wanted.cursor)
+        values["limit"] = wanted.limit + 1
+        return cls(work, wanted, filters.shape_of(work.actor, wanted), values)
+
+    @property
+    def continued(self) -> bool:
+        return "last_id" in self.values
+
+    @property
+    def conditions(self) -> Conditions:
+        return _conditions(self.shape, self.wanted.sort, continued=self.continued)
+
+    def run(self, statement: Select[Any, Any]) -> Hits:
+        return self.work.session.connection().execute(statement, self.values).all()
+
+    def first(self, ids: Select[str]) -> Hits:
+        return self.run(_first(ids, self.wanted.sort))
 
 
 def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
     """Return a page of cases and the next cursor, which is None on the last page."""
-    wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q)})
-    find = _searched_with_messages if wanted.q.strip() else _listed
-    rows = find(work, wanted)
-    if len(rows) <= wanted.limit:
+    listing = _Listing.of(work, wanted)
+    quotes: dict[str, str] = {}
+    if wanted.q.strip():
+        hits, quotes = _searched_with_messages(listing)
+    else:
+        hits = listing.run(_listed(listing.shape, wanted.sort, continued=listing.continued))
+    rows = list_rows.read(work, [case_id for case_id, _key in hits[: wanted.limit]])
+    if quotes:
+        rows = [row._replace(found_in_message=quotes.get(row.id, "")) for row in rows]
+    if len(hits) <= wanted.limit:
         return rows, None
-    last = rows[wanted.limit - 1]
-    return rows[: wanted.limit], sorting.cursor_after(wanted.sort, last.sort_key, last.case.id)
+    last_id, last_key = hits[wanted.limit - 1]
+    return rows, sorting.cursor_after(wanted.sort, last_key, last_id)
 
 
 def count(work: Work, wanted: ListCases) -> int:
     """Count the cases on all pages of a list, stopping at `MAX_TOTAL` + 1."""
-    wanted = wanted.model_copy(update={"q": ungroup_orgnr(wanted.q), "cursor": ""})
-    q, cases = wanted.q.strip(), select(Case.id).where(*_conditions(work, wanted))
-    parts = [cases]
+    listing = _Listing.of(work, wanted.model_copy(update={"cursor": ""}))
+    q = listing.wanted.q.strip()
+    statement = _count_hits(listing, q) if q else _count_listed(listing.shape)
+    values = listing.values | {"limit": MAX_TOTAL + 1}
+    return min(work.session.scalar(statement, values) or 0, MAX_TOTAL + 1)
+
+
+@lru_cache(maxsize=filters.MAX_SHAPES)
+def _count_listed(shape: filters.Shape) -> Select[int]:
+    return _count_union(select(Case.id).where(*filters.conditions(shape)))
+
+
+def _count_hits(listing: _Listing, q: str) -> Select[int]:
+    work, cases = listing.work, select(Case.id).where(*listing.conditions)
     if number := full_number(q):
-        parts = [cases.where(Case.number == number)]
-    elif q:
-        hits = cases.where(matching(q, *SEARCHED).is_(True))
-        if share_of_cases(work.session, q) <= FREQUENT:
-            hits = hits.where(in_index(work.session, q))
-        parts = [hits, cases.where(message_search.has_matching_message(work.actor, q))]
-    found = union(*(part.limit(MAX_TOTAL + 1) for part in parts)).subquery()
-    return min(work.session.scalar(select(func.count()).select_from(found)) or 0, MAX_TOTAL + 1)
+        return _count_union(cases.where(Case.number == number))
+    hits = cases.where(matching(q, *SEARCHED).is_(True))
+    if share_of_cases(work.session, q) <= FREQUENT:
+        hits = hits.where(in_index(work.session, q))
+    return _count_union(hits, cases.where(message_search.has_matching_message(work.actor, q)))
 
 
-def answer_excerpts(session: Session, case_ids: Sequence[str], q: str) -> dict[str, str]:
-    """Return, per case, a short excerpt of the form answers that match the search."""
-    if not q.strip() or not case_ids:
-        return {}
-    values = {"q": q, "ids": list(case_ids), "options": message_search.EXCERPT}
-    found = session.connection().exec_driver_sql(_EXCERPTS, values)
-    return {row[0]: row[1] for row in found}
+def _count_union(*parts: Select[str]) -> Select[int]:
+    found = union(*(part.limit(bindparam("limit")) for part in parts)).subquery()
+    return select(func.count()).select_from(found)
 
 
-def _listed(work: Work, wanted: ListCases) -> list[ListedCase]:
-    conditions = _conditions(work, wanted)
-    if sorting.has_index(wanted.sort):
-        return _rows(work, wanted, select(Case).where(*conditions))
-    # Sort ids and keys only, and join the other tables to the page alone.
-    order = sorting.order(wanted.sort, sorting.key(wanted.sort), Case.id)
-    top = select(Case.id).where(*conditions).order_by(*order).limit(wanted.limit + 1).subquery()
-    return _rows(work, wanted, select(Case).join(top, top.c.id == Case.id))
+@lru_cache(maxsize=filters.MAX_SHAPES)
+def _listed(shape: filters.Shape, sort: str, *, continued: bool) -> Select[Any, Any]:
+    return _first(select(Case.id).where(*_conditions(shape, sort, continued=continued)), sort)
 
 
-def _searched_with_messages(work: Work, wanted: ListCases) -> list[ListedCase]:
-    """Merge a page of hits in the cases with a page of hits in their messages."""
-    conditions = _conditions(work, wanted)
-    if number := full_number(wanted.q):
-        return _rows(work, wanted, select(Case).where(*conditions, Case.number == number))
-    rows = _searched(work, wanted, conditions)
-    by_message = work.session.scalars(
-        select(Case.id)
-        .where(*conditions, message_search.has_matching_message(work.actor, wanted.q))
-        .order_by(*sorting.order(wanted.sort, sorting.key(wanted.sort), Case.id))
-        .limit(wanted.limit + 1)
-    ).all()
+def _conditions(shape: filters.Shape, sort: str, *, continued: bool) -> Conditions:
+    return (*filters.conditions(shape), *([sorting.after_cursor(sort)] if continued else []))
+
+
+def _first(ids: Select[str], sort: str) -> Select[Any, Any]:
+    """Select the `Hits` among the cases."""
+    key = sorting.key(sort)
+    in_order = ids.add_columns(key.label("sort_key")).order_by(*sorting.order(sort, key, Case.id))
+    return in_order.limit(bindparam("limit"))
+
+
+def _searched_with_messages(listing: _Listing) -> tuple[Hits, dict[str, str]]:
+    """Merge the hits in cases with those in their messages, and return the messages' excerpts."""
+    work, q, cases = listing.work, listing.wanted.q, select(Case.id).where(*listing.conditions)
+    if number := full_number(q):
+        return listing.first(cases.where(Case.number == number)), {}
+    hits = _searched(listing)
+    by_message = listing.first(cases.where(message_search.has_matching_message(work.actor, q)))
     if not by_message:
-        return rows
-    quotes = message_search.excerpts(work.session, work.actor, by_message, wanted.q)
-    either = Case.id.in_([*by_message, *(row.case.id for row in rows)])
-    merged = _rows(work, wanted, select(Case).where(either))
-    return [replace(row, found_in_message=quotes.get(row.case.id, "")) for row in merged]
+        return hits, {}
+    ids = [case_id for case_id, _key in by_message]
+    either = Case.id.in_([*ids, *(case_id for case_id, _key in hits)])
+    merged = listing.first(select(Case.id).where(either))
+    return merged, message_search.excerpts(work.session, work.actor, ids, q)
 
 
-def _searched(work: Work, wanted: ListCases, conditions: Conditions) -> list[ListedCase]:
+def _searched(listing: _Listing) -> Hits:
     """Search with the query plan expected to be fastest for these terms (decision 43)."""
+    work, wanted, conditions = listing.work, listing.wanted, listing.conditions
     in_utility = side_of(work.actor) == "staff"
     if share_of_cases(work.session, wanted.q) > FREQUENT:
         if not in_utility:
             fits = matching(wanted.q, *SEARCHED).is_(True)
-            return _rows(work, wanted, select(Case).where(*conditions, fits))
-        rows = _rows(work, wanted, _among_first(wanted, conditions))
-        if len(rows) > wanted.limit:
-            return rows
+            return listing.first(select(Case.id).where(*conditions, fits))
+        hits = listing.first(_among_first(wanted, conditions))
+        if len(hits) > wanted.limit:
+            return hits
     elif in_utility and not filters.has_filters(wanted):
         if searches_substrings(wanted.q):
             few = _find_few(work, wanted.q)
             if len(few) <= MAX_ID_LOOKUPS:
-                return _rows(work, wanted, select(Case).where(*conditions, Case.id.in_(few)))
+                return listing.first(select(Case.id).where(*conditions, Case.id.in_(few)))
         if sorting.key(wanted.sort) is Case.updated_at:
-            return _rows(work, wanted, _newest_half_years_first(work, wanted, conditions))
-    return _rows(work, wanted, _among_all(work, wanted, conditions))
+            return listing.first(_newest_half_years_first(work, wanted, conditions))
+    return listing.first(_among_all(work, wanted, conditions))
 
 
-def _among_first(wanted: ListCases, conditions: Conditions) -> Select[Case]:
+def _among_first(wanted: ListCases, conditions: Conditions) -> Select[str]:
     """Select a page of hits by scanning only the first cases in list order."""
     at = sorting.key(wanted.sort)
     first = (
@@ -197,7 +198,7 @@ def _among_first(wanted: ListCases, conditions: Conditions) -> Select[Case]:
         .limit(wanted.limit + 1)
         .subquery()
     )
-    return select(Case).join(hits, hits.c.id == Case.id)
+    return select(Case.id).join(hits, hits.c.id == Case.id)
 
 
 def _find_few(work: Work, q: str) -> Sequence[str]:
@@ -206,7 +207,7 @@ def _find_few(work: Work, q: str) -> Sequence[str]:
     return work.session.scalars(found.limit(MAX_ID_LOOKUPS + 1)).all()
 
 
-def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
+def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditions) -> Select[str]:
     """Select search hits in three groups by last update until the page is full: the half-year in
     which the list starts, the next half-year, then all others.
 
@@ -228,10 +229,10 @@ def _newest_half_years_first(work: Work, wanted: ListCases, conditions: Conditio
     )
     hits = select(within.c.id).select_from(marks.join(within, true()))
     top = hits.limit(wanted.limit + 1).subquery()
-    return select(Case).join(top, top.c.id == Case.id)
+    return select(Case.id).join(top, top.c.id == Case.id)
 
 
-def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[Case]:
+def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[str]:
     """Select all hits, then sort them.
 
     Used for a firm's own cases, filtered lists and sort orders that do not follow half-years.
@@ -255,26 +256,4 @@ def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[
         .limit(wanted.limit + 1)
         .subquery()
     )
-    return select(Case).join(top, top.c.id == Case.id)
-
-
-def _rows(work: Work, wanted: ListCases, query: Select[Case]) -> list[ListedCase]:
-    mine = and_(CaseSeen.case_id == Case.id, CaseSeen.person_id == work.actor.user_id)
-    its_zone = and_(Zone.utility == Case.utility, Zone.code == Case.zone)
-    rows = work.session.execute(
-        query.add_columns(CaseSeen.at, Zone.name, sorting.key(wanted.sort).label("sort_key"))
-        .outerjoin(CaseSeen, mine)
-        .outerjoin(Zone, its_zone)
-        .options(_LOAD_LIST_COLUMNS)
-        .order_by(*sorting.order(wanted.sort, sorting.key(wanted.sort), Case.id))
-        .limit(wanted.limit + 1)
-    )
-    return [ListedCase(*row) for row in rows]
-
-
-def _conditions(work: Work, wanted: ListCases) -> Conditions:
-    return [
-        in_list(work.actor, shared=wanted.shared),
-        *filters.conditions(work, wanted),
-        *sorting.after_cursor(wanted.sort, wanted.cursor),
-    ]
+    return select(Case.id).join(top, top.c.id == Case.id)

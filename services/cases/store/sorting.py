@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import cache
 from typing import Any, get_args
 
-from sqlalchemy import ColumnElement, Text, case, func, tuple_
+from sqlalchemy import ColumnElement, Text, bindparam, case, func, tuple_
 
 from services.cases.contract.types.enums import Status
 from services.cases.model import Case
@@ -64,21 +65,27 @@ def cursor_after(sort: str, value: str | datetime, case_id: str) -> str:
     return cursors.write(sort, value, case_id)
 
 
-def after_cursor(sort: str, cursor: str) -> list[ColumnElement[bool]]:
-    """Return the condition for the rows after a cursor, or none if the cursor is empty.
+@cache
+def after_cursor(sort: str) -> ColumnElement[bool]:
+    """Return the condition for the rows after the position that `cursor_values` gives."""
+    here = tuple_(key(sort), Case.id)
+    last = tuple_(bindparam("last_key", type_=key(sort).type), bindparam("last_id", type_=Text))
+    return here < last if is_descending(sort) else here > last
+
+
+def cursor_values(sort: str, cursor: str) -> dict[str, Any]:
+    """Return the bind parameters of `after_cursor`, or none if the cursor is empty.
 
     Raises InvalidRequest if the cursor is malformed or belongs to another sort order.
     """
     position = cursors.read(cursor, 3)
     if position is None:
-        return []
+        return {}
     cursor_sort, value, case_id = position
     if cursor_sort != sort or not _is_storable(value + case_id):
         raise cursors.refused()
     is_instant = sort.removeprefix("-") in _INSTANTS
-    here = tuple_(key(sort), Case.id)
-    last = tuple_(cursors.instant(value) if is_instant else value, case_id)
-    return [here < last if is_descending(sort) else here > last]
+    return {"last_key": cursors.instant(value) if is_instant else value, "last_id": case_id}
 
 
 def _is_storable(text: str) -> bool:

@@ -5,11 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import bindparam, func, select
 from sqlalchemy.orm import Session
 
 from services.cases.model import Case, Submission
 from services.chassis.db.work import Work
+
+_LAST_VERSION = select(func.max(Submission.version)).where(
+    Submission.case_id == bindparam("case_id")
+)
 
 
 def add(
@@ -27,8 +31,7 @@ def add(
     `beside` are files that belong to no field. `answered` are the values sent with this version;
     they are stored even if the form hides their fields.
     """
-    latest = select(func.max(Submission.version)).where(Submission.case_id == case.id)
-    last = work.session.scalar(latest) if case.received_at else None
+    last = work.session.scalar(_LAST_VERSION, {"case_id": case.id}) if case.received_at else None
     work.append(
         Submission(
             case_id=case.id,

@@ -4,16 +4,22 @@ from __future__ import annotations
 
 from typing import Any
 
+from sqlalchemy import bindparam, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.contract.errors import NoSuchCaseType
 from services.cases.contract.types.rules import RulesView
 from services.cases.model import UtilityRules
+from services.chassis.db.planned import PLANNED, run_planned
 
 _IS_WITHHELD = """
-SELECT EXISTS (SELECT FROM utility_rules WHERE utility = %(utility)s AND not_offered ? %(code)s)
+SELECT true FROM utility_rules WHERE utility = %(utility)s AND not_offered ? %(code)s
 """
+
+_OF_UTILITY = (
+    select(UtilityRules).filter_by(utility=bindparam("utility")).execution_options(**PLANNED)
+)
 
 
 def get(session: Session, utility: str) -> RulesView:
@@ -21,7 +27,7 @@ def get(session: Session, utility: str) -> RulesView:
 
     By default the portal is open and both firms confirm transfers.
     """
-    row = session.get(UtilityRules, utility)
+    row = session.scalar(_OF_UTILITY, {"utility": utility})
     if row is None:
         return RulesView(utility=utility)
     return RulesView(
@@ -40,8 +46,7 @@ def lock(session: Session, utility: str) -> None:
 
 def ensure_offered(session: Session, utility: str, code: str) -> None:
     """Raise NoSuchCaseType if the utility does not accept new cases of this type."""
-    asked = {"utility": utility, "code": code}
-    if session.connection().exec_driver_sql(_IS_WITHHELD, asked).scalar_one():
+    if run_planned(session, _IS_WITHHELD, {"utility": utility, "code": code}):
         raise NoSuchCaseType
 
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import bindparam, delete, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -15,19 +16,33 @@ from services.cases.contract.types.zones import ZoneRange, ZoneSetup
 from services.cases.contract.zone_errors import ZoneRangeTaken
 from services.cases.domain.zones import FALLBACK, zone_of
 from services.cases.model import KnownPerson, Zone, ZoneArea, ZonePolygon
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.norway import Property
 
 _AREAS = """
 SELECT zone, kommunenr, gnr_from, gnr_to, bnr_from, bnr_to FROM zone_area
 WHERE utility = %(utility)s AND kommunenr = ANY(%(kommunenr)s)
 """
+_ONE = (
+    select(Zone)
+    .where(Zone.utility == bindparam("utility"), Zone.code == bindparam("code"))
+    .execution_options(**PLANNED)
+)
 RANGE = ["utility", "kommunenr", "gnr_from", "gnr_to", "bnr_from", "bnr_to"]
+
+
+class _Area(NamedTuple):
+    zone: str
+    kommunenr: str
+    gnr_from: int
+    gnr_to: int
+    bnr_from: int
+    bnr_to: int
 
 
 def find(session: Session, utility: str, code: str | None) -> Zone | None:
     """Return the zone, or None if `code` is empty or the zone is not configured."""
-    return session.get(Zone, (utility, code)) if code else None
+    return session.scalar(_ONE, {"utility": utility, "code": code}) if code else None
 
 
 def lock(session: Session, utility: str, code: str) -> bool:
@@ -40,23 +55,25 @@ def route(session: Session, utility: str, properties: Iterable[Property]) -> str
     """Return the code of the zone that covers the properties, or the manual routing queue."""
     places = list(properties)
     there = {"utility": utility, "kommunenr": [place.kommunenr for place in places]}
-    areas = session.connection().exec_driver_sql(_AREAS, there, PLANNED).all()
+    areas = [_Area(*row) for row in run_planned(session, _AREAS, there)]
     mapped = any(place.lat is not None for place in places)
     outlines = session.scalars(select(ZonePolygon).filter_by(utility=utility)) if mapped else ()
     return zone_of(places, areas, outlines)
 
 
-def list_unserved_municipalities(
-    session: Session, utility: str, properties: Iterable[Property]
-) -> list[str]:
-    """Return the municipality numbers of the properties outside the utility's area.
+def list_municipalities(session: Session, utility: str) -> list[str]:
+    """Return the numbers of the municipalities in which the utility's zones have a range."""
+    return sorted(session.scalars(select(ZoneArea.kommunenr).filter_by(utility=utility).distinct()))
+
+
+def list_unserved(session: Session, utility: str, properties: Iterable[Property]) -> list[Property]:
+    """Return the properties that are in another municipality and outside every zone's outline.
 
     The result is empty until the utility has configured zones.
     """
-    served = set(session.scalars(select(ZoneArea.kommunenr).filter_by(utility=utility).distinct()))
+    served = list_municipalities(session, utility)
     foreign = [place for place in properties if served and place.kommunenr not in served]
-    outside = {place.kommunenr for place in foreign if route(session, utility, [place]) == FALLBACK}
-    return sorted(outside)
+    return [place for place in foreign if route(session, utility, [place]) == FALLBACK]
 
 
 def add_range(session: Session, wanted: ConfigureZone) -> None:

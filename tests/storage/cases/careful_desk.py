@@ -12,12 +12,13 @@ from contextlib import contextmanager
 from typing import Any
 
 import pytest
-from sqlalchemy import event, text
+from sqlalchemy import text
 
-from services.chassis.db.transaction import begin, engine
+from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Request
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import SYSTEM
+from tests.storage.cases.statements import observed
 
 MOST_STATEMENTS = 60
 WRITES = ("INSERT", "UPDATE", "DELETE")
@@ -55,17 +56,14 @@ def failing_at(number: int) -> Iterator[list[int]]:
     """Make write `number` fail, and yield a counter of the writes attempted."""
     seen = [0]
 
-    def before(_c: Any, _cursor: Any, statement: str, *_rest: Any) -> None:
+    def before(statement: str) -> None:
         if statement.lstrip().startswith(WRITES):
             seen[0] += 1
             if seen[0] == number:
                 raise Broken
 
-    event.listen(engine(), "before_cursor_execute", before, insert=True)
-    try:
+    with observed(before):
         yield seen
-    finally:
-        event.remove(engine(), "before_cursor_execute", before)
 
 
 def everything(desk: Desk) -> list[Any]:

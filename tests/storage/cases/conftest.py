@@ -44,7 +44,10 @@ def publish_shipped_types(work: Work) -> None:
         return
     case_types.publish(work.session, shipped_types(), work.now)
     work.session.execute(text("CREATE SCHEMA shipped"))
-    copy = "CREATE TABLE shipped.case_type_version AS TABLE case_type_version"
+    copy = (
+        "CREATE TABLE shipped.case_type_version AS TABLE case_type_version;"
+        " ALTER TABLE shipped.case_type_version DROP has_work"  # generated, so not to be inserted
+    )
     work.session.execute(text(copy))
 
 

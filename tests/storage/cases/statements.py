@@ -2,24 +2,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from typing import Any
+from unittest.mock import patch
 
 from sqlalchemy import event
 
+from services.chassis.db import planned
 from services.chassis.db.transaction import engine
+
+
+@contextmanager
+def observed(before: Callable[[str], None]) -> Iterator[None]:
+    """Call `before` with each SQL statement that is about to run, prepared or not."""
+    prepare = planned._prepared
+
+    def on_prepared(connection: Any, cursor: Any, statement: str) -> str:
+        before(statement)
+        return prepare(connection, cursor, statement)
+
+    def on_other(
+        connection: Any, _cursor: Any, statement: str, _values: Any, context: Any, _many: bool
+    ) -> None:
+        if not planned.is_planned(connection, statement, context):
+            before(statement)
+
+    event.listen(engine(), "before_cursor_execute", on_other, insert=True)
+    try:
+        with patch.object(planned, "_prepared", on_prepared):
+            yield
+    finally:
+        event.remove(engine(), "before_cursor_execute", on_other)
 
 
 @contextmanager
 def counted() -> Iterator[list[str]]:
     """Yield a list that collects the executed SQL statements."""
     ran: list[str] = []
-
-    def note(_c: object, _cursor: object, statement: str, *_rest: object) -> None:
-        ran.append(statement)
-
-    event.listen(engine(), "before_cursor_execute", note, insert=True)
-    try:
+    with observed(ran.append):
         yield ran
-    finally:
-        event.remove(engine(), "before_cursor_execute", note)

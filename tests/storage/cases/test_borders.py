@@ -29,6 +29,7 @@ SAID: dict[str, Any] = {
     "until": "2030-01-02",
     "case_ids": ["x"],
     "document_id": "x",
+    "field": "photos",
     "version": 1,
     "values": {},
     "missing": [MissingItem(text="Kart")],

@@ -87,6 +87,7 @@ def closed(guard: str, now: GuardContext) -> GuardContext:
         "not_own_proposal": replace(now, proposed_by=actor.user_id),
         "limit_running": replace(now, expected_by=NOW),
         "closing_announced": replace(now, closes_after=NOW + HOUR),
+        "no_time_request": replace(now, time_requested=True),
         "may_appeal": replace(now, may_appeal=False),
         "decided": replace(now, may_appeal=False),
         "appeal_here_alone": replace(now, appeal_case_open=True),

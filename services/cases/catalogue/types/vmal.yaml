@@ -1,5 +1,5 @@
 code: VMAL
-version: 5
+version: 6
 order: 5
 class: notice
 topic: meter
@@ -35,6 +35,29 @@ work:
     - {part: meter_photo}
   duties:
     - {duty: meter_returned, follows: completion, due_weeks: 2, shown_when: {meter_work: [replace, remove]}}
+  reported_done:
+    - {when: {meter_work: [new, replace]}, date: fitted_on, answered: [new_meter_number], documentation: {meter_photo: photos}}
+    - {when: {meter_work: [move]}, date: fitted_on, documentation: {meter_photo: photos}}
+
+quick:
+  title: {nb: Målerbytte, nn: Målarbyte, en: Meter swap}
+  ask: [properties, old_meter_number, old_meter_reading, new_meter_number, owner_name]
+  scan:
+    old_meter_number: {into: photos, title: {nb: Gammel måler, nn: Gammal målar, en: Old meter}}
+    new_meter_number: {into: photos, title: {nb: Ny måler, nn: Ny målar, en: New meter}}
+  preset:
+    meter_work: replace
+    meter_use: [water, sewer]
+    replace_reason: age
+    building_kind: house
+    new_meter_reading: 0
+    meter_size: dn20
+    meter_place: basement
+    has_sprinkler: "no"
+    fitted_on: today
+    owner_kind: person
+    subscriber_is_owner: "yes"
+    qualification: plumber
 
 steps:
   - block: property
@@ -151,14 +174,17 @@ steps:
           en: The meter must not be on the sprinkler pipe.
       - name: handed_out_on
         type: date
-        required_when: {meter_work: [new, replace]}
+        required_when: {meter_work: [new]}
         label: {nb: Måleren ble utlevert, nn: Målaren vart utlevert, en: The meter was handed out}
         help: {nb: Datoen på utleveringsseddelen., nn: Datoen på utleveringssetelen., en: The date on the delivery note.}
       - name: fitted_on
         type: date
         shown_when: {meter_work: [new, replace, move]}
         label: {nb: Måleren er montert, nn: Målaren er montert, en: The meter was fitted}
-        help: {nb: La stå tomt til arbeidet er gjort., nn: Lat stå tomt til arbeidet er gjort., en: Leave empty until the work is done.}
+        help:
+          nb: La stå tomt til arbeidet er gjort. Med dato, målernummer og bilde er saken ferdig når vi har tatt den til etterretning.
+          nn: Lat stå tomt til arbeidet er gjort. Med dato, målarnummer og bilete er saka ferdig når vi har teke ho til etterretning.
+          en: Leave empty until the work is done. With the date, meter number and a photo, the case is complete once we accept it.
       - name: archive_case
         type: text
         max_length: 60

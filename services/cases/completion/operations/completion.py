@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from services.cases.case import completion_letter
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.contract.completion_errors import (
@@ -300,6 +301,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     for row in completion.list_deliveries(work.session, case.row.id).values():
         _approve_delivered(row, work)
     case.emit(DocumentationApproved, reason=request.reason)
+    completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)
     return case.view()
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Any, ClassVar
 
 from pydantic import AliasChoices, Field, computed_field
 
@@ -30,6 +30,10 @@ class CaseEvent(Event):
     """The firm's contact person for the case."""
     caseworker: PersonRef | None
     place: str
+    customer: str = ""
+    """Name of the client in the form; empty in events of earlier releases."""
+    own_reference: str = ""
+    """The firm's own reference for the job; empty in events of earlier releases."""
     properties: list[str] = []
     """Address and cadastral numbers of each property, formatted for letters; empty if the form has
     no property field.
@@ -42,6 +46,12 @@ class CaseEvent(Event):
         default=[], validation_alias=AliasChoices("previous_firms", "formers")
     )
     """Ids of the firms that owned the case before a transfer."""
+
+    @classmethod
+    def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
+        """Omit the customer and the reference from the audit log, which cannot be erased."""
+        super().__pydantic_init_subclass__(**kwargs)
+        cls.unaudited |= {"customer", "own_reference"}
 
     @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
     @property

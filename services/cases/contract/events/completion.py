@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import ClassVar
+from typing import ClassVar, Literal
 
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.types.case_rules import RuleRef
@@ -12,8 +12,15 @@ from services.cases.contract.types.parties import ClientView, PersonRef
 from services.chassis.messages import Message
 
 
+class DutyDue(Message):
+    """An open permit obligation and its deadline."""
+
+    label: Texts
+    due_at: datetime
+
+
 class NoticeAccepted(CaseEvent):
-    """The utility has acknowledged a notice of work, so the work may start."""
+    """The utility has acknowledged a notice of work. Work that is not yet done may start."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"client"})
     reason: str = ""
@@ -22,6 +29,10 @@ class NoticeAccepted(CaseEvent):
     accepted_by: PersonRef | None = None
     """None if acceptance was automatic, and in events from earlier releases."""
     client: ClientView | None = None
+    completed_on: date | None = None
+    """Set if the notice reported the work as done, in which case the acceptance closes it."""
+    duties: list[DutyDue] = []
+    """The obligations that remain after such a case has closed."""
 
 
 class ItemDelivered(SentWithFiles):
@@ -84,6 +95,8 @@ class DocumentationApproved(CaseEvent):
     """The utility approved the final documentation, which ends the case."""
 
     reason: str
+    on_acceptance: bool = False
+    """Whether accepting a notice of finished work closed the case; see `NoticeAccepted`."""
 
 
 class DocumentationReminded(CaseEvent):
@@ -92,3 +105,33 @@ class DocumentationReminded(CaseEvent):
     late: bool
     missing: int
     due_at: datetime
+
+
+class ReviewedItem(Message):
+    """A documentation item or decision condition, and what the utility did with it."""
+
+    label: Texts
+    review: Literal["approved", "waived", "received"]
+    """`received` means that no member of staff has approved the delivery."""
+
+
+class CompletionSummary(Message):
+    """What the utility had accepted when it closed a case."""
+
+    completed_on: date
+    """The completion date that the firm reported."""
+    closed_at: datetime
+    closed_by: str
+    """Empty if a rule accepted the notice."""
+    items: list[ReviewedItem]
+    inspection_failed: bool
+    """Whether the last trench inspection failed."""
+    duties: list[DutyDue]
+
+
+class CompletionLetterOrdered(CaseEvent):
+    """A case that closed with its work completed is due a letter for the customer."""
+
+    unaudited: ClassVar[frozenset[str]] = frozenset({"client", "summary"})
+    client: ClientView | None
+    summary: CompletionSummary

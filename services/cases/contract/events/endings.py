@@ -11,6 +11,8 @@ class CaseClosed(CaseEvent):
     """The case was closed and needs no further action."""
 
     reason: str
+    completed: bool = False
+    """Whether the firm had reported the work as completed, so that a completion letter follows."""
 
 
 class CaseClosedUnanswered(CaseEvent):

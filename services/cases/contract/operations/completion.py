@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 from pydantic import AwareDatetime, Field
 
+from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.completion import (
     Checklist,
     OwedDocumentations,
@@ -126,3 +127,13 @@ class ApproveDocumentation(Judgement):
     """Confirms ending the case despite a failed open-trench inspection."""
     check_water: bool = False
     """Also require `sure` while the water is off with no order to turn it on."""
+
+
+class OrderCompletionLetter(Command[CaseView]):
+    """Order the completion letter of a case that an earlier release closed without one.
+
+    Does nothing if the letter has been ordered. Raises ActionNotOpen unless the case is closed with
+    its work completed.
+    """
+
+    case_id: str

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated, Any, ClassVar
 
 from pydantic import Field
 
+from services.cases.contract.types.applicant import Applicant
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.drafts import DraftComparison, DraftVersions
+from services.cases.contract.types.drafts import DraftComparison, DraftVersions, PrefilledAnswers
 from services.cases.contract.types.forms import CheckView
 from services.cases.contract.types.moves import FirmMove
 from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
@@ -20,12 +21,26 @@ class CreateCase(Command[CaseView]):
     earlier case.
     """
 
+    looked_up: ClassVar[frozenset[str]] = frozenset({"applicant"})
+
     type: str
     title: Annotated[str, Field(max_length=200), OneLine] = ""
     copy_of: str | None = Field(default=None, max_length=100)
-    """One of the firm's cases, whose answers are copied where they fit the new form."""
+    """One of the firm's cases, whose technical answers are copied where they fit the new form."""
     reference_case: Annotated[str, Field(max_length=100), OneLine] | None = None
     """The firm's case that this one follows up; its location and client are copied."""
+    applicant: Applicant | None = None
+    """The user's mobile number and the firm's certificates, which the gateway looks up."""
+
+
+class GetPrefilledAnswers(Query[PrefilledAnswers]):
+    """Get the answers that `CreateCase` would prefill, without creating a draft.
+
+    Raises NoSuchCaseType, NotForYourProfession, RoleMissing, TypeNotOpen.
+    """
+
+    type: str
+    applicant: Applicant | None = None
 
 
 class SaveForm(Command[CaseView]):
@@ -80,6 +95,8 @@ class CheckCase(Query[CheckView]):
     """Validate a draft and return everything that blocks its submission."""
 
     case_id: str
+    within_area: bool = False
+    """Whether a property that the utility does not serve is a problem, and not only a warning."""
 
 
 class SubmitCase(FirmMove):
@@ -87,11 +104,20 @@ class SubmitCase(FirmMove):
 
     Raises FormIncomplete, DocumentNotReady (with `retry_after` if the file's upload event has not
     arrived), IntakeFrozen, FirmNotApproved, NotForYourProfession, QualificationMissing,
-    UtilityNotOpen, TypeNotOpen, DraftOutdated, NotYourPart, StaleVersion, ActionNotOpen.
+    UtilityNotOpen, TypeNotOpen, DraftOutdated, NotYourPart, StaleVersion, ActionNotOpen,
+    WarningsUnconfirmed.
     """
 
     action = "submit"
     version: int | None = None
+    confirmed_warnings: list[Annotated[str, Field(max_length=400), OneLine]] | None = Field(
+        default=None, max_length=50
+    )
+    """Keys of the `CheckView.warnings` that the user has confirmed; any other warning refuses the
+    submission. If omitted, warnings are ignored.
+    """
+    within_area: bool = False
+    """Whether to refuse a property that the utility does not serve (field error `outside_area`)."""
 
 
 class WithdrawCase(FirmMove):

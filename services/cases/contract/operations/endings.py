@@ -26,13 +26,18 @@ class CloseCase(Judgement):
 
 
 class AcceptNotice(Judgement):
-    """Acknowledge a notice of work, which needs no decision, so that the work may start."""
+    """Acknowledge a notice of work, which needs no decision, so that the work may start.
+
+    A notice that reports the work as done is closed.
+    """
 
     action = "accept_notice"
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     """A remark to the firm."""
     sure: bool = False
-    """Confirms the action although a question from the firm is unanswered."""
+    """Confirms the action despite an unanswered question from the firm, or a meter warning."""
+    check_meters: bool = False
+    """Whether to require `sure` if the case has `meter_warnings`."""
 
 
 class ReopenCase(StaffMove):

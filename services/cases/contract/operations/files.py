@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command, Nothing
+from typing import Annotated
+
+from pydantic import Field
+
+from services.chassis.messages import Command, Nothing, OneLine
 
 
 class RemoveFile(Command[Nothing]):
@@ -14,3 +18,14 @@ class RemoveFile(Command[Nothing]):
 
     case_id: str
     document_id: str
+
+
+class AttachFile(Command[Nothing]):
+    """Add an uploaded file to a draft's attachment field, whatever else has been saved meanwhile.
+
+    Raises InvalidForm if the field does not exist or is full, and ActionNotOpen after submission.
+    """
+
+    case_id: str
+    field: Annotated[str, Field(max_length=100), OneLine]
+    document_id: str = Field(max_length=100)

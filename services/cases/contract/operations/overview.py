@@ -12,15 +12,29 @@ from services.cases.contract.types.enums import Status
 from services.cases.contract.types.overview import (
     CaseCount,
     CaseFilters,
+    Fitters,
     Overview,
     SavedViews,
     SavedViewView,
+    UsualTypes,
 )
 from services.chassis.messages import Command, Nothing, OneLine, Query
 
 
 class GetOverview(Query[Overview]):
     """Return the firm's overview of cases that need action or have unread changes."""
+
+
+class ListUsualTypes(Query[UsualTypes]):
+    """List the three case types that the firm has submitted most often lately.
+
+    A firm with fewer gets the common types of its professions. Only types that are open to the
+    firm's professions are listed, and a type with a one-page form always gets a place.
+    """
+
+
+class ListFitters(Query[Fitters]):
+    """List the fitters named in the firm's most recently changed cases."""
 
 
 class CountCases(Query[CaseCount]):

@@ -7,9 +7,16 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.zones import Caseworkers, Ring, ZoneRange, Zones, ZoneSetup
+from services.cases.contract.types.zones import (
+    Caseworkers,
+    Ring,
+    ServiceArea,
+    ZoneRange,
+    Zones,
+    ZoneSetup,
+)
 from services.chassis.messages import Command, Edit, Lines, OneLine, Query, ValidEmail
-from services.chassis.norway import ShownPhoneIfAny
+from services.chassis.norway import Property, ShownPhoneIfAny
 
 
 class ListZones(Query[Zones]):
@@ -60,3 +67,9 @@ class RouteCase(Command[CaseView]):
 
 class ListCaseworkers(Query[Caseworkers]):
     """List the caseworkers to whom a case can be assigned (staff)."""
+
+
+class GetServiceArea(Query[ServiceArea]):
+    """Return the utility's municipalities, and which of the given properties it does not serve."""
+
+    properties: list[Property] = Field(default=[], max_length=200)

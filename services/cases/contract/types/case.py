@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from pydantic import AliasChoices, Field, computed_field, model_validator
+from pydantic import AliasChoices, ConfigDict, Field, computed_field
 
 from services.cases.contract.types.absences import AbsenceView
 from services.cases.contract.types.actions import (
@@ -20,6 +20,7 @@ from services.cases.contract.types.drafts import Edited, Origin
 from services.cases.contract.types.duties import DutyView
 from services.cases.contract.types.enums import (
     CaseClass,
+    FirmTask,
     OrderKind,
     Outcome,
     Status,
@@ -27,6 +28,8 @@ from services.cases.contract.types.enums import (
     WaitingOn,
 )
 from services.cases.contract.types.exemptions import ExemptionView
+from services.cases.contract.types.firm_requests import FirmRequestView, TimeLimit
+from services.cases.contract.types.forms import AnswerWarning
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import (
@@ -43,8 +46,17 @@ from services.chassis.messages import Message
 from services.chassis.norway import Property
 
 
+class MatchedAnswer(Message):
+    """A form answer that matched a search. A long answer is cut to the words around the match."""
+
+    label: Texts
+    value: str
+
+
 class CaseRow(Message):
     """Summary of a case, as shown in lists."""
+
+    model_config = ConfigDict(extra="ignore")  # JSON carries both `waiting_on` and `ball`
 
     case_id: str
     number: str | None
@@ -55,6 +67,14 @@ class CaseRow(Message):
     waiting_on: WaitingOn = Field(validation_alias=AliasChoices("waiting_on", "ball"))
     firm: FirmRef
     place: str
+    customer: str = ""
+    """Name of the client (tiltakshaver) in the form."""
+    own_reference: str = ""
+    """The firm's own reference for the job, from the form."""
+    fitter: str = ""
+    """Name of the person responsible for the work on site, from the form."""
+    tasks: list[FirmTask] = []
+    """What the firm must do on the case; set only in a firm's lists."""
     zone: str | None
     zone_name: str = ""
     """Name of the zone; empty for the manual routing queue, which has no name."""
@@ -79,7 +99,9 @@ class CaseRow(Message):
     lists.
     """
     found_in: str = ""
-    """Excerpt of the form answers that matched the search; set only in lists."""
+    """The values of `matched_answers` as one line."""
+    matched_answers: list[MatchedAnswer] = []
+    """Up to three form answers that matched the search; set only in lists."""
     found_in_message: str = ""
     """Excerpt of the latest message that matched the search; set only in lists."""
     proposed_outcome: Outcome | None = None
@@ -92,14 +114,6 @@ class CaseRow(Message):
     def ball(self) -> WaitingOn:
         """Deprecated name of `waiting_on`."""
         return self.waiting_on
-
-    @model_validator(mode="before")
-    @classmethod
-    def _drop_duplicate_ball(cls, data: Any) -> Any:
-        """Drop `ball` if `waiting_on` is present too, or it would be rejected as an extra field."""
-        if isinstance(data, dict) and "waiting_on" in data and "ball" in data:
-            return {name: value for name, value in data.items() if name != "ball"}
-        return data
 
 
 class CasePage(Message):
@@ -141,6 +155,10 @@ class CaseView(CaseRow):
     """The routing and acceptance rules that matched the case; visible to staff only."""
     accepted_by_rule: RuleRef | None = None
     """The rule by which the notice was accepted automatically."""
+    closes_on_acceptance: bool = False
+    """Whether the case is a notice that awaits acceptance and reports its work as done."""
+    meter_warnings: list[AnswerWarning] = []
+    """Meter numbers that conflict with an earlier case or each other; visible to staff only."""
     opinions: list[OpinionView] = []
     """Requests for other units' opinions, oldest first; visible to staff only."""
     decision: DecisionView | None
@@ -155,6 +173,16 @@ class CaseView(CaseRow):
     """When the firm reported that the approved work had started."""
     lapses_at: datetime | None = None
     """When the approval lapses if the work has not started."""
+    completed: bool = False
+    """Whether the case is closed with its work completed, which entitles it to a completion
+    letter.
+    """
+    completion_letter_at: datetime | None = None
+    """When that letter was ordered; None if an earlier release closed the case."""
+    requests: list[FirmRequestView] = []
+    """Requests for more time or a takeover, newest first; for the applicant and staff only."""
+    time_limit: TimeLimit | None = None
+    """The deadline that the applicant can now ask to have extended."""
     checklist: Checklist = Checklist(items=[])
     """Documentation required before an approved case can end; empty before approval."""
     orders: list[OrderView] = []

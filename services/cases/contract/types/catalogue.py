@@ -96,6 +96,32 @@ class StepView(Message):
     fields: list[FieldView]
 
 
+class ScannedField(Message):
+    """A text field of a one-page form that is read from the barcode in a photo."""
+
+    into: str
+    """Name of the attachment field that stores the photo."""
+    title: Texts
+    """What the photo shows; also the name of its file."""
+
+
+TODAY = "today"
+"""The preset of a date field that means the day on which the form is filled in."""
+WIZARD_ONLY: frozenset[FieldType] = frozenset({"rows", "line", "area"})
+"""Field types that a one-page form cannot show."""
+
+
+class QuickForm(Message):
+    """A one-page form for the most common use of a case type; it creates an ordinary case."""
+
+    title: Texts
+    ask: list[str] = Field(min_length=1)
+    """Names of the fields on the page, in order; unanswered required fields are added."""
+    scan: dict[str, ScannedField] = {}
+    preset: dict[str, bool | int | float | str | list[str]] = {}
+    """Initial answers, which the page summarises and the user can change."""
+
+
 class CaseTypeSummary(Message):
     """A case type as listed in the public catalogue."""
 
@@ -125,6 +151,8 @@ class CaseTypeSummary(Message):
     """Former names of the form, which the search also matches."""
     handling_time: TypicalHandlingTime | None = None
     """The measured handling time; None with too few cases, or if a version was requested."""
+    quick: QuickForm | None = None
+    """The one-page form at `/saker/ny/{code}/rask`; None if the type has only the wizard."""
 
 
 class OldForm(Message):

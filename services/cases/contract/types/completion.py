@@ -31,6 +31,24 @@ class DocumentationPart(Message):
     """Form answers for which the item applies, in the format of `FieldView.shown_when`."""
 
 
+class DoneReport(Message):
+    """Form answers by which a notice reports its work as already done."""
+
+    date: str
+    """Name of the date field that gives the day on which the work was done."""
+    when: dict[str, list[str]] = {}
+    """Form answers for which the entry applies, in the format of `FieldView.shown_when`."""
+    answered: list[str] = []
+    """Names of other fields that must be answered."""
+    documentation: dict[str, str] = {}
+    """The attachment field whose files deliver each documentation item, by item code."""
+
+    @property
+    def fields(self) -> list[str]:
+        """The names of all fields that must be answered."""
+        return [self.date, *self.answered, *self.documentation.values()]
+
+
 class WorkTerms(Message):
     """What a firm may order and must deliver once a case of this type is approved."""
 
@@ -50,6 +68,8 @@ class WorkTerms(Message):
     """Weeks from completion of the work until all documentation is due."""
     duties: list[DutyTerms] = []
     """Permit obligations, which continue after the case has ended."""
+    reported_done: list[DoneReport] = []
+    """Ways to report the work as done in the notice itself, which then closes on acceptance."""
 
 
 class TakenAt(Taken):

@@ -158,6 +158,8 @@ class UnansweredRow(Message):
     """When the firm was warned that the case may be closed."""
     closes_after: datetime | None
     closable: bool
+    time_requested: bool = False
+    """Whether a request for more time is waiting, which blocks the closing."""
 
 
 class UnansweredLetters(Message):

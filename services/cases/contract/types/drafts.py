@@ -60,7 +60,9 @@ class DraftVersions(Message):
     items: list[DraftVersion]
 
 
-DropReason = Literal["gone", "does_not_fit", "attachment", "date_passed"]
+DropReason = Literal[
+    "gone", "does_not_fit", "attachment", "date_passed", "customer", "meter", "this_job"
+]
 
 
 class Dropped(Message):
@@ -97,6 +99,12 @@ class Origin(Message):
     def is_after_the_work(self) -> bool:
         """Whether the draft covers emergency work already done, which the firm must report."""
         return bool(self.urgent_order or self.incident)
+
+
+class PrefilledAnswers(Message):
+    """The answers that are known about the user and the firm, by field name."""
+
+    values: dict[str, Any]
 
 
 class Duplicate(Message):

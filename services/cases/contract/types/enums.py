@@ -124,6 +124,8 @@ FaultCode = Literal[
     "column_conditions", "refers_misplaced", "minimum_over_maximum", "required_twice",
     "no_property", "no_time_zone", "closes_before_opens", "appeal_halfway", "rule_field",
     "rule_kind", "version_reserved", "version_taken", "version_not_newer",
+    "quick_unknown_field", "quick_field_type", "quick_hidden", "quick_preset", "quick_scan",
+    "quick_scan_into",
 ]  # fmt: skip
 """Codes of validation errors in a case type definition."""
 
@@ -138,3 +140,9 @@ ChangeKind = Literal[
 
 VersionState = Literal["current", "scheduled", "earlier"]
 """States of a published case type version; new cases use the `current` version."""
+
+FirmTask = Literal["question", "deficiency", "correction", "documentation", "work"]
+"""What a firm must do on a case: answer the utility's question, answer a deficiency letter, correct
+returned documentation or a failed inspection, deliver the documentation of completed work, or
+document approved work and report it as completed.
+"""

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal
 
-from services.cases.contract.types.drafts import Duplicate
+from services.cases.contract.types.drafts import CaseRef, Duplicate
 from services.chassis.messages import Message
 
 
@@ -15,6 +15,26 @@ class FieldProblem(Message):
     code: str
     step: str
     facts: dict[str, Any] = {}
+
+
+WarningCode = Literal["meter_fitted", "meter_removed", "meter_same", "planned_date_passed"]
+"""`meter_fitted` and `meter_removed`: an earlier case reported the meter as fitted, or as removed.
+
+`meter_same`: the old and the new meter have the same number.
+"""
+
+
+class AnswerWarning(Message):
+    """A valid answer that is probably a mistake, for the user to correct or confirm."""
+
+    field: str
+    code: WarningCode
+    step: str
+    value: str
+    key: str
+    """Identifies this warning about this value in `SubmitCase.confirmed_warnings`."""
+    case: CaseRef | None = None
+    """The earlier case that reported the meter, if the caller may see it."""
 
 
 class CheckView(Message):
@@ -31,3 +51,5 @@ class CheckView(Message):
     """Municipality numbers of properties outside the utility's zones; a warning that does not block
     submission.
     """
+    warnings: list[AnswerWarning] = []
+    """Answers to question before submission; see `SubmitCase.confirmed_warnings`."""

@@ -7,7 +7,8 @@ from typing import Annotated, Any, Literal, get_args
 from pydantic import ConfigDict, Field, model_validator
 
 from services.cases.contract.types.case import CaseRow
-from services.cases.contract.types.enums import Status, WaitingOn
+from services.cases.contract.types.catalogue import CaseTypeSummary
+from services.cases.contract.types.enums import FirmTask, Status, WaitingOn
 from services.chassis.messages import Message, OneLine
 
 Sort = Literal[
@@ -43,6 +44,14 @@ class CaseFilters(Message):
     """Whether to list only cases that the firm marked as urgent."""
     shared: bool = False
     """Whether to list other firms' cases in which the firm is a party, instead of its own."""
+    task: list[FirmTask] = []
+    """Filter on what the firm must do; a case needs only one of the tasks."""
+    fitter: Annotated[str, Field(max_length=120), OneLine] = ""
+    """Filter on the full name of the person responsible for the work, ignoring case."""
+    news: bool = False
+    """Whether to list only cases that the other side changed in the last 30 days, and that the
+    caller has not viewed since.
+    """
     sort: Sort = "-updated"
     ball: WaitingOn | None = Field(
         default=None,
@@ -66,14 +75,20 @@ class CaseFilters(Message):
 
 
 class Overview(Message):
-    """Counts for a firm's home page; each is capped at 100 to keep the queries fast."""
+    """Counts for a firm's start page; each is capped at 100 to keep the queries fast."""
 
     model_config = ConfigDict(json_schema_serialization_defaults_required=True)
 
     ours: int
-    """Number of submitted cases that are waiting on the firm."""
+    """Number of submitted cases whose `waiting_on` is the firm."""
+    to_do: int = 0
+    """Number of the firm's cases with any task."""
+    tasks: dict[FirmTask, int] = {}
+    """Number of the firm's cases with each task, as the `task` filter lists them."""
+    duties: int = 0
+    """Number of open permit obligations."""
     shared: int = 0
-    """Number of other firms' cases that are waiting on an answer that this firm may give."""
+    """Number of other firms' cases with a task that this firm may carry out."""
     invitations: int = 0
     """Number of unanswered invitations to other firms' cases."""
     theirs: int
@@ -82,7 +97,19 @@ class Overview(Message):
     unread: int
     """Number of cases changed by the utility in the last 30 days and not viewed since."""
     next: list[CaseRow]
-    """Up to five cases that need action from the firm, earliest deadline first."""
+    """Up to five cases with a task other than `work`, earliest deadline first."""
+
+
+class Fitters(Message):
+    """The values for the `fitter` filter, in alphabetical order."""
+
+    items: list[str]
+
+
+class UsualTypes(Message):
+    """The case types to offer a firm first, most used first."""
+
+    items: list[CaseTypeSummary]
 
 
 class CaseCount(Message):

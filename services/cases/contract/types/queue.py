@@ -40,6 +40,8 @@ class QueueCounts(Message):
     """Cases with final documentation that awaits a check."""
     overdue_duties: int = 0
     """Permit obligations that are overdue."""
+    time_requests: int = 0
+    """Waiting requests for more time."""
 
 
 class QueueColumns(Message):

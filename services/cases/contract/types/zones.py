@@ -9,7 +9,7 @@ from pydantic_core import PydanticCustomError
 
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import Message, version_of
-from services.chassis.norway import Kommunenr
+from services.chassis.norway import Kommunenr, Property
 
 HIGHEST = 99_999
 Number = Annotated[int, Field(ge=1, le=HIGHEST)]
@@ -63,3 +63,10 @@ class Caseworkers(Message):
     """A utility's caseworkers, sorted by name."""
 
     items: list[PersonRef]
+
+
+class ServiceArea(Message):
+    """The area that a utility serves. It is unlimited until a zone has a cadastral range."""
+
+    municipalities: list[str] = []
+    outside: list[Property] = []

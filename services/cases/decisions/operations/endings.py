@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.case import completion_letter
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import BadExtension
@@ -43,7 +44,8 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         take_if_unassigned(case)
     case.apply("close", facts={"reason": request.reason})
     case.row.interim_due_at = None
-    case.emit(CaseClosed, reason=request.reason)
+    case.emit(CaseClosed, reason=request.reason, completed=case.row.is_completed)
+    completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)
     return case.view()
 
@@ -65,13 +67,21 @@ def _left_open(case: LockedCase) -> list[str]:
 
 
 def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
-    """Acknowledge a notice, which allows the work to start. A caseworker takes it if it is free.
+    """Acknowledge a notice, which allows the work to start or, if it is done, closes the case.
 
     Raises CaseNotFound, RoleMissing, ActionNotOpen, CaseChanged, and InvalidRequest if a question
-    is unanswered, unless confirmed with `sure`.
+    is unanswered or (with `check_meters`) a meter has a warning, unless confirmed with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
-    accept(case, seen=request.seen, sure=request.sure, reason=request.reason)
+    accept(
+        case,
+        seen=request.seen,
+        sure=request.sure,
+        check_meters=request.check_meters,
+        reason=request.reason,
+    )
+    if case.row.status == "closed":
+        LockedOrder.end_all(case, request.reason)
     return case.view()
 
 

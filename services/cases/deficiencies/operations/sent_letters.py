@@ -134,12 +134,9 @@ def set_answer_date(request: SetAnswerDate, work: Work) -> CaseView:
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("set_answer_date")
     deficiency_letters.ensure_valid_due_date(case, request.due_on, sure=request.sure)
-    letter = letters.get_open(work.session, request.case_id)
-    letter.asked_due_at = deficiency_letters.due_at(case, request.due_on)
-    letter.due_at = freezes.move_out_of_freezes(work.session, case.row.utility, letter.asked_due_at)
+    letter = deficiency_letters.move_due_date(case, request.due_on)
     facts = {"letter": letter.number, "due_at": letter.due_at.isoformat(), "reason": request.reason}
     case.apply("set_answer_date", facts=facts)
-    case.row.due_at = letter.due_at
     case.emit(AnswerDateSet, letter=letter.number, due_at=letter.due_at, reason=request.reason)
     return case.view()
 

@@ -7,6 +7,7 @@ from sqlalchemy import func, select
 from services.cases.contract.types.deficiencies import UnansweredRow
 from services.cases.model import Case, Letter, LetterItem
 from services.cases.store.access import visible
+from services.cases.store.firm_requests import has_time_request
 from services.chassis.db.work import Work
 
 
@@ -22,7 +23,7 @@ def list_unanswered(work: Work, limit: int) -> list[UnansweredRow]:
         .scalar_subquery()
     )
     rows = work.session.execute(
-        select(Letter, Case, open_items)
+        select(Letter, Case, open_items, has_time_request(work.now))
         .join(Case, Case.id == Letter.case_id)
         .where(
             visible(work.actor),
@@ -34,10 +35,12 @@ def list_unanswered(work: Work, limit: int) -> list[UnansweredRow]:
         .order_by(Letter.due_at, Letter.case_id)
         .limit(limit)
     ).all()
-    return [_row(work, letter, case, items) for letter, case, items in rows]
+    return [_row(work, letter, case, items, on_hold=held) for letter, case, items, held in rows]
 
 
-def _row(work: Work, letter: Letter, case: Case, open_items: int) -> UnansweredRow:
+def _row(
+    work: Work, letter: Letter, case: Case, open_items: int, *, on_hold: bool
+) -> UnansweredRow:
     closes_after = letter.closing_announced_for
     return UnansweredRow(
         case_id=case.id,
@@ -52,5 +55,6 @@ def _row(work: Work, letter: Letter, case: Case, open_items: int) -> UnansweredR
         due_at=letter.due_at,
         told_at=letter.overdue_told_at if closes_after else None,
         closes_after=closes_after,
-        closable=closes_after is not None and closes_after <= work.now,
+        closable=closes_after is not None and closes_after <= work.now and not on_hold,
+        time_requested=on_hold,
     )

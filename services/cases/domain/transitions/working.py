@@ -149,3 +149,35 @@ start.
 
 ACCEPTING_BY_RULE = replace(ACCEPTING, sources=("received",), by="system", guards=("work_follows",))
 """Automatic acceptance, which is possible only until a caseworker takes the case."""
+
+REPORTED_DONE: tuple[Transition, ...] = (
+    Transition(
+        "deliver_completion",
+        ("approved",),
+        "completion_reported",
+        "system",
+        "NoticeAccepted",
+        optional=True,
+    ),
+    Transition(
+        "approve_documentation",
+        ("completion_reported",),
+        "closed",
+        "system",
+        "DocumentationApproved",
+        guards=("documentation_complete",),
+        clock="stop",
+        optional=True,
+    ),
+    Transition(
+        "return_documentation",
+        ("closed",),
+        "documentation_returned",
+        "system",
+        "DocumentationReturned",
+        optional=True,
+    ),
+)
+"""The transitions that close an accepted notice of finished work, and that reopen it if inspection
+then rejects its documentation.
+"""

@@ -7,12 +7,19 @@ from typing import Any
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.copying import copy_answers, fitting_answers
+from services.cases.catalogue.copying import (
+    CopiedAnswers,
+    copy_answers,
+    copy_title,
+    fitting_answers,
+)
+from services.cases.catalogue.known_answers import about_firm, about_person, only_options
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import CaseNotFound, NotForYourProfession, TypeNotOpen
-from services.cases.contract.operations.drafts import CreateCase
+from services.cases.contract.operations.drafts import CreateCase, GetPrefilledAnswers
+from services.cases.contract.types.applicant import Applicant
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.drafts import Origin
+from services.cases.contract.types.drafts import Origin, PrefilledAnswers
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.roles import FIRM_WRITERS, ensure_role
@@ -30,36 +37,47 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
     referenced case is not the firm's own.
     """
     actor = work.actor
-    ensure_role(actor, *FIRM_WRITERS)
-    utility_rules.ensure_offered(work.session, actor.utility, request.type)
-    case_type = case_types.get_newest(work.session, actor.utility, request.type, work.now)
-    _ensure_may_begin(work, case_type)
+    case_type = _type_to_begin(work, request.type)
     reference = _load_own(work, request.reference_case)
     source = _load_own(work, request.copy_of)
-    known = {**_last_answers(work, case_type), **_firm_answers(work, case_type)}
+    copied, title = CopiedAnswers(), request.title
+    if source is not None:
+        copied = copy_answers(source.type, source.row.form, case_type, local_day(work.now))
+        title = title or copy_title(source.row.title, source.row.place, source.row.form)
+    known = _known_answers(work, case_type, request.applicant or Applicant(), copied.values)
     if reference is not None:
         known |= _reference_answers(reference, case_type)
-    copied = (
-        copy_answers(source.type, source.row.form, case_type, local_day(work.now))
-        if source
-        else None
-    )
-    form = {**known, **copied.values} if copied else known
+    form = {**only_options(case_type), **known, **copied.values}
     draft = LockedDraft.begin(
         work,
         case_type,
         FirmRef(firm_id=actor.firm_id, name=actor.firm_name, orgnr=actor.firm_orgnr),
         contact=PersonRef(person_id=actor.user_id, name=actor.name),
-        title=request.title or (source.row.title if source else ""),
+        title=title,
         form=form,
         origin=Origin(
             copy_of=source.row.ref if source else None,
             reference=reference.row.ref if reference else None,
-            dropped=copied.dropped if copied else [],
-            prefilled=sorted(known.keys() - (copied.values.keys() if copied else set())),
+            dropped=[each for each in copied.dropped if each.field not in form],
+            prefilled=sorted(known.keys() - copied.values.keys()),
         ),
     )
     return draft.view()
+
+
+def get_prefilled_answers(request: GetPrefilledAnswers, work: Work) -> PrefilledAnswers:
+    """Return the answers that a new draft would start with. Raises as `create_case` does."""
+    case_type = _type_to_begin(work, request.type)
+    known = _known_answers(work, case_type, request.applicant or Applicant(), {})
+    return PrefilledAnswers(values={**only_options(case_type), **known})
+
+
+def _type_to_begin(work: Work, code: str) -> CaseType:
+    ensure_role(work.actor, *FIRM_WRITERS)
+    utility_rules.ensure_offered(work.session, work.actor.utility, code)
+    case_type = case_types.get_newest(work.session, work.actor.utility, code, work.now)
+    _ensure_may_begin(work, case_type)
+    return case_type
 
 
 def _ensure_may_begin(work: Work, case_type: CaseType) -> None:
@@ -86,17 +104,10 @@ def _reference_answers(reference: VisibleCase, case_type: CaseType) -> Form:
     return dict(fitting_answers([case_type.case_field, *prefill().reference], answers, case_type))
 
 
-def _firm_answers(work: Work, case_type: CaseType) -> Form:
-    """Prefill the plumber fields with the applicant's own details if it is a plumbing firm."""
-    if "rorlegger" not in work.actor.professions:
-        return {}
-    firm = {"name": work.actor.firm_name, "orgnr": work.actor.firm_orgnr}
-    answers = {name: firm[part] for name, part in prefill().firm.items()}
-    return dict(fitting_answers(list(answers), answers, case_type))
-
-
-def _last_answers(work: Work, case_type: CaseType) -> Form:
-    """Return the user's latest answers to the fields that rarely change between jobs."""
-    names = [name for name in prefill().last if name in case_type.fields]
-    form = drafts.find_last_form(work, names) if names else {}
-    return dict(fitting_answers(names, form, case_type))
+def _known_answers(work: Work, case_type: CaseType, applicant: Applicant, copied: Form) -> Form:
+    """Return what is known about the firm and the responsible person, whom a copy may name."""
+    earlier = [copied, *drafts.list_last_forms(work)]
+    return {
+        **about_firm(case_type, work.actor, earlier),
+        **about_person(case_type, work.actor, applicant, earlier),
+    }

@@ -5,10 +5,14 @@ Creation and submission are in `create_case.py` and `submit_case.py`.
 
 from __future__ import annotations
 
+from typing import Any
+
 from services.cases.appeals.steps import handle_on_appealed_case
+from services.cases.case import answer_warnings
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.visible import VisibleCase
+from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import ActionNotOpen, NoSuchVersion
 from services.cases.contract.events.life import CaseWithdrawn
 from services.cases.contract.operations.drafts import (
@@ -33,9 +37,10 @@ from services.cases.deficiencies import letter
 from services.cases.domain.draft_history import form_before, form_on_page, group_into_versions
 from services.cases.domain.merging import merge
 from services.cases.domain.submissions import without_files
+from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.store import find_duplicates
 from services.cases.model import DraftChange
-from services.cases.store import documents, drafts, zones
+from services.cases.store import documents, drafts
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
@@ -55,11 +60,25 @@ def save_form(request: SaveForm, work: Work) -> CaseView:
         draft.row.title = request.title
     before = draft.type.attachments(draft.row.form)
     stored = draft.type.outdated_as_typed(draft.row.draft_values)
-    draft.save({**stored, **request.values}, page=request.page)
+    stale = _stale_mobile(draft, request.values)
+    draft.save({**stored, **stale, **request.values}, page=request.page)
     taken_out = before.keys() - draft.type.attachments(draft.row.form).keys()
     if taken_out:
         draft.remove_files(taken_out)
     return draft.view()
+
+
+def _stale_mobile(draft: LockedDraft, values: dict[str, Any]) -> dict[str, None]:
+    """Clear an optional prefilled mobile number if a save names another person without one."""
+    person, row = prefill().person, draft.row
+    renamed = values.get(person.name, row.form.get(person.name)) != row.form.get(person.name)
+    if not renamed or person.mobile in values or person.mobile not in row.origin.prefilled:
+        return {}
+    field = draft.type.fields.get(person.mobile)
+    saves = drafts.list_changes(draft.work.session, row.id)
+    if field is None or field.required or any(person.mobile in each.after for each in saves):
+        return {}
+    return {person.mobile: None}
 
 
 def compare_draft(request: CompareDraft, work: Work) -> DraftComparison:
@@ -151,22 +170,22 @@ def delete_draft(request: DeleteDraft, work: Work) -> Nothing:
 
 
 def check_case(request: CheckCase, work: Work) -> CheckView:
-    """Check a draft for missing answers, duplicate cases and properties outside the utility.
+    """Check a draft for missing and doubtful answers, duplicates and properties elsewhere.
 
     Raises CaseNotFound.
     """
     case = VisibleCase.load(work, request.case_id)
-    problems = case.find_problems()
+    outside = find_outside(case)
+    problems = [*case.find_problems(), *(outside if request.within_area else [])]
     incomplete = {problem.step for problem in problems}
     steps = [step.key for step in case.type.definition.steps]
     return CheckView(
         complete=not problems,
         problems=problems,
         duplicates=find_duplicates(work, case.row, case.type),
-        elsewhere=zones.list_unserved_municipalities(
-            work.session, case.row.utility, case.type.properties(case.row.form)
-        ),
+        elsewhere=sorted({problem.facts["kommunenr"] for problem in outside}),
         steps_complete=[step for step in steps if step not in incomplete],
+        warnings=answer_warnings.find_all(case) if case.row.status == "draft" else [],
     )
 
 

@@ -1,13 +1,29 @@
-"""Removal of uploaded files that were not submitted. The documents service owns the files."""
+"""Attaching and removing files that are not submitted. The documents service owns the files."""
 
 from __future__ import annotations
 
 from services.cases.case.locked import LockedCase
-from services.cases.contract.errors import DocumentNotReady, NothingToRemove
-from services.cases.contract.operations.files import RemoveFile
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.contract.errors import DocumentNotReady, InvalidForm, NothingToRemove
+from services.cases.contract.operations.files import AttachFile, RemoveFile
 from services.cases.store import documents
 from services.chassis.db.work import Work
-from services.chassis.messages import Nothing
+from services.chassis.messages import FieldError, Nothing
+
+
+def attach_file(request: AttachFile, work: Work) -> Nothing:
+    """Add a file to a draft as a new version. Like any attachment, it is checked on submission.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, InvalidForm.
+    """
+    draft = LockedDraft.load_for(work, request.case_id, "save_form")
+    if request.field not in draft.type.attachment_fields:
+        raise InvalidForm(errors=[FieldError(field=request.field, code="unknown_field")])
+    attached = draft.row.form.get(request.field, [])
+    if request.document_id not in attached:
+        added = draft.type.normalise({request.field: [*attached, request.document_id]})
+        draft.save({**draft.type.outdated_as_typed(draft.row.draft_values), **added})
+    return Nothing()
 
 
 def remove_file(request: RemoveFile, work: Work) -> Nothing:

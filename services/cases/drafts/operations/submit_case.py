@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 from services.cases.appeals.steps import start_appeal_by_case
+from services.cases.case import answer_warnings
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.receipt import answers_for_receipt
+from services.cases.contract.errors import FormIncomplete
 from services.cases.contract.events.life import CaseFollowed, CaseReceived, CaseSubmitted
 from services.cases.contract.operations.drafts import SubmitCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.domain.zones import FALLBACK
+from services.cases.drafts.service_area import find_outside
 from services.cases.store import cases, documents, orders, submissions, zones
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor
+from services.chassis.messages import Actor, FieldError
 
 
 def submit_case(request: SubmitCase, work: Work) -> CaseView:
@@ -22,14 +25,20 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
     Files may still be under inspection. A notice that meets an acceptance rule is accepted at once
     if none is. Raises CaseNotFound, StaleVersion, ActionNotOpen,
     NotYourPart, RoleMissing, FirmNotApproved, NotForYourProfession, QualificationMissing,
-    UtilityNotOpen, TypeNotOpen, DraftOutdated, IntakeFrozen, FormIncomplete, DocumentNotReady.
+    UtilityNotOpen, TypeNotOpen, DraftOutdated, IntakeFrozen, FormIncomplete, DocumentNotReady,
+    WarningsUnconfirmed.
     """
     case = LockedCase.load(work, request.case_id)
     row = case.row
     if request.version is not None and row.status == "draft":
         case.ensure_version(request.version)
+    if request.confirmed_warnings is not None:
+        case.ensure_open("submit")  # errors take priority over warnings
+        answer_warnings.ensure_confirmed(case, request.confirmed_warnings)
     with work.session.no_autoflush:  # write the row and its twenty indexes once, at the end
         case.apply("submit")
+        if request.within_area:
+            _ensure_within_area(case)
         case.set_form(case.type.visible(row.form))
         attached = case.type.attachments(row.form)
         files = documents.mark_submitted(work, row.id, attached)
@@ -40,9 +49,18 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
         filenames = {document_id: file.filename for document_id, file in files.items()}
         _receive(case, filenames, by=Actor.system("cases", row.utility))
         if row.intake_rules is None:
-            return case.view()
+            return case.view(same_related=True)
     intake.accept_if_ready(work, row)
     return case.view()
+
+
+def _ensure_within_area(case: LockedCase) -> None:
+    errors = [
+        FieldError(field=each.field, code=each.code, facts=each.facts)
+        for each in find_outside(case)
+    ]
+    if errors:
+        raise FormIncomplete(errors=errors)
 
 
 def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import time, timedelta
 
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
@@ -77,10 +77,23 @@ def place_order(request: PlaceOrder, work: Work) -> OrderView:
     case = LockedCase.load(work, request.case_id)
     case.urgent_order = request.urgent
     case.ensure_open("order_work")
-    order = _place(case, request)
+    try:
+        order = _place(case, request)
+    except AnswerMissing as refusal:
+        if _turns_on_first(request):  # reported now, so that one round of corrections is enough
+            refusal.errors = [*refusal.errors, FieldError(field="turn_on", code="before_shut_off")]
+        raise
     if request.turn_on:
         _place_turn_on(case, request)
     return order.view()
+
+
+def _turns_on_first(request: PlaceOrder) -> bool:
+    """Return whether the requested turn-on is certainly before the requested shut-off."""
+    off, on = request.wanted, request.turn_on
+    if off is None or on is None or request.urgent:
+        return False
+    return (on.day, on.from_ or time.max) < (off.day, off.from_ or time.min)
 
 
 def _place_turn_on(case: LockedCase, request: PlaceOrder) -> None:

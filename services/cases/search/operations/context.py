@@ -17,11 +17,12 @@ def list_cases_on_property(request: ListCasesOnProperty, work: Work) -> CasesOnP
     row = cases.get(work, request.case_id)
     plots = {each.plot for each in GuardedCase(work, row).type.properties(row.form)}
     found, total = same_property.list_on_plots(work, row.id, plots, request.limit)
-    return CasesOnProperty(items=[CaseRow(**shared_fields(each)) for each in found], total=total)
+    items = [CaseRow(**shared_fields(each)) for each in found]
+    return CasesOnProperty(items=items, total=total)
 
 
 def report_presence(request: ReportPresence, work: Work) -> Colleagues:
     """Record the caller's presence and return the colleagues present. Raises CaseNotFound."""
-    row = cases.get(work, request.case_id)
-    presence.report(work, row, present=request.present)
-    return Colleagues(items=presence.list_others(work, row))
+    cases.ensure_visible(work, request.case_id)
+    presence.report(work, request.case_id, present=request.present)
+    return Colleagues(items=presence.list_others(work, request.case_id))

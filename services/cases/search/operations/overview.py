@@ -3,28 +3,63 @@
 from __future__ import annotations
 
 from services.cases.case.visible import case_row
+from services.cases.catalogue.common_types import common_types
 from services.cases.contract.operations.overview import (
     CountCases,
     DropView,
     ExportCases,
     GetOverview,
+    ListFitters,
+    ListUsualTypes,
     ListViews,
     MarkCaseSeen,
     SaveView,
 )
 from services.cases.contract.types.case import CasePage
-from services.cases.contract.types.overview import CaseCount, Overview, SavedViews, SavedViewView
+from services.cases.contract.types.overview import (
+    CaseCount,
+    Fitters,
+    Overview,
+    SavedViews,
+    SavedViewView,
+    UsualTypes,
+)
+from services.cases.search.rules import rank_types
 from services.cases.search.store import overview, saved_views
-from services.cases.store import cases, search
+from services.cases.store import case_types, cases, search, utility_rules
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
 
 def get_overview(request: GetOverview, work: Work) -> Overview:
-    """Return the overview counts, capped at 100, and the firm's next deadlines, in two queries."""
+    """Return the overview counts, capped at 100, and the firm's next deadlines."""
     del request
-    waiting = [case_row(listed, work.actor) for listed in overview.list_waiting(work)]
+    waiting = [case_row(listed) for listed in overview.list_waiting(work)]
     return Overview(**overview.count(work), next=waiting)
+
+
+def list_usual_types(request: ListUsualTypes, work: Work) -> UsualTypes:
+    """List the firm's usual case types. An appeal is never one: it starts from its decision."""
+    del request
+    actor, rules = work.actor, utility_rules.get(work.session, work.actor.utility)
+    allowed = {
+        each.definition.code: each
+        for each in case_types.list_newest(work.session, actor.utility, work.now)
+        if each.definition.code not in rules.not_offered
+        and each.definition.lifecycle != "appeal"
+        and each.definition.is_open(work.now)
+        and not actor.professions.isdisjoint(each.definition.professions)
+    }
+    submitted = overview.list_submitted_types(work)
+    quick = [code for code, each in allowed.items() if each.definition.quick]
+    codes = rank_types(submitted, common_types(actor.professions), list(allowed), quick)
+    return UsualTypes(items=[allowed[code].summary(work.now, rules.opens_at) for code in codes])
+
+
+def list_fitters(request: ListFitters, work: Work) -> Fitters:
+    """List the names by which the firm can filter its cases."""
+    del request
+    return Fitters(items=overview.list_fitters(work))
 
 
 def count_cases(request: CountCases, work: Work) -> CaseCount:
@@ -34,14 +69,15 @@ def count_cases(request: CountCases, work: Work) -> CaseCount:
 
 def mark_case_seen(request: MarkCaseSeen, work: Work) -> Nothing:
     """Clear the case's unread marker for the caller. Raises CaseNotFound."""
-    overview.mark_seen(work, cases.get(work, request.case_id))
+    cases.ensure_visible(work, request.case_id)
+    overview.mark_seen(work, request.case_id)
     return Nothing()
 
 
 def export_cases(request: ExportCases, work: Work) -> CasePage:
     """Return a large page of the case list for export, with the same access rules as the list."""
     rows, following = search.page(work, request)
-    return CasePage(items=[case_row(listed, work.actor) for listed in rows], next=following)
+    return CasePage(items=[case_row(listed) for listed in rows], next=following)
 
 
 def list_views(request: ListViews, work: Work) -> SavedViews:

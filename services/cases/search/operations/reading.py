@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from services.cases.case.visible import VisibleCase, case_row
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
-from services.cases.contract.types.case import CasePage, CaseView, Timeline
-from services.cases.search.store import place_words
-from services.cases.store import cases, dialogue, documents, previous_firms, search
+from services.cases.contract.types.case import CasePage, CaseView, MatchedAnswer, Timeline
+from services.cases.search.rules import match_answers
+from services.cases.search.store import answers, place_words
+from services.cases.store import case_types, cases, documents, previous_firms, search
 from services.chassis.db.work import Work
 
 
@@ -35,17 +36,22 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
             request = request.model_copy(update={"q": nearest})
             rows, following = search.page(work, request)
             searched_for = nearest if rows else ""
-    listed = [row.case.id for row in rows]
-    unread = dialogue.count_unread(work.session, work.actor, listed)
-    quotes = search.answer_excerpts(work.session, listed, request.q)
-    items = [
-        case_row(row, work.actor, unread.get(row.case.id, 0), quotes.get(row.case.id, ""))
-        for row in rows
-    ]
+    matched = _matched_answers(work, [row.id for row in rows], request.q)
+    items = [case_row(row, matched.get(row.id, ())) for row in rows]
     total = None
     if request.with_total:
         total = search.count(work, request) if following or request.cursor else len(items)
     return CasePage(items=items, next=following, searched_for=searched_for, total=total)
+
+
+def _matched_answers(work: Work, case_ids: list[str], q: str) -> dict[str, list[MatchedAnswer]]:
+    if not q or not case_ids:
+        return {}
+    matched = {}
+    for form in answers.list_forms(work.session, case_ids, q):
+        case_type = case_types.get(work.session, form.type, form.type_version)
+        matched[form.case_id] = match_answers(case_type.text_answers(form.values), q, form.stems)
+    return matched
 
 
 def get_timeline(request: GetTimeline, work: Work) -> Timeline:
@@ -54,7 +60,7 @@ def get_timeline(request: GetTimeline, work: Work) -> Timeline:
     Entries about shielded documents are hidden from firms. Raises CaseNotFound.
     """
     until = None
-    if cases.find(work, request.case_id) is None:
+    if not cases.is_visible(work, request.case_id):
         until = previous_firms.get(work, request.case_id).until
     for_firm = work.actor.audience == "contractor"
     hidden = documents.list_shielded(work.session, request.case_id) if for_firm else frozenset()

@@ -1,106 +1,124 @@
-"""Queries for the overview: capped counts of pending cases, and when a user viewed a case."""
+"""Queries for a firm's start page, and for when a user viewed a case."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import timedelta
+from functools import cache
+from typing import Any, get_args
 
-from sqlalchemy import ColumnElement, ScalarSelect, and_, func, or_, select
-from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy import ScalarSelect, Select, func, select
 
 from services.cases.contract.operations.reading import ListCases
-from services.cases.contract.types.enums import Status
-from services.cases.domain import lifecycle
-from services.cases.domain.transitions.base import TO_BE_BUILT
-from services.cases.model import Case, CaseParty, CaseSeen
-from services.cases.store import parties, search
-from services.cases.store.access import in_list
+from services.cases.contract.types.enums import FirmTask, Status
+from services.cases.model import Case, CaseParty, Duty
+from services.cases.model.case_indexes import FITTER_FIELD
+from services.cases.store import filters, parties, search
+from services.cases.store.access import (
+    FIRM_ID,
+    UTILITY,
+    Side,
+    in_list_of,
+    parameters,
+    side_of,
+    visible_to,
+)
+from services.cases.store.list_rows import ListedCase
+from services.chassis.db.planned import run_planned, sql_of
 from services.chassis.db.work import Work
 
 MAX_COUNT = 100
 """Cap on counts: the page shows "100+", and the query costs the same for any firm."""
-RECENT = timedelta(days=30)
 MAX_LISTED = 5
-FIRMS_TURN = sorted(
-    lifecycle.statuses_waiting_on("firm") - {"draft"} | {*TO_BE_BUILT, "completion_reported"}
-)
-"""Statuses in which it can be the firm's turn, including to deliver documentation or fix faults."""
+RECENT_CASES = 300
+"""Number of a firm's latest cases from which its usual types and its fitters are taken."""
+TASKS: list[FirmTask] = [*get_args(FirmTask)]
+PRESSING: list[FirmTask] = [task for task in TASKS if task != "work"]
+"""The tasks that the utility is waiting for; a firm plans its approved work itself."""
+_LISTS: dict[str, ListCases] = {
+    "ours": ListCases(task=["deficiency", "correction", "documentation"]),
+    "to_do": ListCases(task=TASKS),
+    "shared": ListCases(task=TASKS, shared=True),
+    "theirs": ListCases(waiting_on="utility"),
+    "drafts": ListCases(status=["draft"]),
+    "unread": ListCases(news=True),
+    **{str(task): ListCases(task=[task]) for task in TASKS},
+}
+"""The filters behind each count. The linked list uses the same ones, so the two agree."""
+_MARK_SEEN = """
+INSERT INTO case_seen (person_id, case_id, at) VALUES (%(me)s, %(case_id)s, %(now)s)
+ON CONFLICT (person_id, case_id) DO UPDATE SET at = excluded.at
+"""
 
 
-def count(work: Work) -> dict[str, int]:
-    """Return all counts of the overview page in one query."""
-    firm = and_(Case.status.in_(FIRMS_TURN), Case.waiting_on == "firm")
-    utility = and_(
-        Case.status.in_(sorted(lifecycle.statuses_waiting_on("utility"))),
-        Case.waiting_on == "utility",
-    )
-    row = work.session.execute(
-        select(
-            _capped_count(work, firm).label("ours"),
-            _capped_count(work, and_(firm, _contributes(work)), shared=True).label("shared"),
-            _invitations(work).label("invitations"),
-            _capped_count(work, utility).label("theirs"),
-            _capped_count(work, Case.status == "draft").label("drafts"),
-            _unread(work).label("unread"),
-        )
-    ).one()
-    return dict(row._mapping)
+def count(work: Work) -> dict[str, Any]:
+    """Return the counts of `Overview`, from one query."""
+    shapes = tuple(filters.shape_of(work.actor, wanted) for wanted in _LISTS.values())
+    [found] = run_planned(work.session, _counts(shapes), filters.values(work, ListCases()))
+    counts = dict(zip((*_LISTS, "invitations", "duties"), found, strict=True))
+    tasks = {task: counts.pop(task) for task in TASKS}
+    return {**counts, "tasks": tasks}
+
+
+@cache
+def _counts(shapes: tuple[filters.Shape, ...]) -> str:
+    """Compile the counts. Planning them takes longer than running them, for any size of firm."""
+    invitations = select(CaseParty.id).where(parties.is_invited(UTILITY, FIRM_ID))
+    visible = visible_to(shapes[0].side)
+    duties = select(Duty.id).join(Case).where(Duty.answered_at.is_(None), visible)
+    return sql_of(select(*map(_count_listed, shapes), *map(_capped_count, (invitations, duties))))
 
 
 def count_with_status(work: Work, statuses: Sequence[Status]) -> int:
     """Count the visible cases with any of the statuses, up to `MAX_COUNT`."""
-    return work.session.scalar(select(_capped_count(work, Case.status.in_(statuses)))) or 0
+    wanted = ListCases(status=[*statuses])
+    counted = select(_count_listed(filters.shape_of(work.actor, wanted)))
+    return work.session.scalar(counted, filters.values(work, wanted)) or 0
 
 
-def list_waiting(work: Work) -> list[search.ListedCase]:
-    """Return the first cases that wait on the firm, by deadline; drafts are excluded."""
-    waiting = ListCases(status=FIRMS_TURN, waiting_on="firm", sort="due", limit=MAX_LISTED)
-    rows, _ = search.page(work, waiting)
+def list_waiting(work: Work) -> list[ListedCase]:
+    """Return the first cases with a pressing task, by deadline."""
+    rows, _ = search.page(work, ListCases(task=PRESSING, sort="due", limit=MAX_LISTED))
     return rows
 
 
-def mark_seen(work: Work, case: Case) -> None:
+def list_submitted_types(work: Work) -> Sequence[str]:
+    """Return the type code of each of the firm's latest submitted cases, newest first."""
+    return work.session.scalar(_submitted_types(side_of(work.actor)), parameters(work.actor)) or []
+
+
+@cache
+def _submitted_types(side: Side) -> Select[Sequence[str]]:
+    submitted = select(Case.type).where(in_list_of(side), Case.submitted_at.is_not(None))
+    return _as_array(submitted.order_by(Case.sent_order.desc(), Case.id.desc()))
+
+
+def list_fitters(work: Work) -> list[str]:
+    """Return the fitters of the firm's latest cases, each once, in the most recent spelling."""
+    names = work.session.scalar(_fitters(side_of(work.actor)), parameters(work.actor)) or []
+    spellings = {name.lower(): name for name in reversed(names) if name}
+    return [spellings[key] for key in sorted(spellings)]
+
+
+@cache
+def _fitters(side: Side) -> Select[Sequence[str]]:
+    named = select(Case.form[FITTER_FIELD].astext).where(in_list_of(side))
+    return _as_array(named.order_by(Case.updated_at.desc(), Case.id.desc()))
+
+
+def _as_array(ordered: Select[str]) -> Select[Sequence[str]]:
+    """Select the first `RECENT_CASES` values as one array, which is cheaper to fetch than rows."""
+    return select(func.array(ordered.limit(RECENT_CASES).scalar_subquery()))
+
+
+def mark_seen(work: Work, case_id: str) -> None:
     """Record that the actor has viewed the case now."""
-    work.session.execute(
-        insert(CaseSeen)
-        .values(person_id=work.actor.user_id, case_id=case.id, at=work.now)
-        .on_conflict_do_update(index_elements=["person_id", "case_id"], set_={"at": work.now})
-    )
+    values = {"me": work.actor.user_id, "case_id": case_id, "now": work.now}
+    run_planned(work.session, _MARK_SEEN, values)
 
 
-def _capped_count(
-    work: Work, condition: ColumnElement[bool], *, shared: bool = False
-) -> ScalarSelect[int]:
-    listed = in_list(work.actor, shared=shared)
-    some = select(Case.id).where(listed, condition).limit(MAX_COUNT).subquery()
-    return select(func.count()).select_from(some).scalar_subquery()
+def _count_listed(shape: filters.Shape) -> ScalarSelect[int]:
+    return _capped_count(select(Case.id).where(*filters.conditions(shape)))
 
 
-def _contributes(work: Work) -> ColumnElement[bool]:
-    """Match cases on which the actor's firm is a party with the `contribute` right; a read-only
-    party has nothing to answer.
-    """
-    return Case.parties.contains({work.actor.firm_id: "contribute"})
-
-
-def _invitations(work: Work) -> ScalarSelect[int]:
-    some = select(CaseParty.id).where(parties.is_invited(work.actor)).limit(MAX_COUNT).subquery()
-    return select(func.count()).select_from(some).scalar_subquery()
-
-
-def _unread(work: Work) -> ScalarSelect[int]:
-    news = Case.firm_news_at if work.actor.audience == "contractor" else Case.utility_news_at
-    mine = and_(CaseSeen.case_id == Case.id, CaseSeen.person_id == work.actor.user_id)
-    some = (
-        select(Case.id)
-        .outerjoin(CaseSeen, mine)
-        .where(
-            in_list(work.actor),
-            Case.updated_at > work.now - RECENT,
-            news > work.now - RECENT,
-            or_(CaseSeen.at.is_(None), CaseSeen.at < news),
-        )
-        .limit(MAX_COUNT)
-        .subquery()
-    )
-    return select(func.count()).select_from(some).scalar_subquery()
+def _capped_count(ids: Select[str]) -> ScalarSelect[int]:
+    return select(func.count()).select_from(ids.limit(MAX_COUNT).subquery()).scalar_subquery()

@@ -4,37 +4,33 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from sqlalchemy import select
-from sqlalchemy.dialects.postgresql import insert
-
 from services.cases.contract.types.parties import PersonRef
-from services.cases.model import Case, CaseSeen, KnownPerson
+from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 
 LIFETIME = timedelta(seconds=60)
 """How long a report counts. The case page renews it three times in this period."""
+_REPORT = """
+INSERT INTO case_seen (person_id, case_id, at, open_until)
+VALUES (%(me)s, %(case_id)s, %(now)s, %(until)s)
+ON CONFLICT (person_id, case_id) DO UPDATE SET open_until = excluded.open_until
+"""
+_OTHERS = """
+SELECT person_id, name FROM case_seen JOIN known_person USING (person_id)
+WHERE case_id = %(case_id)s AND open_until > %(now)s AND person_id <> %(me)s
+ORDER BY name, person_id
+"""
 
 
-def report(work: Work, case: Case, *, present: bool) -> None:
+def report(work: Work, case_id: str, *, present: bool) -> None:
     """Renew or withdraw the actor's presence, without changing when they last viewed the case."""
     until = work.now + LIFETIME if present else None
-    work.session.execute(
-        insert(CaseSeen)
-        .values(person_id=work.actor.user_id, case_id=case.id, at=work.now, open_until=until)
-        .on_conflict_do_update(index_elements=["person_id", "case_id"], set_={"open_until": until})
-    )
+    values = {"me": work.actor.user_id, "case_id": case_id, "now": work.now, "until": until}
+    run_planned(work.session, _REPORT, values)
 
 
-def list_others(work: Work, case: Case) -> list[PersonRef]:
+def list_others(work: Work, case_id: str) -> list[PersonRef]:
     """Return the actor's colleagues who have the case open, sorted by name."""
-    found = work.session.execute(
-        select(KnownPerson.person_id, KnownPerson.name)
-        .join(CaseSeen, CaseSeen.person_id == KnownPerson.person_id)
-        .where(
-            CaseSeen.case_id == case.id,
-            CaseSeen.open_until > work.now,
-            CaseSeen.person_id != work.actor.user_id,
-        )
-        .order_by(KnownPerson.name, KnownPerson.person_id)
-    )
+    asked = {"me": work.actor.user_id, "case_id": case_id, "now": work.now}
+    found = run_planned(work.session, _OTHERS, asked)
     return [PersonRef(person_id=person_id, name=name) for person_id, name in found]

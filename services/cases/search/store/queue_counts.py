@@ -13,9 +13,10 @@ from sqlalchemy import ColumnElement, Executable, Select, Text, and_, bindparam,
 from services.cases.contract.types.queue import MAX_TOTAL, QueueCounts
 from services.cases.domain.transitions.base import APPROVED, BUILDING
 from services.cases.domain.zones import FALLBACK
-from services.cases.model import Case, DeliveredItem, Duty, Letter
+from services.cases.model import Case, DeliveredItem, Duty, FirmRequest, Letter
 from services.cases.store import filters
 from services.cases.store.access import visible_to
+from services.cases.store.firm_requests import FOR_TIME, is_waiting
 from services.chassis.db.planned import planned_with_constants
 from services.chassis.db.work import Work
 
@@ -54,6 +55,7 @@ def _statement() -> Executable:
         "unanswered_letters": _unanswered_letters(),
         "unchecked_documentation": _unchecked_documentation(),
         "overdue_duties": _overdue_duties(),
+        "time_requests": _time_requests(),
     }
     # The tabs share one index-only scan of `ix_case_queue_counts`.
     counts = select(
@@ -91,4 +93,12 @@ def _overdue_duties() -> Select[Any]:
         select(Duty.id)
         .join(Case, Case.id == Duty.case_id)
         .where(_VISIBLE, Duty.answered_at.is_(None), Duty.due_at <= _NOW)
+    )
+
+
+def _time_requests() -> Select[Any]:
+    return (
+        select(FirmRequest.id)
+        .join(Case, Case.id == FirmRequest.case_id)
+        .where(_VISIBLE, FirmRequest.utility == _UTILITY, FOR_TIME, is_waiting(_NOW))
     )

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert
 
 from services.cases.contract.types.queue import DEFAULT_COLUMNS, QueueColumn
-from services.cases.model import QueueLayout, Zone
+from services.cases.model import QueueLayout
+from services.cases.store.access import parameters
+from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
+
+_COLUMNS = "SELECT columns FROM queue_layout WHERE utility = %(utility)s AND person_id = %(me)s"
+_ZONE_NAMES = "SELECT code, name FROM zone WHERE utility = %(utility)s ORDER BY name"
 
 
 def get_columns(work: Work) -> list[QueueColumn]:
     """Return the actor's columns, or the default ones if the actor has chosen none."""
-    layout = work.session.get(QueueLayout, (work.actor.utility, work.actor.user_id))
-    return [*(layout.columns if layout else DEFAULT_COLUMNS)]
+    chosen = run_planned(work.session, _COLUMNS, parameters(work.actor))
+    return [*(chosen[0][0] if chosen else DEFAULT_COLUMNS)]
 
 
 def set_columns(work: Work, columns: list[QueueColumn]) -> None:
@@ -28,5 +32,4 @@ def set_columns(work: Work, columns: list[QueueColumn]) -> None:
 
 def list_zone_names(work: Work) -> dict[str, str]:
     """Return the names of the utility's zones by code, in alphabetical order."""
-    zones = select(Zone.code, Zone.name).filter_by(utility=work.actor.utility).order_by(Zone.name)
-    return {row.code: row.name for row in work.session.execute(zones)}
+    return dict(run_planned(work.session, _ZONE_NAMES, parameters(work.actor)))

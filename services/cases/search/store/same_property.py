@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from functools import cache
 
-from sqlalchemy import cast, func, or_, select
-from sqlalchemy.dialects.postgresql import TSQUERY
+from sqlalchemy import Select, Text, any_, bindparam, cast, func, select
+from sqlalchemy.dialects.postgresql import ARRAY, TSQUERY
 
 from services.cases.model import Case
-from services.cases.store.access import visible
+from services.cases.store import list_rows
+from services.cases.store.access import Side, parameters, side_of, visible_to
+from services.cases.store.list_rows import ListedCase
 from services.cases.store.words import INDEXED_WORDS
 from services.chassis.db.work import Work
 
 
 def list_on_plots(
     work: Work, case_id: str, plots: Collection[str], limit: int
-) -> tuple[list[Case], int]:
+) -> tuple[list[ListedCase], int]:
     """Return the newest other visible cases on any of the plots, and how many there are in all.
 
     `plots` holds values of `Property.plot`. Each is one token in the full-text index, which also
@@ -23,27 +26,32 @@ def list_on_plots(
     """
     if not plots:
         return [], 0
-    tokens = cast(" | ".join(f"'{plot}'" for plot in plots), TSQUERY)
+    asked = {
+        **parameters(work.actor),
+        "case_id": case_id,
+        "tokens": " | ".join(f"'{plot}'" for plot in plots),
+        "patterns": [f"% {plot} %" for plot in plots],
+        "limit": limit,
+    }
+    newest = work.session.execute(_newest(side_of(work.actor)), asked).all()
+    return list_rows.read(work, [row.id for row in newest]), newest[0].total if newest else 0
+
+
+@cache
+def _newest(side: Side) -> Select[str, int]:
     matches = (
         select(Case.id, Case.submitted_at)
         .where(
-            visible(work.actor),
-            Case.id != case_id,
-            INDEXED_WORDS.op("@@")(tokens),
-            or_(*(Case.property_text.contains(f" {plot} ") for plot in plots)),
+            visible_to(side),
+            Case.id != bindparam("case_id"),
+            INDEXED_WORDS.op("@@")(cast(bindparam("tokens", type_=Text), TSQUERY)),
+            Case.property_text.like(any_(bindparam("patterns", type_=ARRAY(Text)))),
         )
         .cte()
         .prefix_with("MATERIALIZED")  # or PostgreSQL may scan all cases in order of submission
     )
-    newest = (
+    return (
         select(matches.c.id, func.count().over().label("total"))
         .order_by(matches.c.submitted_at.desc(), matches.c.id.desc())
-        .limit(limit)
-        .subquery()
+        .limit(bindparam("limit"))
     )
-    rows = work.session.execute(
-        select(Case, newest.c.total)
-        .join(newest, newest.c.id == Case.id)
-        .order_by(Case.submitted_at.desc(), Case.id.desc())
-    ).all()
-    return [case for case, _total in rows], rows[0].total if rows else 0

@@ -4,20 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sqlalchemy import ColumnElement, and_, delete, select
+from sqlalchemy import ColumnElement, and_, bindparam, delete, select
 
 from services.cases.contract.errors import TooManyViews, ViewNotFound
 from services.cases.contract.types.overview import CaseFilters
 from services.cases.model import SavedView
+from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 
 MAX_VIEWS = 20
+_OWN = (
+    select(SavedView)
+    .filter_by(
+        utility=bindparam("utility"), portal=bindparam("portal"), person_id=bindparam("person_id")
+    )
+    .order_by(SavedView.id)
+    .execution_options(**PLANNED)
+)
 
 
 def list_own(work: Work) -> Sequence[SavedView]:
     """Return the actor's saved views, oldest first."""
-    return work.session.scalars(select(SavedView).where(_mine(work)).order_by(SavedView.id)).all()
+    actor = work.actor
+    asked = {"utility": actor.utility, "portal": actor.audience, "person_id": actor.user_id}
+    return work.session.scalars(_OWN, asked).all()
 
 
 def save(work: Work, name: str, filters: CaseFilters) -> SavedView:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.letter_texts import replace_document
+from services.cases.contract.events.completion import DocumentationReturned, ReturnedPart
 from services.cases.contract.events.documents import DocumentPutIn
 from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.deficiencies import letter as deficiency_letters
@@ -43,6 +44,7 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
 
     In a draft the file blocks submission. In the final documentation it counts as missing again.
     """
+    first_inspection = documents.is_quarantined(work.session, event.document_id)
     documents.upsert_from_event(work, event, "rejected", reason=event.reason)
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     if row is None or row.submitted_at is None:
@@ -53,6 +55,8 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
         case.update_waiting_on()
         case.note("reject_document", {"filename": event.filename, "reason": event.reason})
         return
+    if first_inspection and row.status == "closed" and row.lifecycle == "notice":
+        _return_documentation(case, event)
     sent_in = document_id in case.type.attachments(row.form) or letters.is_answered_with(
         work.session, row.id, document_id
     )
@@ -60,6 +64,31 @@ def on_document_rejected(event: DocumentRejected, work: Work) -> None:
         return
     if lifecycle.is_open(case.context, "reject_document"):
         _request_replacement(case, event)
+
+
+def _return_documentation(case: LockedCase, event: DocumentRejected) -> None:
+    """Remove the file from a closed notice's documentation, and reopen it if an item is now empty.
+
+    Staff can accept, and so close, a notice of finished work while its files are being inspected.
+    """
+    session, row = case.work.session, case.row
+    items = case.after_approval.checklist().items
+    item = next((each for each in items if event.document_id in each.document_ids), None)
+    if item is None:
+        return
+    delivery = completion.get_or_add(session, row.id, item.item)
+    delivery.document_ids = [each for each in item.document_ids if each != event.document_id]
+    case.note("reject_document", {"filename": event.filename, "reason": event.reason})
+    if delivery.document_ids or not item.required:
+        return
+    language = identity.get_firm_language(session, row.firm_id, row.utility)
+    delivery.status, delivery.checked_by = "returned", None
+    delivery.reason = replace_document(event.filename, event.reason, language)
+    case.apply("return_documentation", facts={"items": [item.label]})
+    due_at = answer_within(case.work.now, case.type.definition.answer_weeks)
+    row.due_at = freezes.move_out_of_freezes(session, row.utility, due_at)
+    parts = [ReturnedPart(label=item.label, reason=delivery.reason)]
+    case.emit(DocumentationReturned, parts=parts, due_at=row.due_at)
 
 
 def _request_replacement(case: LockedCase, event: DocumentRejected) -> None:

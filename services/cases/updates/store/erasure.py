@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
+from services.cases.catalogue.prefill import prefill
 from services.cases.model import (
     Case,
     CaseSeen,
@@ -15,7 +18,7 @@ from services.cases.model import (
     Unit,
     Zone,
 )
-from services.cases.store import absences
+from services.cases.store import absences, case_types, drafts
 
 ERASED_NAME = "–"
 """Placeholder for an erased name; the same as in the identity service."""
@@ -42,7 +45,27 @@ def erase_person(session: Session, person_id: str) -> None:
     for unit in session.scalars(select(Unit).where(Unit.member_ids.contains([person_id]))):
         unit.member_ids = [each for each in unit.member_ids if each != person_id]
     absences.delete_for_person(session, person_id)
+    _erase_prefilled(session, person_id)
     _erase_in_drafts(session, person_id)
+
+
+def _erase_prefilled(session: Session, person_id: str) -> None:
+    """Remove the name and mobile number that the person's drafts were prefilled with."""
+    fields = prefill().person
+    own = select(Case).where(Case.submitted_at.is_(None), Case.contact_id == person_id)
+
+    def without_person(values: dict[str, Any], name: str) -> dict[str, Any]:
+        named = values.get(fields.name) == name
+        erased = {fields.name, fields.mobile} if named else set()
+        return {key: value for key, value in values.items() if key not in erased}
+
+    for draft in session.scalars(own.with_for_update(of=Case)).all():
+        draft.form = without_person(draft.form, draft.contact_name)
+        case_type = case_types.get(session, draft.type, draft.type_version)
+        draft.answers_text = case_type.free_text(draft.form)
+        for change in drafts.list_changes(session, draft.id):
+            change.before = without_person(change.before, draft.contact_name)
+    session.flush()
 
 
 def _erase_in_drafts(session: Session, person_id: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen, NoSuchCaseworker
 from services.cases.contract.operations.zones import (
+    GetServiceArea,
     ListCaseworkers,
     ListZones,
     RouteCase,
@@ -12,7 +13,7 @@ from services.cases.contract.operations.zones import (
     SetZoneContact,
 )
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.zones import Caseworkers, Zones, ZoneSetup
+from services.cases.contract.types.zones import Caseworkers, ServiceArea, Zones, ZoneSetup
 from services.cases.contract.zone_errors import NoSuchZone, ZoneNotFound
 from services.cases.domain.roles import ensure_role
 from services.cases.domain.statuses import ENDED
@@ -26,6 +27,15 @@ def list_zones(request: ListZones, work: Work) -> Zones:
     """List the utility's zones by code."""
     setups = zones.list_setups(work.session, work.actor.utility, outlines=request.outlines)
     return Zones(items=setups)
+
+
+def get_service_area(request: GetServiceArea, work: Work) -> ServiceArea:
+    """Return the utility's municipalities, and which of the given properties it does not serve."""
+    session, utility = work.session, work.actor.utility
+    return ServiceArea(
+        municipalities=zones.list_municipalities(session, utility),
+        outside=zones.list_unserved(session, utility, request.properties),
+    )
 
 
 def set_zone(request: SetZone, work: Work) -> ZoneSetup:

@@ -83,7 +83,7 @@ def test_scanned_notice_is_accepted_at_submission_with_the_rule_on_record(desk: 
 def test_automatic_and_manual_acceptance_leave_the_same_state(desk: Desk) -> None:
     manual = desk.ask(AcceptNotice(case_id=submit_scanned(desk).case_id), CASEWORKER)
     switch(desk)
-    automatic = submit_scanned(desk)
+    automatic = submit_scanned(desk, old_meter_number="GM-778")
 
     same = {"status", "waiting_on", "expected_by", "due_at", "checklist", "order_kinds", "actions"}
     assert automatic.model_dump(include=same) == desk.look(manual).model_dump(include=same)

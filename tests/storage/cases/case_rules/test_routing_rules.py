@@ -119,7 +119,7 @@ def test_rule_whose_question_was_removed_is_skipped_and_flagged(town: Desk) -> N
         {**step, "fields": [each for each in step["fields"] if each["name"] != "has_sprinkler"]}
         for step in source["steps"]
     ]
-    newer = CaseType({**source, "version": source["version"] + 1, "steps": steps})
+    newer = CaseType({**source, "version": source["version"] + 1, "steps": steps, "quick": None})
     with begin(SYSTEM) as work:
         case_types.publish(work.session, [newer], work.now)
     town.monkeypatch.delitem(COMPLETE["VMAL"], "has_sprinkler")

@@ -53,7 +53,7 @@ def test_saving_restarts_the_expiry_period(desk: Desk) -> None:
     desk.ask(again, FIRM)
     desk.later(days=75)
     desk.swept("expire_drafts")
-    assert desk.look(case).values == {"description": "Nei"}
+    assert desk.look(case).values == {"responsible_name": FIRM.name, "description": "Nei"}
     assert _told(desk) == ["draft_expiring"]
     desk.later(days=2)
     desk.swept("expire_drafts")

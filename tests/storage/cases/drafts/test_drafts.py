@@ -53,9 +53,13 @@ def test_save_merges_values_and_none_removes_one(desk: Desk) -> None:
     case = desk.ask(CreateCase(type="RORM"), FIRM)
     case = desk.ask(_save(case, description="En", own_reference="A-1"), FIRM)
     case = desk.ask(_save(case, description="To"), FIRM)
-    assert case.values == {"description": "To", "own_reference": "A-1"}
+    assert case.values == {
+        "responsible_name": FIRM.name,
+        "description": "To",
+        "own_reference": "A-1",
+    }
     case = desk.ask(_save(case, own_reference=None, description=""), FIRM)
-    assert case.values == {}
+    assert case.values == {"responsible_name": FIRM.name}
 
 
 def test_the_title_may_change_alone(desk: Desk) -> None:

@@ -8,11 +8,13 @@ import pytest
 
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, WithdrawCase
+from services.cases.contract.types.applicant import Applicant
 from services.cases.store import case_types
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.desk import Desk
+from tests.storage.cases.meter_forms import swap
 from tests.storage.cases.people import CASEWORKER, COLLEAGUE, FIRM, STRANGER
 
 
@@ -28,11 +30,49 @@ def test_copy_keeps_answers_but_not_files_or_past_dates(desk: Desk) -> None:
     assert copy.origin.copy_of.number == source.number
     assert {dropped.field: dropped.reason for dropped in copy.origin.dropped} == {
         "planned_start": "date_passed",
+        "owner_kind": "customer",
+        "owner_name": "customer",
+        "subscriber_is_owner": "customer",
         "pipe_map": "attachment",
         "sketch": "attachment",
         "photos": "attachment",
     }
     assert set(copy.values).isdisjoint({"planned_start", "pipe_map"})
+
+
+def test_copy_of_a_meter_swap_clears_customer_meters_and_references(desk: Desk) -> None:
+    draft = desk.ask(CreateCase(type="VMAL", title="Bytte hos Kari Kunde"), FIRM)
+    answers = swap(
+        owner_name="Kari Kunde", own_reference="O-17", fitted_on=clock.today().isoformat()
+    )
+    source = desk.filled(draft, **answers)
+    copy = desk.ask(CreateCase(type="VMAL", copy_of=source.case_id), FIRM)
+    assert {each.field: each.reason for each in copy.origin.dropped} == {
+        **dict.fromkeys(("owner_kind", "owner_name"), "customer"),
+        **dict.fromkeys(("subscriber_is_owner", "subscriber_name"), "customer"),
+        **dict.fromkeys(("old_meter_number", "old_meter_reading", "new_meter_number"), "meter"),
+        **dict.fromkeys(("handed_out_on", "fitted_on"), "meter"),
+        "own_reference": "this_job",
+        "photos": "attachment",
+    }
+    assert set(copy.values).isdisjoint(each.field for each in copy.origin.dropped)
+    assert (copy.title, copy.client, copy.values["meter_size"]) == ("", None, "dn20")
+
+
+def test_certificate_is_remembered_past_a_case_that_does_not_ask_for_it(desk: Desk) -> None:
+    desk.submitted()
+    desk.submitted("VMAL", responsible_name="Odd Kobling")
+    values = desk.ask(CreateCase(type="SAN"), FIRM).values
+    assert (values["qualification"], values["adk1_number"]) == ("adk_plumber", "1234")
+    assert values["firms"] == [{"orgnr": FIRM.firm_orgnr, "name": FIRM.firm_name}]
+
+
+def test_naming_another_person_clears_the_prefilled_mobile(desk: Desk) -> None:
+    create = CreateCase(type="VMAL", applicant=Applicant(mobile="+4790000001"))
+    same = desk.filled(desk.ask(create, FIRM), responsible_name=FIRM.name)
+    assert same.values["responsible_mobile"] == "+4790000001"
+    other = desk.filled(desk.ask(create, FIRM), responsible_name="En Annen")
+    assert "responsible_mobile" not in other.values
 
 
 def test_copy_into_a_newer_version_reports_answers_that_no_longer_fit(desk: Desk) -> None:
@@ -87,8 +127,8 @@ def test_responsible_person_is_prefilled_from_the_users_last_case(desk: Desk) ->
         "qualification",
         "responsible_name",
     ]
-    assert desk.ask(CreateCase(type="RORM"), COLLEAGUE).values == {}
-    assert desk.ask(CreateCase(type="RORM"), STRANGER).values == {}
+    for other in (COLLEAGUE, STRANGER):
+        assert desk.ask(CreateCase(type="RORM"), other).values == {"responsible_name": other.name}
 
 
 def test_plumber_is_prefilled_with_the_applying_firm(desk: Desk) -> None:

@@ -41,7 +41,11 @@ def test_edits_to_different_fields_are_merged(desk: Desk) -> None:
     assert found.edited is not None
     assert found.edited.by.name == COLLEAGUE.name
     request = SaveForm(case_id=parted.case_id, version=found.version, values=found.mine)
-    assert desk.ask(request, FIRM).values == {"description": "Mitt", "own_reference": "Odd 1"}
+    assert desk.ask(request, FIRM).values == {
+        "responsible_name": FIRM.name,
+        "description": "Mitt",
+        "own_reference": "Odd 1",
+    }
 
 
 def test_edits_to_the_same_field_conflict(desk: Desk) -> None:
@@ -98,9 +102,16 @@ def test_any_version_can_be_restored_and_a_restore_can_be_undone(desk: Desk) -> 
     restored = desk.ask(
         RestoreDraft(case_id=case.case_id, version=third.version, to=first.version), FIRM
     )
-    assert restored.values == {"description": "Først", "own_reference": "A"}
+    assert restored.values == {
+        "responsible_name": FIRM.name,
+        "description": "Først",
+        "own_reference": "A",
+    }
     again = RestoreDraft(case_id=case.case_id, version=restored.version, to=third.version)
-    assert desk.ask(again, FIRM).values == {"description": "Til slutt"}
+    assert desk.ask(again, FIRM).values == {
+        "responsible_name": FIRM.name,
+        "description": "Til slutt",
+    }
 
 
 def test_restore_of_an_unknown_version_or_from_a_stale_page_is_refused(desk: Desk) -> None:

@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
+import pytest
+
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm, SubmitCase
+from services.cases.store import case_types
 from services.documents.contract.events import DocumentAccepted
 from services.identity.contract.events.firms import FirmApproved, FirmChanged, FirmRejected
 from services.identity.contract.types.firms import FirmEmails
@@ -151,18 +156,21 @@ def test_case_outside_every_zone_goes_to_manual_distribution(desk: Desk) -> None
     assert (case.zone, case.zone_contact) == ("fordeling", None)
 
 
-def test_saving_and_submitting_use_a_bounded_number_of_sql_statements(desk: Desk) -> None:
+def test_saving_and_submitting_use_a_bounded_number_of_sql_statements(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Each statement is a round trip while the case is locked. `BENCH=submit` measures the cost."""
+    monkeypatch.setattr(case_types, "CACHE_TTL", timedelta(days=1))  # however slow the machine is
+    draft = desk.draft("FORH")
     with counted() as creating:
         desk.ask(CreateCase(type="FORH"), FIRM)
-    draft = desk.draft("FORH")
     with counted() as saving:
         desk.ask(SaveForm(case_id=draft.case_id, version=draft.version, values={}), FIRM)
     with counted() as submitting:
         desk.ask(SubmitCase(case_id=draft.case_id), FIRM)
-    assert len(creating) <= 10, creating
-    assert len(saving) <= 7, saving
-    assert len(submitting) <= 18, submitting
+    assert len(creating) <= 6, creating
+    assert len(saving) <= 5, saving
+    assert len(submitting) <= 11, submitting
 
 
 def test_submission_is_published_and_the_receipt_is_on_the_timeline(desk: Desk) -> None:

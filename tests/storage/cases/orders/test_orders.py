@@ -186,6 +186,14 @@ def test_water_is_not_turned_on_before_it_is_shut_off(desk: Desk, approved: Case
     desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
 
 
+def test_early_turn_on_is_reported_with_the_other_errors(desk: Desk, approved: CaseView) -> None:
+    shut_off = ordering(approved, FRIDAY)
+    details = shut_off.details.model_copy(update={"on_site": "Kari"})
+    both = {"details": details, "turn_on": ordering(approved, THURSDAY).wanted}
+    refused = desk.refused(shut_off.model_copy(update=both), FIRM)
+    assert [error.code for error in refused.errors] == ["phone_missing", "before_shut_off"]
+
+
 def test_order_preconditions(desk: Desk, approved: CaseView) -> None:
     waiting = desk.ask(SubmitCase(case_id=desk.draft().case_id), FIRM)
     assert desk.refused(ordering(waiting), FIRM).code == "ActionNotOpen"

@@ -52,5 +52,6 @@ def test_without_the_access_predicate_another_firm_can_read_the_case(
         return select(Case).where(Case.id == bindparam("case_id"))
 
     monkeypatch.setattr(cases, "_one_visible", open_door)
-    monkeypatch.setattr(access, "access_level_of", lambda _case, _actor: "read")
+    for module in (access, cases):
+        monkeypatch.setattr(module, "access_level_of", lambda _case, _actor: "read")
     assert desk.look(case, STRANGER).number == case.number

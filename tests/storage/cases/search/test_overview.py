@@ -67,6 +67,7 @@ def test_overview_counts_are_capped(desk: Desk, monkeypatch: pytest.MonkeyPatch)
         desk.ask(CreateCase(type="RORM"), FIRM)
     assert desk.ask(GetOverview(), FIRM).drafts == 3
     monkeypatch.setattr(store, "MAX_COUNT", 2)
+    monkeypatch.setattr(store, "_counts", store._counts.__wrapped__)  # the cached SQL has the cap
     assert desk.ask(GetOverview(), FIRM).drafts == 2
 
 
@@ -91,7 +92,7 @@ def test_other_sides_changes_are_unread_until_the_case_is_viewed(desk: Desk) -> 
     assert desk.refused(MarkCaseSeen(case_id=case.case_id), STRANGER).code == "CaseNotFound"
 
 
-def test_overview_uses_two_sql_statements_for_any_number_of_cases(desk: Desk) -> None:
+def test_overview_uses_three_sql_statements_for_any_number_of_cases(desk: Desk) -> None:
     desk.asked("Mangler kart")
     with counted() as few:
         desk.ask(GetOverview(), FIRM)
@@ -99,7 +100,7 @@ def test_overview_uses_two_sql_statements_for_any_number_of_cases(desk: Desk) ->
         desk.asked("Mangler kart")
     with counted() as more:
         assert desk.ask(GetOverview(), FIRM).ours == 5
-    assert len(few) == len(more) == 2
+    assert len(few) == len(more) == 3
 
 
 def test_export_matches_the_list(desk: Desk) -> None:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from sqlalchemy import select, text, update
 
 from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
-from services.cases.contract.operations.drafts import SaveForm
+from services.cases.contract.operations.drafts import CreateCase, SaveForm
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.overview import ListViews, MarkCaseSeen, SaveView
+from services.cases.contract.types.applicant import Applicant
 from services.cases.model import KnownPerson
 from services.chassis import clock
 from services.chassis.db import inbox
@@ -92,6 +93,14 @@ def test_erased_person_leaves_no_trace_outside_submitted_cases(desk: Desk) -> No
         heard = work.session.get(Inbox, "heard")
         assert heard is not None
         assert (heard.envelope["data"], heard.envelope["type"]) == ({}, "person_changed.v1")
+
+
+def test_erasure_removes_the_name_and_mobile_that_a_draft_was_prefilled_with(desk: Desk) -> None:
+    mona = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
+    draft = desk.ask(CreateCase(type="RORM", applicant=Applicant(mobile="+4790000001")), mona)
+    assert draft.values == {"responsible_name": mona.name, "responsible_mobile": "+4790000001"}
+    desk.hear(PersonErased(person_id="mona", revision=9))
+    assert desk.look(draft).values == {}
 
 
 def test_a_sent_case_keeps_the_name_it_was_sent_under(desk: Desk) -> None:

@@ -6,12 +6,14 @@ from typing import Any
 
 import pytest
 
+from services.cases.contract.errors import FormIncomplete
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
-from services.cases.contract.operations.drafts import CheckCase, WithdrawCase
+from services.cases.contract.operations.drafts import CheckCase, SubmitCase, WithdrawCase
 from services.cases.contract.operations.handling import AssignCase, AssignCases
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.operations.zones import (
+    GetServiceArea,
     ListCaseworkers,
     ListZones,
     RouteCase,
@@ -22,6 +24,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.zones import ZoneRange
 from services.cases.domain.polygons import Point
+from services.chassis.norway import Property
 from services.chassis.norway.utm import to_utm32
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.storage.cases.desk import Desk
@@ -94,6 +97,20 @@ def test_property_in_a_municipality_without_zones_gives_a_warning(town: Desk) ->
     draft = town.draft(properties=[PROPERTY, on_the_map, there, {**PROPERTY, "gnr": 999}])
     check = town.ask(CheckCase(case_id=draft.case_id), FIRM)
     assert (check.elsewhere, check.complete) == (["0301"], True), "a question, no obstacle"
+
+
+def test_property_in_another_municipality_is_refused_on_request(town: Desk) -> None:
+    there = Property.model_validate({**PROPERTY, "kommunenr": "0301"})
+    area = town.ask(GetServiceArea(properties=[Property.model_validate(PROPERTY), there]), FIRM)
+    assert (area.municipalities, area.outside) == (["4601"], [there])
+    draft = town.draft(properties=[PROPERTY, there.model_dump()])
+    check = town.ask(CheckCase(case_id=draft.case_id, within_area=True), FIRM)
+    outside = [("properties.1.kommunenr", "outside_area")]
+    assert [(each.field, each.code) for each in check.problems] == outside
+    with pytest.raises(FormIncomplete) as refused:
+        town.ask(SubmitCase(case_id=draft.case_id, within_area=True), FIRM)
+    assert [(each.field, each.code) for each in refused.value.errors] == outside
+    assert town.ask(SubmitCase(case_id=draft.case_id), FIRM).number, "as earlier clients expect"
 
 
 def test_corrected_property_reroutes_the_case_when_accepted(town: Desk) -> None:

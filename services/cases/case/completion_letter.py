@@ -1,0 +1,48 @@
+"""Orders the letter that shows the customer what the utility accepted when it closed the case."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from services.cases.case.locked import LockedCase
+from services.cases.contract.events.completion import (
+    CompletionLetterOrdered,
+    CompletionSummary,
+    DutyDue,
+    ReviewedItem,
+)
+from services.cases.contract.types.completion import ChecklistItem
+from services.cases.domain.inspections import needs_reinspection
+from services.cases.store import orders
+
+
+def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None) -> None:
+    """Order the letter for a case that has closed, unless its work was never reported completed."""
+    row, work, after = case.row, case.work, case.after_approval
+    if row.completed_on is None:
+        return
+    row.completion_letter_at = work.now
+    summary = CompletionSummary(
+        completed_on=row.completed_on,
+        closed_at=closed_at or work.now,
+        closed_by=closed_by,
+        items=[
+            _reviewed(each)
+            for each in after.checklist().items
+            if each.status in {"approved", "delivered"}
+        ],
+        inspection_failed=needs_reinspection(orders.list_of_case(work.session, row.id)),
+        duties=[
+            DutyDue(label=each.terms.label, due_at=each.due_at)
+            for each in after.duties
+            if not each.answered_at
+        ],
+    )
+    case.emit(CompletionLetterOrdered, client=case.type.client(row.form), summary=summary)
+
+
+def _reviewed(item: ChecklistItem) -> ReviewedItem:
+    """Classify an item. Automatic acceptance approves one without a reviewer."""
+    if item.status != "approved" or item.checked_by is None:
+        return ReviewedItem(label=item.label, review="received")
+    return ReviewedItem(label=item.label, review="approved" if item.delivered_at else "waived")

@@ -1,0 +1,55 @@
+"""Rules from warnings.yaml for answers that are valid but probably mistakes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from functools import lru_cache
+
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.files import HERE, read_mapping
+from services.cases.catalogue.form_check import Values
+from services.cases.contract.types.drafts import CaseRef
+from services.cases.contract.types.forms import AnswerWarning, WarningCode
+
+OLD_METER, NEW_METER = "old_meter_number", "new_meter_number"
+"""The fields that hold meter numbers in any case type. Each has an index on the `case` table."""
+
+
+@dataclass(frozen=True)
+class WarningRules:
+    """The content of warnings.yaml."""
+
+    planned_dates: list[str]
+    old_meter_not_removed: dict[str, list[str]]
+
+
+@lru_cache(maxsize=1)
+def warning_rules() -> WarningRules:
+    """Load warnings.yaml (cached). Raises CatalogueInvalid if it is not valid YAML."""
+    return WarningRules(**read_mapping(HERE / "warnings.yaml"))
+
+
+def warning(
+    case_type: CaseType, field: str, code: WarningCode, value: str, case: CaseRef | None = None
+) -> AnswerWarning:
+    """Build a warning. Its key includes the value, so a changed answer is questioned again."""
+    step, key = case_type.definition.step_of(field), f"{field}:{code}:{value[:200]}"
+    return AnswerWarning(field=field, code=code, step=step, value=value, key=key, case=case)
+
+
+def passed_dates(case_type: CaseType, form: Values, today: date) -> list[AnswerWarning]:
+    """Return a warning for each planned date before `today`."""
+    return [
+        warning(case_type, name, "planned_date_passed", value)
+        for name, value in case_type.visible(form).items()
+        if name in warning_rules().planned_dates
+        and case_type.fields[name].type == "date"
+        and value < today.isoformat()
+    ]
+
+
+def removes_old_meter(shown: Values) -> bool:
+    """Return whether the form reports its old meter as taken out of use."""
+    exceptions = warning_rules().old_meter_not_removed
+    return not any(shown.get(name) in values for name, values in exceptions.items())

@@ -1,0 +1,14 @@
+"""The query behind the offline job list."""
+
+from __future__ import annotations
+
+from pydantic import Field
+
+from services.cases.contract.types.jobs import Jobs
+from services.chassis.messages import Query
+
+
+class ListJobs(Query[Jobs]):
+    """List the firm's open cases and drafts, and where a photo of each can be delivered."""
+
+    limit: int = Field(default=30, ge=1, le=50)

@@ -1,0 +1,1 @@
+"""RPC operations for requests for more time and for takeovers."""

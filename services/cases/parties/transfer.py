@@ -1,0 +1,100 @@
+"""Transfer of a case to another firm (endring av foretak på en sak)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.case.locked import LockedCase
+from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.visible import VisibleCase
+from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
+from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
+from services.cases.contract.types.parties import Confirmation, FirmRef
+from services.cases.store import (
+    case_types,
+    identity,
+    orders,
+    parties,
+    previous_firms,
+    utility_rules,
+)
+from services.chassis.messages import Actor
+
+
+def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Confirmation]) -> None:
+    """Hand the case over, or start the firm's new application if the utility requires one.
+
+    Raises ConfirmationMissing.
+    """
+    if utility_rules.get(case.work.session, case.row.utility).transfer == "new_application":
+        _ask_for_new_application(case, firm, reason)
+    else:
+        _ensure_confirmed(confirmations)
+        recorded = [each.model_dump() for each in confirmations]
+        _hand_over(case, firm, {"reason": reason, "confirmations": recorded})
+
+
+def eligible_firm(case: LockedCase, orgnr: str) -> FirmRef:
+    """Return the firm if it may take over the case. Raises FirmCannotTakePart."""
+    firm = identity.get_approved_firm(case.work.session, case.row.utility, orgnr)
+    if firm.firm_id == case.row.firm.firm_id:
+        raise FirmCannotTakePart(reason="applicant")
+    if set(firm.professions).isdisjoint(case.type.definition.professions):
+        raise FirmCannotTakePart(reason="profession")
+    return firm.ref
+
+
+def _ensure_confirmed(confirmations: list[Confirmation]) -> None:
+    sides = {each.side for each in confirmations}
+    missing = [side for side in ("former", "new") if side not in sides]
+    if missing:
+        raise ConfirmationMissing(missing=missing)
+
+
+def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
+    """Make `firm` the applicant and store a snapshot for the previous firm.
+
+    The case has no contact person until a user of the new firm takes that role.
+    """
+    case.refresh_names()
+    row, work, previous, contact = case.row, case.work, case.row.firm, case.row.contact
+    case.note("transfer", {"from": previous.name, "to": firm.name, **facts})
+    reader = Actor(
+        audience="contractor",
+        firm_id=row.firm_id,
+        utility=row.utility,
+        roles=frozenset({"reader"}),
+    )
+    previous_firms.save(work, row, VisibleCase(work, row, actor=reader).view())
+    previous_firms.delete(work.session, row, firm.firm_id)
+    for party in parties.list_current(work.session, row.id):
+        if party.firm_id == firm.firm_id:
+            party.state, party.ended_at = "ended", work.now
+    parties.copy_to_case(work.session, row)
+    row.firm, row.contact = firm, None
+    orders.reassign_to_applicant(work.session, row, previous.firm_id)
+    case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])
+
+
+def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> None:
+    """Create a draft for the new firm from the case's answers, without files; the case remains."""
+    row, work = case.row, case.work
+    case_type = case_types.get_newest(work.session, row.utility, row.type, work.now)
+    answers = {
+        name: value
+        for name, value in row.form.items()
+        if name in case_type.fields and name not in case_type.attachment_fields
+    }
+    form, unfinished = case_type.read_draft(case_type.outdated_as_typed(answers))
+    draft = LockedDraft.begin(
+        work,
+        case_type,
+        firm,
+        title=row.title,
+        form=form,
+        unfinished=unfinished,
+        continues=row.id,
+    )
+    facts = {"to": firm.name, "reason": reason, "case_id": draft.row.id}
+    case.note("ask_for_new_application", facts)
+    case.emit(NewApplicationNeeded, taken_by=firm, new_case_id=draft.row.id, reason=reason)

@@ -1,0 +1,60 @@
+"""Queries for the cases that have reported a meter number."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from sqlalchemy import Select, func, literal_column, select, text
+from sqlalchemy.orm import Session
+
+from services.cases.catalogue.warnings import NEW_METER, OLD_METER, removes_old_meter
+from services.cases.contract.types.enums import Status
+from services.cases.domain.statuses import ENDED
+from services.cases.model import Case
+
+VOID: frozenset[Status] = ENDED - {"closed"}
+"""Statuses in which a case's report no longer counts, so that it can be sent again."""
+MAX_REPORTS = 10
+"""How many of a meter's latest reports are read per field."""
+
+
+class MeterReport(NamedTuple):
+    """A case that reported a meter as fitted or as removed."""
+
+    case: Case
+    fitted: bool
+
+
+def find_last_report(session: Session, case: Case, number: str) -> MeterReport | None:
+    """Return the meter's latest report in any firm's case submitted before `case`, or None."""
+    fittings = session.scalars(select_reports(case, NEW_METER, number).limit(1))
+    reports = [MeterReport(each, fitted=True) for each in fittings]
+    removals = session.scalars(select_reports(case, OLD_METER, number).limit(MAX_REPORTS))
+    reports += [
+        MeterReport(each, fitted=False) for each in removals if removes_old_meter(each.form)
+    ]
+    return max(reports, key=lambda report: report.case.sent_order, default=None)
+
+
+def select_reports(case: Case, field: str, number: str) -> Select[Case]:
+    """Select the earlier cases with the number in a meter field, newest first.
+
+    The field name is inlined, because PostgreSQL cannot match a parameter to an expression index.
+    """
+    earlier = Case.submitted_at < case.submitted_at if case.submitted_at else None
+    return (
+        select(Case)
+        .where(
+            Case.utility == case.utility,
+            Case.submitted_at.is_not(None) if earlier is None else earlier,
+            text(f"form ? '{field}'"),
+            literal_column(f"meter_key(form ->> '{field}')") == func.meter_key(number),
+            Case.status.not_in(VOID),
+        )
+        .order_by(Case.submitted_at.desc())
+    )
+
+
+def is_same_meter(session: Session, one: str, other: str) -> bool:
+    """Return whether two meter numbers are equal once normalised."""
+    return bool(session.scalar(select(func.meter_key(one) == func.meter_key(other))))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.cases.contract.events.appeals import AppealHandled, AppealPrepared, CaseAppealed
 from services.cases.contract.events.completion import (
+    CompletionLetterOrdered,
     DocumentationApproved,
     DocumentationReturned,
     ItemDelivered,
@@ -48,6 +49,7 @@ from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.events.waiting import CaseLapsed, InterimAnswerGiven
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, sweep
+from services.chassis.transport.batches import expose_batch
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
@@ -82,7 +84,7 @@ class DocumentsService:
     get_upload = expose(uploads.get_upload, open_to=("firm", "staff"))
     complete_upload = expose(uploads.complete_upload, open_to=("public", "firm", "staff"))
 
-    list_documents = expose(journal.list_documents, open_to=("firm", "staff"))
+    list_documents = expose(journal.list_documents, open_to=("firm", "staff"), autocommit=True)
     list_journal = expose(journal.list_journal, open_to="staff")
     list_firm_letters = expose(journal.list_firm_letters, open_to=("firm", "staff"))
     get_document = expose(journal.get_document, open_to=("firm", "staff"))
@@ -107,6 +109,7 @@ class DocumentsService:
 
     get_stored_files = expose(stored_files.get_stored_files, open_to="staff")
 
+    batch = expose_batch()
     canary = expose(housekeeping.canary, Canary, open_to="public")
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
@@ -148,6 +151,7 @@ class DocumentsService:
         cases.order_letter,
         AppealPrepared,
         CaseClosedUnanswered,
+        CompletionLetterOrdered,
         DecisionCorrected,
         DecisionRecorded,
         InformationRequested,

@@ -20,7 +20,9 @@ class DocumentsSettings(BaseSettings):
     two stores. In `site.env`, `own` is the bundled S3 server.
     """
     staging_dir: Path
-    """Local folder for temporary copies of the files being inspected."""
+    """Scratch folder for temporary copies of the files being inspected or rendered. It need not be
+    shared or durable: upload parts are stored in `OBJECT_STORE`.
+    """
     virus_scanner: str
     """`host:port` of the ClamAV daemon."""
     inspectors: int = Field(default=3, ge=2)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, pump, sweep
+from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start
 from services.notify.contact_points import operations as contact_points
 from services.notify.contract.operations.housekeeping import (
@@ -68,6 +69,7 @@ class NotifyService:
     name = "notify"
     unit_of_work = UnitOfWork()
 
+    batch = expose_batch()
     canary = expose(housekeeping.canary, Canary, open_to="public")
     list_parked = expose(housekeeping.list_parked, ListParked, open_to="staff")
     replay_parked = expose(housekeeping.replay_parked, ReplayParked, open_to="staff")
@@ -79,6 +81,7 @@ class NotifyService:
     report_emergency = expose(reporting.report_emergency, open_to="public")
     write_down_report = expose(reporting.write_down_report, open_to="staff")
     follow_report = expose(reporting.follow_report, open_to="public")
+    send_status_link = expose(reporting.send_status_link, open_to="public")
     keep_recording = expose(reporting.keep_recording, open_to="public")
     acknowledge_incident = expose(
         acknowledging.acknowledge_incident, open_to=("public", "staff", "system")

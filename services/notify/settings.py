@@ -90,6 +90,10 @@ class MailSettings(BaseSettings):
     """Port of the mail server."""
     smtp_tls: Literal["auto", "starttls", "implicit"] = "auto"
     """`starttls`, `implicit`, or `auto`: implicit TLS on port 465 and STARTTLS on any other."""
+    smtp_connections: int = Field(default=3, ge=1)
+    """Connections that each notify replica opens to the mail server. Microsoft 365 allows 3 in
+    total, so use 1 with two or three replicas.
+    """
     smtp_user: str = ""
     """SMTP user; empty if the server needs no login."""
     smtp_password: SecretStr = SecretStr("")
@@ -165,8 +169,8 @@ class TextRate(BaseSettings):
     model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
 
     texts_a_minute: int = Field(30, ge=0)
-    """Non-urgent SMS per minute and notify process, so that emergencies and codes do not wait in
-    the provider's queue; 0 for no limit.
+    """Non-urgent SMS per minute, for all notify replicas together, so that emergencies and codes do
+    not wait in the provider's queue; 0 for no limit.
     """
 
 

@@ -46,6 +46,7 @@ LetterKind = Literal[
     "closing",
     "appeal",
     "firm_decision",
+    "completion",
 ]
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import ClassVar
 
 from pydantic import BaseModel, ConfigDict
 
+from services.cases.contract.events.completion import CompletionSummary, DutyDue
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.enums import Outcome, Severity, Texts
 from services.cases.contract.types.parties import ClientView, FirmRef, ZoneView
@@ -161,6 +162,9 @@ class AcceptanceContent(LetterContent):
     remark: str
     rule: RuleRef | None
     """The rule by which the notice was accepted automatically."""
+    completed_on: date | None = None
+    """Set if the notice reported the work as done, so that the case is closed."""
+    duties: list[DutyDue] = []
 
     @property
     def signature(self) -> str:
@@ -187,6 +191,20 @@ class ClosingContent(LetterContent):
     asked_at: datetime
     due_at: datetime
     reason: str
+
+
+class CompletionContent(LetterContent):
+    """The data of the letter for the customer when a case closes with its work completed."""
+
+    kind = "completion"
+    document_kind = "FERDIGBREV"
+
+    summary: CompletionSummary
+
+    @property
+    def signature(self) -> str:
+        """The name of the person who closed the case; empty if a rule did."""
+        return self.summary.closed_by
 
 
 class InterimContent(LetterContent):
@@ -242,6 +260,7 @@ CONTENTS: dict[LetterKind, type[LetterContent]] = {
         AcceptanceContent,
         StatementContent,
         ClosingContent,
+        CompletionContent,
         InterimContent,
         FirmDecisionContent,
     )

@@ -8,7 +8,7 @@ from typing import Any
 
 from services.cases.contract.events.appeals import AppealPrepared
 from services.cases.contract.events.case_event import CaseEvent
-from services.cases.contract.events.completion import NoticeAccepted
+from services.cases.contract.events.completion import CompletionLetterOrdered, NoticeAccepted
 from services.cases.contract.events.decisions import (
     DecisionCorrected,
     DecisionEvent,
@@ -27,6 +27,7 @@ from services.documents.domain.letter_content import (
     AcceptanceContent,
     AppealContent,
     ClosingContent,
+    CompletionContent,
     DecisionContent,
     DeficiencyContent,
     InterimContent,
@@ -158,6 +159,8 @@ def _acceptance(event: NoticeAccepted, published_at: datetime, contact: Contact)
         signed_by=event.accepted_by.name if event.accepted_by else "",
         remark=event.reason,
         rule=event.rule,
+        completed_on=event.completed_on,
+        duties=event.duties,
         client=event.client,
     )
 
@@ -191,6 +194,16 @@ def _closing(
     )
 
 
+def _completion(
+    event: CompletionLetterOrdered, published_at: datetime, contact: Contact
+) -> LetterContent:
+    """Build a completion letter, which replaces that of an earlier closing."""
+    facts = _common_facts(event, published_at, contact)
+    if not event.summary.closed_by:  # a caseworker named by routing has not seen the notice
+        facts["handled_by"] = ""
+    return CompletionContent(**facts, client=event.client, summary=event.summary, replaces=True)
+
+
 _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent]] = {
     DecisionRecorded: _decision,
     DecisionCorrected: _correction,
@@ -199,6 +212,7 @@ _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent
     StatementGiven: _statement,
     InterimAnswerGiven: _interim,
     CaseClosedUnanswered: _closing,
+    CompletionLetterOrdered: _completion,
 }
 _EVENTS: tuple[type[CaseEvent], ...] = (InformationRequested, LetterExtended, *_LETTERS)
 EVENTS = {event.type_name(): event for event in _EVENTS}

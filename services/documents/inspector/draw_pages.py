@@ -19,11 +19,14 @@ def draw_pages_when_idle() -> int:
 
 
 def draw_next_page() -> int:
-    """Render the next file's first page. A file that hangs the renderer becomes download-only."""
+    """Render the next file's first page. A file that hangs the renderer becomes download-only.
+
+    Returns 0 if no file is waiting or another inspector is rendering.
+    """
     with begin(inspector()) as work:
         unseen = [kinds.media_type(f) for f in kinds.converted() if not as_pdf.can_convert(f)]
         row = pages.find_next_to_draw(work.session, work.now, but=unseen)
-        if row is None:
+        if row is None or not pages.try_lock_prerendering(work.session):
             return 0
         try:
             draw_page(work, row, 1, "small")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.chassis.db.locks import try_lock
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.objects import content_key
@@ -20,7 +21,8 @@ log = logger(__name__)
 class Rescanner:
     """Rescans stored content one hash at a time, starting over after the last.
 
-    Content that cannot be scanned is skipped until the next pass. Quarantined files take priority.
+    Content that cannot be scanned, or that another inspector is scanning, is skipped until the next
+    pass. Quarantined files take priority.
     """
 
     def __init__(self) -> None:
@@ -42,7 +44,10 @@ class Rescanner:
         if sha256 is None:
             return 0
         try:
-            outcome = _rescan(sha256, signatures)
+            with try_lock(f"rescan:{sha256}") as is_held:
+                if not is_held:
+                    return 1
+                outcome = _rescan(sha256, signatures)
         except Exception as problem:
             outcome = "no_verdict"
             log.warning("rescan_failed", sha256=sha256, problem=type(problem).__name__)

@@ -44,4 +44,5 @@ def check_content(
     verdict = virus_scanner.scan(chunks, still_waiting)
     with begin(inspector()) as work:
         virus_checks.save(work.session, sha256, signatures, verdict, work.now)
-    return verdict
+        # Another inspector may have stored a verdict from newer signatures meanwhile.
+        return virus_checks.find(work.session, sha256, signatures) or verdict

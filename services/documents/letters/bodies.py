@@ -15,6 +15,7 @@ from services.documents.domain.letter_content import (
     AcceptanceContent,
     AppealContent,
     ClosingContent,
+    CompletionContent,
     DecisionContent,
     DeficiencyContent,
     FirmDecisionContent,
@@ -187,7 +188,17 @@ def acceptance(content: AcceptanceContent, texts: BoundTexts) -> list[Block]:
         ]
     if remark := paragraphs(content.remark):
         body += [heading(texts("acceptance.remark_heading")), *remark]
-    return [*body, heading(texts("acceptance.next_heading")), paragraph(texts("acceptance.next"))]
+    body.append(heading(texts("acceptance.next_heading")))
+    if content.completed_on is None:
+        return [*body, paragraph(texts("acceptance.next"))]
+    body.append(
+        paragraph(texts("acceptance.done", day=show_date(content.completed_on, texts.language)))
+    )
+    for duty in content.duties:
+        label = duty.label.get(texts.language) or duty.label["nb"]
+        day = show_date(last_day(duty.due_at), texts.language)
+        body.append(paragraph(texts("acceptance.duty", duty=label, day=day)))
+    return body
 
 
 def statement(content: StatementContent, texts: BoundTexts) -> list[Block]:
@@ -219,6 +230,39 @@ def closing(content: ClosingContent, texts: BoundTexts) -> list[Block]:
         paragraph(texts("closing.next")),
         note(texts("closing.nature")),
     ]
+
+
+def completion(content: CompletionContent, texts: BoundTexts) -> list[Block]:
+    """Build a completion letter's body. It attributes the work to the firm's own report, and
+    confirms only the utility's review of the documentation.
+    """
+    summary, language = content.summary, texts.language
+    completed_on = show_date(summary.completed_on, language)
+    body = [
+        key_line(texts("completion.closed", day=show_date(summary.closed_at, language))),
+        paragraph(texts("completion.reported", firm=content.firm.name, day=completed_on)),
+    ]
+    if not summary.closed_by:
+        body.append(paragraph(texts("completion.automatic")))
+    if summary.items:
+        rows = [
+            (
+                each.label.get(language) or each.label["nb"],
+                texts(f"completion.review.{each.review}"),
+            )
+            for each in summary.items
+        ]
+        body.append(heading(texts("completion.items_heading")))
+        body.append(table((texts("completion.item"), texts("completion.result")), rows))
+    if summary.inspection_failed:
+        body.append(note(texts("completion.inspection_failed")))
+    if summary.duties:
+        body.append(heading(texts("completion.duties_heading")))
+    for duty in summary.duties:
+        label = duty.label.get(language) or duty.label["nb"]
+        day = show_date(last_day(duty.due_at), language)
+        body.append(paragraph(texts("completion.duty", duty=label, day=day)))
+    return [*body, note(texts("completion.nature"))]
 
 
 def firm_decision(content: FirmDecisionContent, texts: BoundTexts) -> list[Block]:

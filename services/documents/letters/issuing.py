@@ -13,7 +13,7 @@ from services.documents.domain.letter_content import LetterContent, ReceiptConte
 from services.documents.letters.letter import Letter, compose
 from services.documents.letters.typesetting import typeset
 from services.documents.model import Document
-from services.documents.store import cases, letters
+from services.documents.store import letters
 from services.documents.store.cases import LockedCase
 from services.documents.store.files import ensure_stored, store_content
 from services.documents.store.inspector_calls import wake_inspector
@@ -72,8 +72,7 @@ def enter(
     """
     if sha256 is not None:
         ensure_stored(work.session, sha256)
-    number = cases.take_journal_number(work.session, case_id)
-    letters.enter(
+    number = letters.enter(
         work.session,
         id=document_id,
         utility=work.actor.utility,
@@ -85,7 +84,6 @@ def enter(
         letter=letter.kind,
         sender=letter.sheet["sender"],
         at=work.now,
-        journal_number=number,
         size=size,
         sha256=sha256,
         media_type="application/pdf",

@@ -14,6 +14,7 @@ from services.chassis.norway import format_orgnr, show_phone
 from services.documents.contract.types import LetterKind
 from services.documents.domain.letter_content import (
     AppealContent,
+    CompletionContent,
     DecisionContent,
     DeficiencyContent,
     LetterContent,
@@ -31,6 +32,7 @@ BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
     "acceptance": bodies.acceptance,
     "statement": bodies.statement,
     "closing": bodies.closing,
+    "completion": bodies.completion,
     "firm_decision": bodies.firm_decision,
 }
 
@@ -109,6 +111,8 @@ def _name(content: LetterContent, texts: BoundTexts) -> str:
 def _recipient(content: LetterContent, texts: BoundTexts) -> list[str]:
     if isinstance(content, AppealContent):
         return [content.body[texts.language] if content.body else texts("appeal.recipient")]
+    if isinstance(content, CompletionContent) and content.client:
+        return [each for each in (content.client.name, content.client.address) if each]
     return _firm(content, texts)
 
 

@@ -20,7 +20,7 @@ class VirusCheck(Base):
 
     sha256: Mapped[str] = mapped_column(primary_key=True)
     signatures: Mapped[str]
-    """The signature version used. The content is rescanned when the version changes."""
+    """The signature version used. The content is rescanned when there is a higher one."""
     reason: Mapped[RejectionReason | None]
     """The rejection reason, or None if the content is clean."""
     finding: Mapped[str]

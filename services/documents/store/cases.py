@@ -13,7 +13,7 @@ from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.legacy_cases import BroughtCase
 from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.routing import CaseRouted
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 from services.chassis.i18n import Language
 from services.chassis.messages import Actor
 from services.documents.contract.errors import CaseUnknown
@@ -22,35 +22,37 @@ from services.documents.domain.case_rules import is_in_journal
 from services.documents.model import CaseAccess
 from services.documents.store.access import FOLDER, PUBLISHED, previously_had_by, visible_to
 
-_UPSERT = text(
-    """
-    INSERT INTO case_access AS known (
-        case_id, utility, firm_id, parties, formers, revision, number, status, ball,
-        duties_open, contact, contact_revision, received, journal_length)
-    VALUES (
-        :case_id, :utility, :firm_id, cast(:parties AS jsonb), cast(:formers AS jsonb), :revision,
-        :number, :status, :ball, :duties_open, cast(:contact AS jsonb), :contact_revision,
-        :received, 0)
-    ON CONFLICT (case_id) DO UPDATE SET
-        (firm_id, parties, formers, status, ball, duties_open) = (
-            SELECT firm_id, parties, formers, status, ball, duties_open FROM (VALUES
-                (0, known.firm_id, known.parties, known.formers, known.status, known.ball,
-                    known.duties_open),
-                (1, excluded.firm_id, excluded.parties, excluded.formers, excluded.status,
-                    excluded.ball, excluded.duties_open))
-                AS state (newer, firm_id, parties, formers, status, ball, duties_open)
-            WHERE newer = (excluded.revision > known.revision)::int),
-        revision = greatest(known.revision, excluded.revision),
-        number = coalesce(known.number, excluded.number),
-        contact = CASE WHEN excluded.contact_revision > known.contact_revision
-            THEN excluded.contact ELSE known.contact END,
-        contact_revision = greatest(known.contact_revision, excluded.contact_revision),
-        received = known.received OR excluded.received
-    RETURNING case_id, utility, firm_id, received, journal_length = 0, contact,
-        (SELECT name FROM utility WHERE utility_id = known.utility) AS sender,
-        coalesce((SELECT language FROM firm WHERE firm.firm_id = known.firm_id), 'nb') AS language
-    """
-).execution_options(**PLANNED)
+_UPSERT = """
+SELECT FROM case_access WHERE case_id = %(case_id)s FOR NO KEY UPDATE;
+INSERT INTO case_access AS known (
+    case_id, utility, firm_id, parties, formers, revision, number, status, ball,
+    duties_open, contact, contact_revision, received, journal_length)
+VALUES (
+    %(case_id)s, %(utility)s, %(firm_id)s, %(parties)s::jsonb, %(formers)s::jsonb, %(revision)s,
+    %(number)s, %(status)s, %(ball)s, %(duties_open)s, %(contact)s::jsonb, %(contact_revision)s,
+    %(received)s, 0)
+ON CONFLICT (case_id) DO UPDATE SET
+    (firm_id, parties, formers, status, ball, duties_open) = (
+        SELECT firm_id, parties, formers, status, ball, duties_open FROM (VALUES
+            (0, known.firm_id, known.parties, known.formers, known.status, known.ball,
+                known.duties_open),
+            (1, excluded.firm_id, excluded.parties, excluded.formers, excluded.status,
+                excluded.ball, excluded.duties_open))
+            AS state (newer, firm_id, parties, formers, status, ball, duties_open)
+        WHERE newer = (excluded.revision > known.revision)::int),
+    revision = greatest(known.revision, excluded.revision),
+    number = coalesce(known.number, excluded.number),
+    contact = CASE WHEN excluded.contact_revision > known.contact_revision
+        THEN excluded.contact ELSE known.contact END,
+    contact_revision = greatest(known.contact_revision, excluded.contact_revision),
+    received = known.received OR excluded.received
+RETURNING case_id, utility, firm_id, received, journal_length = 0, contact,
+    (SELECT name FROM utility WHERE utility_id = known.utility) AS sender,
+    coalesce((SELECT language FROM firm WHERE firm.firm_id = known.firm_id), 'nb') AS language,
+    received AND journal_length = 0 AND EXISTS (SELECT FROM document
+        WHERE document.case_id = known.case_id AND sent_at IS NOT NULL) AS has_waiting_files
+"""
+"""Locks first, so that the second statement sees a file committed while the first waited."""
 _UPSERT_IMPORTED = text(
     """
     INSERT INTO case_access AS known (
@@ -66,28 +68,24 @@ _UPSERT_IMPORTED = text(
     WHERE known.revision < excluded.revision
     """
 )
-_NUMBER_WAITING = text(
-    """
-    WITH waiting AS MATERIALIZED (
-        SELECT id, created_at FROM document
-        WHERE case_id = :case_id AND journal_number IS NULL AND state <> 'rejected'
-            AND sent_at IS NOT NULL AND redacts IS NULL FOR UPDATE
-    ), numbered AS (
-        UPDATE document SET journal_number = journal_length + entry.number
-        FROM (SELECT id, row_number() OVER (ORDER BY created_at, id) AS number
-              FROM waiting) AS entry, case_access
-        WHERE document.id = entry.id AND case_access.case_id = :case_id RETURNING 1
-    )
-    UPDATE case_access SET journal_length = journal_length + total
-    FROM (SELECT count(*) AS total FROM numbered) AS counted WHERE case_id = :case_id AND total > 0
-    """
-).execution_options(**PLANNED)
-_NEXT_NUMBER = text(
-    """
-    UPDATE case_access SET journal_length = journal_length + received::int WHERE case_id = :case_id
-    RETURNING CASE WHEN received THEN journal_length END
-    """
-).execution_options(**PLANNED)
+_NUMBER_WAITING = """
+WITH waiting AS MATERIALIZED (
+    SELECT id, created_at FROM document
+    WHERE case_id = %(case_id)s AND journal_number IS NULL AND state <> 'rejected'
+        AND sent_at IS NOT NULL AND redacts IS NULL FOR UPDATE
+), numbered AS (
+    UPDATE document SET journal_number = journal_length + entry.number
+    FROM (SELECT id, row_number() OVER (ORDER BY created_at, id) AS number
+          FROM waiting) AS entry, case_access
+    WHERE document.id = entry.id AND case_access.case_id = %(case_id)s RETURNING 1
+)
+UPDATE case_access SET journal_length = journal_length + total
+FROM (SELECT count(*) AS total FROM numbered) AS counted WHERE case_id = %(case_id)s AND total > 0
+"""
+_NEXT_NUMBER = """
+UPDATE case_access SET journal_length = journal_length + received::int WHERE case_id = %(case_id)s
+RETURNING CASE WHEN received THEN journal_length END
+"""
 
 
 class LockedCase(NamedTuple):
@@ -107,6 +105,8 @@ class LockedCase(NamedTuple):
     """The utility's name, or None until the identity service has published it."""
     language: Language
     """The firm's language."""
+    has_waiting_files: bool
+    """Whether the case is received and has submitted files, but its journal is still empty."""
 
 
 def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = False) -> CaseAccess:
@@ -148,7 +148,7 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
         contact_revision=contact_revision,
         received=is_in_journal(event.status),
     )
-    if case.is_received and case.has_empty_journal:
+    if case.has_waiting_files:
         number_sent(session, event.case_id)
     return case
 
@@ -171,7 +171,8 @@ def list_numbers(session: Session, utility: str) -> dict[str, str]:
 
 def number_sent(session: Session, case_id: str) -> None:
     """Assign journal numbers to a received, locked case's submitted files, except rejected ones."""
-    session.execute(_NUMBER_WAITING, {"case_id": case_id})
+    session.flush()
+    run_planned(session, _NUMBER_WAITING, {"case_id": case_id})
 
 
 def lock_folder(session: Session, firm_id: str, utility: str) -> LockedCase:
@@ -221,7 +222,8 @@ def _lock_without_case(
 
 
 def _upsert(session: Session, **values: Any) -> LockedCase:
-    return LockedCase(*session.execute(_UPSERT, values).one())
+    session.flush()
+    return LockedCase(*run_planned(session, _UPSERT, values)[0])
 
 
 def move_folder(session: Session, merged: str, into: str, utility: str) -> None:
@@ -243,5 +245,6 @@ def take_journal_number(session: Session, case_id: str) -> int | None:
     The lock ensures that a document added while the journal is being opened is numbered exactly
     once.
     """
-    number: int | None = session.execute(_NEXT_NUMBER, {"case_id": case_id}).scalar_one()
+    session.flush()
+    number: int | None = run_planned(session, _NEXT_NUMBER, {"case_id": case_id})[0][0]
     return number

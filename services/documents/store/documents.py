@@ -202,6 +202,8 @@ def find_shielding(session: Session, document_id: str) -> Shielding | None:
 
 def find_shieldings(session: Session, document_ids: Collection[str]) -> dict[str, Shielding]:
     """Return the documents' active shieldings, keyed by document id."""
+    if not document_ids:
+        return {}
     rows = session.scalars(
         select(Shielding).where(
             Shielding.document_id.in_(document_ids), Shielding.lifted_at.is_(None)

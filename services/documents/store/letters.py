@@ -6,51 +6,56 @@ import json
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import select, text, update
+from sqlalchemy import select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 from services.chassis.i18n import Language, as_language
 from services.documents.contract.types import LetterKind
 from services.documents.model import Document, Firm, LetterJob, Utility
 
 UTM_32 = 25832
-_ORDER = text(
-    """
-    INSERT INTO letter_job (
-        id, utility, case_id, letter, revision, language, content, created_at, attempts,
-        leased_until, done_at, document_id)
-    VALUES (
-        :id, :utility, :case_id, :letter, :revision, :language, cast(:content AS jsonb), :at, 0,
-        :at, :done_at, :document_id)
-    ON CONFLICT DO NOTHING RETURNING id
-    """
-).execution_options(**PLANNED)
-_ENTER = text(
-    """
-    INSERT INTO document (
-        id, utility, case_id, journal_type, filename, title, dated_on, kind, letter, uploader_id,
-        uploader_name, created_at, sent_at, journal_number, state, size, sha256, media_type,
-        inspected_at, attempts, leased_until, shielding_revision)
-    VALUES (
-        :id, :utility, :case_id, 'U', :filename, :title, :dated_on, :kind, :letter, '',
-        :sender, :at, :at, :journal_number, 'accepted', :size, :sha256, :media_type, :at,
-        0, :at, 0)
-    """
-).execution_options(**PLANNED)
+_ORDER = """
+INSERT INTO letter_job (
+    id, utility, case_id, letter, revision, language, content, created_at, attempts,
+    leased_until, done_at, document_id)
+VALUES (
+    %(id)s, %(utility)s, %(case_id)s, %(letter)s, %(revision)s, %(language)s,
+    %(content)s::jsonb, %(at)s, 0, %(at)s, %(done_at)s, %(document_id)s)
+ON CONFLICT DO NOTHING RETURNING id
+"""
+_ENTER = """
+WITH journal AS (
+    UPDATE case_access SET journal_length = journal_length + received::int
+    WHERE case_id = %(case_id)s RETURNING CASE WHEN received THEN journal_length END AS number
+)
+INSERT INTO document (
+    id, utility, case_id, journal_type, filename, title, dated_on, kind, letter, uploader_id,
+    uploader_name, created_at, sent_at, journal_number, state, size, sha256, media_type,
+    inspected_at, attempts, leased_until, shielding_revision)
+VALUES (
+    %(id)s, %(utility)s, %(case_id)s, 'U', %(filename)s, %(title)s, %(dated_on)s, %(kind)s,
+    %(letter)s, '', %(sender)s, %(at)s, %(at)s, (SELECT number FROM journal), 'accepted',
+    %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0)
+RETURNING journal_number
+"""
 
 
 def order(session: Session, *, content: dict[str, Any], **values: Any) -> bool:
     """Insert a letter job. Return False if one exists for this letter kind and case revision."""
     values = {"done_at": None, "document_id": None, **values}
     written = json.dumps(content, ensure_ascii=False)
-    return session.execute(_ORDER, {**values, "content": written}).first() is not None
+    return bool(run_planned(session, _ORDER, {**values, "content": written}))
 
 
-def enter(session: Session, **values: Any) -> None:
-    """Insert a letter's journal entry."""
-    session.execute(_ENTER, values)
+def enter(session: Session, **values: Any) -> int | None:
+    """Lock the case and enter a letter in its journal. Return the entry's number, or None if the
+    case is not received yet.
+    """
+    session.flush()
+    number: int | None = run_planned(session, _ENTER, values)[0][0]
+    return number
 
 
 def replace_newest(session: Session, case_id: str, kind: LetterKind, document_id: str) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, func, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -74,3 +74,9 @@ def find_next_to_draw(
         .order_by(Document.created_at.desc())
         .limit(1)
     ).one_or_none()
+
+
+def try_lock_prerendering(session: Session) -> bool:
+    """Become the only background renderer until the transaction ends; False if there is one."""
+    lock = func.pg_try_advisory_xact_lock(func.hashtextextended("prerendering", 0))
+    return bool(session.scalar(select(lock)))

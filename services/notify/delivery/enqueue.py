@@ -9,6 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.i18n import Language, as_language
 from services.chassis.wake import wake
 from services.notify.delivery import preferences
+from services.notify.delivery.messages import job
 from services.notify.delivery.messages.catalogue import message
 from services.notify.delivery.store import deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
@@ -95,9 +96,9 @@ def send(work: Work, new: Sequence[NewDelivery], *, unless_cause: str = "") -> i
 
 
 def _check(key: str, values: Mapping[str, str]) -> Mapping[str, str]:
-    """Raise KeyError unless `values` has exactly the keys that the message template declares."""
+    """Raise KeyError unless `values` has the template's placeholders, and at most a job's too."""
     wanted = set(message(key).values)
-    if wanted != values.keys():
+    if not wanted <= values.keys() <= wanted | job.MAX_LENGTHS.keys():
         raise KeyError(f"{key} wants {sorted(wanted)}")
     return values
 

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from services.chassis import clock, faults
+from services.chassis import clock, faults, tracing
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger, traced
 from services.chassis.messages import Actor
 from services.chassis.seal import unseal
+from services.chassis.wake import Drained
 from services.notify.delivery import links, paging
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages.catalogue import message
@@ -21,6 +22,7 @@ from services.notify.delivery.providers.smtp import MailClient
 from services.notify.delivery.providers.telephone import Telephone, open_telephone
 from services.notify.delivery.reply_addresses import reply_address
 from services.notify.delivery.rules.outcome import (
+    FAILURES,
     Accepted,
     AccountFault,
     NeverSeen,
@@ -87,9 +89,11 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
     claimed_at, mailed, untried = clock.monotonic(), [], list(tasks)
     while untried and clock.monotonic() <= claimed_at + MAX_BATCH_SECONDS:
         task = untried.pop(0)
-        with traced(task.trace, delivery_id=task.delivery_id, message=task.message):
+        span = _span(task)
+        with traced(task.trace, delivery_id=task.delivery_id, message=task.message), span:
             faults.point("between-claim-and-send")
             outcome = carry_out(task)
+            span.attempted(type(outcome).__name__, failed=isinstance(outcome, FAILURES))
             faults.point("between-answer-and-status")
             if isinstance(outcome, Accepted) and task.channel == "email" and not task.is_probe:
                 mailed.append(task)
@@ -105,12 +109,23 @@ def _deliver_next(urgency: Urgency, *, at_once: int = 1) -> int:
             )
         if isinstance(outcome, AccountFault):
             break
-    if mailed:
-        deliveries.note_mails_sent(mailed, clock.now())
+    is_drained = bool(mailed) and not deliveries.note_mails_sent(mailed, clock.now())
     if untried:
         with begin(ACTOR) as work:
             deliveries.release(work.session, untried)
-    return len(tasks)
+        return len(tasks)
+    return Drained(len(tasks)) if is_drained else len(tasks)
+
+
+def _span(task: Task) -> tracing.Span:
+    return tracing.delivery(
+        task.step,
+        task.channel,
+        message=task.message,
+        attempt=task.attempt,
+        request_id=task.trace,
+        parent=task.traceparent,
+    )
 
 
 def claim(urgency: Urgency, at_once: int = 1) -> list[Task]:

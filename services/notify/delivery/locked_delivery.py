@@ -32,6 +32,7 @@ from services.notify.delivery.store import (
     deliveries,
     phone_use,
     preferences,
+    text_slots,
 )
 from services.notify.delivery.store.deliveries import Task
 from services.notify.directory import store as contacts
@@ -177,7 +178,10 @@ class LockedDelivery:
     def _text_slot(self) -> datetime | None:
         """Return the rate-limited send time of a non-urgent SMS, or None if it can be sent now."""
         is_paced = self.row.channel == "sms" and self.row.urgency in {"ordinary", "bulk"}
-        return text_pace().slot(self.row.id, self.work.now) if is_paced else None
+        pace = text_pace()
+        if not (is_paced and pace.a_minute):
+            return None
+        return text_slots.reserve(self.work.session, self.row, pace, self.work.now)
 
     def _phone_free_at(self) -> datetime | None:
         """Return when a rate-limited phone may be called again, or None if it may be called now."""

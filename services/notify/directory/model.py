@@ -84,6 +84,8 @@ class CaseParty(Base):
     number: Mapped[str | None]
     type_title: Mapped[dict[str, Any]]
     place: Mapped[str]
+    customer: Mapped[str] = mapped_column(server_default="")
+    own_reference: Mapped[str] = mapped_column(server_default="")
     firm_id: Mapped[str]
     contact_id: Mapped[str | None]
     caseworker_id: Mapped[str | None]

@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, or_, select, update
 from sqlalchemy.orm import Session
 
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import run_planned
 from services.notify.directory.base import Base
 from services.notify.directory.model import (
     CaseParty,
@@ -62,8 +62,7 @@ def find(
 ) -> list[Recipient]:
     """Return the given people and firms as recipients, people first. Unknown ids are skipped."""
     asked = {"people": [person, *people] if person else list(people), "firms": list(firms)}
-    rows = session.connection().exec_driver_sql(_FIND, asked, PLANNED)
-    return [Recipient(*row) for row in rows]
+    return [Recipient(*row) for row in run_planned(session, _FIND, asked)]
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:
@@ -170,12 +169,8 @@ def upsert(
     The fields in `at_first` are set only on insert.
     """
     first = at_first or {}
-    stored = session.connection().exec_driver_sql(
-        _upsert(table, tuple(facts), tuple(first)),
-        {"row": json.dumps({**facts, **first})},
-        PLANNED,
-    )
-    return stored.one_or_none() is not None
+    statement = _upsert(table, tuple(facts), tuple(first))
+    return bool(run_planned(session, statement, {"row": json.dumps({**facts, **first})}))
 
 
 @cache

@@ -6,6 +6,7 @@ Holding ordinary SMS here keeps that queue short for emergencies and login codes
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 BURST = 5
@@ -17,25 +18,14 @@ After that it gets a new one, so a backlog is not sent at once.
 """
 
 
+@dataclass(frozen=True)
 class TextPace:
-    """A per-process rate limiter that allots `a_minute` send times per minute; 0 means no limit."""
+    """A rate of `a_minute` send times (slots) per minute; 0 means no limit."""
 
-    def __init__(self, a_minute: int) -> None:
-        self._interval = timedelta(minutes=1) / a_minute if a_minute else timedelta(0)
-        self._next: datetime | None = None
-        self._slots: dict[str, datetime] = {}
+    a_minute: int
 
-    def slot(self, delivery_id: str, now: datetime) -> datetime | None:
-        """Return the time that is reserved for the delivery, or None if it may be sent now."""
-        reserved = self._slots.pop(delivery_id, None)
-        if not self._interval or (reserved and now - reserved <= LATEST):
-            return None
-        if self._next is None or self._next < now - LATEST:
-            self._slots.clear()  # any remaining slots belong to cancelled deliveries
-        start = max(self._next or now, now)
-        self._next = start + self._interval
-        slot = start - (BURST - 1) * self._interval
-        if slot <= now:
-            return None
-        self._slots[delivery_id] = slot
-        return slot
+    def slot_after(self, last: datetime | None, now: datetime) -> datetime:
+        """Return the slot that follows the last one reserved. A slot in the past is due now."""
+        interval = timedelta(minutes=1) / self.a_minute
+        earliest = now - (BURST - 1) * interval
+        return max(last + interval, earliest) if last else earliest

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Literal
 
+from services.chassis import tracing
 from services.chassis.db.work import Work
 from services.chassis.logging import logger
 from services.chassis.wake import wake
@@ -56,6 +57,7 @@ def new_incident(work: Work, report: EmergencyReport) -> Incident:
         rung_steps=0,
         texted_steps=0,
         facts={},
+        traceparent=tracing.traceparent(),
         created_at=work.now,
     )
 
@@ -263,4 +265,5 @@ def _delivery(
         values=values,
         trace=work.trace,
         subject=incident.reference,
+        traceparent=tracing.traceparent() or incident.traceparent,
     )

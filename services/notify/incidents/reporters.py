@@ -1,11 +1,13 @@
-"""Notify reporters by SMS that their emergency report has been acknowledged."""
+"""SMS to the reporter of an emergency: the status link, and that the report is acknowledged."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from services.chassis.db.work import Work
+from services.chassis.seal import seal
 from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.delivery import links
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
@@ -13,35 +15,66 @@ from services.notify.incidents.rules.reporter_texts import LIMIT_WINDOW, MAX_PER
 from services.notify.incidents.store import incidents
 from services.notify.incidents.texts import written_phone
 
-MESSAGE = "report_taken"
+RECEIVED, TAKEN = "report_received", "report_taken"
+
+
+def queue_status_link(work: Work, report: EmergencyReport, secret: str) -> None:
+    """Queue an SMS with the link to the status page, within the limits of `reporter_texts`.
+
+    A report that reaches notify an hour late gets none.
+    """
+    utility = contacts.find_utility(work.session, report.utility)
+    if utility is None or report.reported_at <= work.now - LIMIT_WINDOW:
+        return
+    incidents.lock_status_links(work.session, report.utility)
+    sent = _sent_last_hour(work, report.utility)
+    if may_text(report, sent[RECEIVED], others=len(sent[TAKEN])):
+        link = links.contractor(f"/akutt/{report.reference}/{{token}}")
+        values = {"phone": written_phone(utility.duty_phone), "link": link}
+        send(work, [_delivery(work, RECEIVED, report, values, sealed=seal(secret))])
 
 
 def notify_reporters(work: Work, utility: str, taken: Sequence[str]) -> None:
-    """Queue an SMS to each incident's reporter, within the limits of `reporter_texts`."""
+    """Queue an SMS to each acknowledged incident's reporter, within the same limits."""
     at = contacts.find_utility(work.session, utility)
     if at is None:
         return
-    notified = incidents.notified_reporters(
-        work.session, utility, f"{MESSAGE}:", work.now - LIMIT_WINDOW
-    )
+    sent = _sent_last_hour(work, utility)
     new: list[NewDelivery] = []
     for incident in incidents.unbatched(work.session, taken, MAX_PER_UTILITY):
         report = EmergencyReport.model_validate(incident.report)
-        if may_text(report, notified):
-            notified.append((report.reporter.phone, report.source))
-            new.append(
-                NewDelivery(
-                    cause=f"{MESSAGE}:{report.reference}",
-                    to="reporter",
-                    utility=utility,
-                    channel="sms",
-                    message=MESSAGE,
-                    urgency="ordinary",
-                    recipient=report.reporter.phone,
-                    language=report.language,
-                    values={"reference": report.reference, "phone": written_phone(at.duty_phone)},
-                    trace=work.trace,
-                    expires_at=work.now + LIMIT_WINDOW,
-                )
-            )
+        if may_text(report, sent[TAKEN], others=len(sent[RECEIVED])):
+            sent[TAKEN].append((report.reporter.phone, report.source))
+            new.append(_delivery(work, TAKEN, report, {"phone": written_phone(at.duty_phone)}))
     send(work, new)
+
+
+def _sent_last_hour(work: Work, utility: str) -> dict[str, list[tuple[str, str]]]:
+    since = work.now - LIMIT_WINDOW
+    return {
+        RECEIVED: incidents.linked_reporters(work.session, utility, f"{RECEIVED}:", since),
+        TAKEN: incidents.notified_reporters(work.session, utility, f"{TAKEN}:", since),
+    }
+
+
+def _delivery(
+    work: Work,
+    message: str,
+    report: EmergencyReport,
+    values: dict[str, str],
+    sealed: str | None = None,
+) -> NewDelivery:
+    return NewDelivery(
+        cause=f"{message}:{report.reference}",
+        to="reporter",
+        utility=report.utility,
+        channel="sms",
+        message=message,
+        urgency="ordinary",
+        recipient=report.reporter.phone,
+        language=report.language,
+        values={"reference": report.reference, **values},
+        sealed=sealed,
+        trace=work.trace,
+        expires_at=work.now + LIMIT_WINDOW,
+    )

@@ -79,9 +79,9 @@ def _dangers(report: EmergencyReport) -> str:
 
 
 def _water(report: EmergencyReport) -> str:
-    return (
-        "" if report.water_off == "no" else word(f"page.water_off.{report.water_off}", "nb") + " "
-    )
+    if report.water_off in {"no", "unknown"}:
+        return ""
+    return word(f"page.water_off.{report.water_off}", "nb") + " "
 
 
 def _written(report: EmergencyReport) -> str:

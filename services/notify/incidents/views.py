@@ -28,7 +28,7 @@ from services.notify.incidents.texts import describe_place, reporter_name
 from services.notify.public_notices import store as public_notices
 from services.notify.public_notices.rules import follow_ups
 
-WATER = ("no", "partly", "yes")
+WATER = ("unknown", "no", "partly", "yes")
 """The water states, from least to most severe."""
 
 

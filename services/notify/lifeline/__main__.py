@@ -5,13 +5,15 @@ from __future__ import annotations
 import signal
 import threading
 
-from services.chassis import health
+from services.chassis import health, tracing
 from services.chassis.logging import logger, set_up
 from services.notify.delivery.messages.catalogue import messages
 from services.notify.delivery.providers.telephone import open_telephone
 from services.notify.lifeline.fallback import Fallback
-from services.notify.lifeline.listener import Listener
+from services.notify.lifeline.fallback_server import serve_fallback
+from services.notify.lifeline.listener import Listener, LiveListener
 from services.notify.lifeline.on_call import OnCallList
+from services.notify.lifeline.replicas import Replicas
 from services.notify.lifeline.ringing import Dialler
 from services.notify.lifeline.settings import LifelineSettings
 from services.notify.lifeline.spool import Spool
@@ -24,18 +26,24 @@ RING_TIMEOUT_SECONDS = 4.0
 
 
 def main() -> None:
-    """Run the spool watcher in this thread, and the listener and fallback writer in their own."""
+    """Run the spool watcher in this thread, and the listeners and fallback writer in their own."""
     set_up("lifeline")
+    tracing.start("lifeline")
     settings = LifelineSettings()
     messages()
     spool = Spool(settings.spool_dir)
     on_call = OnCallList(settings.lifeline_dir, settings.lifeline_phones)
     telephone = open_telephone(pooled=False, timeout=RING_TIMEOUT_SECONDS)
-    watch = Watch(spool, Dialler(spool, on_call, telephone), settings.lifeline_dir)
+    replicas = Replicas(settings.lifeline_dir)
+    watch = Watch(spool, Dialler(spool, on_call, telephone, replicas), settings.lifeline_dir)
     listener = Listener(settings.amqp_uri, spool, on_call)
+    live_listener = LiveListener(settings.amqp_uri, spool, on_call, replicas)
     twilio = twilio_settings()
     secret = twilio.twilio_auth_token.get_secret_value()
-    fallback = Fallback(settings.lifeline_dir / "fallback", on_call, secret, twilio.twilio_from)
+    documents = settings.lifeline_dir / "fallback"
+    fallback = Fallback(documents, on_call, secret, twilio.twilio_from)
+    if settings.fallback_port:
+        serve_fallback(settings.metrics_host, settings.fallback_port, documents)
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stopping.set())
@@ -49,7 +57,7 @@ def main() -> None:
     )
     threads = [
         threading.Thread(target=part.run, args=(stopping,), name=type(part).__name__)
-        for part in (listener, fallback)
+        for part in (listener, live_listener, fallback)
     ]
     for thread in threads:
         thread.start()
@@ -57,6 +65,7 @@ def main() -> None:
     watch.run(stopping)
     for thread in threads:
         thread.join(timeout=5)
+    tracing.stop()
     log.info("lifeline_stopped")
 
 

@@ -1,10 +1,10 @@
 """Static TwiML that connects callers to the people on call while the gateway is down.
 
-The proxy serves the folder, and Twilio has the first document's URL as the duty number's fallback.
-The names are secret because the documents contain mobile numbers.
+The proxy or `fallback_server` serves the folder, and Twilio has the first document's URL as the
+duty number's fallback. The names are secret because the documents contain mobile numbers.
 
-Each `<Dial>` has the next document as its `action`. A static file cannot branch, so the proxy
-serves `hangup.xml` instead when Twilio's query says `DialBridged=true`. Every URL is relative, so
+Each `<Dial>` has the next document as its `action`. A static file cannot branch, so the server
+returns `hangup.xml` instead when Twilio's query says `DialBridged=true`. Every URL is relative, so
 the folder can be copied, and is requested with GET, because a file server rejects POST.
 """
 
@@ -17,15 +17,17 @@ from pathlib import Path
 from twilio.twiml.voice_response import VoiceResponse
 
 from services.chassis import clock
+from services.chassis.disk import write_atomically
 from services.chassis.logging import logger
 from services.notify.contract.telephony import TWILIO_VOICE, fallback_name
 from services.notify.contract.types.on_call import MOST_AT_ONCE, RING_SECONDS
 from services.notify.delivery.messages.catalogue import word
-from services.notify.lifeline.disk import write_atomically
 from services.notify.lifeline.on_call import OnCallList
 
 log = logger(__name__)
 LOOK_EVERY_SECONDS = 5.0
+FIRST_LOOK_SECONDS = 0.5
+"""The interval until there is a roster, so that a new replica has its documents early."""
 ALL_RING_SECONDS = 60
 SECONDS_TO_ANSWER = 8
 LAST_STEP = MOST_AT_ONCE + 1
@@ -114,7 +116,7 @@ class Fallback:
 
     def run(self, stopping: threading.Event) -> None:
         """Write until `stopping` is set. A failed write is retried in the next round."""
-        while not stopping.wait(LOOK_EVERY_SECONDS):
+        while not stopping.wait(LOOK_EVERY_SECONDS if self._written else FIRST_LOOK_SECONDS):
             try:
                 self.write()
             except OSError as problem:

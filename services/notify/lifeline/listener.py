@@ -10,6 +10,8 @@ from pika.exceptions import AMQPError
 from pika.spec import Basic
 
 from services.chassis import clock
+from services.chassis.connections import broker_parameters
+from services.chassis.ids import new_id
 from services.chassis.logging import logger
 from services.chassis.messages import Envelope
 from services.notify.contract.events.incidents import (
@@ -21,18 +23,25 @@ from services.notify.contract.events.incidents import (
 from services.notify.contract.events.on_call import OnCallChanged
 from services.notify.lifeline.metrics import BROKER, STAND_DOWNS
 from services.notify.lifeline.on_call import OnCallList
+from services.notify.lifeline.replicas import Replicas
 from services.notify.lifeline.spool import Spool
 
 log = logger(__name__)
 QUEUE = "lifeline.standdown"
+EXCHANGE = "lifeline.events"
+"""A fanout exchange with the same events as `QUEUE`."""
+MAX_LIVE_QUEUE_LENGTH = 10_000
 LONGEST_PAUSE_SECONDS = 5.0
 
 
 class Listener:
     """The lifeline's event consumer.
 
-    Its durable queue retains events while the lifeline is down.
+    Its durable queue retains events while every lifeline is down. Replicas share that queue, so
+    each also runs a `LiveListener`.
     """
+
+    _has_metrics = True
 
     def __init__(self, uri: str, spool: Spool, on_call: OnCallList) -> None:
         self._uri = uri
@@ -49,25 +58,32 @@ class Listener:
             except (AMQPError, OSError) as problem:
                 log.warning("broker_unavailable", problem=type(problem).__name__)
             finally:
-                BROKER.set(0)
+                self._set_connected(False)
             stopping.wait(pause)
             pause = min(pause * 2, LONGEST_PAUSE_SECONDS)
 
     def _listen(self, stopping: threading.Event) -> None:
-        parameters = pika.URLParameters(self._uri)
-        parameters.heartbeat = 10
+        parameters = broker_parameters(self._uri)
         parameters.blocked_connection_timeout = 10
-        parameters.socket_timeout = 5
         with pika.BlockingConnection(parameters) as connection:
             channel = connection.channel()
             channel.basic_qos(prefetch_count=16)
-            BROKER.set(1)
-            for method, _, body in channel.consume(QUEUE, inactivity_timeout=0.5):
+            queue = self._queue(channel)
+            self._set_connected(True)
+            for method, _, body in channel.consume(queue, inactivity_timeout=0.5):
                 if method is not None and body is not None:
                     self._handle(channel, method, body)
                 if stopping.is_set():
                     channel.cancel()
                     return
+
+    def _queue(self, channel: BlockingChannel) -> str:
+        del channel
+        return QUEUE
+
+    def _set_connected(self, is_connected: bool) -> None:
+        if self._has_metrics:
+            BROKER.set(is_connected)
 
     def _handle(self, channel: BlockingChannel, method: Basic.Deliver, body: bytes) -> None:
         """Acknowledge an event once its effect is on disk.
@@ -93,7 +109,34 @@ class Listener:
             self._on_call.update(OnCallChanged.model_validate(envelope.data))
         elif references := _attended_to(envelope):
             self._spool.note_stood_down(references, clock.now())
-            STAND_DOWNS.inc()
+            if self._has_metrics:
+                STAND_DOWNS.inc()
+
+
+class LiveListener(Listener):
+    """Consumes a private copy of the events, so that no replica depends on another for them.
+
+    Handling an event twice is harmless. What it misses while disconnected arrives by replication.
+    """
+
+    _has_metrics = False
+
+    def __init__(self, uri: str, spool: Spool, on_call: OnCallList, replicas: Replicas) -> None:
+        super().__init__(uri, spool, on_call)
+        self._replicas = replicas
+
+    def run(self, stopping: threading.Event) -> None:
+        """Consume until `stopping` is set. On a single host it never connects."""
+        while not (self._replicas.exist or stopping.wait(0.5)):
+            pass
+        super().run(stopping)
+
+    def _queue(self, channel: BlockingChannel) -> str:
+        name = f"lifeline.live.{new_id()}"
+        limit = {"x-max-length": MAX_LIVE_QUEUE_LENGTH}
+        channel.queue_declare(name, exclusive=True, auto_delete=True, arguments=limit)
+        channel.queue_bind(name, EXCHANGE)
+        return name
 
 
 def _attended_to(envelope: Envelope) -> list[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.lifelines import Standby
 from services.notify.delivery.rules.call_limits import is_batched
 
 GRACE = timedelta(seconds=3)
@@ -12,6 +13,10 @@ GRACE = timedelta(seconds=3)
 GRACE_GATHERED = timedelta(seconds=90)
 """The longer grace period for batched reports, which notify pages together."""
 PAUSE_BETWEEN_TRIES = timedelta(seconds=3)
+TAKEOVER = timedelta(seconds=4)
+"""How long each lifeline has to get a call accepted before the next in rank calls too."""
+LONGEST_STANDBY = timedelta(seconds=12)
+STANDBY_STALE = timedelta(seconds=2.5)
 LATE = timedelta(seconds=60)
 KEEP_MARKERS = timedelta(days=8)
 """Retention of marker files: one day longer than the gateway retains the reports."""
@@ -32,6 +37,17 @@ def is_due(
     if timedelta(0) <= now - reported_at < _grace(source_count):
         return False
     return last_try_at is None or not timedelta(0) <= now - last_try_at < PAUSE_BETWEEN_TRIES
+
+
+def standby_delay(standby: Standby, now: datetime) -> timedelta:
+    """Return how long this lifeline leaves a due report to the other lifelines.
+
+    A stale file means that the gateway is down and no markers arrive. If it had peers, they are
+    better placed to call, so this lifeline goes last.
+    """
+    if abs(now - standby.at) > STANDBY_STALE:
+        return LONGEST_STANDBY if standby.peers else timedelta(0)
+    return min(standby.rank * TAKEOVER, LONGEST_STANDBY)
 
 
 def _grace(source_count: int) -> timedelta:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from services.chassis import clock, faults
+from services.chassis import clock, faults, tracing
 from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.delivery import links
@@ -16,6 +16,7 @@ from services.notify.incidents.texts import gathered_values, page_values
 from services.notify.lifeline.metrics import RINGS, TEXTS
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.lifeline.phone_use import PhoneUse
+from services.notify.lifeline.replicas import Replicas
 from services.notify.lifeline.spool import Spool
 
 log = logger(__name__)
@@ -29,6 +30,7 @@ class Dialler:
     spool: Spool
     on_call: OnCallList
     telephone: Telephone
+    replicas: Replicas
     use: PhoneUse = field(default_factory=PhoneUse)
     _texted: set[tuple[str, str]] = field(default_factory=set)
     """The (phone, reference) pairs already sent by SMS; cleared once a call is accepted."""
@@ -58,16 +60,20 @@ class Dialler:
 
     def _call(self, phone: str, reports: Sequence[EmergencyReport], tries: int) -> bool | None:
         first, at = reports[0], clock.now()
-        if not self.use.may_call(phone, first.source_count, at):
+        by_others = self.replicas.others(at).calls(phone)
+        if not self.use.may_call(phone, first.source_count, at, by_others):
             return None
         faults.point("lifeline-between-decision-and-ring")
         said = call_opening(page_values(first, ""))
-        answer = self.telephone.ring(phone, first.reference, words=said, more=len(reports) - 1)
+        with self._span("call", first, tries + 1) as span:
+            answer = self.telephone.ring(phone, first.reference, words=said, more=len(reports) - 1)
+            span.attempted(type(answer).__name__, failed=not isinstance(answer, Accepted))
         RINGS.labels(type(answer).__name__.lower()).inc()
         if isinstance(answer, Accepted):
             faults.point("lifeline-between-ring-and-mark")
             references = [report.reference for report in reports]
             self.spool.mark_called(references, clock.now(), answer.provider_id)
+            self.replicas.publish("call", phone, first.reference)
         elif not isinstance(answer, Unknown):
             self.use.not_called(phone, at)
         log.warning(
@@ -86,29 +92,44 @@ class Dialler:
         Batched reports share one SMS that accompanies the call.
         """
         gathered = []
+        others = self.replicas.others(clock.now())
+        texted_by_others, by_others = others.texted(phone), others.text_count(phone)
         for report in reports:
-            if (phone, report.reference) in self._texted:
+            if (phone, report.reference) in self._texted or report.reference in texted_by_others:
                 continue
-            if self.use.may_text(phone, report.source_count, clock.now()):
-                if self._send_text(phone, _words_of(report)):
+            if self.use.may_text(phone, report.source_count, clock.now(), by_others):
+                if self._send_text(phone, report, _words_of(report)):
                     self._texted.add((phone, report.reference))
+                    self.replicas.publish("sms", phone, report.reference)
             else:
                 gathered.append(report)
         if called and len(gathered) == 1:
-            self._send_text(phone, _words_of(gathered[0]))
+            self._send_text(phone, gathered[0], _words_of(gathered[0]))
         elif called and gathered:
             first = gathered[0]
             values = gathered_values(first, len(gathered), links.incident(first.reference))
-            self._send_text(phone, sms_of("incidents_gathered", "nb", values))
+            self._send_text(phone, first, sms_of("incidents_gathered", "nb", values))
 
-    def _send_text(self, phone: str, words: str) -> bool:
+    def _send_text(self, phone: str, about: EmergencyReport, words: str) -> bool:
         """Send an SMS with a few retries. Failure is tolerated, because the call matters most."""
-        for _ in range(TRIES_TO_TEXT):
-            answer = self.telephone.text(phone, words, urgent=True)
+        for attempt in range(1, TRIES_TO_TEXT + 1):
+            with self._span("sms", about, attempt) as span:
+                answer = self.telephone.text(phone, words, urgent=True)
+                span.attempted(type(answer).__name__, failed=not isinstance(answer, Accepted))
             TEXTS.labels(type(answer).__name__.lower()).inc()
             if isinstance(answer, Accepted):
                 return True
         return False
+
+    def _span(self, channel: str, report: EmergencyReport, attempt: int) -> tracing.Span:
+        return tracing.delivery(
+            "send",
+            channel,
+            message="incident_page",
+            attempt=attempt,
+            request_id=report.reference,
+            parent=self.spool.traceparent(report.reference),
+        )
 
 
 def _words_of(report: EmergencyReport) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Annotated
 
-from pydantic import field_validator
+from pydantic import Field, field_validator
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from services.chassis.norway import Phone
@@ -21,8 +21,13 @@ class LifelineSettings(BaseSettings):
     """Folder for the lifeline's copy of the on-call roster and for Twilio's fallback documents."""
     lifeline_phones: Annotated[tuple[Phone, ...], NoDecode] = ()
     """Comma-separated phone numbers to call until the lifeline has received a roster."""
+    fallback_port: int = Field(default=0, ge=0, le=65535)
+    """Port, on `METRICS_HOST`, at which the lifeline serves Twilio's fallback documents under
+    `/fallback/`; 0 leaves that to the proxy.
+    """
     amqp_uri: str = ""
     metrics_port: int = 0
+    metrics_host: str = "127.0.0.1"
 
     @field_validator("lifeline_phones", mode="before")
     @classmethod

@@ -8,10 +8,12 @@ import re
 from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
+from threading import Lock
 
+from services.chassis import tracing
+from services.chassis.disk import flush_folder, write_atomically
 from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
-from services.notify.lifeline.disk import flush_folder, write_atomically
 from services.notify.lifeline.report import bare_report, read_report
 
 log = logger(__name__)
@@ -28,6 +30,8 @@ class Spool:
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
+        self._writing = Lock()
+        """Both listeners may write the same marker, through the same temporary file."""
         self._open: dict[str, EmergencyReport] = {}
         """A cache of the unmarked reports from the last scan, by file name."""
 
@@ -78,7 +82,8 @@ class Spool:
         """Write one marker file atomically, and hard-link it for each further reference."""
         files = [self._folder / f"{reference}.{mark}" for reference in references]
         if files:
-            write_atomically(files[0], json.dumps(facts))
+            with self._writing:
+                write_atomically(files[0], json.dumps(facts))
         for file in files[1:]:
             with contextlib.suppress(FileExistsError):
                 file.hardlink_to(files[0])
@@ -88,6 +93,14 @@ class Spool:
     def is_settled(self, reference: str) -> bool:
         """Return whether a report has a marker on disk now. Checked just before calling."""
         return any((self._folder / f"{reference}.{mark}").exists() for mark in MARKS)
+
+    def traceparent(self, reference: str) -> str:
+        """Return the trace context that the gateway stored; empty if missing or unreadable."""
+        if tracing.is_on():
+            with contextlib.suppress(OSError, ValueError, KeyError, TypeError):
+                marker = self._folder / f"{reference}.traced"
+                return str(json.loads(marker.read_bytes())["traceparent"])
+        return ""
 
     def delete_orphaned_markers(self, before: datetime) -> int:
         """Delete the lifeline's old markers whose report the gateway has removed; return the count.

@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from services.chassis import clock
@@ -15,8 +15,9 @@ from services.chassis.logging import logger
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.on_call import VOUCHED
 from services.notify.delivery.rules.call_limits import call_order
-from services.notify.lifeline.metrics import PENDING
+from services.notify.lifeline.metrics import PENDING, STANDBY
 from services.notify.lifeline.policy import KEEP_MARKERS, is_due, is_late
+from services.notify.lifeline.replicas import Replicas
 from services.notify.lifeline.ringing import Dialler
 from services.notify.lifeline.spool import Spool
 
@@ -38,6 +39,8 @@ class _Tries:
 
     count: int = 0
     last_at: datetime | None = None
+    due_at: datetime | None = None
+    """When this process first found the report due."""
     ongoing: Future[None] | None = None
 
 
@@ -45,8 +48,9 @@ class Watch:
     """The spool watcher. Calls run in a thread pool, so a hung provider does not block the scan."""
 
     def __init__(self, spool: Spool, ringer: Dialler, folder: Path) -> None:
-        """Create a watcher that writes its heartbeat file in `folder`."""
+        """Create a watcher. `folder` holds its heartbeat file and its rank among the lifelines."""
         self._vouched, self._vouched_at = folder / VOUCHED, float("-inf")
+        self._replicas = Replicas(folder)
         self._spool = spool
         self._ringer = ringer
         self._tries: dict[str, _Tries] = {}
@@ -77,13 +81,15 @@ class Watch:
         waiting = self._spool.unsettled()
         self._tries = {each.reference: self._tries_of(each.reference) for each in waiting}
         due: defaultdict[str, list[EmergencyReport]] = defaultdict(list)
+        delay = self._replicas.others(now).delay
         for report in waiting:
-            if self._is_due(report, now):
+            if self._is_due(report, now, delay):
                 due[report.utility].append(report)
         for reports in due.values():
             reports.sort(key=lambda each: call_order(each.source_count, each.reported_at))
             self._start(reports[:MAX_REPORTS_PER_CALL])
         PENDING.set(len(waiting))
+        STANDBY.set(delay.total_seconds())
         self._looked_at = clock.monotonic()
         if not any(is_late(report, now) for report in waiting):
             self._touch_heartbeat()
@@ -100,11 +106,15 @@ class Watch:
     def _tries_of(self, reference: str) -> _Tries:
         return self._tries.get(reference) or _Tries()
 
-    def _is_due(self, report: EmergencyReport, now: datetime) -> bool:
+    def _is_due(self, report: EmergencyReport, now: datetime, delay: timedelta) -> bool:
         tries = self._tries[report.reference]
         if tries.ongoing is not None and not tries.ongoing.done():
             return False
-        return is_due(report.reported_at, report.source_count, tries.last_at, now)
+        if not is_due(report.reported_at, report.source_count, tries.last_at, now):
+            return False
+        # Counted from now, not from the report: a late copy also reaches the first lifeline late.
+        tries.due_at = tries.due_at or now
+        return not timedelta(0) <= now - tries.due_at < delay
 
     def _start(self, reports: Sequence[EmergencyReport]) -> None:
         tries = [self._tries[each.reference] for each in reports]

@@ -247,7 +247,7 @@ NOTIFICATIONS = (
         lambda event, language: {"day": show_date(event.expires_at, language)},
         while_status=lambda _: "draft",
     ),
-    Notification(endings.CaseClosed, "case_closed", firm, case_values.reason),
+    Notification(endings.CaseClosed, "case_closed", firm, case_values.closing),
     Notification(endings.CaseClosedUnanswered, "case_closed_unanswered", firm, case_values.reason),
     Notification(endings.CaseReopened, "case_reopened", firm, case_values.reopened),
     Notification(

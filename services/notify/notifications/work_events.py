@@ -31,7 +31,7 @@ def zone(
     return [Recipient(key=f"zone:{event.order.zone}", language="nb", email=event.zone_email)]
 
 
-def _orderer(work: Work, event: orders.OrderEvent) -> Sequence[Recipient]:
+def orderer(work: Work, event: orders.OrderEvent) -> Sequence[Recipient]:
     """Return the person who placed the order, or else their firm, which may not be the
     applicant.
     """
@@ -140,20 +140,45 @@ def acceptance_rule(event: completion.NoticeAccepted, _language: Language) -> Wo
     return {"rule": rule.name, "version": str(rule.version)} if rule else {}
 
 
+def closed_notice(event: completion.NoticeAccepted, language: Language) -> Words:
+    """Return the remark or the acceptance rule, and the obligations that remain, one per line."""
+    remark = event.reason
+    if event.rule:
+        remark = word("accepted_by_rule", language, **acceptance_rule(event, language))
+    remaining = [
+        word(
+            "duty_remains",
+            language,
+            duty=in_language(each.label, language),
+            day=show_date(last_day(each.due_at), language),
+        )
+        for each in event.duties
+    ]
+    letter = case_values.completion_letter(event.case_id, language)
+    return {"reason": remark, "duties": "\n".join(remaining), **letter}
+
+
 WORK_NOTIFICATIONS = (
     Notification(
         completion.NoticeAccepted,
         "notice_accepted",
         firm,
         case_values.reason,
-        when=lambda event: event.rule is None,
+        when=lambda event: event.rule is None and event.completed_on is None,
     ),
     Notification(
         completion.NoticeAccepted,
         "notice_accepted_automatically",
         firm,
         acceptance_rule,
-        when=lambda event: event.rule is not None,
+        when=lambda event: event.rule is not None and event.completed_on is None,
+    ),
+    Notification(
+        completion.NoticeAccepted,
+        "notice_closed",
+        firm,
+        closed_notice,
+        when=lambda event: event.completed_on is not None,
     ),
     Notification(
         completion.CompletionReported,
@@ -177,7 +202,14 @@ WORK_NOTIFICATIONS = (
         when=lambda event: event.at_once,
     ),
     Notification(
-        completion.DocumentationApproved, "documentation_approved", firm, case_values.reason
+        completion.DocumentationApproved,
+        "documentation_approved",
+        firm,
+        lambda event, language: {
+            "reason": event.reason,
+            **case_values.completion_letter(event.case_id, language),
+        },
+        when=lambda event: not event.on_acceptance,
     ),
     Notification(
         completion.DocumentationReminded,
@@ -245,100 +277,100 @@ WORK_NOTIFICATIONS = (
     Notification(
         orders.OrderCancelled,
         "turn_on_missing",
-        _orderer,
+        orderer,
         when=lambda event: event.turn_on_missing,
     ),
     Notification(
         orders.OrderCancelled,
         "order_called_off",
-        _orderer,
+        orderer,
         order_called_off,
         when=lambda event: event.called_off,
     ),
-    Notification(orders.UrgentOrderRegistered, "urgent_order_registered", _orderer, urgent_order),
+    Notification(orders.UrgentOrderRegistered, "urgent_order_registered", orderer, urgent_order),
     Notification(orders.UrgentOrderRegistered, "order_placed", zone, order_of_firm),
     Notification(urgent_work.ApplicationOwed, "application_owed", firm),
     Notification(
         orders.OrderPlanned,
         "order_planned",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: event.before is None and not event.told_wrong_time,
     ),
     Notification(
         orders.OrderPlanned,
         "order_moved",
-        _orderer,
+        orderer,
         moved_order,
         when=lambda event: event.before is not None and not event.told_wrong_time,
     ),
     Notification(
         orders.OrderPlanned,
         "order_to_tell_anew",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: event.told_wrong_time,
     ),
     Notification(
         orders.OrderProgressed,
         "turn_on_missing",
-        _orderer,
+        orderer,
         when=lambda event: event.turn_on_missing,
     ),
-    Notification(orders.OrderProgressed, "order_done", _orderer, visited_order, when=_has_remark),
+    Notification(orders.OrderProgressed, "order_done", orderer, visited_order, when=_has_remark),
     Notification(
         orders.OrderProgressed,
         "inspection_passed",
-        _orderer,
+        orderer,
         visited_order,
         when=lambda event: event.order.kind == "inspection" and event.order.status == "done",
     ),
     Notification(
         orders.OrderProgressed,
         "inspection_failed",
-        _orderer,
+        orderer,
         visited_order,
         when=lambda event: event.order.status == "not_in_order",
     ),
     Notification(
         orders.OrderReopened,
         "order_reopened",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: event.order.kind != "inspection",
     ),
     Notification(
         orders.OrderReopened,
         "inspection_taken_back",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: event.order.kind == "inspection",
     ),
     Notification(
         orders.OrderRejected,
         "order_rejected",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: not event.turn_on_missing,
     ),
     Notification(
         orders.OrderRejected,
         "turn_on_rejected",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: event.turn_on_missing,
     ),
     Notification(
         orders.OrderPostponed,
         "order_postponed",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: not event.wasted,
     ),
     Notification(
         orders.OrderPostponed,
         "order_wasted",
-        _orderer,
+        orderer,
         order_with_reason,
         when=lambda event: event.wasted,
     ),

@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from datetime import datetime
 from typing import ClassVar
 
 from pydantic import BaseModel, ConfigDict
 
 from services.chassis.messages import Event
+
+OWN_ROSTERS = "on_call.json"
+"""The file in `LIFELINE_DIR` where the lifeline stores the schedules that it has consumed."""
+PEER_ROSTERS = "on_call.peers.json"
+"""The file in `LIFELINE_DIR` where the gateway stores the schedules from other gateways."""
 
 
 class PhonesFrom(BaseModel):
@@ -47,3 +53,8 @@ def read_on_call(content: bytes) -> dict[str, OnCallChanged]:
         utility: OnCallChanged.model_validate({**entry, "utility_id": utility})
         for utility, entry in json.loads(content).items()
     }
+
+
+def newest_rosters(rosters: Iterable[OnCallChanged]) -> dict[str, OnCallChanged]:
+    """Return each utility's schedule with the highest revision."""
+    return {each.utility_id: each for each in sorted(rosters, key=lambda each: each.revision)}

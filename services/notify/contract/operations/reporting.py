@@ -58,6 +58,18 @@ class FollowReport(Query[ReportProgress]):
     reference: str
 
 
+class SendStatusLink(Command[Nothing]):
+    """Send the link to a report's status page to its reporter by SMS (public; at most once).
+
+    Nothing is sent without a Norwegian mobile number, or beyond the hourly limits. Raises
+    IncidentNotFound.
+    """
+
+    reference: str
+    secret: str = Field(pattern=r"^[0-9a-f]{1,64}$", repr=False)
+    """The last segment of the page's address, which only the gateway can derive."""
+
+
 class KeepRecording(Command[Nothing]):
     """Attach the voicemail of an unanswered call to its incident (public).
 

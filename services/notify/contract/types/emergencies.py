@@ -12,7 +12,7 @@ from services.chassis.messages import Lines, Message, OneLine
 from services.chassis.norway import parse_shown_phone
 
 ReporterRole = Literal["subscriber", "rorlegger", "entreprenor", "police_fire", "employee", "other"]
-WaterState = Literal["no", "partly", "yes"]
+WaterState = Literal["no", "partly", "yes", "unknown"]
 """Whether the water is shut off, according to the reporter."""
 Hazard = Literal["ice", "undermining", "traffic", "electricity", "landslide", "other"]
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from prometheus_client import Counter, Gauge
 from sqlalchemy.exc import DataError, IntegrityError, SQLAlchemyError
 
+from services.chassis.db.locks import try_lock
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.messages import Actor
@@ -17,7 +18,7 @@ from services.notify.delivery.rules.outcome import AccountFault
 from services.notify.delivery.rules.smtp_replies import classify_bounce
 from services.notify.delivery.store import account_faults
 from services.notify.domain.returned_mail import Answered, Bounced, understand
-from services.notify.settings import Mailbox, mail_settings, mailbox
+from services.notify.settings import Mailbox, MailboxAccount, mail_settings, mailbox
 
 ACTOR = Actor.system("notify")
 BATCH_SIZE = 20
@@ -35,7 +36,7 @@ def poll_seconds() -> float:
 
 
 def read_inbox() -> int:
-    """Process the oldest mails; returns how many.
+    """Process the oldest mails and return their number; 0 while another replica is doing so.
 
     A rejected login is recorded as an account fault, and repeated only when its probe is due.
     """
@@ -47,9 +48,14 @@ def read_inbox() -> int:
         fault = account_faults.find(work.session, "inbox")
         if fault and fault.probe_at > work.now:
             return 0
+    with try_lock("mailbox") as is_held:
+        return _read(account, had_fault=fault is not None) if is_held else 0
+
+
+def _read(account: MailboxAccount, *, had_fault: bool) -> int:
     try:
         with open_inbox(account, mail_settings()) as inbox:
-            if fault:
+            if had_fault:
                 with begin(ACTOR) as work:
                     account_faults.clear(work.session, "inbox")
             return _process_oldest(inbox)

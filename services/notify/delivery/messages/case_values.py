@@ -17,6 +17,7 @@ from services.cases.contract.events import (
 )
 from services.cases.contract.types.deficiencies import ItemView
 from services.chassis.i18n import Language, last_day, show_date, show_datetime, show_deadline
+from services.notify.delivery import links
 from services.notify.delivery.messages.catalogue import in_language, word
 
 Words = Mapping[str, str]
@@ -30,6 +31,18 @@ class _WithReason(Protocol):
 class _WithDueDate(Protocol):
     @property
     def due_at(self) -> datetime: ...
+
+
+def completion_letter(case_id: str, language: Language) -> Words:
+    """Return the sentence that links to a closed case's completion letter."""
+    link = links.contractor(f"/saker/{case_id}/ferdigbrev")
+    return {"completion_letter": word("completion_letter", language, link=link)}
+
+
+def closing(event: endings.CaseClosed, language: Language) -> Words:
+    """Return the reason for closing and, if the work was completed, the link to its letter."""
+    letter = completion_letter(event.case_id, language) if event.completed else {}
+    return {"reason": event.reason, "completion_letter": "", **letter}
 
 
 def reason(event: _WithReason, _: Language) -> Words:

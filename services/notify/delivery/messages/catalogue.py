@@ -25,7 +25,7 @@ TRUSTED_PLACEHOLDERS = frozenset(
 """Placeholders that only the utility and the portal fill in.
 
 A subject may use no others, because it speaks for the utility and must not contain text chosen by a
-firm or user.
+firm or user. The exception is in `job.py`: mail to a firm begins with the firm's own job.
 """
 _NEEDED: dict[Channel, frozenset[str]] = {
     "sms": frozenset({"sms"}),
@@ -58,6 +58,11 @@ class Message(BaseModel):
     secret: str | None = None
     """The placeholder that is filled in at send time and never stored."""
     texts: Mapping[Language, Mapping[str, str]]
+
+    @property
+    def is_about_case(self) -> bool:
+        """Whether the message concerns a case or one of its orders; see `job.py`."""
+        return "link" in self.values and not {"number", "order"}.isdisjoint(self.values)
 
     def contains(self, words: Sequence[str]) -> bool:
         """Return whether all the case-folded words occur in the texts of one language."""

@@ -17,6 +17,7 @@ code: "123456"
 completeness: {nb: Alle punktene er besvart., nn: Alle punkta er svara på., en: All items are answered.}
 count: "3"
 created_by: Ada Rørvik
+customer: Kari Kunde
 day: {nb: 20. mars, nn: 20. mars, en: 20 March}
 description: {nb: Vann spruter opp av asfalten., nn: Vatn sprutar opp av asfalten., en: Water comes up through the road.}
 device: {nb: Chrome på Windows, nn: Chrome på Windows, en: Chrome on Windows}
@@ -51,9 +52,18 @@ orgnr: 311 153 056
 outcome: {nb: godkjent med vilkår, nn: godkjend med vilkår, en: approved with conditions}
 parts: {nb: "– Kumkort: Målene mangler.", nn: "– Kumkort: Måla manglar.", en: "– Manhole card: The measures are missing."}
 phone: "+47 90 00 00 01"
+own_reference: Ordre 4471
 place: Storgata 14, gnr. 164 bnr. 123
 professions: {nb: rørlegger og entreprenør, nn: røyrleggjar og entreprenør, en: plumber and contractor}
 question: "Kommer dere innom nye krav til innmåling?"
+duties:
+  nb: "Dette gjenstår: Måleren leveres tilbake. Fristen er 15. mars 2027."
+  nn: "Dette står att: Målaren blir levert tilbake. Fristen er 15. mars 2027."
+  en: "Still to do: The meter is returned. Due by 15 March 2027."
+duties:
+  nb: "Dette gjenstår: Måleren leveres tilbake. Fristen er 15. mars 2027."
+  nn: "Dette står att: Målaren blir levert tilbake. Fristen er 15. mars 2027."
+  en: "Still to do: The meter is returned. Due by 15 March 2027."
 reason: {nb: Gravingen er utsatt., nn: Gravinga er utsett., en: The digging is put off.}
 received: {nb: 12. mars kl. 10.15, nn: 12. mars kl. 10.15, en: 12 March at 10:15}
 reference: A-7K3M9Q
@@ -74,3 +84,10 @@ what: {nb: Rollen din er endret., nn: Rolla di er endra., en: Your role has chan
 when: {nb: "tirsdag 7. mars 08.00–11.00", nn: "tysdag 7. mars 08.00–11.00", en: "Tuesday 7 March 08:00–11:00"}
 why: {nb: Saken er avsluttet., nn: Saka er avslutta., en: The case is closed.}
 window: {nb: torsdag 12. mars 08.00–12.00, nn: torsdag 12. mars 08.00–12.00, en: "Thursday 12 March 08:00–12:00"}
+completion_letter:
+  nb: "Ferdigbrevet kan dere gi til kunden: https://portal.example/ferdigbrev"
+  nn: "Ferdigbrevet kan de gje til kunden: https://portal.example/ferdigbrev"
+  en: "You can give the completion letter to the customer: https://portal.example/ferdigbrev"
+deadline: {nb: Svar senest 20. mars., nn: Svar seinast 20. mars., en: Reply by 20 March.}
+settled: {nb: er avslått, nn: er avslått, en: was refused}
+time_limit: {nb: svarfristen på mangelbrevet, nn: svarfristen på mangelbrevet, en: the reply deadline of the deficiency letter}

@@ -12,6 +12,7 @@ import yaml
 from services.chassis.i18n import Language
 from services.notify.contract.types.deliveries import PreviewedText
 from services.notify.delivery.messages.catalogue import Message
+from services.notify.delivery.messages.job import MAX_LENGTHS
 from services.notify.delivery.messages.rendering import email_of, sms_of
 from services.notify.delivery.rules.text_length import parts
 
@@ -21,6 +22,8 @@ def texts_of(
 ) -> Iterator[PreviewedText]:
     """Yield a preview for each of SMS and e-mail. `price_ore` is the price of one SMS segment."""
     named = {*kind.values, *([kind.secret] if kind.secret else [])}
+    if kind.is_about_case and "sms" in kind.channels:  # only firms get an SMS about a case
+        named |= MAX_LENGTHS.keys()
     values = {name: _example(name, language) for name in named} | {"utility": utility}
     if "sms" in kind.channels:
         body = sms_of(kind.key, language, values)

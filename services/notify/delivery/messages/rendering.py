@@ -14,9 +14,18 @@ from services.chassis.i18n import as_language
 from services.chassis.i18n.catalogue import fill
 from services.chassis.messages import holds_link
 from services.notify.delivery.messages.catalogue import TRUSTED_PLACEHOLDERS, message, word
+from services.notify.delivery.messages.job import lead_sms, lead_subject
 from services.notify.delivery.rules.text_length import with_gsm_punctuation
 
-MAY_LINK = TRUSTED_PLACEHOLDERS | {"link", "stop_link", "lead", "reason", "note", "items"}
+MAY_LINK = TRUSTED_PLACEHOLDERS | {
+    "link",
+    "stop_link",
+    "lead",
+    "reason",
+    "note",
+    "items",
+    "completion_letter",
+}
 """Placeholders that may contain links, because only the portal and the utility's staff write
 them.
 """
@@ -39,7 +48,9 @@ class Mail:
 
 def sms_of(key: str, language: str, values: Mapping[str, str]) -> str:
     """Return the text of an SMS. Raises KeyError when the message or a value is missing."""
-    return with_gsm_punctuation(fill(message(key).texts[as_language(language)]["sms"], values))
+    kind = message(key)
+    text = with_gsm_punctuation(fill(kind.texts[as_language(language)]["sms"], values))
+    return lead_sms(kind, text, values)
 
 
 def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: str = "") -> Mail:
@@ -49,8 +60,8 @@ def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: st
     defanged, so that mail clients do not link them.
     """
     texts = message(key).texts[as_language(language)]
-    values = {name: _defanged(name, value) for name, value in values.items()}
-    subject = " ".join(fill(texts["email.subject"], values).split())
+    subject = lead_subject(" ".join(fill(texts["email.subject"], _safe(values)).split()), values)
+    values = _safe(values)
     paragraphs = [part for part in _paragraphs(fill(texts["email.body"], values)) if part]
     action = fill(texts["email.action"], values) if "email.action" in texts else ""
     facts = {
@@ -78,6 +89,10 @@ def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: st
     return Mail(subject, text + "\n", html, stop=values.get("stop_link", ""), reply_to=reply_to)
 
 
+def _safe(values: Mapping[str, str]) -> dict[str, str]:
+    return {name: _defanged(name, value) for name, value in values.items()}
+
+
 def _defanged(name: str, value: str) -> str:
     """Defang URLs in an untrusted value by inserting zero-width spaces."""
     harmless = name in MAY_LINK or not holds_link(value)
@@ -92,7 +107,10 @@ def _paragraphs(body: str) -> list[list[str]]:
 @lru_cache(maxsize=1)
 def _templates() -> Environment:
     return Environment(
-        loader=FileSystemLoader(TEMPLATES), autoescape=True, undefined=StrictUndefined
+        loader=FileSystemLoader(TEMPLATES),
+        autoescape=True,
+        undefined=StrictUndefined,
+        auto_reload=False,
     )
 
 

@@ -7,7 +7,15 @@ from services.notify.contract.types.deliveries import MessageTopic
 _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
     "orders": ("order_", "inspection_", "turn_on_", "urgent_order_", "application_owed"),
     "completion": ("documentation_", "part_", "duty_"),
-    "duty": ("incident", "shift_", "swap_", "test_", "report_taken", "text_answer"),
+    "duty": (
+        "incident",
+        "shift_",
+        "swap_",
+        "test_",
+        "report_received",
+        "report_taken",
+        "text_answer",
+    ),
     "publishing": ("news_", "seminar_", "public_notice", "notice_waits", "notice_still_waits"),
     "firms": ("firm_", "qualification_", "registration_", "standing_", "suspension_"),
     "accounts": (

@@ -45,6 +45,7 @@ class Delivery(Base):
             "id",
             postgresql_where=text("state = 'failed' AND resent_at IS NULL"),
         ),
+        Index("ix_delivery_slot", "slot_at", postgresql_where=text("slot_at IS NOT NULL")),
         Index("ix_delivery_person_id", "person_id", postgresql_where=text("person_id IS NOT NULL")),
     )
 
@@ -73,10 +74,14 @@ class Delivery(Base):
     state: Mapped[State] = mapped_column(Text)
     attempts: Mapped[int]
     execute_after: Mapped[datetime | None]
+    slot_at: Mapped[datetime | None]
+    """The send time that the rate limit of non-urgent SMS has reserved."""
     expires_at: Mapped[datetime | None]
     provider_id: Mapped[str | None]
     problem: Mapped[str | None]
     trace: Mapped[str]
+    traceparent: Mapped[str | None]
+    """The W3C trace context that each attempt continues; NULL if tracing is off."""
     created_at: Mapped[datetime]
     updated_at: Mapped[datetime]
     sent_at: Mapped[datetime | None]

@@ -28,8 +28,6 @@ from services.notify.settings import MailSettings
 EOL = "\r\n"
 KEEP_OPEN_SECONDS = 5.0
 """How long an idle SMTP connection stays open. Servers close theirs after minutes."""
-MAX_CONNECTIONS = 3
-"""Exchange Online's limit on concurrent connections per mailbox."""
 WAIT_SECONDS = 15.0
 """How long to wait for a free SMTP connection."""
 LOGIN_BACKOFF = timedelta(seconds=5)
@@ -43,7 +41,7 @@ class MailClient:
         self._settings = settings
         self._idle: list[tuple[float, smtplib.SMTP]] = []
         """Open connections, and when each was last used."""
-        self._connections = BoundedSemaphore(MAX_CONNECTIONS)
+        self._connections = BoundedSemaphore(settings.smtp_connections)
         self._rejected: tuple[AccountFault, datetime] | None = None
 
     def send(self, to: str, mail: Mail, *, delivery_id: str, sender: str) -> Outcome:

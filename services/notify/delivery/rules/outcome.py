@@ -59,4 +59,5 @@ class NeverSeen:
 
 
 Outcome = Accepted | NotTaken | Refused | Unknown
+FAILURES = (NotTaken, Refused, Unknown)
 Found = Accepted | NeverSeen | Unknown

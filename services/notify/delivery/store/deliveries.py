@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from sqlalchemy import func, or_, select, update
 from sqlalchemy.orm import Session
 
-from services.chassis.db.planned import PLANNED
+from services.chassis import tracing
+from services.chassis.db.planned import run_planned
 from services.chassis.db.transaction import plain_connection
 from services.chassis.ids import new_id
 from services.notify.delivery.model.deliveries import Attempt, Delivery
@@ -41,6 +42,7 @@ class NewDelivery:
     case_id: str | None = None
     while_case: str | None = None
     while_status: str | None = None
+    traceparent: str | None = field(default_factory=tracing.traceparent)
 
     def row(self) -> dict[str, Any]:
         """Return the column values, with a `dedup_key` made of cause, recipient and channel."""
@@ -72,6 +74,7 @@ class Task:
     expires_at: datetime | None
     provider_id: str | None
     trace: str
+    traceparent: str | None
     sender: str
     """The utility's name, as shown in the message."""
     portals: Sequence[str]
@@ -87,13 +90,13 @@ class Task:
 _ADD = """
 INSERT INTO delivery (id, dedup_key, cause, utility, channel, message, urgency, person_id,
     recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
-    trace, state, attempts, execute_after, created_at, updated_at)
+    trace, traceparent, state, attempts, execute_after, created_at, updated_at)
 SELECT id, dedup_key, cause, utility, channel, message, urgency, person_id,
     recipient, language, "values", sealed, subject, case_id, while_case, while_status, expires_at,
-    trace, 'waiting', 0, execute_after, %(at)s, %(at)s
+    trace, traceparent, 'waiting', 0, execute_after, %(at)s, %(at)s
 FROM json_populate_recordset(NULL::delivery, %(rows)s)
 WHERE NOT EXISTS (SELECT 1 FROM delivery WHERE cause = %(unless_cause)s)
-ON CONFLICT (dedup_key) DO NOTHING
+ON CONFLICT (dedup_key) DO NOTHING RETURNING true
 """
 
 
@@ -112,7 +115,7 @@ def add(
         for place, each in enumerate(new)
     ]
     given = {"rows": json.dumps(rows), "at": at, "unless_cause": unless_cause}
-    return session.connection().exec_driver_sql(_ADD, given, PLANNED).rowcount
+    return len(run_planned(session, _ADD, given))
 
 
 _TAKE = """
@@ -128,7 +131,7 @@ _TAKE = """
     SELECT id, attempts, %(now)s FROM taken WHERE %(step)s = 'send'
 )
 SELECT due.is_ready, %(step)s, delivery_id, attempts, urgency, channel, message, recipient,
-    language, "values", sealed, subject, expires_at, provider_id, trace,
+    language, "values", sealed, subject, expires_at, provider_id, trace, traceparent,
     coalesce(utility.name, 'Entreprenørportalen'),
     ARRAY[coalesce(contractor_url, ''), coalesce(operator_url, '')],
     EXISTS (SELECT FROM case_party, contact
@@ -181,8 +184,11 @@ def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | 
     asked = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
     given = {**asked, "step": "send", "lease_ends": _lease_ends(now)}
     with plain_connection() as connection:
-        rows = connection.exec_driver_sql(_TAKE_NEXT, given, PLANNED).all()
-    return [Task(*row[1:]) if row.is_ready else str(row.delivery_id) for row in rows]
+        rows = run_planned(connection, _TAKE_NEXT, given)
+    return [
+        Task(step, delivery_id, *rest) if is_ready else delivery_id
+        for is_ready, step, delivery_id, *rest in rows
+    ]
 
 
 def take(session: Session, delivery_id: str, step: TaskStep, now: datetime) -> Task:
@@ -201,21 +207,27 @@ WITH sent AS (
 ), tried AS (
     UPDATE attempt SET ended_at = %(now)s, outcome = 'accepted'
     FROM sent WHERE delivery_id = sent.id AND number = sent.attempt
+), marked AS (
+    UPDATE delivery SET sealed = NULL, execute_after = NULL, updated_at = %(now)s,
+        sent_at = coalesce(sent_at, %(now)s),
+        state = CASE state WHEN 'sending' THEN 'sent' ELSE state END,
+        problem = CASE state WHEN 'sending' THEN NULL ELSE problem END
+    FROM sent WHERE delivery.id = sent.id AND attempts = sent.attempt
 )
-UPDATE delivery SET sealed = NULL, execute_after = NULL, updated_at = %(now)s,
-    sent_at = coalesce(sent_at, %(now)s),
-    state = CASE state WHEN 'sending' THEN 'sent' ELSE state END,
-    problem = CASE state WHEN 'sending' THEN NULL ELSE problem END
-FROM sent WHERE delivery.id = sent.id AND attempts = sent.attempt
+SELECT true FROM delivery WHERE urgency = %(urgency)s AND execute_after <= %(now)s
+ORDER BY execute_after LIMIT 1
 """
 
 
-def note_mails_sent(tasks: Sequence[Task], now: datetime) -> None:
-    """Mark mails as accepted by the server. No callback or other processing follows."""
+def note_mails_sent(tasks: Sequence[Task], now: datetime) -> bool:
+    """Mark one queue's mails as accepted by the server, and return whether it has more due.
+
+    No callback or other processing follows.
+    """
     ids, attempts = [task.delivery_id for task in tasks], [task.attempt for task in tasks]
-    given = {"ids": ids, "attempts": attempts, "now": now}
+    given = {"ids": ids, "attempts": attempts, "now": now, "urgency": tasks[0].urgency}
     with plain_connection() as connection:
-        connection.exec_driver_sql(_MAILS_SENT, given, PLANNED)
+        return bool(run_planned(connection, _MAILS_SENT, given))
 
 
 _RELEASE = """

@@ -69,6 +69,8 @@ class Incident(Base):
     cause: Mapped[IncidentCause | None] = mapped_column(Text)
     facts: Mapped[dict[str, Any]]
     """The duty centre's findings, as a serialised `IncidentFacts`."""
+    traceparent: Mapped[str | None]
+    """The report's W3C trace context, which delayed pages and escalations continue."""
     created_at: Mapped[datetime]
 
 

@@ -12,6 +12,7 @@ from services.notify.contract.operations.reporting import (
     FollowReport,
     KeepRecording,
     ReportEmergency,
+    SendStatusLink,
     WriteDownReport,
 )
 from services.notify.contract.references import new_reference
@@ -21,6 +22,7 @@ from services.notify.domain.access import DUTY, ensure_role
 from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, note_first_page, page_first
+from services.notify.incidents.reporters import queue_status_link
 from services.notify.incidents.store import incident_log, incidents
 from services.notify.incidents.texts import describe_place
 from services.notify.incidents.views import public_view, version
@@ -103,6 +105,15 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
             work.session, reported.reference, reporter.name
         ),
     )
+
+
+def send_status_link(request: SendStatusLink, work: Work) -> Nothing:
+    """Queue the SMS with the status link for a report's reporter. Raises IncidentNotFound."""
+    incident = work.session.get(Incident, request.reference)
+    if incident is None:
+        raise IncidentNotFound
+    queue_status_link(work, EmergencyReport.model_validate(incident.report), request.secret)
+    return Nothing()
 
 
 def keep_recording(request: KeepRecording, work: Work) -> Nothing:

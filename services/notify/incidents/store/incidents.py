@@ -135,13 +135,34 @@ def notified_reporters(
 
     The deliveries are identified by a cause made of `cause` and the report's reference.
     """
+    return _texted(
+        session, cause, since, Incident.utility == utility, Incident.acknowledged_at > since
+    )
+
+
+def linked_reporters(
+    session: Session, utility: str, cause: str, since: datetime
+) -> list[tuple[str, str]]:
+    """Like `notified_reporters`, for an SMS that is sent within an hour of the report."""
+    recent = Incident.reported_at > since - timedelta(hours=1)
+    return _texted(session, cause, since, Incident.utility == utility, recent)
+
+
+def _texted(
+    session: Session, cause: str, since: datetime, *conditions: ColumnElement[bool]
+) -> list[tuple[str, str]]:
     texted = (
         select(Delivery.recipient, Incident.source)
         .join(Incident, Delivery.cause == literal(cause) + Incident.reference)
-        .where(Incident.utility == utility, Incident.acknowledged_at > since)
-        .where(Delivery.created_at > since)
+        .where(*conditions, Delivery.created_at > since)
     )
     return [(row[0], row[1]) for row in session.execute(texted)]
+
+
+def lock_status_links(session: Session, utility: str) -> None:
+    """Serialise a utility's status links, so that simultaneous reports cannot exceed the limits."""
+    key = func.hashtextextended(f"status-links:{utility}", 0)
+    session.execute(select(func.pg_advisory_xact_lock(key)))
 
 
 def called_with(reference: str) -> ColumnElement[bool]:

@@ -32,11 +32,18 @@ from services.notify.incidents.urgent_work import (
     notify_documentation_owed,
     page_for_order,
 )
-from services.notify.notifications.case_events import NOTIFICATIONS, STAFF, Notification
-from services.notify.notifications.work_events import WORK_NOTIFICATIONS, zone
+from services.notify.notifications.case_events import (
+    NOTIFICATIONS,
+    STAFF,
+    Notification,
+    contact,
+    firm,
+)
+from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
+from services.notify.notifications.work_events import WORK_NOTIFICATIONS, orderer, zone
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
-for _notification in (*NOTIFICATIONS, *WORK_NOTIFICATIONS):
+for _notification in (*NOTIFICATIONS, *WORK_NOTIFICATIONS, *REQUEST_NOTIFICATIONS):
     _NOTIFICATIONS_BY_EVENT[_notification.event].append(_notification)
 SILENT_EVENTS = (
     completion.FileTakenBack,
@@ -65,6 +72,8 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
             "number": event.number,
             "type_title": event.type_title,
             "place": event.place,
+            "customer": event.customer,
+            "own_reference": event.own_reference,
             "firm_id": event.firm.firm_id,
             "contact_id": event.contact.person_id if event.contact else None,
             "caseworker_id": event.caseworker.person_id if event.caseworker else None,
@@ -104,11 +113,24 @@ def _about(event: CaseEvent, *, to_staff: bool) -> str:
     return f"/saker/{event.case_id}"
 
 
+def _is_to_applicant(notification: Notification[Any], event: CaseEvent) -> bool:
+    if notification.to is orderer and isinstance(event, orders.OrderEvent):
+        return event.order.firm.firm_id == event.firm.firm_id
+    return notification.to in (contact, firm)
+
+
+def _job(event: CaseEvent) -> Words:
+    """Return the values with which messages to the applicant begin (`delivery/messages/job.py`)."""
+    place = event.place or NO_NUMBER
+    return {"place": place, "customer": event.customer, "own_reference": event.own_reference}
+
+
 def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> None:
     """Queue one notification, with a link to the portal that its recipients use."""
-    to_staff = notification.to in (*STAFF, zone)
+    to_staff = notification.to in (*STAFF, zone, handlers)
     page = links.operator if to_staff else links.contractor
     named = message(notification.message).values
+    job = _job(event) if _is_to_applicant(notification, event) else {}
 
     def values(language: Language) -> Words:
         common = {
@@ -119,7 +141,7 @@ def _notify(notification: Notification[Any], event: CaseEvent, work: Work) -> No
             "link": page(_about(event, to_staff=to_staff)),
         }
         own: Words = notification.values(event, language)
-        return {**{name: common[name] for name in named if name in common}, **own}
+        return {**{name: common[name] for name in named if name in common}, **job, **own}
 
     enqueue.queue_message(
         work,

@@ -48,7 +48,11 @@ def on_document_published(event: DocumentPublished, work: Work) -> None:
         work,
         "document_published",
         contact_and_firm(work, party.contact_id, party.firm_id),
-        partial(_about_case, party, links.contractor(f"/saker/{event.case_id}")),
+        lambda language: {
+            **_about_case(party, links.contractor(f"/saker/{event.case_id}"), language),
+            "customer": party.customer,
+            "own_reference": party.own_reference,
+        },
         about=event.document_id,
         case_id=event.case_id,
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import socket
 import threading
 from collections.abc import Iterator
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import select, update
@@ -229,8 +230,10 @@ def test_file_that_crashes_the_scanner_is_retried_with_backoff(
 ) -> None:
     uploaded(store, PAPER)
     pauses = []
+    with begin(SYSTEM) as work:
+        start = work.session.scalars(select(Document)).one().created_at
     for minutes in (0, 1, 5, 60):
-        moment = later(minutes=minutes)
+        moment = start + timedelta(minutes=minutes)
         monkeypatch.setattr("services.chassis.clock.now", lambda at=moment: at)
         due_again()
         claim = quarantine.claim_next()

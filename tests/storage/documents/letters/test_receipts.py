@@ -23,6 +23,7 @@ from services.documents.inspector.write_letters import (
 from services.documents.letters import issuing
 from services.documents.model import Document
 from services.identity.contract.events.firms import FirmRegistered
+from tests.storage.cases.statements import counted
 from tests.storage.documents.entries import shield
 from tests.storage.documents.letters.test_letters import FIRM, text_of, utility
 from tests.storage.documents.stories import (
@@ -57,6 +58,14 @@ def forget_pdf() -> None:
     """Clear the PDF's hash and size, as after a crash before the commit."""
     with begin(SYSTEM) as work:
         work.session.execute(update(Document).values(sha256=None, size=0))
+
+
+def test_receiving_a_case_uses_a_bounded_number_of_sql_statements() -> None:
+    another = received().model_copy(update={"case_id": "case-2", "document_ids": []})
+    with counted() as receiving:
+        hear(another)
+    assert told() == ["receipt_issued.v1"] * 2
+    assert len(receiving) <= 6, receiving
 
 
 def test_pdf_is_rendered_on_first_open(store: ObjectStore, receipt: DocumentView) -> None:

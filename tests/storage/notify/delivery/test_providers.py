@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 from smtplib import SMTP
@@ -46,10 +47,10 @@ def telephone(url: str, *, token: str = TOKEN, timeout: float = 5.0) -> Telephon
     return Telephone([Twilio(settings, HOME, pooled=False, timeout=timeout)])
 
 
-def second(outside: Outside, **own: str) -> Telephone:
+def second(outside: Outside, *, timeout: float = 5.0, **own: str) -> Telephone:
     """Return a Vonage client for the sandbox's account."""
     account = {**json.loads(outside.environment()["VONAGE"]), **own}
-    return Telephone([Vonage(VonageAccount.model_validate(account), HOME, timeout=0.5)])
+    return Telephone([Vonage(VonageAccount.model_validate(account), HOME, timeout=timeout)])
 
 
 OPENED: list[MailClient] = []
@@ -62,13 +63,14 @@ def _connections_end_with_the_test() -> Iterator[None]:
         OPENED.pop().close_idle(0)
 
 
-def mail_client(port: int, *, production: bool = False) -> MailClient:
+def mail_client(port: int, *, production: bool = False, connections: int = 3) -> MailClient:
     """Return a client for the mail server on this port."""
     made = MailClient(
         MailSettings(
             environment="production" if production else "sandbox",
             smtp_host="127.0.0.1",
             smtp_port=port,
+            smtp_connections=connections,
             mail_from="portalen@vann.example",
         )
     )
@@ -176,7 +178,8 @@ def test_vonage_failures_are_classified(
     healed: Outside, number: str, mode: str, outcome: type
 ) -> None:
     healed.fail("vonage", mode)
-    assert isinstance(second(healed).text(number, "Hei"), outcome)
+    vonage = second(healed, timeout=0.5 if mode == "hang" else 5.0)
+    assert isinstance(vonage.text(number, "Hei"), outcome)
 
 
 def test_vonage_rejections_match_twilios(healed: Outside, number: str) -> None:
@@ -224,6 +227,16 @@ def test_mails_that_follow_each_other_share_a_connection(
     office.close_idle(0)
     assert isinstance(office.send(to, MAIL, delivery_id="d4", sender="Vann"), Accepted)
     assert len(connections) == 2
+
+
+def test_concurrent_mails_stay_within_the_configured_connections(
+    healed: Outside, number: str, connections: list[SMTP]
+) -> None:
+    office, to = mail_client(healed.smtp_port, connections=1), f"{number[1:]}@muffe.example"
+    with ThreadPoolExecutor(3) as workers:
+        for each in ("d1", "d2", "d3"):
+            workers.submit(office.send, to, MAIL, delivery_id=each, sender="Vann")
+    assert (len(connections), len(healed.received(to))) == (1, 3)
 
 
 def test_closed_connection_loses_no_mail(

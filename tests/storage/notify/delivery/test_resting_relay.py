@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import threading
+import zlib
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+from prometheus_client import REGISTRY
 from sqlalchemy import create_engine, text
 
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
+from services.chassis.metrics import OUTBOX_WAITING
 from services.chassis.relay.relay import Relay
 from services.notify.contract.events.incidents import IncidentReported
 from tests.storage.notify.desk import SYSTEM, UTILITY
@@ -59,4 +62,18 @@ def test_relay_does_not_sleep_while_an_event_is_being_committed(database: str) -
             work.pending.write(work.session)
             assert relay.rest(own, broker, broker) == 0
         assert relay.publish_waiting(own, broker) == 1
+    server.dispose()
+
+
+def test_standby_relay_reports_no_backlog(database: str) -> None:
+    stopping = threading.Event()
+    server = create_engine(database, isolation_level="AUTOCOMMIT")
+    with server.connect() as active, ThreadPoolExecutor(1) as thread:
+        active.execute(text("SELECT pg_advisory_lock(:n)"), {"n": zlib.crc32(b"relay:notify")})
+        OUTBOX_WAITING.set(100)  # from when this relay was the active one
+        thread.submit(Relay("notify", database, "", stopping).run)
+        try:
+            until(lambda: REGISTRY.get_sample_value("outbox_waiting") == 0, what="the reset")
+        finally:
+            stopping.set()
     server.dispose()

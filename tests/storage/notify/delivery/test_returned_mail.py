@@ -100,6 +100,21 @@ def test_late_bounce_is_marked_once(known: Desk, sent: str, mails: PortalMailbox
     assert mailbox.read_inbox() == 0
 
 
+def test_only_one_replica_reads_the_mailbox_at_a_time(
+    sent: str, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    handle, by_other_replica = mailbox.handle, []
+
+    def handle_while_another_polls(content: bytes, *, is_too_large: bool) -> str | None:
+        monkeypatch.setattr(mailbox, "handle", handle)
+        by_other_replica.append(mailbox.read_inbox())
+        return handle(content, is_too_large=is_too_large)
+
+    monkeypatch.setattr(mailbox, "handle", handle_while_another_polls)
+    mails.deliver(REPORT.format(delivery=sent, action="failed", status="5.1.1").encode())
+    assert (mailbox.read_inbox(), by_other_replica) == (1, [0])
+
+
 def test_human_reply_gets_directions_and_an_auto_reply_does_not(
     known: Desk, sent: str, mails: PortalMailbox
 ) -> None:

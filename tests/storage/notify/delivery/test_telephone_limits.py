@@ -12,7 +12,7 @@ from twilio.rest.api.v2010.account.message import MessageList
 
 from services.chassis import clock
 from services.notify.contract.operations.deliveries import RecordDeliveryStatus
-from services.notify.delivery import lanes
+from services.notify.delivery import lanes, locked_delivery
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.providers.twilio import Twilio
 from services.notify.delivery.rules.outcome import Accepted, NotTaken
@@ -98,6 +98,16 @@ def test_many_ordinary_sms_leave_slowly_and_an_emergency_at_once(
     assert [to for to, _ in desk.telephone.texts] == [*phones[:BURST], NORAS_MOBILE]
     wait(desk, 8 * 60, step=30)
     assert [to for to, _ in desk.telephone.texts if to != NORAS_MOBILE] == phones[: BURST + 8]
+
+
+def test_replicas_share_the_rate_of_ordinary_sms(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TEXTS_A_MINUTE", "1")
+    monkeypatch.setattr(locked_delivery, "text_pace", text_pace.__wrapped__)  # a new replica each
+    phones = queue([f"+479990{number:04}" for number in range(100, 120)], channel="sms")
+    wait(desk, 8 * 60, step=30)
+    assert [to for to, _ in desk.telephone.texts] == phones[: BURST + 8]
 
 
 def test_a_code_expires_in_the_providers_queue_too(

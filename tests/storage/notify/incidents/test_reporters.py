@@ -1,10 +1,10 @@
-"""The reporter's acknowledgement SMS, and the limits that stop it being used to spam others."""
+"""The reporter's two SMS, and the limits that stop them being used to spam others."""
 
 from __future__ import annotations
 
 import pytest
 
-from services.notify.contract.operations.reporting import FollowReport
+from services.notify.contract.operations.reporting import FollowReport, SendStatusLink
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from tests.storage.notify.desk import OTHER_UTILITY, Desk
 from tests.storage.notify.incidents.test_incidents import DUTY, FIRST, REFERENCE, report, watch
@@ -97,3 +97,40 @@ def test_only_the_acknowledged_incidents_reporter_is_texted(watch: Desk) -> None
     take(watch, 0, "+4790000010")
 
     assert [to for to, _ in told(watch)] == ["+4790000010"]
+
+
+def link(desk: Desk, number: int, phone: str, *, source: str = "") -> str:
+    """Submit a report with this phone number, ask for its status link and return its reference."""
+    reference = f"A-3333{LETTERS[number // 30]}{LETTERS[number % 30]}"
+    desk.ask(report(reference=reference, reporter={"phone": phone}, source=source))
+    desk.ask(SendStatusLink(reference=reference, secret="0123456789abcdef" * 2))
+    return reference
+
+
+def test_the_status_link_is_sent_once_and_the_acknowledgement_follows(watch: Desk) -> None:
+    watch.know_nora()
+    reference = link(watch, 0, "+4790000010")
+    watch.ask(SendStatusLink(reference=reference, secret="0123456789abcdef" * 2))
+    [(to, words)] = told(watch)
+    assert to == "+4790000010"
+    assert words.endswith(f"/akutt/{reference}/{'0123456789abcdef' * 2}")
+    watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+    assert "Vakten har tatt" in told(watch)[1][1]
+    assert watch.refused(SendStatusLink(reference="A-999999", secret="00")) == "IncidentNotFound"
+
+
+def test_status_links_are_limited_per_number_and_source(watch: Desk) -> None:
+    watch.know_nora()
+    for number, phone in enumerate(["+4790000010", "+4790000010", "+4755567815", "+46701740605"]):
+        link(watch, number, phone, source=f"source {number}")
+    for number in range(4, 8):
+        link(watch, number, f"+479000001{number}", source="one")
+    assert [to[-2:] for to, _ in told(watch)] == ["10", "14", "15", "16"]
+
+
+def test_both_kinds_of_sms_share_the_utilitys_limit(watch: Desk) -> None:
+    watch.know_nora()
+    for number in range(16):
+        reference = link(watch, number, f"+47900001{number:02}", source=f"source {number}")
+        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+    assert len(told(watch)) == 30

@@ -15,9 +15,9 @@ from pathlib import Path
 import pytest
 
 from services.chassis import clock
+from services.chassis.disk import write_atomically
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.delivery.rules.call_limits import MAX_CALLS
-from services.notify.lifeline.disk import write_atomically
 from services.notify.lifeline.policy import GRACE_GATHERED
 from tests.storage.notify.outside import Outside
 from tests.support import seeded

@@ -25,6 +25,7 @@ from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.types.enums import FreezeState
 from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
 from services.chassis.db.transaction import begin
+from services.chassis.wake import Drained
 from services.documents.contract.events import DocumentRejected
 from services.identity.contract.events.firms import (
     FirmApproved,
@@ -32,8 +33,10 @@ from services.identity.contract.events.firms import (
     FirmRejected,
 )
 from services.identity.contract.types.firms import FirmEmails
+from services.notify.delivery import lanes
 from services.notify.delivery.enqueue import RecipientUnknown
 from services.notify.directory.model import CaseParty
+from tests.storage.cases.statements import counted
 from tests.storage.notify.case_events import (
     CASE,
     FIRM,
@@ -62,6 +65,20 @@ def mailed(desk: Desk) -> dict[str, str]:
     """Send the due deliveries and return subject and body by address."""
     desk.deliver()
     return {to: f"{mail.subject}\n{mail.text}" for to, mail in desk.post.mails}
+
+
+def test_receipt_mail_uses_a_bounded_number_of_sql_statements(known: Desk) -> None:
+    known.deliver()
+    facts = {"received_at": DUE, "expected_by": DUE, "zone": None, "summary": []}
+    with counted() as queueing:
+        known.hear(happened(CaseReceived, **facts))
+    known.hear(happened(CaseReceived, **facts))
+    with counted() as sending:
+        rounds = [lanes.deliver_ordinary() for _ in range(2)]
+    assert rounds == [1, 1]
+    assert [isinstance(each, Drained) for each in rounds] == [False, True]
+    assert len(queueing) <= 3, queueing
+    assert len(sending) <= 4, sending
 
 
 def test_receipt_goes_to_the_firms_contact(known: Desk) -> None:

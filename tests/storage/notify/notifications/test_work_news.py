@@ -257,7 +257,7 @@ def test_inspection_result_is_sent_to_the_orderer_immediately(known: Desk) -> No
     known.deliver()
     passed, failed, done = known.telephone.texts
     assert {to for to, _ in (passed, failed, done)} == {NORAS_MOBILE}
-    assert "Befaring, Storgata 1: i orden" in passed[1]
+    assert "Storgata 1. Befaring: i orden" in passed[1]
     assert "IKKE i orden. Ikke fyll igjen" in failed[1]
     mails = [mail.text for to, mail in known.post.mails if to == NORAS_EMAIL]
     assert "Røret ligger for høyt" in mails[1]

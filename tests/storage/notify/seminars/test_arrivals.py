@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 from services.chassis.db import inbox
@@ -88,6 +89,24 @@ def test_two_processes_handle_two_events_of_an_aggregate_one_after_the_other(
     first.join()
     second.join()
     assert order == ["1 begins", "1 ends", "2 begins", "2 ends"]
+
+
+def test_retry_waits_while_another_replica_handles_an_earlier_event(database: str) -> None:
+    earlier, later = told("case", 1), told("case", 2)
+
+    def retry() -> bool:
+        with begin(SYSTEM) as work:
+            return inbox.lock_unhandled(work.session, later.id) is not None
+
+    with begin(SYSTEM) as work:
+        inbox.store(work.session, later, work.now, attempts=1)
+    with ThreadPoolExecutor(1) as replica:
+        with begin(SYSTEM) as work:
+            assert inbox.arrive(work.session, earlier, work.now) == "new"
+            retried = replica.submit(retry)
+            until(lambda: retried.done() or _somebody_waits(), what="the retry")
+            assert not retried.done()
+        assert retried.result()
 
 
 def _somebody_waits() -> bool:

@@ -83,6 +83,7 @@ def test_only_security_and_on_call_messages_are_sent_at_night() -> None:
         "password_changed",
         "phone_release_asked",
         "phone_released",
+        "report_received",
         "report_taken",
         "shift_given",
         "shift_taken",

@@ -107,6 +107,8 @@ acceptance:
   remark_heading: Remark
   next_heading: What happens next?
   next: If you need us to work on the public network, place an order on the case in the portal before you start. The case also shows what to deliver when the work is complete.
+  done: "You reported that the work was completed on {day}. The attachments to the notice count as its documentation, and the case is closed."
+  duty: "Still to do: {duty}. Due by {day}."
 statement:
   filename: Preliminary statement
   title: Preliminary statement
@@ -124,6 +126,23 @@ closing:
   next_heading: "What you can do"
   next: If you still want us to consider the work, submit a new application in the contractor portal. You can create one from the case page. Your answers will be copied, but you must upload the attachments again.
   nature: We have not considered the merits of the case.
+completion:
+  filename: Completion letter
+  title: The work is reported as completed, and the case is closed
+  closed: "We closed the case on {day}."
+  reported: "{firm} has reported that the work was completed on {day}."
+  automatic: The notice was processed automatically. No caseworker has reviewed it.
+  items_heading: Documentation and conditions
+  item: Item
+  result: Our review
+  review:
+    approved: Approved
+    waived: Not required
+    received: Received, not reviewed
+  inspection_failed: The trench failed our last inspection, and we have not inspected it again.
+  duties_heading: Still to do
+  duty: "{duty}. Due by {day}."
+  nature: This letter confirms only what it states. The firm is responsible for carrying out the work correctly. The letter is not a certificate of completion under the Planning and Building Act.
 firm_decision:
   filename: "Decision about the firm"
   next: What happens next

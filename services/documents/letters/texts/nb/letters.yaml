@@ -107,6 +107,8 @@ acceptance:
   remark_heading: Merknad
   next_heading: Hva skjer nå?
   next: Trenger dere oss på det offentlige nettet, bestiller dere det på saken i Entreprenørportalen før dere starter. Der ser dere også hva dere skal levere når arbeidet er ferdig.
+  done: "Dere har meldt at arbeidet var ferdig {day}. Vedleggene i meldingen gjelder som dokumentasjon, og saken er avsluttet."
+  duty: "Dette gjenstår: {duty}. Fristen er {day}."
 statement:
   filename: Forhåndsuttalelse
   title: Forhåndsuttalelse
@@ -124,6 +126,23 @@ closing:
   next_heading: "Dette kan dere gjøre"
   next: "Skal arbeidet behandles, må dere sende inn en ny søknad i Entreprenørportalen. På sakens side kan dere lage en ny søknad basert på denne: svarene følger med, vedleggene må lastes opp på nytt."
   nature: "Vi har ikke tatt stilling til innholdet i saken."
+completion:
+  filename: Ferdigbrev
+  title: Arbeidet er meldt ferdig, og saken er avsluttet
+  closed: "Vi avsluttet saken {day}."
+  reported: "{firm} har meldt at arbeidet var ferdig {day}."
+  automatic: Meldingen ble behandlet automatisk. Ingen saksbehandler har vurdert den.
+  items_heading: Dokumentasjon og vilkår
+  item: Del
+  result: Vår kontroll
+  review:
+    approved: Godkjent
+    waived: Ikke krevd
+    received: Mottatt, ikke kontrollert
+  inspection_failed: Vår siste befaring av grøften var ikke i orden, og vi har ikke sett på grøften på nytt.
+  duties_heading: Dette gjenstår
+  duty: "{duty}. Fristen er {day}."
+  nature: Brevet bekrefter bare det som står her. Foretaket har ansvaret for at arbeidet er riktig utført. Brevet er ikke en ferdigattest etter plan- og bygningsloven.
 firm_decision:
   filename: "Vedtak om foretaket"
   next: "Hva nå?"

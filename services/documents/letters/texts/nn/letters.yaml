@@ -107,6 +107,8 @@ acceptance:
   remark_heading: Merknad
   next_heading: Kva skjer no?
   next: Treng de oss på det offentlege nettet, bestiller de det på saka i Entreprenørportalen før de startar. Der ser de òg kva de skal levere når arbeidet er ferdig.
+  done: "De har meldt at arbeidet var ferdig {day}. Vedlegga i meldinga gjeld som dokumentasjon, og saka er avslutta."
+  duty: "Dette står att: {duty}. Fristen er {day}."
 statement:
   filename: Førehandsfråsegn
   title: Førehandsfråsegn
@@ -124,6 +126,23 @@ closing:
   next_heading: "Dette kan de gjere"
   next: "Skal arbeidet handsamast, må de sende inn ein ny søknad i Entreprenørportalen. På sida til saka kan de lage ein ny søknad basert på denne: svara følgjer med, vedlegga må lastast opp på nytt."
   nature: "Vi har ikkje teke stilling til innhaldet i saka."
+completion:
+  filename: Ferdigbrev
+  title: Arbeidet er meldt ferdig, og saka er avslutta
+  closed: "Vi avslutta saka {day}."
+  reported: "{firm} har meldt at arbeidet var ferdig {day}."
+  automatic: Meldinga vart behandla automatisk. Ingen saksbehandlar har vurdert henne.
+  items_heading: Dokumentasjon og vilkår
+  item: Del
+  result: Kontrollen vår
+  review:
+    approved: Godkjend
+    waived: Ikkje kravd
+    received: Motteken, ikkje kontrollert
+  inspection_failed: Den siste synfaringa vår av grøfta var ikkje i orden, og vi har ikkje sett på grøfta på nytt.
+  duties_heading: Dette står att
+  duty: "{duty}. Fristen er {day}."
+  nature: Brevet stadfestar berre det som står her. Føretaket har ansvaret for at arbeidet er rett utført. Brevet er ikkje ein ferdigattest etter plan- og bygningslova.
 firm_decision:
   filename: "Vedtak om føretaket"
   next: "Kva no?"

@@ -6,4 +6,6 @@ email:
     {utility} has closed case {number} ({type}, {place}). {reason}
 
     You can still view the case in the portal.
+
+    {completion_letter}
   action: Open the case

@@ -1,4 +1,4 @@
 audience: person
 urgency: ordinary
 channels: [email]
-values: [number, type, place, reason, link]
+values: [number, type, place, reason, completion_letter, link]

@@ -6,4 +6,6 @@ email:
     {utility} har avsluttet sak {number} ({type}, {place}). {reason}
 
     Saken kan fortsatt leses i portalen.
+
+    {completion_letter}
   action: Åpne saken

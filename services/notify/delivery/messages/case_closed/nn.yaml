@@ -6,4 +6,6 @@ email:
     {utility} har avslutta sak {number} ({type}, {place}). {reason}
 
     Saka kan framleis lesast i portalen.
+
+    {completion_letter}
   action: Opne saka

@@ -2,4 +2,4 @@ audience: person
 urgency: ordinary
 channels: [email]
 can_wait: true
-values: [number, type, place, reason, link]
+values: [number, type, place, reason, completion_letter, link]

@@ -6,4 +6,6 @@ email:
     Dokumentasjonen i sak {number} ({type}, {place}) er godkjent, og saken er avsluttet. Takk for jobben!
 
     {reason}
+
+    {completion_letter}
   action: Åpne saken

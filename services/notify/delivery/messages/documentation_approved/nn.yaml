@@ -6,4 +6,6 @@ email:
     Dokumentasjonen i sak {number} ({type}, {place}) er godkjend, og saka er avslutta. Takk for jobben!
 
     {reason}
+
+    {completion_letter}
   action: Opne saka

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: FAILED. Do not backfill. See what must be corrected: {link}"
+sms: "{kind}: FAILED. Do not backfill. See what must be corrected: {link}"
 email:
   subject: "{kind}: failed"
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: IKKE i orden. Ikke fyll igjen. Les hva som må rettes: {link}"
+sms: "{kind}: IKKE i orden. Ikke fyll igjen. Les hva som må rettes: {link}"
 email:
   subject: '{kind}: ikke i orden'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: IKKJE i orden. Ikkje fyll att. Les kva som må rettast: {link}"
+sms: "{kind}: IKKJE i orden. Ikkje fyll att. Les kva som må rettast: {link}"
 email:
   subject: '{kind}: ikkje i orden'
   body: |

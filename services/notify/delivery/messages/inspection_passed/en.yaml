@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: passed. {link}"
+sms: "{kind}: passed. {link}"
 email:
   subject: "{kind}: passed"
   body: |

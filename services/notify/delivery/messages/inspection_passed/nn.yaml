@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: i orden. {link}"
+sms: "{kind}: i orden. {link}"
 email:
   subject: '{kind}: i orden'
   body: |

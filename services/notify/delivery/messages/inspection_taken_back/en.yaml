@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: the result we sent is withdrawn. Do not backfill the trench. See the order: {link}"
+sms: "{kind}: the result we sent is withdrawn. Do not backfill the trench. See the order: {link}"
 email:
   subject: "{kind}: result withdrawn"
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: resultatet vi meldte, gjelder ikke. Ikke fyll igjen grøften. Se bestillingen: {link}"
+sms: "{kind}: resultatet vi meldte, gjelder ikke. Ikke fyll igjen grøften. Se bestillingen: {link}"
 email:
   subject: '{kind}: resultatet gjelder ikke'
   body: |

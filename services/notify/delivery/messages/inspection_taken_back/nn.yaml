@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: resultatet vi melde, gjeld ikkje. Ikkje fyll att grøfta. Sjå bestillinga: {link}"
+sms: "{kind}: resultatet vi melde, gjeld ikkje. Ikkje fyll att grøfta. Sjå bestillinga: {link}"
 email:
   subject: '{kind}: resultatet gjeld ikkje'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window}: cancelled because {why}. {link}"
+sms: "{kind}, {window}: cancelled because {why}. {link}"
 email:
   subject: Order {order} has been cancelled
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window}: vi kommer ikke, fordi {why}. {link}"
+sms: "{kind}, {window}: vi kommer ikke, fordi {why}. {link}"
 email:
   subject: 'Bestilling {order} er avlyst'
   body: |

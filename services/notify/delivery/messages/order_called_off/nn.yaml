@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window}: vi kjem ikkje, fordi {why}. {link}"
+sms: "{kind}, {window}: vi kjem ikkje, fordi {why}. {link}"
 email:
   subject: 'Bestilling {order} er avlyst'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: done. Read our message: {link}"
+sms: "{kind}: done. Read our message: {link}"
 email:
   subject: "{kind}: completed"
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: utført. Les beskjeden fra oss: {link}"
+sms: "{kind}: utført. Les beskjeden fra oss: {link}"
 email:
   subject: '{kind}: utført'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: utført. Les beskjeden frå oss: {link}"
+sms: "{kind}: utført. Les beskjeden frå oss: {link}"
 email:
   subject: '{kind}: utført'
   body: |

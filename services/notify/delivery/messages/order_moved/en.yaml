@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: new time {window}, not {before}. Order {order}. {link}"
+sms: "{kind}: new time {window}, not {before}. Order {order}. {link}"
 email:
   subject: '{kind}: new time {window}'
   body: |

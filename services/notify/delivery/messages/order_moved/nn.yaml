@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: ny tid {window}, ikkje {before}. Bestilling {order}. {link}"
+sms: "{kind}: ny tid {window}, ikkje {before}. Bestilling {order}. {link}"
 email:
   subject: '{kind}: ny tid {window}'
   body: |

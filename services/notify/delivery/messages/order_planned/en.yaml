@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: booked {window}. Order {order}. {link}"
+sms: "{kind}: booked {window}. Order {order}. {link}"
 email:
   subject: "{kind}: booked for {window}"
   body: |

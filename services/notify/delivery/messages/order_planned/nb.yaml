@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: vi kommer {window}. Bestilling {order}. {link}"
+sms: "{kind}: vi kommer {window}. Bestilling {order}. {link}"
 email:
   subject: '{kind}: vi kommer {window}'
   body: |

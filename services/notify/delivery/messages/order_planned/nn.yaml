@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: vi kjem {window}. Bestilling {order}. {link}"
+sms: "{kind}: vi kjem {window}. Bestilling {order}. {link}"
 email:
   subject: '{kind}: vi kjem {window}'
   body: |

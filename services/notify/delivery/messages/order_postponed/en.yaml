@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window} is postponed. Choose another time: {link}"
+sms: "{kind}, {window} is postponed. Choose another time: {link}"
 email:
   subject: Order {order} has been postponed
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window} er utsatt. Velg ny tid: {link}"
+sms: "{kind}, {window} er utsatt. Velg ny tid: {link}"
 email:
   subject: 'Bestilling {order} er utsatt'
   body: |

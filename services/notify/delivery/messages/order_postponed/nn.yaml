@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window} er utsett. Vel ny tid: {link}"
+sms: "{kind}, {window} er utsett. Vel ny tid: {link}"
 email:
   subject: 'Bestilling {order} er utsett'
   body: |

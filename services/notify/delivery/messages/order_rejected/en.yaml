@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window}: we cannot come. Read why: {link}"
+sms: "{kind}, {window}: we cannot come. Read why: {link}"
 email:
   subject: Order {order} has been rejected
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window}: vi kan ikke komme. Les hvorfor: {link}"
+sms: "{kind}, {window}: vi kan ikke komme. Les hvorfor: {link}"
 email:
   subject: 'Bestilling {order} er avvist'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}, {window}: vi kan ikkje kome. Les kvifor: {link}"
+sms: "{kind}, {window}: vi kan ikkje kome. Les kvifor: {link}"
 email:
   subject: 'Bestilling {order} er avvist'
   body: |

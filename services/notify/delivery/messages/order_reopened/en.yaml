@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: not done yet. We marked it as done by mistake. See when we will come: {link}"
+sms: "{kind}: not done yet. We marked it as done by mistake. See when we will come: {link}"
 email:
   subject: "{kind}: not yet completed"
   body: |

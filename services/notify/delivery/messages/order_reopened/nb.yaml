@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: ikke utført likevel. Vi meldte det ved en feil. Se når vi kommer: {link}"
+sms: "{kind}: ikke utført likevel. Vi meldte det ved en feil. Se når vi kommer: {link}"
 email:
   subject: '{kind}: ikke utført likevel'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: ikkje utført likevel. Vi melde det ved ein feil. Sjå når vi kjem: {link}"
+sms: "{kind}: ikkje utført likevel. Vi melde det ved ein feil. Sjå når vi kjem: {link}"
 email:
   subject: '{kind}: ikkje utført likevel'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: new time {window}. Those affected were given the wrong time. Notify them again. {link}"
+sms: "{kind}: new time {window}. Those affected were given the wrong time. Notify them again. {link}"
 email:
   subject: "Notify those affected again: {kind}, {window}"
   body: |

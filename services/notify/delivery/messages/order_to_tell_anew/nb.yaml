@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: ny tid {window}. De berørte har fått feil tid. Varsle dem på nytt. {link}"
+sms: "{kind}: ny tid {window}. De berørte har fått feil tid. Varsle dem på nytt. {link}"
 email:
   subject: 'Varsle de berørte på nytt: {kind}, {window}'
   body: |

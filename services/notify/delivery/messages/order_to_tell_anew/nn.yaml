@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: ny tid {window}. Dei det gjeld har fått feil tid. Varsle dei på nytt. {link}"
+sms: "{kind}: ny tid {window}. Dei det gjeld har fått feil tid. Varsle dei på nytt. {link}"
 email:
   subject: 'Varsle dei det gjeld på nytt: {kind}, {window}'
   body: |

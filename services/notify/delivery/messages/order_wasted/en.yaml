@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: we came, but could not do the work. Choose a new time: {link}"
+sms: "{kind}: we came, but could not do the work. Choose a new time: {link}"
 email:
   subject: "{kind}: we could not do the work"
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: vi kom, men kunne ikke gjøre jobben. Velg ny tid: {link}"
+sms: "{kind}: vi kom, men kunne ikke gjøre jobben. Velg ny tid: {link}"
 email:
   subject: '{kind}: vi kom forgjeves'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: vi kom, men kunne ikkje gjere jobben. Vel ny tid: {link}"
+sms: "{kind}: vi kom, men kunne ikkje gjere jobben. Vel ny tid: {link}"
 email:
   subject: '{kind}: vi kom til inga nytte'
   body: |

@@ -1,4 +1,4 @@
-sms: The water is off, {place}. It will stay off until you order it to be turned back on. {link}
+sms: The water is off. It will stay off until you order it to be turned back on. {link}
 email:
   subject: 'The water is shut off, case {number}'
   body: |

@@ -1,4 +1,4 @@
-sms: "Vannet er stengt, {place}. Det settes ikke på av seg selv: bestill når det skal på igjen. {link}"
+sms: "Vannet er stengt. Det settes ikke på av seg selv: bestill når det skal på igjen. {link}"
 email:
   subject: 'Vannet er stengt, sak {number}'
   body: |

@@ -1,4 +1,4 @@
-sms: "Vatnet er stengt, {place}. Det blir ikkje sett på av seg sjølv: bestill når det skal på att. {link}"
+sms: "Vatnet er stengt. Det blir ikkje sett på av seg sjølv: bestill når det skal på att. {link}"
 email:
   subject: 'Vatnet er stengt, sak {number}'
   body: |

@@ -1,4 +1,4 @@
-sms: "The water is still off, {place}. {kind}, {window}: we cannot come. Order another time: {link}"
+sms: "The water is still off. {kind}, {window}: we cannot come. Order another time: {link}"
 email:
   subject: 'The water is still off, case {number}'
   body: |

@@ -1,4 +1,4 @@
-sms: "Vannet er fortsatt stengt, {place}. {kind}, {window}: vi kan ikke komme. Bestill en ny tid: {link}"
+sms: "Vannet er fortsatt stengt. {kind}, {window}: vi kan ikke komme. Bestill en ny tid: {link}"
 email:
   subject: 'Vannet er fortsatt stengt, sak {number}'
   body: |

@@ -1,4 +1,4 @@
-sms: "Vatnet er framleis stengt, {place}. {kind}, {window}: vi kan ikkje kome. Bestill ei ny tid: {link}"
+sms: "Vatnet er framleis stengt. {kind}, {window}: vi kan ikkje kome. Bestill ei ny tid: {link}"
 email:
   subject: 'Vatnet er framleis stengt, sak {number}'
   body: |

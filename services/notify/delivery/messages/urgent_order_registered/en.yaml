@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: we are on our way. Order {order}. Submit your notice as soon as the work is safe: {link}"
+sms: "{kind}: we are on our way. Order {order}. Submit your notice as soon as the work is safe: {link}"
 email:
   subject: 'Urgent work: {kind}'
   body: |

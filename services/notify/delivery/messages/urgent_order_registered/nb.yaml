@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: vi kommer nå. Bestilling {order}. Send inn meldingen så snart arbeidet er trygt: {link}"
+sms: "{kind}: vi kommer nå. Bestilling {order}. Send inn meldingen så snart arbeidet er trygt: {link}"
 email:
   subject: 'Hasteoppdrag: {kind}'
   body: |

@@ -1,4 +1,4 @@
-sms: "{kind}, {place}: vi kjem no. Bestilling {order}. Send inn meldinga så snart arbeidet er trygt: {link}"
+sms: "{kind}: vi kjem no. Bestilling {order}. Send inn meldinga så snart arbeidet er trygt: {link}"
 email:
   subject: 'Hasteoppdrag: {kind}'
   body: |

@@ -89,6 +89,8 @@ order:
     done: the work is reported done
     closed: the case is closed
     anew: the case is being reconsidered
+accepted_by_rule: "The notice was processed automatically, because the answers meet the rule “{rule}”, version {version}. If anything is wrong, or you want a caseworker to look at the notice, write to us on the case."
+duty_remains: "Still to do: {duty}. Due by {day}."
 documentation_unsent: the documentation has not been submitted
 documentation_missing:
   one: one part is missing
@@ -116,3 +118,16 @@ in_return:
   swap_asked: "{name} takes your shift from {starts} to {ends} in return."
   swap_accepted: "You take the shift from {starts} to {ends} in return."
 new_enclosures: 'New enclosures: {number}'
+completion_letter: "You can give the completion letter to the customer: {link}"
+request:
+  limit:
+    letter: the reply deadline of the deficiency letter
+    permit: the deadline for starting the work
+  deadline:
+    letter: "Reply by {day}."
+    permit: "Work must start by {day}."
+  settled:
+    granted: was granted
+    refused: was refused
+    withdrawn: was withdrawn
+    expired: expired without an answer

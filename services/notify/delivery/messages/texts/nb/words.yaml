@@ -89,6 +89,8 @@ order:
     done: arbeidet er meldt ferdig
     closed: saken er avsluttet
     anew: saken skal avgjøres på nytt
+accepted_by_rule: "Meldingen ble behandlet automatisk, fordi svarene oppfyller regelen «{rule}», utgave {version}. Er noe feil, eller vil dere at en saksbehandler skal se på meldingen, skriver dere til oss på saken."
+duty_remains: "Dette gjenstår: {duty}. Fristen er {day}."
 documentation_unsent: dokumentasjonen er ikke sendt til kontroll
 documentation_missing:
   one: én del mangler
@@ -116,3 +118,16 @@ in_return:
   swap_asked: "{name} tar vakten din fra {starts} til {ends} i bytte."
   swap_accepted: "Du tar vakten fra {starts} til {ends} i bytte."
 new_enclosures: 'Nye vedlegg: {number}'
+completion_letter: "Ferdigbrevet kan dere gi til kunden: {link}"
+request:
+  limit:
+    letter: svarfristen på mangelbrevet
+    permit: fristen for å starte arbeidet
+  deadline:
+    letter: "Svar senest {day}."
+    permit: "Arbeidet må starte innen {day}."
+  settled:
+    granted: er innvilget
+    refused: er avslått
+    withdrawn: er trukket
+    expired: gikk ut uten svar

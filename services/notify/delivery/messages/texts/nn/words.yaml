@@ -89,6 +89,8 @@ order:
     done: arbeidet er meldt ferdig
     closed: saka er avslutta
     anew: saka skal avgjerast på nytt
+accepted_by_rule: "Meldinga vart behandla automatisk, fordi svara oppfyller regelen «{rule}», utgåve {version}. Er noko feil, eller vil de at ein saksbehandlar skal sjå på meldinga, skriv de til oss på saka."
+duty_remains: "Dette står att: {duty}. Fristen er {day}."
 documentation_unsent: dokumentasjonen er ikkje send til kontroll
 documentation_missing:
   one: éin del manglar
@@ -116,3 +118,16 @@ in_return:
   swap_asked: "{name} tek vakta di frå {starts} til {ends} i byte."
   swap_accepted: "Du tek vakta frå {starts} til {ends} i byte."
 new_enclosures: 'Nye vedlegg: {number}'
+completion_letter: "Ferdigbrevet kan de gje til kunden: {link}"
+request:
+  limit:
+    letter: svarfristen på mangelbrevet
+    permit: fristen for å starte arbeidet
+  deadline:
+    letter: "Svar seinast {day}."
+    permit: "Arbeidet må starte innan {day}."
+  settled:
+    granted: er innvilga
+    refused: er avslått
+    withdrawn: er trekt
+    expired: gjekk ut utan svar

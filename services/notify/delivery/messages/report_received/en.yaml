@@ -1,0 +1,1 @@
+sms: "{utility}: We have received your report, {reference}. Call {phone} if it gets worse. See its status: {link}"

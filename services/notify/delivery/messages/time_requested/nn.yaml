@@ -1,0 +1,9 @@
+email:
+  subject: "Føretaket ber om meir tid i sak {number}"
+  body: |
+    Hei!
+
+    {firm} ber om å få flytte {time_limit} til {day} i sak {number} ({type}, {place}).
+
+    {said}
+  action: Innvilg eller avslå

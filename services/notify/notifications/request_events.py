@@ -1,0 +1,114 @@
+"""The notifications about a firm's requests for more time and for takeovers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.events.firm_requests import (
+    TakeoverRequested,
+    TakeoverSettled,
+    TimeRequested,
+    TimeRequestSettled,
+)
+from services.chassis.db.work import Work
+from services.chassis.i18n import Language, last_day, show_date
+from services.notify.delivery import enqueue, links
+from services.notify.delivery.messages.case_values import Words
+from services.notify.delivery.messages.catalogue import word
+from services.notify.directory import store as contacts
+from services.notify.directory.store import Recipient
+from services.notify.notifications.case_events import Notification, caseworker, firm
+
+REQUESTS_PAGE = "/foresporsler"
+
+
+def handlers(work: Work, event: CaseEvent) -> Sequence[Recipient]:
+    """Return the case's caseworker, or every caseworker if it has none."""
+    return caseworker(work, event) or contacts.staff_with(
+        work.session, work.actor.utility, ["caseworker"]
+    )
+
+
+def _asking_firm(work: Work, event: TakeoverSettled) -> Sequence[Recipient]:
+    return enqueue.contact_and_firm(work, event.asked_by.person_id, event.taken_by.firm_id)
+
+
+def _time_request(event: TimeRequested, language: Language) -> Words:
+    return {
+        "time_limit": word(f"request.limit.{event.time_limit}", language),
+        "day": show_date(event.due_on, language),
+        "said": event.reason,
+    }
+
+
+def _outcome(event: TimeRequestSettled | TakeoverSettled, language: Language) -> Words:
+    return {"settled": word(f"request.settled.{event.settled}", language)}
+
+
+def _time_answer(event: TimeRequestSettled, language: Language) -> Words:
+    deadline = ""
+    if event.due_at:
+        day = show_date(last_day(event.due_at), language)
+        deadline = word(f"request.deadline.{event.time_limit}", language, day=day)
+    return {**_outcome(event, language), "deadline": deadline, "reason": event.reason}
+
+
+def _takeover_request(event: TakeoverRequested, language: Language) -> Words:
+    return {
+        "name": event.taken_by.name,
+        "said": event.reason,
+        "day": show_date(event.expires_at, language),
+        "link": links.contractor(REQUESTS_PAGE),
+    }
+
+
+def _takeover_end(event: TakeoverSettled, language: Language) -> Words:
+    link = links.contractor(REQUESTS_PAGE)
+    return {
+        **_outcome(event, language),
+        "name": event.taken_by.name,
+        "said": event.reason,
+        "link": link,
+    }
+
+
+REQUEST_NOTIFICATIONS = (
+    Notification(TimeRequested, "time_requested", handlers, _time_request),
+    Notification(
+        TimeRequestSettled,
+        "time_request_answered",
+        firm,
+        _time_answer,
+        when=lambda event: event.settled in {"granted", "refused", "expired"},
+    ),
+    Notification(
+        TimeRequestSettled,
+        "time_request_ended",
+        handlers,
+        _outcome,
+        when=lambda event: event.settled in {"withdrawn", "expired"},
+    ),
+    Notification(TakeoverRequested, "takeover_requested", firm, _takeover_request),
+    Notification(
+        TakeoverSettled,
+        "takeover_ended",
+        firm,
+        _takeover_end,
+        when=lambda event: event.settled in {"withdrawn", "expired"},
+    ),
+    Notification(
+        TakeoverSettled,
+        "takeover_ended",
+        _asking_firm,
+        _takeover_end,
+        when=lambda event: event.settled in {"refused", "expired"},
+    ),
+    Notification(
+        TakeoverSettled,
+        "takeover_agreed",
+        handlers,
+        lambda event, _language: {"name": event.taken_by.name},
+        when=lambda event: event.settled == "granted",
+    ),
+)

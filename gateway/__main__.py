@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import socket
 import warnings
 
@@ -14,24 +15,31 @@ from gateway.platform.live.streams import Streams
 from gateway.platform.rpc import Services
 from gateway.platform.state import Gateway
 from gateway.settings import GatewaySettings, gateway_settings
-from services.chassis import garbage, health
+from services.chassis import garbage, health, tracing
 from services.chassis.logging import logger, set_up
 
 log = logger(__name__)
 
 
 class Server(uvicorn.Server):
-    """A uvicorn server that closes event streams on shutdown, so that they do not delay the
-    exit.
-    """
+    """A uvicorn server that leaves its load balancer before it stops listening."""
 
     gateway: Gateway | None = None
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
-        """Stop accepting requests and finish those in progress."""
+        """Fail readiness, serve for `drain_delay_seconds` more, then finish running requests.
+
+        Responses in that time close their connection, so that no client sends a request on an idle
+        connection just as the server closes it. Event streams would delay the exit, and are ended.
+        """
         if self.gateway is not None:
             log.info("draining")
             self.gateway.draining.set()
+            self.server_state.default_headers = [
+                *self.server_state.default_headers,
+                (b"connection", b"close"),
+            ]
+            await asyncio.sleep(self.gateway.settings.drain_delay_seconds)
             self.gateway.part(Streams).end_all("draining")
         await super().shutdown(sockets)
 
@@ -67,6 +75,7 @@ def server_for(settings: GatewaySettings, services: Services) -> Server:
 def main() -> None:
     """Serve until SIGTERM, then give running requests `drain_seconds` to finish."""
     set_up("gateway")
+    tracing.start("gateway")
     # FastAPI suppresses this warning only while it builds body validators; ours are built lazily.
     warnings.filterwarnings("ignore", category=UnsupportedFieldAttributeWarning)
     settings = gateway_settings()

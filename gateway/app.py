@@ -20,6 +20,8 @@ from gateway.edge.hosts import Hosts
 from gateway.edge.observe import Observe
 from gateway.emergency.heartbeat import Heartbeat
 from gateway.emergency.lane import EmergencyLane
+from gateway.emergency.replication.replicator import Replicator
+from gateway.emergency.restore import resend_after_restore
 from gateway.emergency.spool import Spool
 from gateway.features.home.front_page import FrontPageCache
 from gateway.features.manual.library import Library
@@ -38,7 +40,10 @@ from gateway.platform.state import Gateway
 from gateway.routes import add_routes
 from gateway.routes.dispatch import SegmentDispatcher
 from gateway.settings import GatewaySettings
+from gateway.ui.assets import assets
+from gateway.ui.shared_assets import SharedAssets
 from gateway.ui.site_context import SiteContextCache
+from services.chassis import tracing
 from services.chassis.messages import Refusal
 from services.chassis.objects import StoreFailed, store_from
 
@@ -64,10 +69,13 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
         addresses=addresses,
         rates=rates,
     )
+    spool = Spool(Path(settings.spool_dir))
     gateway.register(
         SessionCheck(services),
-        AcceptedForms(),
-        EmergencyLane(Spool(Path(settings.spool_dir)), services, rates.late, addresses),
+        AcceptedForms(services),
+        SharedRates(rates, services),
+        SharedAssets(assets, services),
+        EmergencyLane(spool, services, rates.late, addresses, Replicator(settings, spool, portals)),
         Streams(),
         SiteContextCache(services, portals, settings.duty_phone_shown),
         FrontPageCache(services),
@@ -75,6 +83,7 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
         Printer(objects),
         PracticeFilling(services, objects),
     )
+    services.on_connect(gateway.part(Streams).resync)
     services.events(gateway.part(SessionCheck).on_event)
     services.events(gateway.part(Streams).on_event)
     services.events(gateway.part(SiteContextCache).on_event)
@@ -100,14 +109,17 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
         await gateway.services.start()
         await gateway.part(EmergencyLane).start()
         background_tasks = [
-            asyncio.create_task(SharedRates(gateway.rates, gateway.services).run()),
+            asyncio.create_task(gateway.part(SharedRates).run()),
+            asyncio.create_task(gateway.part(SiteContextCache).preload()),
             asyncio.create_task(heartbeat_of(gateway).run()),
+            asyncio.create_task(resend_after_restore(gateway.part(EmergencyLane), gateway.objects)),
         ]
         yield
         for task in background_tasks:
             task.cancel()
         await gateway.part(EmergencyLane).stop()
         await gateway.services.stop()
+        await asyncio.to_thread(tracing.stop)  # uvicorn ends the process by re-raising SIGTERM
 
     app = FastAPI(
         title="Entreprenørportalen",
@@ -117,6 +129,8 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
         redoc_url=None,
         openapi_url=None,
         redirect_slashes=False,
+        # FastAPI's own telemetry records raw paths, which contain secret links; Observe traces.
+        telemetry={"tracing": False, "metrics": False, "logs": False, "auto_configure": False},
     )
     add_routes(app)
     describe(app)

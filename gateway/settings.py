@@ -7,6 +7,7 @@ from functools import lru_cache
 from ipaddress import ip_network
 from pathlib import Path
 from typing import Annotated, Literal, Self
+from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, BaseModel, Field, model_validator
 
@@ -14,6 +15,7 @@ from services.chassis.settings import ProcessSettings
 
 Portal = Literal["contractor", "operator"]
 _ROOT = Path(__file__).parent
+SHORTEST_PEER_SECRET = 16
 
 
 def _networks(proxies: str) -> str:
@@ -24,6 +26,15 @@ def _networks(proxies: str) -> str:
     for proxy in filter(None, proxies.split(",")):
         ip_network(proxy.strip())
     return proxies
+
+
+def _peer_urls(urls: str) -> str:
+    """Validate and normalise a comma-separated list of base URLs. Raises ValueError."""
+    listed = [url.rstrip("/") for url in urls.replace(",", " ").split()]
+    for parts in map(urlsplit, listed):
+        if parts.scheme not in ("http", "https") or not parts.hostname or parts.port == 0:
+            raise ValueError("PEER_URLS must list URLs such as http://gateway-0:8001")
+    return ",".join(dict.fromkeys(listed))
 
 
 class TileService(BaseModel, frozen=True, extra="forbid"):
@@ -90,9 +101,20 @@ class GatewaySettings(ProcessSettings):
     upload_key: str = ""
     """Secret key that signs the URLs of upload parts."""
     object_store: str = ""
-    staging_dir: str = ""
     spool_dir: str = ""
     """Folder where emergency reports are stored until notify has them; shared with the lifeline."""
+    peer_port: int = Field(default=0, ge=0, le=65535)
+    """Internal port, on `BIND`, at which other gateways replicate their spools; 0 turns replication
+    off. Do not publish it.
+    """
+    peer_urls: Annotated[str, AfterValidator(_peer_urls)] = ""
+    """Comma-separated base URLs of all gateways' `PEER_PORT`. The list may include this gateway and
+    replicas that do not exist at the moment.
+    """
+    peer_secret: str = Field(default="", repr=False)
+    """Secret of at least 16 characters, the same in all gateways, that authenticates and encrypts
+    spool replication. Required with `PEER_PORT`.
+    """
     lifeline_dir: str = ""
     lifeline_phones: str = ""
     duty_phone_shown: str = ""
@@ -137,6 +159,10 @@ class GatewaySettings(ProcessSettings):
     """Sustained requests per minute and API key."""
     key_burst: int = Field(default=60, gt=0)
     """Burst of requests allowed per API key."""
+    drain_delay_seconds: float = Field(default=0, ge=0)
+    """Seconds after SIGTERM in which `/readyz` fails but requests are still served. Behind a load
+    balancer, set it above the time that the balancer needs to remove the gateway.
+    """
     drain_seconds: int = 25
     """Seconds that running requests get to finish after SIGTERM."""
 
@@ -145,6 +171,15 @@ class GatewaySettings(ProcessSettings):
         """Require `trusted_proxies` in production."""
         if self.environment == "production" and not self.trusted_proxies:
             raise ValueError("TRUSTED_PROXIES must name the TLS proxy in production")
+        return self
+
+    @model_validator(mode="after")
+    def require_peer_secret(self) -> Self:
+        """Require a secret and a separate port for spool replication."""
+        if self.peer_port and len(self.peer_secret) < SHORTEST_PEER_SECRET:
+            raise ValueError(f"PEER_SECRET must have at least {SHORTEST_PEER_SECRET} characters")
+        if self.peer_port and self.peer_port in (self.port, self.metrics_port):
+            raise ValueError("PEER_PORT must differ from PORT and METRICS_PORT")
         return self
 
     @property

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 CONTENT_SECURITY_POLICY = (
@@ -41,9 +40,11 @@ class SecurityHeaders:
 
     def __init__(self, app: ASGIApp, *, production: bool, map_tiles_from: str = "") -> None:
         self._app = app
-        self._headers = {**HEADERS, "Content-Security-Policy": policy(map_tiles_from)}
+        headers = {**HEADERS, "Content-Security-Policy": policy(map_tiles_from)}
         if production:
-            self._headers["Strict-Transport-Security"] = STRICT_TRANSPORT
+            headers["Strict-Transport-Security"] = STRICT_TRANSPORT
+        self._static = [(name.lower().encode(), value.encode()) for name, value in headers.items()]
+        self._dynamic = [*self._static, (b"cache-control", b"no-store")]
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Add the headers.
@@ -56,11 +57,10 @@ class SecurityHeaders:
 
         async def with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
-                headers = MutableHeaders(scope=message)
-                for name, value in self._headers.items():
-                    headers.setdefault(name, value)
-                if not scope["path"].startswith("/static/"):
-                    headers.setdefault("Cache-Control", "no-store")
+                own = message.get("headers", ())
+                names = {name for name, _ in own}
+                defaults = self._static if scope["path"].startswith("/static/") else self._dynamic
+                message["headers"] = [*own, *(each for each in defaults if each[0] not in names)]
             await send(message)
 
         await self._app(scope, receive, with_headers)

@@ -9,7 +9,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from gateway.edge.error_responses import refuse
 from gateway.platform.metrics import HTTP_REQUESTS, HTTP_SECONDS
 from gateway.platform.refusals import InternalFault
-from services.chassis import clock
+from services.chassis import clock, tracing
 from services.chassis.ids import new_id
 from services.chassis.logging import logger, traced
 
@@ -43,7 +43,7 @@ class Observe:
                 MutableHeaders(scope=message)["X-Request-Id"] = trace
             await send(message)
 
-        with traced(trace):
+        with traced(trace), _span(scope, trace) as span:
             try:
                 await self._app(scope, receive, send_noted)
             except ClientDisconnect:
@@ -53,6 +53,7 @@ class Observe:
                 if not status:
                     await refuse(InternalFault(), scope, receive, send_noted)
             finally:
+                span.responded(getattr(scope.get("route"), "path", ""), status)
                 self._note(scope, status, clock.monotonic() - started)
 
     def _note(self, scope: Scope, status: int, seconds: float) -> None:
@@ -70,6 +71,14 @@ class Observe:
                 status=status or "gone",
                 ms=round(seconds * 1000, 1),
             )
+
+
+def _span(scope: Scope, request_id: str) -> tracing.Span:
+    """Start the request's trace. Probes and static files get none."""
+    if not tracing.is_on() or scope["path"].startswith(_QUIET):
+        return tracing.NO_SPAN
+    method = scope["method"] if scope["method"] in _METHODS else None
+    return tracing.http_request(method, scope["scheme"], scope["headers"], request_id)
 
 
 def _route(scope: Scope) -> str:

@@ -10,10 +10,12 @@ from datetime import UTC, datetime, timedelta
 from gateway.emergency.forwarding_queue import ForwardingQueue
 from gateway.emergency.sources import MAX_COUNT
 from gateway.emergency.spool import RETENTION, Spool, instant_of
+from gateway.emergency.status_links import StatusLinks
 from gateway.platform.metrics import SPOOL_OLDEST_SECONDS, SPOOL_WAITING
-from gateway.platform.rpc import CallFailed, Services
-from services.chassis import clock
+from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
+from services.chassis import clock, tracing
 from services.chassis.logging import logger
+from services.chassis.messages import KeyReused
 from services.notify.contract.operations.reporting import KeepRecording, ReportEmergency
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from services.notify.contract.types.emergencies import EmergencyReport
@@ -27,6 +29,8 @@ MAX_PER_ROUND = 400
 SCAN_INTERVAL = timedelta(seconds=10)
 """Interval between scans of the spool folder for reports left by another process."""
 PURGE_INTERVAL = timedelta(hours=1)
+TAKEOVER_SECONDS = 1.5
+"""How long a peer has to forward a report before this gateway forwards its copy."""
 
 
 class Drain:
@@ -38,6 +42,7 @@ class Drain:
         self._spool = spool
         self._services = services
         self._waiting = ForwardingQueue()
+        self._status_links = StatusLinks(services)
         self._wake = asyncio.Event()
         self._scanned_at = self._purged_at = _LONG_AGO
         self._late: set[str] = set()
@@ -47,6 +52,10 @@ class Drain:
         """Queue a report, or an update to it, for forwarding."""
         self._waiting.add(report.reference, report.source_count, report.reported_at)
         self._wake.set()
+
+    def add_replicated(self, report: EmergencyReport) -> None:
+        """Queue a peer's report after a delay, in case the peer fails to forward it."""
+        asyncio.get_running_loop().call_later(TAKEOVER_SECONDS, self.add, report)
 
     def scan_soon(self) -> None:
         """Rescan the spool folder in the next round, after several reports have changed."""
@@ -111,7 +120,8 @@ class Drain:
             if reference is None:
                 return
             try:
-                is_done = await self._forward(reference)
+                with tracing.spool_forward(reference, self._spool.traceparent(reference)):
+                    is_done = await self._forward(reference)
             except Exception:
                 log.exception("report_forwarding_failed", reference=reference)
                 is_done = False
@@ -147,13 +157,14 @@ class Drain:
         reference = report.reference
         rung_at = instant_of(self._spool.marked(reference, "rung"))
         taken = self._spool.marked(reference, "acked") is not None
-        await self._services.call(
+        await self._send(
             ReportEmergency(report=report, paged_by_lifeline=rung_at, taken=taken),
             key=reference + ".rung" * bool(rung_at) + ".taken" * taken,
-            trace=reference,
+            reference=reference,
         )
         await asyncio.to_thread(self._spool.mark, reference, "handed", at=clock.now().isoformat())
         log.info("report_forwarded", reference=reference)
+        self._status_links.request(report)
 
     async def _forward_recordings(self, reference: str) -> None:
         for name, url in (await asyncio.to_thread(self._spool.recordings, reference)).items():
@@ -165,11 +176,24 @@ class Drain:
 
     async def _forward_acknowledgement(self, reference: str) -> None:
         acked = self._spool.marked(reference, "acked") or {}
-        await self._services.call(
+        await self._send(
             AcknowledgeIncident(
                 reference=reference, phone=str(acked.get("phone", "")), at=instant_of(acked)
             ),
             key=f"{reference}.acked",
-            trace=reference,
+            reference=reference,
         )
         await asyncio.to_thread(self._spool.mark, reference, "told")
+
+    async def _send(
+        self, request: ReportEmergency | AcknowledgeIncident, *, key: str, reference: str
+    ) -> None:
+        """Call notify. Raises CallFailed.
+
+        `KeyReused` means that another gateway has delivered its own copy, whose times may differ.
+        """
+        try:
+            await self._services.call(request, key=key, trace=reference)
+        except RemoteRefusal as refusal:
+            if refusal.code != KeyReused.__name__:
+                raise

@@ -9,7 +9,10 @@ from typing import Any
 
 from gateway.emergency.drain import Drain
 from gateway.emergency.nearest import with_nearest_address
-from gateway.emergency.receipt import MAX_WAIT, Receipt, read_receipt
+from gateway.emergency.receipt import MAX_WAIT, Receipt, check_receipt_secret, read_receipt
+from gateway.emergency.replication.copies import Merged
+from gateway.emergency.replication.replicator import Replicator
+from gateway.emergency.report import SENDING_FIELDS
 from gateway.emergency.sources import MAX_COUNT, Sources, source_of
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
@@ -22,7 +25,7 @@ from services.chassis.logging import logger
 from services.chassis.messages import is_practice
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.taking import AcknowledgeIncident
-from services.notify.contract.references import new_reference, reference_for
+from services.notify.contract.references import reference_for
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import IncidentRow
 
@@ -31,13 +34,20 @@ MAX_REFERENCE_ATTEMPTS = 20
 
 
 class EmergencyLane:
-    """The entry point for emergency reports. It owns the spool and the forwarding task."""
+    """The entry point for emergency reports. It owns the spool, its replication and forwarding."""
 
     def __init__(
-        self, spool: Spool, services: Services, late: Tarpit, addresses: Kartverket
+        self,
+        spool: Spool,
+        services: Services,
+        late: Tarpit,
+        addresses: Kartverket,
+        peers: Replicator,
     ) -> None:
         self.spool = spool
         self.drain = Drain(spool, services)
+        self.peers = peers
+        peers.on_merged = self._on_merged
         self._services = services
         self._sources = Sources()
         self._late = late
@@ -45,19 +55,32 @@ class EmergencyLane:
         self._draining: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
-        """Start forwarding reports, including any left by an earlier process."""
+        """Start replicating and forwarding, including reports left by an earlier process."""
+        await self.peers.start()
         self._draining = asyncio.create_task(self.drain.run())
 
     async def stop(self) -> None:
-        """Stop forwarding. Reports not yet forwarded remain in the spool."""
+        """Stop replicating and forwarding. Reports not yet forwarded remain in the spool."""
         if self._draining:
             self._draining.cancel()
             with contextlib.suppress(asyncio.CancelledError):
                 await self._draining
+        await self.peers.stop()
+
+    def _on_merged(self, merged: Merged) -> None:
+        if merged.is_new:
+            self._sources.count_replicated(merged.report.source, merged.report.reported_at)
+        if merged.needs_forwarding:
+            self.drain.add_replicated(merged.report)
+
+    async def report(self, reference: str) -> EmergencyReport | None:
+        """Return a report from this spool or a peer's. `reference` must be well-formed."""
+        await self.peers.fetch(reference)
+        return self.spool.report(reference)
 
     async def take_in(self, facts: dict[str, Any], key: str, network: str) -> EmergencyReport:
         """Write a report durably to the spool and return it. Raises ReportNotKept if the write
-        fails.
+        fails. With several gateways, it also waits briefly for one peer to store a copy.
 
         The same key and content return the same reference. The same key with other content creates
         a new report, so a key conflict never rejects an emergency. The client's network is stored
@@ -80,6 +103,7 @@ class EmergencyLane:
             raise ReportNotKept from None
         EMERGENCIES.inc()
         self.drain.add(report)
+        await self.peers.replicate([report.reference])
         if report.source_count >= MAX_COUNT:
             await self._late.delay(network)
         return report
@@ -92,6 +116,8 @@ class EmergencyLane:
 
     async def receipt(self, reference: str, secret: str) -> Receipt:
         """Return a report's progress, given its receipt secret. Raises PageNotFound."""
+        check_receipt_secret(reference, secret)
+        await self.peers.fetch(reference)
         return await read_receipt(self.spool, self._services, reference, secret)
 
     async def take_call(
@@ -102,7 +128,7 @@ class EmergencyLane:
         If the call was answered, the acknowledgement is written before the report is forwarded.
         Raises OSError.
         """
-        kept = await asyncio.to_thread(self.spool.report, reference_for(call_id))
+        kept = await self.report(reference_for(call_id))
         if kept is not None and kept.utility == facts["utility"]:
             return kept
         source = source_of(caller)
@@ -113,16 +139,22 @@ class EmergencyLane:
             taken = {"at": clock.now().isoformat(), "phone": answered_by}
             await asyncio.to_thread(self.spool.mark, report.reference, "acked", **taken)
         self.drain.add(report)
+        await self.peers.replicate([report.reference])
         return report
 
     async def spool_recording(self, reference: str, recording: str) -> None:
-        """Spool the URL of a caller's voice recording for the notify service. Raises OSError."""
-        report = await asyncio.to_thread(self.spool.report, reference)
-        if report is None:
+        """Spool the URL of a caller's voice recording for the notify service. Raises OSError.
+
+        If the report may be on an unreachable peer, the recording is stored until the two meet.
+        """
+        report = await self.report(reference)
+        if report is None and not (self.peers.is_enabled and reference.startswith("A-")):
             log.error("recording_without_report", reference=reference)
             return
         await asyncio.to_thread(self.spool.add_recording, reference, recording)
-        self.drain.add(report)
+        if report is not None:
+            self.drain.add(report)
+        await self.peers.replicate([reference], rescan=True)
 
     async def acknowledge(self, reference: str, phone: str, at: datetime) -> IncidentRow | None:
         """Record that the person on call pressed 1. It is spooled first, in case notify is down.
@@ -135,12 +167,13 @@ class EmergencyLane:
         and for a takeover, which only it can authorise. Raises CallFailed or OSError if nothing was
         recorded.
         """
-        if self.spool.report(reference) is None or self.spool.marked(reference, "told") is not None:
+        if await self.report(reference) is None or self.spool.marked(reference, "told") is not None:
             return await self._send_acknowledgement(reference, phone, at)
         references = await asyncio.to_thread(self.spool.reports_of_same_call, reference)
         facts = {"at": at.isoformat(), "phone": phone}
         await asyncio.to_thread(self.spool.mark_all, references, "acked", **facts)
         self.drain.scan_soon()
+        await self.peers.replicate(references)
         if self.spool.marked(reference, "handed") is None:
             return None
         with contextlib.suppress(CallFailed, TimeoutError):
@@ -155,7 +188,7 @@ class EmergencyLane:
 
     def _store(self, facts: dict[str, Any], key: str) -> EmergencyReport:
         reference = reference_for(key)
-        for _ in range(MAX_REFERENCE_ATTEMPTS):
+        for attempt in range(MAX_REFERENCE_ATTEMPTS):
             report = EmergencyReport(reference=reference, reported_at=clock.now(), **facts)
             try:
                 self.spool.keep(report)
@@ -163,14 +196,14 @@ class EmergencyLane:
                 kept = self.spool.report(reference)
                 if kept and _has_same_content(kept, report):
                     return kept
-                reference = new_reference()
+                reference = reference_for(f"{key}\0{attempt}")  # a retry derives the same one
             else:
+                self.spool.note_trace(reference)
                 return report
         raise OSError("no free reference")
 
 
 def _has_same_content(one: EmergencyReport, other: EmergencyReport) -> bool:
     """Compare two reports, ignoring timestamps, source, language and the looked-up address."""
-    sending = ("reported_at", "written_at", "source", "source_count", "language")
-    ignored: dict[str, Any] = {**dict.fromkeys(sending, True), "place": {"near"}}
+    ignored: dict[str, Any] = {**dict.fromkeys(SENDING_FIELDS, True), "place": {"near"}}
     return one.model_dump(exclude=ignored) == other.model_dump(exclude=ignored)

@@ -13,6 +13,8 @@ from services.notify.contract.types.emergencies import FoundPlace, Hazard, Repor
 
 NOTABLE_DELAY = timedelta(minutes=2)
 LONGEST_SECONDS = 30 * 86400
+SENDING_FIELDS = ("reported_at", "written_at", "source", "source_count", "language")
+"""The fields of an `EmergencyReport` that may differ between a request and its retry."""
 
 
 def _clamp_wait(seconds: int) -> int:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import OrderedDict, deque
+from datetime import datetime
 
 from gateway.emergency.hashing import keyed_hash
 from services.chassis import clock
@@ -26,12 +27,21 @@ class Sources:
         `MAX_COUNT`.
         """
         now = clock.monotonic()
+        return sum(now - at < WITHIN_SECONDS for at in self._add(source, now))
+
+    def count_replicated(self, source: str, reported_at: datetime) -> None:
+        """Count a report that another gateway accepted, if it is recent."""
+        age = max((clock.now() - reported_at).total_seconds(), 0)
+        if source and age < WITHIN_SECONDS:
+            self._add(source, clock.monotonic() - age)
+
+    def _add(self, source: str, at: float) -> deque[float]:
         sent = self._sent.setdefault(source, deque(maxlen=MAX_COUNT))
         self._sent.move_to_end(source)
         if len(self._sent) > MAX_SOURCES:
             self._sent.popitem(last=False)
-        sent.append(now)
-        return sum(now - at < WITHIN_SECONDS for at in sent)
+        sent.append(at)
+        return sent
 
 
 def source_of(network: str) -> str:

@@ -6,8 +6,11 @@ For a report `A-7K3M9Q`, `A-7K3M9Q.json` holds the report, and marker files reco
 - `.handed`: notify has the report.
 - `.acked` (`{"at", "phone"}`): the person on call acknowledged it by key press.
 - `.told`: notify has the acknowledgement.
+- `.traced` (`{"traceparent"}`, only while tracing is on): the trace context of the request.
 - `.<digest>.recorded` (`{"url"}`): a recording of the caller that notify does not have yet. Earlier
   releases wrote a single `.recorded`, which is still read.
+- `.<digest>.stored`: that file, renamed once notify has the recording, so that a peer cannot add
+  it again.
 """
 
 from __future__ import annotations
@@ -19,15 +22,28 @@ import os
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Any, Literal, get_args
+from typing import Any, Literal, NamedTuple, get_args
 
+from services.chassis import tracing
 from services.chassis.ids import new_id
 from services.notify.contract.types.emergencies import EmergencyReport
 
-Mark = Literal["rung", "handed", "acked", "told"]
+Mark = Literal["rung", "handed", "acked", "told", "traced"]
 _DECISIVE: tuple[Mark, ...] = ("handed", "acked", "told")
 RETENTION = timedelta(days=7)
 """Retention of spooled reports that have been fully forwarded to notify."""
+_RECEIPTS = (".handed", ".told", ".stored")
+"""The markers that assert something about notify's database."""
+_PURGED = frozenset({*get_args(Mark), "recorded", "stored"})
+"""The markers that the gateway deletes. The lifeline deletes `.stood_down`."""
+
+
+class Copy(NamedTuple):
+    """A file from another gateway's spool, with its modification time in Unix seconds."""
+
+    name: str
+    content: str
+    written_at: float
 
 
 class Spool:
@@ -35,7 +51,13 @@ class Spool:
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
+        self._revoked = (0.0, 0.0)
         folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+
+    @property
+    def folder(self) -> Path:
+        """The folder, for reading."""
+        return self._folder
 
     def keep(self, report: EmergencyReport) -> None:
         """Write a new report durably.
@@ -106,8 +128,55 @@ class Spool:
         return {file.name: str(json.loads(file.read_bytes())["url"]) for file in files}
 
     def remove_recording(self, name: str) -> None:
-        """Delete a recording file, by the name that `recordings` returned."""
-        (self._folder / name).unlink(missing_ok=True)
+        """Record that notify has a recording, by the name that `recordings` returned."""
+        file = self._folder / name
+        with contextlib.suppress(FileNotFoundError):
+            os.utime(file.replace(file.with_suffix(".stored")))
+
+    def add_copies(self, copies: Sequence[Copy]) -> list[str]:
+        """Durably add the files that are missing, and return their names. Raises OSError.
+
+        Existing files are never replaced. The caller must have validated the names.
+        """
+        added = []
+        for name, content, written_at in copies:
+            target = self._folder / name
+            is_stored = target.suffix == ".recorded" and target.with_suffix(".stored").exists()
+            if is_stored or target.exists() or self._is_revoked(name, written_at):
+                continue
+            arriving = self._write(content, written_at)
+            try:
+                with contextlib.suppress(FileExistsError):
+                    target.hardlink_to(arriving)
+                    added.append(name)
+            finally:
+                arriving.unlink()
+            if target.suffix == ".stored":
+                target.with_suffix(".recorded").unlink(missing_ok=True)
+        if copies:  # also for existing files, which another thread may not have synced yet
+            self._sync_folder()
+        return added
+
+    def revoke_receipts(self, start: datetime, end: datetime) -> int:
+        """Undo the markers of what notify received in a period, and return their number.
+
+        Such markers are also refused from peers until this process exits.
+        """
+        self._revoked = (start.timestamp(), end.timestamp())
+        count = 0
+        for file in list(self._folder.glob("A-*")):
+            with contextlib.suppress(FileNotFoundError):
+                if self._is_revoked(file.name, file.stat().st_mtime):
+                    if file.suffix == ".stored":
+                        file.replace(file.with_suffix(".recorded"))
+                    else:
+                        file.unlink()
+                    count += 1
+        return count
+
+    def _is_revoked(self, name: str, written_at: float) -> bool:
+        start, end = self._revoked
+        return name.endswith(_RECEIPTS) and start <= written_at < end
 
     def marked(self, reference: str, mark: Mark) -> dict[str, Any] | None:
         """Return the contents of a report's marker; None if the marker is not set."""
@@ -118,6 +187,19 @@ class Spool:
         except ValueError:
             return {}
         return facts
+
+    def note_trace(self, reference: str) -> None:
+        """Store the current trace context, if any, for a report. A failed write is ignored."""
+        if traceparent := tracing.traceparent():
+            with contextlib.suppress(OSError):
+                self.mark(reference, "traced", traceparent=traceparent)
+
+    def traceparent(self, reference: str) -> str:
+        """Return a report's trace context; empty if it is missing or unreadable."""
+        if tracing.is_on():
+            with contextlib.suppress(OSError):
+                return str((self.marked(reference, "traced") or {}).get("traceparent", ""))
+        return ""
 
     def is_settled(self, reference: str) -> bool:
         """Return whether notify has the report and its acknowledgement, if any."""
@@ -135,13 +217,21 @@ class Spool:
     def purge_settled(self, before: datetime) -> None:
         """Delete fully forwarded reports older than `before`, with their markers.
 
-        They contain personal data, and notify retains its own copy.
+        They contain personal data, and notify retains its own copy. Old markers whose report never
+        arrived from a peer are deleted too.
         """
         unsettled = set(self.unsettled())
+        purged = set()
         for file in self._folder.glob("A-*.json"):
             if file.stem not in unsettled and file.stat().st_mtime < before.timestamp():
-                for suffix in ("json", *get_args(Mark)):
-                    self._file(file.stem, suffix).unlink(missing_ok=True)
+                file.unlink(missing_ok=True)
+                purged.add(file.stem)
+        for file in self._folder.glob("A-*"):
+            reference = file.name.partition(".")[0]
+            if file.suffix[1:] in _PURGED and not self._file(reference, "json").exists():
+                with contextlib.suppress(FileNotFoundError):
+                    if reference in purged or file.stat().st_mtime < before.timestamp():
+                        file.unlink()
 
     def ensure_writable(self) -> None:
         """Raise OSError if the spool folder is not writable."""
@@ -150,11 +240,13 @@ class Spool:
     def _file(self, reference: str, suffix: str) -> Path:
         return self._folder / f"{reference}.{suffix}"
 
-    def _write(self, text: str) -> Path:
+    def _write(self, text: str, written_at: float | None = None) -> Path:
         arriving = self._folder / f".{new_id()}.arriving"
         with arriving.open("x", encoding="utf-8") as file:
             file.write(text)
             file.flush()
+            if written_at is not None:
+                os.utime(file.fileno(), (written_at, written_at))
             os.fsync(file.fileno())
         return arriving
 

@@ -108,14 +108,14 @@ class AlarmCall:
         return replace(said, words=f"{_say(problem)} {said.words}")
 
     async def _alarm(self, phone: str) -> Alarm | None:
-        """Fetch the alarm from notify, or from the spool if notify is unavailable."""
+        """Fetch the alarm from notify, or from any gateway's spool if notify is unavailable."""
         if not is_reference(self.reference):
             return None
         asked = HearIncident(reference=self.reference, phone=phone)
         with suppress(CallFailed, TimeoutError):
             async with asyncio.timeout(MAX_WAIT):
                 return await self.gateway.services.call(asked, trace=self.reference)
-        report = self.gateway.part(EmergencyLane).spool.report(self.reference)
+        report = await self.gateway.part(EmergencyLane).report(self.reference)
         return Alarm(report=report) if report else None
 
 
@@ -177,7 +177,7 @@ def _dangers(report: EmergencyReport) -> str:
 
 
 def _water(report: EmergencyReport) -> str:
-    if report.water_off == "no":
+    if report.water_off in {"no", "unknown"}:
         return ""
     return texts().text(f"incidents.water_off.{report.water_off}", "nb")
 

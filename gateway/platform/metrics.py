@@ -17,3 +17,14 @@ SPOOL_OLDEST_SECONDS = Gauge(
 EMERGENCIES = Counter("emergencies", "Emergency reports received")
 HEARTBEATS = Counter("heartbeats", "Heartbeats to the external monitor", ["outcome"])
 WEBHOOKS_REFUSED = Counter("webhooks_refused", "Webhooks with an invalid signature")
+SPOOL_PEERS_CONFIGURED = Gauge("spool_peers_configured", "PEER_URLS other than this gateway's own")
+SPOOL_PEERS_REACHABLE = Gauge("spool_peers_reachable", "Other gateways that answer on PEER_PORT")
+SPOOL_PEER_BACKLOG = Gauge(
+    "spool_peer_backlog", "Reports still to be compared with or sent to the slowest reachable peer"
+)
+SPOOL_UNREPLICATED = Counter(
+    "spool_unreplicated", "Reports, acknowledgements and recordings confirmed without a second copy"
+)
+SPOOL_PEER_REJECTIONS = Counter(
+    "spool_peer_rejections", "Requests rejected on PEER_PORT", ["reason"]
+)

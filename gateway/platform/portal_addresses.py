@@ -52,6 +52,17 @@ class PortalAddresses:
             self._urls = urls
             self._write()
 
+    @property
+    def known(self) -> Addresses:
+        """The URLs last received from the identity service; empty on a new volume."""
+        return self._urls
+
+    def adopt(self, urls: Addresses) -> None:
+        """Use another gateway's URLs if there are none yet, in case identity is down."""
+        if urls and not self._urls:
+            self._urls = urls
+            self._write()
+
     def url_of(self, portal: Portal, utility: str = "") -> str:
         """Return the URL of a utility's portal, without a trailing slash.
 

@@ -223,6 +223,7 @@ def _field(error: FieldError, language: Language) -> FieldProblem:
 def why_rejected(filename: str, reason: str | None, language: Language) -> str:
     """Return the translated explanation of a file's rejection; `reason` is the inspection code."""
     ending = filename.rpartition(".")[2].upper()
+    ending = "SOSI" if ending == "SOS" else ending
     return texts().text(f"file.reason.{reason or 'other'}", language, ending=ending)
 
 

@@ -22,6 +22,8 @@ from gateway.features.completion.api import checklists, duties
 from gateway.features.documents import staff_api as documents_staff_api
 from gateway.features.documents.api import documents, uploads
 from gateway.features.drafts import api as drafts_api
+from gateway.features.firm_requests import api as firm_requests_api
+from gateway.features.firm_requests import staff_api as firm_requests_staff_api
 from gateway.features.firms.api import firm, firms, qualifications, registrations
 from gateway.features.firms.staff_api import firms as staff_firms
 from gateway.features.firms.staff_api import qualifications as staff_qualifications
@@ -117,6 +119,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     today_staff_api.router,
     case_rules_staff_api.router,
     opinions_staff_api.router,
+    firm_requests_api.router,
+    firm_requests_staff_api.router,
     manual_staff_api.router,
     news_staff_api.router,
     public_files_staff_api.router,

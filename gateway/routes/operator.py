@@ -19,6 +19,7 @@ from gateway.features.cases.operator import (
 )
 from gateway.features.completion.operator import documentation, duties
 from gateway.features.documents.operator import documents, journal
+from gateway.features.firm_requests import operator as firm_requests_operator
 from gateway.features.firms import operator as firms_operator
 from gateway.features.freezes import operator as freezes_operator
 from gateway.features.imports.operator import legacy_cases, user_import
@@ -44,6 +45,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     queue.router,
     today_operator.router,
     unanswered.router,
+    firm_requests_operator.router,
     absences.router,
     handovers.router,
     documents.router,

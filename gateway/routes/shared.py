@@ -12,6 +12,7 @@ from gateway.features.home.pages import information, introduction, releases
 from gateway.features.login.pages import enrolment, factors, login, passwords, security
 from gateway.features.manual import pages as manual_pages
 from gateway.features.notifications import pages as notifications_pages
+from gateway.features.offline import pages as offline_pages
 from gateway.features.practice import pages as practice_pages
 from gateway.features.problem_reports import pages as problem_reports_pages
 from gateway.ui import assets
@@ -28,6 +29,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     documents_pages.router,
     information.router,
     introduction.router,
+    offline_pages.router,
     manual_pages.router,
     problem_reports_pages.router,
     releases.router,

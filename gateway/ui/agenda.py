@@ -52,9 +52,16 @@ class Week:
         return self.monday + _WEEK
 
 
-def by_day(week: Week, entries: Iterable[CalendarEntry]) -> list[tuple[date, list[CalendarEntry]]]:
+def by_day(
+    dates: Iterable[date], entries: Iterable[CalendarEntry]
+) -> list[tuple[date, list[CalendarEntry]]]:
     """Group entries by day: every working day, plus weekend days that have entries."""
-    days: dict[date, list[CalendarEntry]] = {day: [] for day in week.days}
+    days: dict[date, list[CalendarEntry]] = {day: [] for day in dates}
     for entry in entries:
         days[entry.day].append(entry)
     return [(day, found) for day, found in days.items() if found or day.weekday() < WORKING_DAYS]
+
+
+def without_cancelled(entries: Iterable[CalendarEntry]) -> list[CalendarEntry]:
+    """Leave out rejected and cancelled orders."""
+    return [entry for entry in entries if entry.status not in {"rejected", "cancelled"}]

@@ -15,6 +15,8 @@ from gateway.ui.bundle import Sources, sources
 
 PREFIX = "/static/"
 CACHE_FOREVER = "public, max-age=31536000, immutable"
+MAX_FOREIGN = 500
+"""Number of other releases' assets that are retained."""
 _HASH_DIGITS = 10
 _REFERENCE = re.compile(rb"asset:([a-z0-9-]+\.[a-z0-9]+)|(?<=[\"'])\./([\w-]+\.js)(?=[\"'])")
 _COMPRESSED = ("text/", "application/javascript", "image/svg")
@@ -42,8 +44,10 @@ class Assets:
         self._by_name: dict[str, Asset] = {}
         for name in files:
             self._add(name)
-        self._served = {asset.name: asset for asset in self._by_name.values()}
-        names = "\n".join(sorted(self._served))
+        self.own = {asset.name: asset for asset in self._by_name.values()}
+        """This release's assets, by hashed name."""
+        self._foreign: dict[str, Asset] = {}
+        names = "\n".join(sorted(self.own))
         self.build = hashlib.sha256(names.encode()).hexdigest()[:_HASH_DIGITS]
         """A hash that changes whenever any asset changes."""
 
@@ -53,7 +57,14 @@ class Assets:
 
     def find(self, hashed_name: str) -> Asset | None:
         """Return the asset with the given hashed name, or None."""
-        return self._served.get(hashed_name)
+        return self.own.get(hashed_name) or self._foreign.get(hashed_name)
+
+    def add_foreign(self, asset: Asset) -> None:
+        """Also serve an asset of another release, evicting the oldest beyond `MAX_FOREIGN`."""
+        if self.find(asset.name) is None:
+            self._foreign[asset.name] = asset
+        if len(self._foreign) > MAX_FOREIGN:
+            del self._foreign[next(iter(self._foreign))]
 
     def _add(self, name: str) -> Asset:
         """Index an asset.

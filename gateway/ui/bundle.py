@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
@@ -13,20 +14,18 @@ VENDOR = Path(__file__).parent / "vendor"
 PACKAGES = VENDOR if VENDOR.exists() else ROOT / "node_modules"
 OWN = Path(__file__).parent / "static"
 THEME = "@digdir/designsystemet-theme/brand/digdir.css"
+INTER_EXTENDED = "@fontsource-variable/inter/files/inter-latin-ext-wght-normal.woff2"
 COMPONENTS = "@digdir/designsystemet-css/dist/src"
 # The design system components that the pages use, in the order that its index file lists them.
-BASE = ("base", "heading", "label", "paragraph", "validation-message")
-PARTS = (
-    "data-size-workaround", "link", "button", "alert", "skip-link", "list", "divider", "badge",
-    "breadcrumbs", "card", "details", "tag", "input", "field", "fieldset", "error-summary", "table",
-)  # fmt: skip
+BASE = ("base", "paragraph")
+PARTS = ("data-size-workaround", "button", "list", "details", "input", "table")
 BUNDLED = PACKAGES / ".bundled"
-"""The output folder of `build.mjs`, with the bundled JavaScript modules and libraries."""
+"""The output folder of `build.mjs`, with the bundled scripts and the main font."""
 PLAIN_SCRIPTS = ("boot.js", "offline.js")
 """Classic scripts, served unbundled: the check for module support, and the service worker."""
 OWN_STYLES = (
     "fonts", "frame", "elements", "forms", "lists", "case", "dialogue", "people", "security",
-    "duty", "viewer", "small", "themes", "print",
+    "duty", "viewer", "firm-case", "wizard", "notices", "jobs", "small", "themes", "print",
 )  # fmt: skip
 STAFF_STYLES = (
     "staff",
@@ -37,6 +36,7 @@ STAFF_STYLES = (
     "case-rules",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
+_COMMENT = re.compile(rb"/\*.*?\*/", re.DOTALL)
 
 
 def sources() -> Sources:
@@ -47,14 +47,15 @@ def sources() -> Sources:
     return {
         "portal.css": b"\n".join(_styles()),
         "staff.css": b"\n".join(_own_style(name) for name in STAFF_STYLES),
-        "map.css": _own_style("map"),
+        "map.css": _own_style("map") + _own_style("property"),
         "reports.css": _own_style("reports"),
+        "quick-form.css": _own_style("quick-form"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},
         "htmx.js": (PACKAGES / "htmx.org/dist/htmx.min.js").read_bytes(),
-        "inter.woff2": _inter("latin"),
-        "inter-ext.woff2": _inter("latin-ext"),
+        "inter-ext.woff2": (PACKAGES / INTER_EXTENDED).read_bytes(),
         "favicon.svg": (OWN / "favicon.svg").read_bytes(),
+        **{icon.name: icon.read_bytes() for icon in sorted(OWN.glob("icon-*.png"))},
         **{name: (OWN / "js" / name).read_bytes() for name in PLAIN_SCRIPTS},
     }
 
@@ -74,14 +75,10 @@ def _styles() -> Iterator[bytes]:
 
 
 def _own_style(name: str) -> bytes:
-    return b"@layer portal {\n" + (OWN / "css" / f"{name}.css").read_bytes() + b"}"
+    rules = _COMMENT.sub(b"", (OWN / "css" / f"{name}.css").read_bytes())
+    return b"@layer portal {\n" + rules + b"}"
 
 
 def _layer(layer: str, parts: tuple[str, ...]) -> bytes:
     body = b"\n".join((PACKAGES / COMPONENTS / f"{part}.css").read_bytes() for part in parts)
     return f"@layer {layer} {{\n".encode() + body + b"\n}"
-
-
-def _inter(subset: str) -> bytes:
-    file = f"@fontsource-variable/inter/files/inter-{subset}-wght-normal.woff2"
-    return (PACKAGES / file).read_bytes()

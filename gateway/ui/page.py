@@ -12,6 +12,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse
 from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
+from gateway.ui.compression import compress
 from gateway.ui.forms import refused_form
 from gateway.ui.manual.shipped import section_for_route
 from gateway.ui.on_call import on_call_now
@@ -29,7 +30,7 @@ FIRST_PAGES: dict[Portal, tuple[str, ...]] = {
     "operator": ("/", "/dagens-jobber", "/hendelser", "/i-dag", "/sporing"),
 }
 """The landing pages after login, on which new users are offered the introduction."""
-WORK_FIRST = ("/hendelser", "/dagens-jobber")
+WORK_FIRST = ("/hendelser", "/dagens-jobber", "/saker")
 """Pages that show the introduction at the bottom, so that urgent items stay on top."""
 SECRET_PARAMETERS = ("secret", "token", "registration_id")
 """Names of path parameters that grant access, and so must be masked in problem reports."""
@@ -49,13 +50,13 @@ async def page(
     whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}
     if status is None:
         status = whole["problem"].status if whole["problem"] else 200
-    return _html(render(template, caller.language, whole), caller, status)
+    return _html(request, render(template, caller.language, whole), caller, status)
 
 
 def fragment(request: Request, caller: Caller, template: str, **values: Any) -> HTMLResponse:
     """Render an HTML fragment, for a partial page update."""
     body = render(template, caller.language, {**_common_values(request, caller), **values})
-    return _html(body, caller, 200)
+    return _html(request, body, caller, 200)
 
 
 def redirect(path: str) -> RedirectResponse:
@@ -78,7 +79,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "caller": caller,
         "actor": caller.actor,
         "signed_in": caller.session is not None,
-        "idle_seconds": caller.idle_seconds,
+        "idle_seconds": 0 if caller.session and caller.session.remembered else caller.idle_seconds,
         "introduce": bool(
             caller.session and caller.session.introduce and here in FIRST_PAGES[caller.portal]
         ),
@@ -112,6 +113,8 @@ def _masked_path(request: Request) -> str:
     return path[:LONGEST_ADDRESS]
 
 
-def _html(body: str, caller: Caller, status: int) -> HTMLResponse:
+def _html(request: Request, body: str, caller: Caller, status: int) -> HTMLResponse:
     headers = {"Content-Language": caller.language, "Vary": "Cookie, Accept-Language"}
-    return HTMLResponse(with_field_labels(body), status, headers)
+    response = HTMLResponse(with_field_labels(body), status, headers)
+    compress(request, response)
+    return response

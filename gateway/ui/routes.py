@@ -49,13 +49,12 @@ class PageRoute(AccessRoute):
 
 
 def _report_accepted(request: Request, response: Response, key: str = "") -> None:
-    """Set the accepted-forms cookie for this form and earlier ones whose response may be lost."""
+    """Set the accepted-forms cookie for this form and the last, whose response may be lost."""
     session = request.scope["caller"][1].session
-    taken = gateway_of(request).part(AcceptedForms)
-    keys = taken.take(session.session_id) if session else []
-    if session and key:
-        taken.remember(session.session_id, key)
-    cookies.set_accepted_forms(request, response, [*keys, key])
+    accepted = gateway_of(request).part(AcceptedForms)
+    key = key if cookies.FORM_KEY.fullmatch(key) else ""
+    previous = accepted.exchange(session.session_id, key) if session else ""
+    cookies.set_accepted_forms(request, response, [previous, key])
 
 
 class _PortalRoute(PageRoute):

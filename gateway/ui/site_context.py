@@ -12,7 +12,7 @@ from datetime import datetime
 
 from gateway.platform.last_known import LastKnown
 from gateway.platform.portal_addresses import PortalAddresses
-from gateway.platform.rpc import Services
+from gateway.platform.rpc import Services, or_none
 from gateway.settings import Portal
 from services.cases.contract.events.freezes import FreezeChanged
 from services.cases.contract.operations.freezes import GetNotices
@@ -28,6 +28,7 @@ from services.notify.contract.types.contacts import ContactPoint, ContactPoints,
 UTILITY_SECONDS = 60.0
 NOTICE_SECONDS = 2.0
 CONTACT_SECONDS = 30.0
+RETRY_SECONDS = 5.0
 NAMELESS = "Vann og avløp"
 
 
@@ -66,6 +67,22 @@ class SiteContextCache:
         self._utilities = LastKnown(self._ask_utilities, UTILITY_SECONDS, Utilities(items=[]))
         self._notices: dict[str, LastKnown[FreezeWindows]] = {}
         self._contacts: dict[str, LastKnown[ContactPoints]] = {}
+        self._preload_due = asyncio.Event()
+        services.on_connect(self._preload_due.set)
+
+    async def preload(self) -> None:
+        """Fetch the utilities after each broker connection and each change, until cancelled.
+
+        A replica that has served no page yet must know their hosts and duty numbers too, to accept
+        emergency reports during an outage.
+        """
+        while await self._preload_due.wait():
+            self._preload_due.clear()
+            if found := await or_none(self._ask_utilities(), within=RETRY_SECONDS):
+                self._utilities.last = found
+            else:
+                self._preload_due.set()
+                await asyncio.sleep(RETRY_SECONDS)
 
     def on_event(self, envelope: Envelope) -> None:
         """Expire cached data when a freeze, a contact point or a utility's configuration
@@ -78,6 +95,8 @@ class SiteContextCache:
         }.get(envelope.type)
         if cached is not None:
             cached.expire()
+        if cached is self._utilities:
+            self._preload_due.set()
 
     def last_known(self, utility: str) -> UtilityView:
         """Return a utility from the cache, without a service call; a placeholder if it is unknown.

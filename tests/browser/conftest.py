@@ -95,6 +95,12 @@ class Window:
         self.settle()
         self.page.wait_for_load_state()
 
+    def unfold(self, title: str) -> None:
+        """Open a section of the firm's case page, unless it is already open."""
+        fold = self.page.locator(f'.fold:has(> summary h2:text-is("{title}"))')
+        if fold.get_attribute("open") is None:
+            fold.locator("> summary").click()
+
     def finish(self, words: str) -> None:
         """Press the case page's main action, then return to the case from where it led."""
         case = urlsplit(self.page.url).path
@@ -105,6 +111,7 @@ class Window:
     def log_out(self) -> None:
         """Log out with the button in the page header."""
         self.page.click('form[action="/logg-ut"] button')
+        self.settle()
         self.page.wait_for_load_state()
 
 

@@ -81,7 +81,7 @@ class Form:
     @property
     def button(self) -> str:
         """The selector of the form's submit button."""
-        return f"{self.selector} .actions [type=submit] >> nth=0"
+        return f"{self.selector} :is(.actions [type=submit], [value=next]) >> nth=0"
 
 
 FORMS = (

@@ -21,17 +21,27 @@ def begin(window: Window) -> str:
     return window.page.url.split("/saker/")[1].split("/")[0]
 
 
+def open_numbers(page: Page) -> None:
+    """Open the first property's fields for manual entry, unless they are open."""
+    for part in ("editor", "manual"):
+        fold = page.locator(f"[data-property] [data-{part}]").first
+        if fold.get_attribute("open") is None:
+            fold.locator("> summary").click()
+
+
 def fill_property(page: Page) -> None:
+    """Enter the first property manually, which needs no address search."""
+    open_numbers(page)
     for part, value in {"kommunenr": "4601", "gnr": "164", "bnr": "123"}.items():
         page.fill(f'[name="properties.0.{part}"]', value)
     page.fill('[name="properties.0.address"]', "Eksempelveien 14")
+    page.locator('[name="properties.0.address"]').blur()
 
 
 def look_up(page: Page, address: str) -> None:
-    """Look up the first property by its address and select the match."""
-    page.fill('[name="properties.0.address"]', address)
-    page.locator("[data-look]").first.click()
-    page.locator(".hits button", has_text=address).first.click()
+    """Type the first property's address and select the suggestion."""
+    page.get_by_role("combobox", name="Adresse eller gnr./bnr.").fill(address)
+    page.get_by_role("option", name=address).first.click()
 
 
 def fill_work(page: Page) -> None:

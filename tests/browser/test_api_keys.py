@@ -27,8 +27,8 @@ def test_key_is_created_shown_once_and_revoked(
 ) -> None:
     window = enter(java_script_enabled=scripts, viewport={"width": 390, "height": 800})
     window.log_in(*FIRM_ADMIN)
-    window.open("/min-side")
-    window.page.get_by_role("link", name="API-nøkler for foretakets egne programmer").click()
+    window.open("/foretaket")
+    window.page.get_by_role("link", name="API-nøkler").click()
 
     window.press("Lag nøkkel")
     summary = window.page.get_by_role("alert")

@@ -29,7 +29,7 @@ def test_a_case_is_on_the_map_with_its_neighbours(
     caseworker.log_in(*STAFF["caseworker"])
     for name, reader in (("firm", firm), ("staff", caseworker)):
         page = reader.page
-        reader.open(f"/saker/{here}")
+        reader.open(f"/saker/{here}#om-saken")
         canvas(page).scroll_into_view_if_needed()
         until(lambda page=page: has_mark(page), what="the case on its page")
         look(page, f"case-{name}-{size['width']}")

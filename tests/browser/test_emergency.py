@@ -13,7 +13,7 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
-TALLEST = 1850
+TALLEST = 1975
 """The maximum page height in pixels at a width of 390 px."""
 
 

@@ -81,16 +81,16 @@ def test_changing_the_organisation_number_updates_the_name(enter: Enter) -> None
     visitor = enter()
     visitor.open("/registrer")
     name = visitor.page.locator("#f-firm-name")
-    for orgnr, found in (("316611443", "TRYKKSONE AS"), ("318414866", "SANDFANG SERVICE DA")):
+    for orgnr, found in (("316611443", "Trykksone AS"), ("318414866", "Sandfang Service DA")):
         visitor.page.fill("[data-lookup]", orgnr)
         visitor.page.locator("[data-lookup]").blur()
         expect(name).to_have_value(found)
     visitor.page.reload()
-    expect(name).to_have_value("SANDFANG SERVICE DA")
+    expect(name).to_have_value("Sandfang Service DA")
     name.fill("Sandfang")
     visitor.page.fill("[data-lookup]", "316611443")
     visitor.page.locator("[data-lookup]").blur()
-    expect(name).to_have_value("TRYKKSONE AS")
+    expect(name).to_have_value("Trykksone AS")
 
 
 def test_private_person_is_referred_to_the_right_forms(enter: Enter) -> None:

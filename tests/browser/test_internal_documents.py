@@ -48,6 +48,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering", timeout=60_000)
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
+    firm.unfold("Meldinger")
     firm.page.fill("[name=message_text]", "Et svar som ikke er sendt")
     desk = enter("operator", viewport={"width": 1280, "height": 900})
     desk.log_in(*STAFF["caseworker"])
@@ -68,7 +69,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     for unseen in ("grunnforhold", "kapasitet"):
         expect(firm.page.locator("body")).not_to_contain_text(unseen)
 
-    firm.press("Vedlegg")
+    firm.unfold("Det som er sendt inn")
     expect(firm.page.locator("body")).to_contain_text(SKETCH)
     about(desk, case_id, "fdv oljeutskiller")
     shield(desk, "FORRETNINGSHEMMELIGHETER")

@@ -54,6 +54,28 @@ def test_nothing_typed_is_lost_and_nothing_is_sent_twice(enter: Enter, town: Tow
         fill_in(desks[form.portal], form, town, chance)
 
 
+def test_new_tab_shows_an_autosave_that_arrived_after_it_was_rendered(
+    enter: Enter, town: Town
+) -> None:
+    form = next(each for each in FORMS if each.action == "work")
+    town.begin(draft=True, asked=False)
+    window, path = enter(), form.page.format(case=town.case)
+    window.log_in(*FIRM_ADMIN)
+    window.open(path)
+    old, context = window.page, window.page.context
+    rendered = old.evaluate("fetch(location.href).then((answer) => answer.text())")
+    old.evaluate("() => { window.setTimeout = () => 1; }")  # only leaving the page saves it
+    old.fill(form.field, "Ny stikkledning")
+    key = old.locator("form[data-autosave] [name=key]").input_value()
+    old.goto("about:blank")
+    until(lambda: any(key in each["value"] for each in context.cookies()), what="the autosave")
+    window.page = context.new_page()
+    old.close()
+    window.page.route(f"**{path}", lambda to: to.fulfill(body=rendered, content_type="text/html"))
+    window.open(path)
+    expect(window.page.locator(form.field)).to_have_value("Ny stikkledning")
+
+
 def fill_in(desk: Desk, form: Form, town: Town, chance: Random) -> None:
     """Fill in one form, interrupt it twice, and submit it in a randomly chosen way."""
     town.begin(draft=form.action == "work", asked=form.action == "svar")

@@ -103,6 +103,27 @@ def test_a_new_version_is_offered_and_not_forced(enter: Enter) -> None:
     expect(firm.page.locator("#newer")).to_be_visible()
 
 
+def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Enter) -> None:
+    caseworker = enter("operator")
+    caseworker.log_in(*STAFF["caseworker"])
+    page = caseworker.page
+    cut_short = "retry: 100\n\n"
+    page.route(
+        "**/api/v1/events",
+        lambda route: route.fulfill(body=cut_short, content_type="text/event-stream"),
+    )
+    caseworker.open("/")
+    page.evaluate(
+        """() => {
+            window.otherTab = new BroadcastChannel("live");
+            otherTab.onmessage = ({ data }) => {
+                if (data.name === "resync") document.body.dataset.resynced = "yes";
+            };
+        }"""
+    )
+    expect(page.locator("body")).to_have_attribute("data-resynced", "yes", timeout=15_000)
+
+
 def note(request: Request, asked: list[str]) -> None:
     """Record a request, except the event stream and thumbnails, which load lazily."""
     if request.resource_type != "image" and not request.url.endswith("/api/v1/events"):

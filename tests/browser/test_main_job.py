@@ -44,7 +44,7 @@ def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
 
 def test_page_loads_only_a_few_files(enter: Enter) -> None:
     visitor = enter()
-    visitor.open("/logg-inn")
+    visitor.open("/personvern")
     fetched = visitor.page.evaluate("performance.getEntriesByType('resource').map(f => f.name)")
     scripts = {url for url in fetched if url.endswith(".js")}
     assert 0 < len(scripts) <= 4, scripts

@@ -36,7 +36,7 @@ def test_new_user_completes_the_introduction_once_by_keyboard(
     page.keyboard.press("Enter")
     expect(page.locator(":focus")).to_have_text("Kom i gang")
     page.keyboard.press("Enter")
-    expect(page.locator("h1")).to_have_text("Saker")
+    expect(page.locator("h1")).to_have_text("I dag")
     expect(step).to_have_count(0)
     page.locator("main").get_by_role("link", name="Hjelp til denne siden").click()
     expect(page.locator("h1")).to_have_text("Finn fram i sakene")

@@ -41,6 +41,8 @@ def test_a_property_that_is_looked_up_is_shown_on_the_map_and_can_be_moved(
     expect(canvas(page)).to_have_count(0)
     notice.look_up(page, "Eksempelveien 14")
     found = page.input_value(POSITION)
+    firm.press("Endre")
+    firm.press("Vis kart")
     until(lambda: has_mark(page), what="the property on the map")
     look(page, f"property-{size['width']}")
     canvas(page).click(position={"x": 200, "y": 60})
@@ -50,6 +52,8 @@ def test_a_property_that_is_looked_up_is_shown_on_the_map_and_can_be_moved(
     point = [float(part) for part in moved.split(", ")]
     until(lambda: kept_point(firm) == point, what="the moved point saved")
     page.reload()
+    notice.open_numbers(page)
+    firm.press("Vis kart")
     until(lambda: has_mark(page), what="the saved point on the map")
     assert page.input_value(POSITION) == moved
     page.fill('[name="properties.0.bnr"]', "500")
@@ -63,8 +67,10 @@ def test_geolocation_finds_the_property(enter: Enter) -> None:
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)
     firm.press("Bruk min posisjon")
-    expect(firm.page.locator("[data-placed]").first).to_contain_text("innenfor 8 meter")
-    firm.page.locator(".hits button", has_text="Eksempelveien 14").click()
+    expect(firm.page.locator("[data-editor] > summary")).to_contain_text("Eksempelveien 14")
+    expect(firm.page.locator("[data-note]")).to_contain_text("Nærmeste adresse")
+    firm.press("Endre")
+    expect(firm.page.get_by_role("option", name="Eksempelveien 12")).to_be_visible()
     expect(firm.page.locator('[name="properties.0.bnr"]')).to_have_value("123")
     notice.go_on(firm, "work")
 
@@ -75,7 +81,6 @@ def test_position_can_be_typed_without_scripts(enter: Enter) -> None:
     page = firm.page
     notice.begin(firm)
     notice.fill_property(page)
-    page.locator(".coordinates summary").click()
     page.fill(POSITION, "ved brua")
     firm.press("Lagre og gå videre")
     expect(page.locator("details.coordinates .wrong")).to_contain_text("60.39130, 5.32210")

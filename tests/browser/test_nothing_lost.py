@@ -38,6 +38,9 @@ WHOSE = """async () => {
     return [...new Set(found.filter(Boolean))];
 }"""
 """A script that returns the users whose pages are cached on the device."""
+OWN_EMERGENCY_FORM = """caches.match(
+    '/akutt', { cacheName: `pages:${document.body.dataset.signedIn}`, ignoreVary: true }
+).then(Boolean)"""
 
 
 def describe_leak(page: Page, words: str) -> None:
@@ -117,6 +120,7 @@ def test_cached_pages_are_not_shown_to_another_user(
     context.clear_cookies()
     device.log_in(*OTHER_FIRM)
     until(lambda: [first] != device.page.evaluate(WHOSE) != [], what="another's page instead of it")
+    until(lambda: device.page.evaluate(OWN_EMERGENCY_FORM), what="the prefilled emergency form")
     context.set_offline(True)
     device.open("/akutt")
     for known in ("name", "phone"):

@@ -22,7 +22,8 @@ def test_firm_filters_its_list_saves_the_view_and_exports_it(enter: Enter, scrip
     page = firm.page
     notice.begin(firm)
     firm.open("/saker")
-    expect(page.locator(".figures")).to_contain_text("utkast")
+    expect(page.locator("#saksliste .figures")).to_contain_text("utkast")
+    firm.press("Alle saker")
     page.click(".filtering > summary")
     page.select_option("[name=status]", "draft")
     page.select_option("[name=type]", "RORM")
@@ -30,12 +31,13 @@ def test_firm_filters_its_list_saves_the_view_and_exports_it(enter: Enter, scrip
     assert "status=draft" in page.url
     assert page.locator(".list.cases > li").count() >= 1
     name = f"Utkast {seeded.word(6)}"
+    page.click(".filtering > summary")
     page.fill("[name=name]", name)
     firm.press("Lagre utvalget")
-    firm.open("/saker")
+    firm.open("/saker?vis=alle")
     page.click(f'.chips a:has-text("{name}")')
     assert "status=draft" in page.url
-    page.click(".filtering > summary") if not page.is_visible("[download]") else None
+    page.click(".filtering > summary")
     with page.expect_download() as download:
         page.click("[download]")
     assert download.value.suggested_filename == "saker.csv"

@@ -36,6 +36,7 @@ def test_a_firm_is_invited_joins_and_takes_the_case_over(
     other = enter(java_script_enabled=False)
     other.log_in(rival.email, rival.mobile)
     firm.open(f"/saker/{case_id}")
+    firm.unfold("Foretak på saken")
     firm.press("Inviter et foretak")
     firm.page.fill("[name=orgnr]", "123456789")
     firm.press("Send invitasjon")

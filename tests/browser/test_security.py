@@ -41,7 +41,13 @@ def vera(bed: Description) -> Account:
 
 
 def authenticator(page: Page) -> tuple[Any, str]:
-    """Add a virtual WebAuthn authenticator to Chromium; return the CDP session and its id."""
+    """Add a virtual WebAuthn authenticator to Chromium; return the CDP session and its id.
+
+    It would accept a passkey suggestion at once, so pages get none unless `suggest` is stored.
+    """
+    page.context.add_init_script(
+        "if (!sessionStorage.suggest) PublicKeyCredential.isConditionalMediationAvailable = null"
+    )
     chrome = page.context.new_cdp_session(page)
     chrome.send("WebAuthn.enable")
     options = {
@@ -158,10 +164,12 @@ def test_bad_passkey_signature_is_rejected_and_a_code_still_works(
     log_out(window)
     bogus = {"authenticatorId": authenticator_id, "isBogusSignature": True}
     chrome.send("WebAuthn.setResponseOverrideBits", bogus)
+    give_password(window, vera)
+    page.click("form[data-passkey] [type=submit]")
+    expect(page.locator(".summary")).to_contain_text("Passnøkkelen kunne ikke brukes")
+    expect(page.locator("main form.code")).to_have_count(0)
     with window.phones.code_to(vera.mobile) as code:
-        give_password(window, vera)
-        page.click("form[data-passkey] [type=submit]")
-        expect(page.locator(".summary")).to_contain_text("Passnøkkelen kunne ikke brukes")
+        window.press("Send kode på SMS")
         page.fill("main form.code [name=code]", code())
     page.click("main form.code [type=submit]")
     page.wait_for_url(lambda url: "/logg-inn" not in url)

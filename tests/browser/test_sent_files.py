@@ -112,7 +112,7 @@ def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     until(lambda: "document_rejected" in firm.page.evaluate(check), what="the rejection in cases")
     firm.press("Til oppsummering")
     problem = firm.page.locator(".summary")
-    expect(problem).to_contain_text("Fjern falsk.pdf. Innholdet er ikke en PDF.")
+    expect(problem).to_contain_text("Fjern falsk.pdf. Dette er ikke en PDF-fil.")
 
     firm.press("Slett utkastet")
     expect(firm.page.locator("main")).to_contain_text("Det kan ikke angres.")

@@ -114,4 +114,5 @@ def test_copied_draft_has_the_answers_and_lists_what_was_omitted(enter: Enter) -
     firm.press("Kopier til nytt utkast")
     firm.page.wait_for_url(lambda url: "/skjema/property" in url and source not in url)
     expect(firm.page.locator("main")).to_contain_text("Kopi av")
-    expect(firm.page.locator("[name=place_description]")).to_have_value("Bak garasjen")
+    expect(firm.page.locator('[name="properties.0.bnr"]')).to_have_value("123")
+    expect(firm.page.locator("[name=place_description]")).to_have_value("")  # the customer's

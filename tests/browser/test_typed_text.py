@@ -162,6 +162,7 @@ def test_form_submitted_offline_is_sent_once_on_reconnect(enter: Enter, case: st
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case}")
+    firm.unfold("Meldinger")
     firm.page.fill(MESSAGE, WORDS)
     firm.page.context.set_offline(True)
     firm.page.get_by_role("button", name="Send melding").click()

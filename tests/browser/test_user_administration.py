@@ -52,7 +52,7 @@ def test_a_user_is_invited_joins_without_scripts_and_is_locked(
     tone.press("Bekreft og bli bruker")
     expect(tone.page.locator("h1")).to_have_text("Velkommen!")
     tone.log_in(email, mobile)
-    expect(tone.page.locator("h1")).to_have_text("Saker")
+    expect(tone.page.locator("h1")).to_have_text("I dag")
 
     admin.open(f"/brukere?q={email}")
     admin.page.click("a.cover:has-text('Tone Trykk')")

@@ -157,6 +157,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(enter: Enter, case_id: s
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}")
     page = firm.page
+    firm.unfold("Meldinger")
     page.locator("#meldinger").get_by_role("link", name=REPORT).click()
     expect(page.locator(".viewer [role=status]")).to_contain_text("Side 1 av")
     page.get_by_role("link", name="Neste side").click()
@@ -166,6 +167,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(enter: Enter, case_id: s
     expect(page.locator(".viewer [role=status]")).to_contain_text("Side 2 av")
     page.get_by_role("link", name="Lukk").click()
     expect(page.locator(".viewer")).to_have_count(0)
+    firm.unfold("Meldinger")
     page.locator("#meldinger").get_by_role("link", name=METHOD).click()
     expect(page.locator(".sheet image")).to_be_attached()
     page.get_by_role("link", name="Les som tekst").click()
@@ -177,6 +179,7 @@ def test_viewer_fits_a_phone_and_lists_show_thumbnails(enter: Enter, case_id: st
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}?dokument=")
     page = firm.page
+    firm.unfold("Dokumenter")
     page.locator("#dokumenter").get_by_role("link", name=PLAN, exact=True).first.click()
     has_loaded(page)
     look(page, "viewer-390")

@@ -47,7 +47,7 @@ def test_step_lists_missing_fields_and_retains_the_input(enter: Enter) -> None:
     notice.fill_property(firm.page)
     firm.page.fill('[name="properties.0.gnr"]', "mange")
     firm.press("Lagre og gå videre")
-    expect(firm.page.locator(".summary a").first).to_contain_text("Eiendommer")
+    expect(firm.page.locator(".summary a").first).to_contain_text("Eiendom 1, Gnr.")
     expect(firm.page.locator('[name="properties.0.gnr"]')).to_have_value("mange")
     expect(firm.page.locator('[name="properties.0.address"]')).to_have_value("Eksempelveien 14")
 

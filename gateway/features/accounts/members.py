@@ -22,6 +22,7 @@ INVITATIONS: Operations = {
 USERS: Operations = {
     "roller": users.ChangeUserRoles,
     "sperr": users.LockUser,
+    "logg-ut": users.EndRememberedSessions,
     "apne": users.UnlockUser,
     "fjern": users.RemoveUser,
     "mobil": users.ReleasePhone,
@@ -72,7 +73,7 @@ def add_member_forms(
     async def change_member(
         request: Request, caller: Annotated[Caller, access], person_id: str, what: str
     ) -> Response:
-        """Change a member's roles, lock, unlock or remove them, or release their lost phone."""
+        """Apply one of `changes` to a member, such as new roles, a lock or removal."""
         await _perform(request, caller, _find(changes, what))
         page_of_person = f"{at.format(**request.path_params)}/{person_id}"
         return redirect(after.get(what, f"{page_of_person}?gjort=1"))

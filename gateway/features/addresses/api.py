@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import Query, Request
 
+from gateway.features.addresses.search import find_local
 from gateway.platform.addresses.models import AddressAnswer, AddressQuery
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.session import SignedIn
@@ -18,5 +19,6 @@ router = resource("addresses", *SESSION)
 async def find_addresses(
     request: Request, caller: SignedIn, query: Annotated[AddressQuery, Query()]
 ) -> AddressAnswer:
-    del caller  # only needed to require a login
+    if query.local:
+        return await find_local(request, caller, query)
     return await gateway_of(request).addresses.find(query)

@@ -53,18 +53,24 @@ def is_healthy(parts: Mapping[str, str]) -> bool:
     return all(state == "ok" for state in parts.values())
 
 
+async def spool_state(gateway: Gateway) -> str:
+    """Return `ok` if the gateway can store an emergency report, or the name of the exception."""
+    return await _state(_spool(gateway))
+
+
 async def _check_all(gateway: Gateway) -> dict[str, str]:
     checks: dict[str, Awaitable[Any]] = {
         service: gateway.services.call(module.Canary()) for service, module in HOUSEKEEPING.items()
     }
     checks["broker"] = _broker(gateway)
     checks["objects"] = to_thread.run_sync(gateway.objects.ensure_reachable)
-    checks["spool"] = to_thread.run_sync(gateway.part(EmergencyLane).spool.ensure_writable)
+    checks["spool"] = _spool(gateway)
     states = await asyncio.gather(*(_state(check) for check in checks.values()))
-    parts = dict(zip(checks, states, strict=True))
-    if gateway.draining.is_set():
-        parts["draining"] = "yes"
-    return parts
+    return dict(zip(checks, states, strict=True))
+
+
+async def _spool(gateway: Gateway) -> None:
+    await to_thread.run_sync(gateway.part(EmergencyLane).spool.ensure_writable)
 
 
 async def _broker(gateway: Gateway) -> None:

@@ -24,10 +24,7 @@ from services.chassis.messages import FieldError, InvalidRequest, Message
 
 BulkActionName = Literal["take", "assign", "accept", "approve"]
 UNASSIGNED = "none"
-_JUDGEMENTS: dict[str, type[AcceptNotice | DecideCase]] = {
-    "accept": AcceptNotice,
-    "approve": DecideCase,
-}
+_JUDGEMENTS = ("accept", "approve")
 
 
 class SelectedCase(Message):
@@ -54,6 +51,8 @@ class BulkAction(Message):
     cases: list[SelectedCase] = Field(min_length=1, max_length=100)
     person_id: str = Field(default="", max_length=100)
     """Required to assign: the new caseworker, or `none` to return the cases to the queue."""
+    check_meters: bool = False
+    """Whether `accept` refuses a case that has `meter_warnings`."""
 
 
 class CaseResult(Message):
@@ -81,7 +80,7 @@ async def perform(caller: Caller, request: BulkAction) -> BulkResults:
     _ensure_complete(request)
     cases = list({case.case_id: case for case in request.cases}.values())
     if request.action in _JUDGEMENTS:
-        return BulkResults(items=await _judge(caller, _JUDGEMENTS[request.action], cases))
+        return BulkResults(items=await _judge(caller, request, cases))
     taking = request.action == "take"
     expected = {case.case_id: case.instead_of or (UNASSIGNED if taking else "") for case in cases}
     assignment = AssignCases(
@@ -101,13 +100,19 @@ def _ensure_complete(request: BulkAction) -> None:
         raise InvalidRequest(errors=[FieldError(field=name, code="missing") for name in missing])
 
 
+def _judgement(request: BulkAction, case: SelectedCase) -> AcceptNotice | DecideCase:
+    if request.action == "approve":
+        return DecideCase(case_id=case.case_id, seen=case.seen)
+    return AcceptNotice(case_id=case.case_id, seen=case.seen, check_meters=request.check_meters)
+
+
 async def _judge(
-    caller: Caller, command: type[AcceptNotice | DecideCase], cases: Sequence[SelectedCase]
+    caller: Caller, request: BulkAction, cases: Sequence[SelectedCase]
 ) -> list[CaseResult]:
     results: list[CaseResult] = []
     for position, case in enumerate(cases):
         try:
-            await caller.call(command(case_id=case.case_id, seen=case.seen), step=case.case_id)
+            await caller.call(_judgement(request, case), step=case.case_id)
         except CallFailed as failure:
             problem = _problem(caller, failure)
             if isinstance(failure, RemoteRefusal):

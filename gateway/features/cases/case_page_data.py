@@ -44,6 +44,7 @@ class CasePageData:
         by_id = {each.document_id: each for each in self.documents or []}
         sent = self._sent_document_ids
         unsent = [name for name, each in by_id.items() if not each.sent_at and name not in sent]
+        by_purpose = _by_purpose([by_id[name] for name in unsent])
         return {
             "case": self.case,
             "type": self.type,
@@ -55,7 +56,12 @@ class CasePageData:
             "documents": None
             if self.documents is None
             else [each for each in self.documents if each.document_id not in unsent],
-            "unsent": _by_purpose([by_id[name] for name in unsent]),
+            "unsent": by_purpose,
+            "unsent_items": [
+                each
+                for each in self.case.checklist.items
+                if each.item in by_purpose and each.status != "approved"
+            ],
             "by_id": by_id,
             "fields": fields_of(self.type),
             "steps": answers_by_step(self.type, self.case.values, by_id),

@@ -21,6 +21,7 @@ from services.cases.contract.types.overview import CaseFilters
 
 FILTERS = (
     "status", "type", "waiting_on", "zone", "assignee", "firm", "my_turn", "due", "urgent", "sort",
+    "task", "fitter", "news",
 )  # fmt: skip
 ALL_CASES_TAB = "alle"
 """The slug of the unfiltered tab, which both portals have."""
@@ -52,6 +53,9 @@ class ListingQuery(BaseModel):
     my_turn: str = Field(default="", max_length=5)
     due: str = Field(default="", max_length=10)
     urgent: str = Field(default="", max_length=5)
+    task: list[str] = Field(default=[], max_length=10)
+    fitter: str = Field(default="", max_length=120)
+    news: str = Field(default="", max_length=5)
     sort: str = Field(default="", max_length=20)
     cursor: str = Field(default="", max_length=1000)
 
@@ -60,6 +64,7 @@ class ListingQuery(BaseModel):
         """The non-empty filters chosen by the user."""
         given = self.model_dump(include={"q", *FILTERS})
         given["status"] = [each for each in self.status if each]
+        given["task"] = [each for each in self.task if each]
         return {name: value for name, value in given.items() if value}
 
     @property

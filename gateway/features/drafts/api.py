@@ -16,6 +16,7 @@ from services.cases.contract.operations.drafts import (
     ListDraftVersions,
     RestoreDraft,
 )
+from services.cases.contract.operations.files import AttachFile
 from services.cases.contract.types.drafts import DraftComparison, DraftVersions
 
 router = resource("drafts", *WRITES)
@@ -46,3 +47,11 @@ async def restore_draft(
     caller: Contractor, request: Annotated[RestoreDraft, from_body(RestoreDraft, "case_id")]
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)
+
+
+@router.post("/cases/{case_id}/form/files", status_code=204, summary="Attach a file to a draft")
+async def attach_file(
+    caller: Contractor, request: Annotated[AttachFile, from_body(AttachFile, "case_id")]
+) -> Response:
+    await caller.call(request)
+    return Response(status_code=204)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from typing import Any
 
 from fastapi import Request
 
@@ -12,11 +13,12 @@ from gateway.features.addresses.form_rows import (
     PICK,
     AddressLookup,
     choose_address,
+    complete_rows,
     look_up_address,
 )
-from gateway.ui.form_fields import group_rows, property_rows
+from gateway.platform.session import Caller
+from gateway.ui.form_fields import filled_rows, group_rows, property_rows
 from gateway.ui.forms import PostedForm
-from gateway.ui.property_points import NUMBERS
 from services.cases.contract.types.catalogue import FieldView
 
 
@@ -33,7 +35,7 @@ class PressedRows:
 
 
 async def press_row_button(
-    request: Request, form: PostedForm, fields: Iterable[FieldView]
+    request: Request, caller: Caller, form: PostedForm, fields: Iterable[FieldView]
 ) -> PressedRows | None:
     """Apply a row button, or return None if another button was pressed.
 
@@ -54,17 +56,26 @@ async def press_row_button(
     if move == PICK:
         return PressedRows(name, choose_address(which, rows), picked=True)
     at = int(which) if which.isdigit() and int(which) < len(rows) else 0
-    found = await look_up_address(request, name, at, rows[at]) if rows else None
-    return PressedRows(name, rows or [{}], found)
+    rows, lookup = await look_up_address(request, caller, name, at, rows or [{}])
+    return PressedRows(name, rows, lookup, picked=lookup is None)
 
 
-async def look_up_unchosen(
-    request: Request, form: PostedForm, fields: Iterable[FieldView]
+async def complete_properties(
+    request: Request,
+    caller: Caller,
+    form: PostedForm,
+    fields: Iterable[FieldView],
+    values: dict[str, Any],
 ) -> AddressLookup | None:
-    """Look up the first property row that has an address but lacks its cadastral numbers."""
+    """Add the cadastral numbers of exactly matched addresses to the posted `values`.
+
+    Returns the search result for the first address without an exact match.
+    """
+    unresolved = None
     for view in fields:
-        rows = property_rows(form, view.name) if view.type == "properties" else []
-        for at, row in enumerate(rows):
-            if row.get("address") and not all(row.get(part) for part in NUMBERS):
-                return await look_up_address(request, view.name, at, row)
-    return None
+        if view.type == "properties" and values.get(view.name):
+            posted = [row for row in property_rows(form, view.name) if filled_rows([row])]
+            rows, lookup = await complete_rows(request, caller, view.name, posted)
+            values[view.name] = filled_rows(rows)
+            unresolved = unresolved or lookup
+    return unresolved

@@ -11,6 +11,7 @@ from gateway.features.drafts.step_page import DraftStep
 from gateway.platform.problem import FieldProblem, Problem
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller
+from gateway.platform.texts import texts
 from gateway.ui.forms import PostedForm, problem_for
 from gateway.ui.uploads import upload_file
 
@@ -20,7 +21,11 @@ Values = dict[str, Any]
 async def take_files(
     request: Request, caller: Caller, here: DraftStep, form: PostedForm, values: Values
 ) -> Problem | None:
-    """Upload the step's files and add their ids to `values`. Return a rejected file's error."""
+    """Upload the step's files and add their ids to `values`.
+
+    A refused file does not stop the others. The returned problem names each one that was left out.
+    """
+    problem, errors = None, []
     for view in here.step.fields:
         for at, file in enumerate(form.files(f"{view.name}.files")):
             own = replace(caller, key=f"{caller.key}.{view.name}.{at}"[:100])
@@ -30,10 +35,12 @@ async def take_files(
                 )
             except RemoteRefusal as refusal:
                 problem = problem_for(caller, refusal)
-                said = f"{problem.title} {problem.detail}".strip()
-                return replace(problem, errors=[FieldProblem(view.name, problem.code, said)])
-            values[view.name] = [*values[view.name], taken.document_id]
-    return None
+                named = texts().text("field.not_taken", caller.language, filename=file.filename)
+                said = f"{named} {problem.title} {problem.detail}".strip()
+                errors.append(FieldProblem(view.name, problem.code, said))
+            else:
+                values[view.name] = [*values[view.name], taken.document_id]
+    return replace(problem, errors=errors) if problem else None
 
 
 def drop_file(values: Values, wanted: str) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -11,18 +12,21 @@ from fastapi import Request, Response
 
 from gateway.features.addresses.form_rows import AddressLookup, pick_value
 from gateway.features.cases.case_page_data import documents_by_id
+from gateway.features.drafts.organisations import asks_for_orgnr, numbers_first
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
+from gateway.ui.form_errors import with_instructions
 from gateway.ui.form_fields import answers_from_other_steps, shown_fields
 from gateway.ui.page import page
 from services.cases.contract.operations.drafts import CheckCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.catalogue import CaseTypeView, StepView
 from services.cases.contract.types.drafts import Duplicate
-from services.cases.contract.types.forms import CheckView
+from services.cases.contract.types.forms import AnswerWarning, CheckView
 from services.chassis import clock
+from services.documents.contract.types import DocumentView
 
 RECENT_EDIT_WINDOW = timedelta(minutes=15)
 
@@ -41,12 +45,21 @@ class DraftStep:
         return [each.key for each in self.type.steps]
 
     @property
+    def url(self) -> str:
+        """The URL of this step."""
+        return f"/saker/{self.case.case_id}/skjema/{self.step.key}"
+
+    @property
     def next(self) -> str:
         """The URL of the next step, or of the summary after the last step."""
         at = self.keys.index(self.step.key) + 1
         if at < len(self.keys):
             return f"/saker/{self.case.case_id}/skjema/{self.keys[at]}"
         return f"/saker/{self.case.case_id}/oppsummering"
+
+    def warnings(self, check: CheckView) -> list[AnswerWarning]:
+        """Return the warnings about this step's answers."""
+        return [each for each in check.warnings if each.step == self.step.key]
 
 
 async def step_page(
@@ -57,18 +70,20 @@ async def step_page(
     problem: Problem | None = None,
     typed: dict[str, Any] | None = None,
     lookup: AddressLookup | None = None,
-    asked: bool = False,
+    warnings_are_new: bool = False,
 ) -> Response:
     """Render a step with its saved answers, overlaid with any rejected input.
 
-    `asked` means that the input is valid but the user must confirm it before continuing.
+    `warnings_are_new` moves the focus to the step's warnings.
     """
     case = here.case
     check, documents = await asyncio.gather(
-        or_none(caller.call(CheckCase(case_id=case.case_id))),
+        or_none(caller.call(CheckCase(case_id=case.case_id, within_area=True))),
         documents_by_id(caller, case.case_id),
     )
     values = {**case.values, **case.unfinished, **(typed or {})}
+    views = fields_of(here.type)
+    problem = problem and with_instructions(problem, views)
     at = here.keys.index(here.step.key)
     return await page(
         request,
@@ -79,7 +94,10 @@ async def step_page(
         type=here.type,
         step=here.step,
         at=at,
-        fields=shown_fields(here.step, values, documents, problem),
+        fields=numbers_first(shown_fields(here.step, values, documents, problem)),
+        asks_for_orgnr=asks_for_orgnr,
+        warnings=here.warnings(check) if check else [],
+        warnings_are_new=warnings_are_new,
         known=answers_from_other_steps(here.step, values),
         complete=check.steps_complete if check else [],
         before=here.type.steps[at - 1] if at else None,
@@ -88,10 +106,18 @@ async def step_page(
         pick_value=pick_value,
         is_recent=is_recent,
         duplicates=_duplicates(here, check),
-        elsewhere=check.elsewhere if check else [],
-        asked=asked,
-        labels={name: view.label for name, view in fields_of(here.type).items()},
+        views=views,
+        attached=attached_names(here.type, values, documents),
     )
+
+
+def attached_names(
+    case_type: CaseTypeView, values: Mapping[str, Any], documents: Mapping[str, DocumentView]
+) -> list[str]:
+    """Return the names of the files in a draft's attachment fields."""
+    fields = [view.name for view in fields_of(case_type).values() if view.type == "attachment"]
+    ids = [each for name in fields for each in values.get(name) or []]
+    return [documents[each].filename for each in ids if each in documents]
 
 
 def is_recent(at: datetime) -> bool:

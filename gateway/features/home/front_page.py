@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass
+from datetime import timedelta
 
 from gateway.platform.last_known import LastKnown
 from gateway.platform.rpc import Services
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.types.catalogue import CaseTypeSummary, Catalogue
+from services.chassis import clock
 from services.chassis.messages import Envelope, utility_shown
 from services.notify.contract.events.news import NewsPublished, NewsWithdrawn
 from services.notify.contract.events.public_notices import PublicNoticePublished
@@ -26,6 +28,8 @@ from services.notify.contract.types.seminars import SeminarList, SeminarRow
 
 CACHE_SECONDS = 2.0
 NEWS_SHOWN = 3
+NEWS_AGE = timedelta(days=365)
+"""Older articles are only in the news list, since the front page calls its selection the latest."""
 SEMINARS_SHOWN = 2
 
 
@@ -93,4 +97,6 @@ class FrontPageCache:
         notices, news, seminars, types = await asyncio.gather(
             asked.notices.get(), asked.news.get(), asked.seminars.get(), asked.types.get()
         )
-        return FrontPage(notices.items, news.items, seminars.items, types.items)
+        since = clock.now() - NEWS_AGE
+        recent = [each for each in news.items if each.published_at and each.published_at > since]
+        return FrontPage(notices.items, recent, seminars.items, types.items)

@@ -106,7 +106,7 @@ def _values(form: PostedForm) -> dict[str, Any]:
         "place": place_of(form.text("place.address"), form.text("place.position")),
         "description": form.text("description"),
         "severity": form.text("severity") or None,
-        "water_off": form.text("water_off", "no"),
+        "water_off": form.text("water_off") or "unknown",
         "hazards": form.all("hazards"),
         "reporter": {
             "name": form.text("reporter.name"),

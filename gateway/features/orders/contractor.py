@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import date, time
 from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
@@ -24,9 +25,12 @@ from services.cases.contract.operations.orders import (
     ReportTold,
 )
 from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import OrderKind
 from services.cases.contract.types.moves import OrderAction
-from services.cases.contract.types.orders import OrderDay
+from services.cases.contract.types.orders import OrderDay, OrderView
+from services.chassis.norway import show_phone
+from services.identity.contract.operations.qualifications import GetApplicant
 
 router = contractor_pages()
 
@@ -53,6 +57,7 @@ async def show_new_order(
         days = await _list_days(caller, case_id, chosen.kind)
     if chosen and chosen.kind == "shut_off" and any(each.kind == "turn_on" for each in kinds):
         days_on = await _list_days(caller, case_id, "turn_on")
+    free = [(day.day, window.from_) for day in days for window in day.windows if window.free]
     return await page(
         request,
         caller,
@@ -62,7 +67,18 @@ async def show_new_order(
         chosen=chosen,
         days=days,
         days_on=days_on,
+        first_free=min(free, default=(date.min, time.min)),
+        on_site=await _on_site(caller, case) if chosen else "",
     )
+
+
+async def _on_site(caller: Caller, case: CaseView) -> str:
+    """Suggest who meets the crew: as in the case's latest order, else the user and their mobile."""
+    if earlier := [order.details.on_site for order in case.orders if order.details.on_site]:
+        return earlier[-1]
+    applicant = await or_none(caller.call(GetApplicant()))
+    mobile = show_phone(applicant.mobile) if applicant and applicant.mobile else ""
+    return f"{caller.actor.name} {mobile}"
 
 
 async def _list_days(caller: Caller, case_id: str, kind: OrderKind) -> list[OrderDay]:
@@ -146,15 +162,27 @@ async def show_order(request: Request, caller: Contractor, order_id: str) -> Res
         )
         rule = next(each for each in rules.kinds if each.kind == order.kind)
         asks = [name for name in rule.asks if getattr(order.details, name) is None]
+    case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
     return await page(
         request,
         caller,
         "contractor/order.html",
         order=order,
-        case=await or_none(caller.call(GetCase(case_id=order.case.case_id))),
+        case=case,
+        turn_on=_following_turn_on(order, case.orders if case else []),
         days=days.items if days else [],
         asks=asks,
     )
+
+
+def _following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | None:
+    """Return the turn-on that ends a shut-off: the first valid one placed with it or after it."""
+    valid = [each for each in orders if each.status not in ("rejected", "cancelled")]
+    ids = [each.order_id for each in valid]
+    if order.kind != "shut_off" or order.order_id not in ids:
+        return None
+    later = valid[ids.index(order.order_id) :]
+    return next((each for each in later if each.kind == "turn_on"), None)
 
 
 MOVES: dict[str, type[OrderAction]] = {

@@ -14,7 +14,6 @@ from gateway.features.practice.tasks import progress_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Access, Caller, SignedIn, cookies
-from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal
 from gateway.ui.page import SEE_OTHER, local_path, page, redirect
@@ -65,7 +64,7 @@ async def enter_practice(
         opened = await caller.call(EnterPractice(ticket=billett or "-", caller=caller.origin))
     except RemoteRefusal:  # used ticket: the user is logged in or must start again
         return response
-    cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+    cookies.open_session(response, opened)
     cookies.set_device(response, opened.known_as)
     return response
 

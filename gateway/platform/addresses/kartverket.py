@@ -7,7 +7,6 @@ deploy/sandbox/addresses.py. No personal data is sent other than the search term
 from __future__ import annotations
 
 import asyncio
-import re
 from contextlib import suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
@@ -17,6 +16,7 @@ from anyio import CapacityLimiter, to_thread
 from pydantic import ValidationError
 
 from gateway.platform.addresses.models import UNAVAILABLE, AddressAnswer, AddressHit, AddressQuery
+from gateway.platform.addresses.search_text import CadastralNumber, StreetAddress, parse
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.chassis.norway import Property
@@ -36,8 +36,6 @@ _FAILURES = (
     TypeError,
     AttributeError,
 )
-_OPERATORS = re.compile(r'[\\:!(){}\[\]^?+"~*&|]')
-"""Characters that the API strips or reads as query syntax; it returns 400 if nothing is left."""
 
 
 class Kartverket:
@@ -51,14 +49,16 @@ class Kartverket:
 
     async def find(self, query: AddressQuery) -> AddressAnswer:
         """Return the hits, or `UNAVAILABLE` if there is no answer in time. Never raises."""
-        search = _search(query)
+        typed = parse(query.q)
+        search = _search(query, typed)
         if search is None:
             return AddressAnswer(source="kartverket")
         if clock.monotonic() < self._paused_until:
             return UNAVAILABLE
+        section = typed.snr if isinstance(typed, CadastralNumber) else 0
         try:
             async with asyncio.timeout(self._seconds):
-                return _answer(await self._get(*search))
+                return _answer(await self._get(*search), section)
         except _FAILURES as problem:
             if not _is_bad_request(problem):
                 self._paused_until = clock.monotonic() + pause_after(problem, PAUSE_SECONDS)
@@ -103,31 +103,44 @@ def _is_bad_request(problem: Exception) -> bool:
     return response is not None and response.status_code == requests.codes.bad_request
 
 
-def _search(query: AddressQuery) -> tuple[str, dict[str, Any]] | None:
-    """Return the path and parameters; None if the query is only punctuation."""
-    words = [word for word in _OPERATORS.sub(" ", query.q).split() if any(map(str.isalnum, word))]
-    if words:
-        *first, last = words
-        last = last.rstrip(".,;/-")
-        is_whole = last[-1].isdigit() or len(last) == 1
-        return "sok", {"sok": " ".join([*first, last if is_whole else f"{last}*"])}
+def _search(
+    query: AddressQuery, typed: CadastralNumber | StreetAddress | None
+) -> tuple[str, dict[str, Any]] | None:
+    """Return the path and parameters; None if the query has nothing to search for.
+
+    The house number and letter are sent as filters, because `sok` would also match a number with
+    the cadastral numbers. `requests` omits parameters that are None.
+    """
+    if isinstance(typed, StreetAddress) and (typed.terms or typed.number):
+        house = {"nummer": typed.number, "bokstav": typed.letter.upper() or None}
+        return "sok", {"sok": typed.terms or None, "kommunenummer": query.kommunenr, **house}
+    if isinstance(typed, CadastralNumber):
+        plot = {
+            "gardsnummer": typed.gnr,
+            "bruksnummer": typed.bnr,
+            "festenummer": typed.fnr or None,
+        }
+        return "sok", {"kommunenummer": typed.kommunenr or query.kommunenr, **plot}
     if query.lat is not None and query.lon is not None:
         return "punktsok", {"lat": query.lat, "lon": query.lon, "radius": query.radius}
     numbers = {"kommunenummer": query.kommunenr, "gardsnummer": query.gnr, "bruksnummer": query.bnr}
     return None if None in numbers.values() else ("sok", numbers)
 
 
-def _answer(found: dict[str, Any]) -> AddressAnswer:
-    """Parse the API's response, skipping addresses with an incomplete cadastral number."""
+def _answer(found: dict[str, Any], section: int) -> AddressAnswer:
+    """Parse the API's response, skipping addresses with an incomplete cadastral number.
+
+    The register has no section numbers, so each hit gets the typed `section`.
+    """
     hits = []
     for address in found["adresser"]:
         with suppress(ValidationError, KeyError):
-            hits.append(_hit(address))
+            hits.append(_hit(address, section))
     total = found["metadata"]["totaltAntallTreff"]
     return AddressAnswer(source="kartverket", items=hits, total=total)
 
 
-def _hit(address: dict[str, Any]) -> AddressHit:
+def _hit(address: dict[str, Any], section: int) -> AddressHit:
     point = address.get("representasjonspunkt") or {}
     return AddressHit(
         address=address["adressetekst"],
@@ -139,6 +152,7 @@ def _hit(address: dict[str, Any]) -> AddressHit:
             gnr=address["gardsnummer"],
             bnr=address["bruksnummer"],
             fnr=address["festenummer"] or 0,
+            snr=section,
             address=address["adressetekst"],
         ),
         lat=point.get("lat"),

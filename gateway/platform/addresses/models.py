@@ -17,6 +17,7 @@ class AddressQuery(Message):
     """An address search by free text, by complete cadastral number, or by a point."""
 
     q: str = Field(default="", max_length=100, examples=["Eksempelveien 14"])
+    """An address, which may be abbreviated, or a cadastral number such as `164/123`."""
     kommunenr: Kommunenr | None = None
     gnr: Cadastral | None = None
     bnr: Cadastral | None = None
@@ -24,6 +25,8 @@ class AddressQuery(Message):
     lon: float | None = Field(default=None, ge=-10, le=34)
     radius: int = Field(default=100, ge=1, le=1000)
     """Search radius around the point, in metres."""
+    local: bool = False
+    """Search the utility's municipalities first, and set `served` and `exact` in the answer."""
 
     @model_validator(mode="after")
     def require_complete(self) -> Self:
@@ -48,6 +51,8 @@ class AddressHit(Message):
     lon: float | None = None
     metres: float | None = None
     """Distance from the search point in metres; set only in a search by point."""
+    served: bool = True
+    """False if the utility does not serve the property; set only in a `local` search."""
 
 
 class AddressAnswer(Message):
@@ -57,6 +62,8 @@ class AddressAnswer(Message):
     items: list[AddressHit] = []
     total: int = 0
     """Total number of matches; `items` holds the first ten."""
+    exact: bool = False
+    """Whether the text names the first item and no other; set only in a `local` search."""
 
 
 UNAVAILABLE = AddressAnswer(source="unavailable")

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Any
 
 from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import APIRoute
 from starlette.requests import Request
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, Response
 
 from gateway.platform.api.router import PREFIX, ProblemDocument
 from gateway.platform.session.access import access_of
@@ -40,10 +41,17 @@ _NO_MODEL: dict[str, Any] = {"application/json": {"schema": {}}}
 
 
 def describe(app: FastAPI) -> None:
-    """Add the route that serves the OpenAPI document, which is built on first use and cached."""
+    """Add the route that serves the OpenAPI document, which is built on first use and cached.
 
-    async def description(_: Request) -> JSONResponse:
-        return JSONResponse(openapi(app))
+    Building it takes seconds. On the event loop, that would delay emergency reports.
+    """
+    building, body = asyncio.Lock(), b""
+
+    async def description(_: Request) -> Response:
+        nonlocal body
+        async with building:
+            body = body or await asyncio.to_thread(lambda: bytes(JSONResponse(openapi(app)).body))
+        return Response(body, media_type=JSONResponse.media_type)
 
     app.add_route(ADDRESS, description, methods=["GET"], include_in_schema=False)
 

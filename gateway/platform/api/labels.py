@@ -23,10 +23,10 @@ class LabelledCase(CaseView):
 def with_labels(case: CaseView, language: Language) -> LabelledCase:
     """Add translated action labels to a case, without validating the service's reply again."""
     actions = [
-        LabelledAction.model_construct(**dict(action), label=action_label(action.name, language))
+        LabelledAction.model_construct(**vars(action), label=action_label(action.name, language))
         for action in case.actions
     ]
-    return LabelledCase.model_construct(**{**dict(case), "actions": actions})
+    return LabelledCase.model_construct(**{**vars(case), "actions": actions})
 
 
 def action_label(name: str, language: Language) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from ipaddress import IPv6Address, IPv6Network, ip_address
 
 from starlette.requests import Request
@@ -18,6 +19,7 @@ def client_network(request: Request) -> str:
     return network_of(request.client.host if request.client else "")
 
 
+@lru_cache(maxsize=1024)
 def network_of(address: str) -> str:
     """Return an address's rate limit key; empty if it is not an IP address (Unix socket, tests)."""
     try:

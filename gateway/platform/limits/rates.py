@@ -62,10 +62,29 @@ class Rate:
         return unshared
 
     def add(self, spent: Mapping[str, int]) -> None:
-        """Add counts reported by another gateway, capped at the burst size."""
+        """Add counts reported by another gateway.
+
+        The bucket may go into debt by one more burst. Otherwise what several gateways accept
+        between two exchanges would be forgiven, and each would allow the full sustained rate.
+        """
         for who, times in spent.items():
             name, bucket = self._refilled_bucket(who)
-            bucket.spent = min(bucket.spent + times, self._at_once)
+            bucket.spent = min(bucket.spent + times, 2 * self._at_once)
+            self._store(name, bucket)
+
+    def levels(self) -> dict[str, float]:
+        """Return the tokens spent by each caller who has used at least half of the burst."""
+        now = clock.monotonic()
+        for bucket in self._buckets.values():
+            self._refill(bucket, now)
+        spent = {name: bucket.spent for name, bucket in self._buckets.items()}
+        return {name: tokens for name, tokens in spent.items() if 2 * tokens >= self._at_once}
+
+    def raise_to(self, levels: Mapping[str, float]) -> None:
+        """Adopt another gateway's `levels` where they are higher than this one's."""
+        for who, spent in levels.items():
+            name, bucket = self._refilled_bucket(who)
+            bucket.spent = max(bucket.spent, spent)
             self._store(name, bucket)
 
     def _ensure_room(self, bucket: _Bucket) -> None:

@@ -3,38 +3,43 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
-from typing import Protocol
 
-from pydantic import TypeAdapter, ValidationError
+from pydantic import BaseModel
 
+from gateway.platform.broadcast import Broadcast, Peers
 from gateway.platform.limits.caller_rates import CallerRates
-from services.chassis.logging import logger
 
-log = logger(__name__)
 EVERY_SECONDS = 0.5
-Spent = dict[str, dict[str, int]]
-"""Request counts by limit name, then by caller."""
-_SPENT = TypeAdapter(Spent)
 
 
-class Peers(Protocol):
-    """A broadcast channel to the installation's other gateways."""
+class RateCounts(BaseModel):
+    """Requests since the last broadcast, by limit name and caller."""
 
-    def publish_to_peers(self, body: bytes) -> None:
-        """Send a message to the running gateways. It is dropped if the broker is down."""
+    limits: dict[str, dict[str, int]]
 
-    def peers(self, callback: Callable[[bytes], None]) -> None:
-        """Register a callback for messages from other gateways."""
+
+class RateLevelsWanted(BaseModel):
+    """Sent by a gateway that has started or reconnected, and so has missed counts."""
+
+
+class RateLevels(BaseModel):
+    """The tokens that heavy callers have spent, by limit name and caller."""
+
+    limits: dict[str, dict[str, float]]
 
 
 class SharedRates:
-    """The exchange of rate limit counts between gateways. Without the broker, each counts alone."""
+    """The exchange of rate limit counts between gateways. Without the broker, each counts alone.
+
+    Limits that this release does not have are ignored.
+    """
 
     def __init__(self, rates: CallerRates, peers: Peers) -> None:
         self._rates = rates.by_name
-        self._peers = peers
-        peers.peers(self.on_peer_message)
+        self._counts = Broadcast(peers, RateCounts, self._add_counts)
+        self._levels = Broadcast(peers, RateLevels, self._adopt_levels)
+        wanted = Broadcast(peers, RateLevelsWanted, self._send_levels)
+        peers.on_connect(lambda: wanted.send(RateLevelsWanted()))
 
     async def run(self) -> None:
         """Broadcast the counts every half second until cancelled."""
@@ -44,17 +49,19 @@ class SharedRates:
 
     def broadcast(self) -> None:
         """Send the unshared counts to the other gateways, if there are any."""
-        spent = {name: rate.take_unshared() for name, rate in self._rates.items()}
-        if any(spent.values()):
-            self._peers.publish_to_peers(_SPENT.dump_json(spent))
+        counts = {name: rate.take_unshared() for name, rate in self._rates.items()}
+        if any(counts.values()):
+            self._counts.send(RateCounts(limits=counts))
 
-    def on_peer_message(self, body: bytes) -> None:
-        """Add another gateway's counts, ignoring limits that this release does not have."""
-        try:
-            spent = _SPENT.validate_json(body)
-        except ValidationError:
-            log.warning("peer_message_invalid")
-            return
-        for name, callers in spent.items():
-            if name in self._rates:
-                self._rates[name].add(callers)
+    def _add_counts(self, message: RateCounts) -> None:
+        for name, rate in self._rates.items():
+            rate.add(message.limits.get(name, {}))
+
+    def _send_levels(self, _message: RateLevelsWanted) -> None:
+        self.broadcast()  # first, so that the receiver does not add them to the levels later
+        levels = {name: rate.levels() for name, rate in self._rates.items()}
+        self._levels.send(RateLevels(limits=levels))
+
+    def _adopt_levels(self, message: RateLevels) -> None:
+        for name, rate in self._rates.items():
+            rate.raise_to(message.limits.get(name, {}))

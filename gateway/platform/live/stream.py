@@ -10,6 +10,8 @@ from gateway.platform.live.topics import Note
 from gateway.platform.session.caller import Caller
 
 MAX_PENDING = 500
+RESYNC = Note("resync", {}, "resync")
+"""Makes the browser refetch every live part of its pages."""
 
 
 @dataclass(eq=False)
@@ -32,7 +34,7 @@ class Stream:
         self._waiting.move_to_end(note.key)
         if len(self._waiting) > MAX_PENDING:
             self._waiting.clear()
-            self._waiting["resync"] = Note("resync", {}, "resync")
+            self._waiting[RESYNC.key] = RESYNC
         self._woken.set()
 
     def resolve_later(self, case_id: str, sequence: int) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import OrderedDict
 
-from gateway.platform.live.stream import Stream
+from gateway.platform.live.stream import RESYNC, Stream
 from gateway.platform.live.topics import (
     DOCUMENT_TYPES,
     CaseAudience,
@@ -53,6 +53,12 @@ class Streams:
         """End every stream at shutdown; browsers reconnect to another gateway."""
         for stream in list(self._open.values()):
             stream.end(why)
+
+    def resync(self) -> None:
+        """Recover from the events that were lost while the broker was disconnected."""
+        self._concerns.clear()
+        for stream in self._open.values():
+            stream.push(RESYNC)
 
     def learn(self, case_id: str, concern: CaseAudience) -> None:
         """Cache who may see a case, evicting the oldest entry if the cache is full."""

@@ -3,20 +3,26 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
-import pika
 from pika.adapters.asyncio_connection import AsyncioConnection
 from pika.channel import Channel
 from pika.exceptions import AMQPError, ChannelClosedByBroker, ProbableAuthenticationError
 from pika.spec import ACCESS_REFUSED
 
+from services.chassis.connections import broker_parameters
 from services.chassis.logging import logger
 
 log = logger(__name__)
-HEARTBEAT_SECONDS = 10
 OPEN_SECONDS = 5.0
+
+
+class _Connection(AsyncioConnection):  # type: ignore[misc]  # pika has no type information
+    """A connection that sends a message in one TCP segment, where pika sends each frame alone."""
+
+    def _output_marshaled_frames(self, marshaled_frames: Sequence[bytes]) -> None:
+        super()._output_marshaled_frames([b"".join(marshaled_frames)])
 
 
 def log_if_refused(problem: BaseException) -> bool:
@@ -38,12 +44,6 @@ async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
     """
     loop = asyncio.get_running_loop()
     opened: asyncio.Future[AsyncioConnection] = loop.create_future()
-    parameters = pika.URLParameters(uri)
-    parameters.heartbeat = HEARTBEAT_SECONDS
-    parameters.socket_timeout = 3
-    parameters.stack_timeout = 4
-    parameters.connection_attempts = 1
-    parameters.tcp_options = {"TCP_KEEPIDLE": 5, "TCP_KEEPINTVL": 2, "TCP_KEEPCNT": 3}
 
     def failed(_connection: Any, problem: Any) -> None:
         if not opened.done():
@@ -54,8 +54,8 @@ async def connect(uri: str, on_lost: Callable[[], None]) -> AsyncioConnection:
         failed(_connection, OSError("closed while opening"))
         on_lost()
 
-    connection = AsyncioConnection(
-        parameters,
+    connection = _Connection(
+        broker_parameters(uri),
         on_open_callback=lambda it: None if opened.done() else opened.set_result(it),
         on_open_error_callback=failed,
         on_close_callback=closed,
@@ -79,7 +79,8 @@ class AsyncChannel:
         return bool(self.raw.is_open)
 
     def on_close(self, callback: Callable[[], None]) -> None:
-        """Register a callback for when the channel closes."""
+        """Register a callback for when the channel closes or the broker cancels its consumer."""
+        self.raw.add_on_cancel_callback(lambda *_: callback())
         self.raw.add_on_close_callback(lambda *_: callback())
 
     async def call(self, method: str, *args: Any, **kwargs: Any) -> Any:

@@ -51,6 +51,10 @@ class CallTimedOut(CallFailed):
         self.service = service
 
 
+class ConnectionLost(CallTimedOut):
+    """The broker connection was lost while the call waited for its reply."""
+
+
 async def or_none(call: Awaitable[Answer], within: float | None = None) -> Answer | None:
     """Await an optional service call; return None if it fails or takes over `within` seconds."""
     try:

@@ -14,6 +14,7 @@ from pika.adapters.asyncio_connection import AsyncioConnection
 from pika.channel import Channel
 from pydantic import BaseModel, ConfigDict
 
+from gateway.platform.rpc.batching import Batcher
 from gateway.platform.rpc.concurrency import ConcurrencyLimiter
 from gateway.platform.rpc.connection import (
     AMQPError,
@@ -22,10 +23,15 @@ from gateway.platform.rpc.connection import (
     log_if_refused,
     open_channel,
 )
-from gateway.platform.rpc.failures import CallTimedOut, RemoteRefusal, ServiceUnavailable
+from gateway.platform.rpc.failures import (
+    CallTimedOut,
+    ConnectionLost,
+    RemoteRefusal,
+    ServiceUnavailable,
+)
 from gateway.platform.rpc.presence import Presence
 from gateway.platform.rpc.subscription import Subscription
-from services.chassis import clock
+from services.chassis import clock, tracing
 from services.chassis.logging import logger
 from services.chassis.messages import Envelope, FieldError, Request
 
@@ -58,11 +64,13 @@ class Services:
         self._calls: AsyncChannel | None = None
         self._connection: AsyncioConnection | None = None
         self._reply_to = ""
-        self._lost = asyncio.Event()
         self._closed = asyncio.Event()
         self._ready = asyncio.Event()
         self._subscription = Subscription()
+        self._batcher = Batcher(self._exchange_with_retry)
+        self._batcher_without_retry = Batcher(self._exchange)
         self._heavy: dict[str, ConcurrencyLimiter] = {}
+        self._on_connect: list[Callable[[], None]] = []
         self._connecting: asyncio.Task[None] | None = None
         self.presence = Presence(self._canary)
 
@@ -79,6 +87,7 @@ class Services:
             self._connecting.cancel()
             with contextlib.suppress(asyncio.CancelledError):
                 await self._connecting
+            self._connecting = None
         self._disconnected()
         if self._connection and not self._connection.is_closed:
             with contextlib.suppress(TimeoutError):
@@ -92,6 +101,10 @@ class Services:
         Events published while disconnected are lost.
         """
         self._subscription.on_event.append(on_event)
+
+    def on_connect(self, callback: Callable[[], None]) -> None:
+        """Register a callback for each time that the broker connection is opened."""
+        self._on_connect.append(callback)
 
     def peers(self, callback: Callable[[bytes], None]) -> None:
         """Register a callback for messages from other gateways."""
@@ -123,15 +136,40 @@ class Services:
 
     async def _request(self, request: Request[Reply], token: str, key: str, trace: str) -> Reply:
         service = request.served_by()
-        await self.presence.ensure(service)
-        headers = {"x-token": token, "x-key": key, "x-trace": trace}
-        body = await self._exchange(
-            service, request.operation(), request.model_dump_json(), headers, request.seconds
-        )
-        answer = _answer_type(request.reply_type()).model_validate_json(body)
+        with tracing.rpc_client(service, request.operation(), trace) as span:
+            await self.presence.ensure(service)
+            headers = {"x-token": token, "x-key": key, "x-trace": trace}
+            if traceparent := tracing.traceparent():
+                headers["traceparent"] = traceparent
+            # A reply that contains a secret cannot be replayed.
+            batcher = self._batcher_without_retry if request.secret_reply else self._batcher
+            body = await batcher.send(request, headers)
+            answer = _answer_type(request.reply_type()).model_validate_json(body)
+            if answer.error is not None:
+                span.refused(answer.error["code"], answer.error["kind"])
         if answer.error is not None:
             raise _refusal(answer.error)
         return cast("Reply", answer.result)
+
+    async def _exchange_with_retry(
+        self, service: str, operation: str, body: str, headers: dict[str, str], seconds: float
+    ) -> bytes:
+        """Send a call, and once more within its timeout if the broker connection is lost.
+
+        The idempotency key makes that safe.
+        """
+        call, deadline = (service, operation, body, headers), clock.monotonic() + seconds
+        try:
+            return await self._exchange(*call, seconds)
+        except ConnectionLost:
+            if self._connecting is None:  # the client was stopped
+                raise
+        try:
+            async with asyncio.timeout(deadline - clock.monotonic()):
+                await self._ready.wait()
+            return await self._exchange(*call, max(deadline - clock.monotonic(), 0))
+        except (TimeoutError, ServiceUnavailable):
+            raise CallTimedOut(service) from None  # the first attempt may have taken effect
 
     async def _exchange(
         self, service: str, operation: str, body: str, headers: dict[str, str], seconds: float
@@ -177,11 +215,11 @@ class Services:
     async def _keep_connected(self) -> None:
         pause = 0.2
         while True:
-            self._lost.clear()
+            lost = asyncio.Event()  # one per connection: a dropped one may report its close late
             try:
-                await self._connect()
+                await self._connect(lost)
                 pause = 0.2
-                await self._lost.wait()
+                await lost.wait()
                 log.warning("broker_lost")
             except (AMQPError, OSError, TimeoutError) as problem:
                 if not log_if_refused(problem):
@@ -190,25 +228,28 @@ class Services:
             await asyncio.sleep(pause)
             pause = min(pause * 2, 2)
 
-    async def _connect(self) -> None:
-        self._closed.clear()
-        connection = await connect(self._uri, self._connection_closed)
+    async def _connect(self, lost: asyncio.Event) -> None:
+        closed = self._closed = asyncio.Event()
+
+        def on_close() -> None:
+            closed.set()
+            lost.set()
+
+        connection = await connect(self._uri, on_close)
         self._connection = connection
         calls = await open_channel(connection)
         name = f"reply.gateway.{uuid4().hex}"
         await calls.call("queue_declare", name, exclusive=True, auto_delete=True)
         await calls.call("queue_bind", name, EXCHANGE, name)
         await calls.call("basic_consume", name, self._on_reply, auto_ack=True)
-        calls.on_close(self._lost.set)
-        (await self._subscription.open(connection)).on_close(self._lost.set)
+        calls.on_close(lost.set)
+        (await self._subscription.open(connection)).on_close(lost.set)
         self.presence.use(await open_channel(connection), connection)
         self._reply_to, self._calls = name, calls
         self._ready.set()
         log.info("broker_connected")
-
-    def _connection_closed(self) -> None:
-        self._closed.set()
-        self._lost.set()
+        for callback in self._on_connect:
+            asyncio.get_running_loop().call_soon(callback)  # a failure must not end reconnecting
 
     def _disconnected(self) -> None:
         self._calls = None
@@ -217,7 +258,7 @@ class Services:
         waiting, self._waiting = self._waiting, {}
         for service, future in waiting.values():
             if not future.done():
-                future.set_exception(CallTimedOut(service))
+                future.set_exception(ConnectionLost(service))
         if self._connection and self._connection.is_open:
             self._connection.close()
 

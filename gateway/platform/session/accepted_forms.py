@@ -4,26 +4,43 @@ from __future__ import annotations
 
 from collections import OrderedDict
 
+from pydantic import BaseModel
+
+from gateway.platform.broadcast import Broadcast, Peers
+
 MAX_SESSIONS = 10_000
 
 
-class AcceptedForms:
-    """Keys of accepted forms, by session, to be reported again on the session's next request.
+class LastAcceptedForm(BaseModel):
+    """The idempotency key to report on a session's next request; empty once it is reported."""
 
-    They are held in memory only. After a restart the browser restores the typed input, and
+    session_id: str
+    key: str
+
+
+class AcceptedForms:
+    """Each session's last accepted form, to be reported again on its next request at any gateway.
+
+    The keys are held in memory only. If one is lost, the browser restores the typed input, and
     resubmitting it is idempotent.
     """
 
-    def __init__(self) -> None:
-        self._unreported: OrderedDict[str, list[str]] = OrderedDict()
+    def __init__(self, peers: Peers) -> None:
+        self._unreported: OrderedDict[str, str] = OrderedDict()
+        self._changes = Broadcast(peers, LastAcceptedForm, self._store)
 
-    def remember(self, session_id: str, key: str) -> None:
-        """Record an accepted form's idempotency key, in case the browser misses the response."""
-        self._unreported.setdefault(session_id, []).append(key)
-        self._unreported.move_to_end(session_id)
+    def exchange(self, session_id: str, key: str) -> str:
+        """Record the key of the form just accepted, if any, and return the previous one or ""."""
+        previous = self._unreported.get(session_id, "")
+        if key != previous:
+            change = LastAcceptedForm(session_id=session_id, key=key)
+            self._store(change)
+            self._changes.send(change)
+        return previous
+
+    def _store(self, change: LastAcceptedForm) -> None:
+        self._unreported.pop(change.session_id, None)
+        if change.key:
+            self._unreported[change.session_id] = change.key
         if len(self._unreported) > MAX_SESSIONS:
             self._unreported.popitem(last=False)
-
-    def take(self, session_id: str) -> list[str]:
-        """Remove and return the session's recorded form keys."""
-        return self._unreported.pop(session_id, [])

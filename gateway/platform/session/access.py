@@ -80,7 +80,7 @@ class Access:
         )
         if caller.session is None:
             limit_anonymous(request.scope)
-            if self.look and not request.url.path.startswith(_UNLIMITED_PATHS):
+            if self.look and not request.scope["path"].startswith(_UNLIMITED_PATHS):
                 writes = request.method not in SAFE_METHODS
                 rates.count_anonymous(caller.address, writes=writes)
         elif caller.session.scopes is None:

@@ -8,6 +8,9 @@ from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from pydantic import BaseModel
+
+from gateway.platform.broadcast import Broadcast
 from gateway.platform.rpc import Services
 from gateway.settings import Portal
 from services.chassis import clock
@@ -33,13 +36,20 @@ class _CacheEntry:
     """Whether the check counted as activity, which resets the session's idle timeout."""
 
 
+class SessionChanged(BaseModel):
+    """A session that a request at another gateway has changed or ended."""
+
+    cache_key: str
+
+
 class SessionCheck:
     """A short-lived cache of session checks, invalidated as soon as a session ends."""
 
     def __init__(self, services: Services) -> None:
         self._services = services
         self._known: OrderedDict[str, _CacheEntry] = OrderedDict()
-        self._asking: dict[str, asyncio.Task[CheckedSession]] = {}
+        self._asking: dict[tuple[str, bool], asyncio.Task[CheckedSession]] = {}
+        self._changes = Broadcast(services, SessionChanged, self._evict)
 
     async def check(
         self,
@@ -66,12 +76,10 @@ class SessionCheck:
             request = CheckApiKey(secret=secret, caller=Origin(address=used_from))
         else:
             request = CheckSession(secret=secret, portal=portal, passive=passive)
-        turn = f"{name}{passive}"
-        asking = self._asking.get(turn)
+        asking = self._asking.get((name, passive))
         if asking is None:
-            asking = asyncio.create_task(self._ask(name, request, trace, used=not passive))
-            self._asking[turn] = asking
-            asking.add_done_callback(lambda _: self._asking.pop(turn, None))
+            asking = asyncio.create_task(self._ask(name, request, trace, passive=passive))
+            self._asking[name, passive] = asking
         return await asyncio.shield(asking)
 
     def knows(self, secret: str, portal: Portal) -> bool:
@@ -79,8 +87,16 @@ class SessionCheck:
         return _cache_key(secret, portal) in self._known
 
     def invalidate(self, secret: str, portal: Portal) -> None:
-        """Remove a session from the cache after it has changed or ended."""
-        self._known.pop(_cache_key(secret, portal), None)
+        """Remove a session from every gateway's cache after it has changed or ended."""
+        change = SessionChanged(cache_key=_cache_key(secret, portal))
+        self._evict(change)
+        self._changes.send(change)
+
+    def _evict(self, change: SessionChanged) -> None:
+        """Remove the cached result, and detach running checks, which may predate the change."""
+        self._known.pop(change.cache_key, None)
+        for passive in (True, False):
+            self._asking.pop((change.cache_key, passive), None)
 
     def on_event(self, envelope: Envelope) -> None:
         """Evict a session that has ended, and all sessions of a firm that was merged into
@@ -96,7 +112,7 @@ class SessionCheck:
             del self._known[name]
 
     async def _ask(
-        self, name: str, request: CheckRequest, trace: str, *, used: bool
+        self, name: str, request: CheckRequest, trace: str, *, passive: bool
     ) -> CheckedSession:
         asked_at = clock.monotonic()
         try:
@@ -104,7 +120,13 @@ class SessionCheck:
         except BaseException:
             self._known.pop(name, None)
             raise
-        self._known[name] = _CacheEntry(checked, asked_at, used=used)
+        finally:
+            is_current = self._asking.get((name, passive)) is asyncio.current_task()
+            if is_current:
+                del self._asking[name, passive]
+        if not is_current:
+            return checked
+        self._known[name] = _CacheEntry(checked, asked_at, used=not passive)
         self._known.move_to_end(name)
         if len(self._known) > MAX_CACHED:
             self._known.popitem(last=False)

@@ -11,6 +11,9 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from gateway.platform.refusals import SignInNeeded
+from gateway.platform.session.csrf import csrf_token
+from services.chassis import clock
+from services.identity.contract.types.login import OpenedSession
 
 SESSION = "__Host-session"
 ATTEMPT = "__Host-attempt"
@@ -22,16 +25,23 @@ RELEASE = "release"
 _ACCEPTED_FORMS_SECONDS = 14 * 24 * 3600
 """Lifetime of the submitted-forms cookie; matches how long browsers store unsent input."""
 _MAX_ACCEPTED_FORMS = 5
-_FORM_KEY = re.compile(r"[0-9A-Za-z-]{1,40}")
+FORM_KEY = re.compile(r"[0-9A-Za-z-]{1,40}")
 _DEVICE_SECONDS = 400 * 24 * 3600
 """The longest cookie lifetime that browsers allow."""
 _ATTEMPT_SECONDS = 15 * 60
 
 
-def open_session(response: Response, secret: str, csrf: str) -> None:
-    """Set the session and CSRF cookies after login, and delete the login attempt cookie."""
-    response.set_cookie(SESSION, secret, secure=True, httponly=True, samesite="lax", path="/")
-    response.set_cookie(CSRF, csrf, secure=True, httponly=False, samesite="lax", path="/")
+def open_session(response: Response, opened: OpenedSession) -> None:
+    """Set the session and CSRF cookies, and delete the login attempt cookie.
+
+    On a remembered device both survive a browser restart. Scripts need the CSRF cookie to send
+    queued work from a cached page.
+    """
+    seconds = int((opened.ends_at - clock.now()).total_seconds()) if opened.remembered else None
+    for name, value in ((SESSION, opened.secret), (CSRF, csrf_token(opened.secret))):
+        response.set_cookie(
+            name, value, max_age=seconds, secure=True, httponly=name == SESSION, samesite="lax"
+        )
     _remove(response, ATTEMPT)
 
 
@@ -78,10 +88,10 @@ def set_accepted_forms(request: Request, response: Response, keys: Iterable[str]
     A cookie is used because any page may be the next one loaded.
     """
     known = request.cookies.get(TAKEN, "").split(".")
-    new = [each for each in keys if _FORM_KEY.fullmatch(each) and each not in known]
+    new = [each for each in keys if FORM_KEY.fullmatch(each) and each not in known]
     if not new:
         return
-    earlier = [each for each in known if _FORM_KEY.fullmatch(each)]
+    earlier = [each for each in known if FORM_KEY.fullmatch(each)]
     response.set_cookie(
         TAKEN,
         ".".join([*earlier, *new][-_MAX_ACCEPTED_FORMS:]),

@@ -38,6 +38,10 @@ class Bus:
         self._sessions: dict[str, tuple[Portal, Actor]] = {}
         self._keys: dict[str, tuple[Actor, frozenset[ApiScope]]] = {}
         self._listeners: list[Callable[[Envelope], None]] = []
+        self._peer_listeners: list[Callable[[bytes], None]] = []
+        self._connect_listeners: list[Callable[[], None]] = []
+        self.others: list[Bus] = []
+        """The clients of the other gateways, which receive this one's broadcasts at once."""
 
     async def start(self) -> None:
         """Do nothing: the fake has no connection."""
@@ -49,10 +53,20 @@ class Bus:
         self._listeners.append(on_event)
 
     def peers(self, callback: Callable[[bytes], None]) -> None:
-        """Do nothing: there are no other gateways."""
+        self._peer_listeners.append(callback)
 
     def publish_to_peers(self, body: bytes) -> None:
-        """Do nothing: there are no other gateways."""
+        for other in self.others:
+            for listener in other._peer_listeners:
+                listener(body)
+
+    def on_connect(self, callback: Callable[[], None]) -> None:
+        self._connect_listeners.append(callback)
+
+    def connect(self) -> None:
+        """Notify the listeners as if the broker connection had been opened."""
+        for listener in self._connect_listeners:
+            listener()
 
     def answer(self, request: type, answer: Any) -> None:
         """Configure a reply, an exception, or a function of the request that returns either."""

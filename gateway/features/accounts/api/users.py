@@ -17,6 +17,7 @@ from services.identity.contract.operations.invitations import (
 )
 from services.identity.contract.operations.users import (
     ChangeUserRoles,
+    EndRememberedSessions,
     LeaveFirm,
     ListUsers,
     LockUser,
@@ -48,6 +49,14 @@ async def change_user_roles(
 @router.post("/firm/users/{person_id}/lock", summary="Lock a user and end all their sessions")
 async def lock_user(caller: Administrator, person_id: PathId) -> UserRow:
     return await caller.call(LockUser(person_id=person_id))
+
+
+@router.post(
+    "/firm/users/{person_id}/end-remembered-sessions",
+    summary="Log a user out of every remembered device",
+)
+async def end_remembered_sessions(caller: Administrator, person_id: PathId) -> UserRow:
+    return await caller.call(EndRememberedSessions(person_id=person_id))
 
 
 @router.post("/firm/users/{person_id}/unlock", summary="Unlock a user")

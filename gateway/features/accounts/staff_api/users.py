@@ -17,6 +17,7 @@ from services.identity.contract.operations.invitations import (
 )
 from services.identity.contract.operations.users import (
     ChangeUserRoles,
+    EndRememberedSessions,
     ListUsers,
     LockUser,
     ReleasePhone,
@@ -47,6 +48,17 @@ async def change_roles_in_firm(
 @router.post("/operator/users/{person_id}/lock", summary="Lock a user out of a firm")
 async def lock_in_firm(
     caller: Administrator, request: Annotated[LockUser, from_body(LockUser, "person_id")]
+) -> UserRow:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/users/{person_id}/end-remembered-sessions",
+    summary="Log a firm's user out of every remembered device",
+)
+async def end_users_remembered_sessions(
+    caller: Administrator,
+    request: Annotated[EndRememberedSessions, from_body(EndRememberedSessions, "person_id")],
 ) -> UserRow:
     return await caller.call(request)
 

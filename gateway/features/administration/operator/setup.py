@@ -20,7 +20,9 @@ from services.chassis.messages import Actor
 from services.chassis.norway import start_of_day
 from services.identity.contract.operations.utilities import (
     GetInactivityTimes,
+    GetRememberPolicy,
     SetInactivityTimes,
+    SetRememberPolicy,
     SetTwoFactorPolicy,
 )
 from services.identity.contract.types.utilities import InactivityTimes
@@ -133,6 +135,21 @@ def _midnight(day: str) -> datetime | str | None:
         return start_of_day(date.fromisoformat(day)) if day else None
     except ValueError:
         return day
+
+
+@router.get("/oppsett/huskede-telefoner")
+async def show_remember_policy(request: Request, caller: Administrator) -> Response:
+    """Show how long firms' users stay logged in on a remembered device."""
+    policy = await caller.call(GetRememberPolicy())
+    return await page(request, caller, "operator/remember.html", policy=policy)
+
+
+@router.post("/oppsett/huskede-telefoner")
+@on_refusal(show_remember_policy)
+async def set_remember_policy(request: Request, caller: Administrator) -> Response:
+    """Save the period for remembered devices."""
+    await submit(request, caller, SetRememberPolicy, days=(await read_form(request)).text("days"))
+    return redirect("/oppsett")
 
 
 @router.get("/oppsett/ubrukte-kontoer")

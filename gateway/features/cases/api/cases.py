@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import Query
 
+from gateway.features.cases.applicant import find_applicant
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
@@ -25,8 +26,10 @@ router = resource("cases", *WRITES)
 
 @router.post("/cases", status_code=201, summary="Create a draft case")
 async def create_case(
-    caller: Contractor, request: Annotated[CreateCase, from_body(CreateCase)]
+    caller: Contractor,
+    request: Annotated[CreateCase, from_body(CreateCase, fill={"applicant": lambda _: None})],
 ) -> LabelledCase:
+    request = request.model_copy(update={"applicant": await find_applicant(caller)})
     return with_labels(await caller.call(request), caller.language)
 
 

@@ -16,15 +16,19 @@ from services.cases.contract.operations.overview import (
     DropView,
     ExportCases,
     GetOverview,
+    ListFitters,
+    ListUsualTypes,
     ListViews,
     MarkCaseSeen,
     SaveView,
 )
 from services.cases.contract.types.overview import (
     CaseFilters,
+    Fitters,
     Overview,
     SavedViews,
     SavedViewView,
+    UsualTypes,
 )
 
 router = resource("overview", *SESSION)
@@ -33,6 +37,16 @@ router = resource("overview", *SESSION)
 @router.get("/overview", summary="Get the firm's pending tasks and unread changes")
 async def get_overview(caller: Contractor) -> Overview:
     return await caller.call(GetOverview())
+
+
+@router.get("/usual-types", summary="List the firm's three usual case types")
+async def list_usual_types(caller: Contractor) -> UsualTypes:
+    return await caller.call(ListUsualTypes())
+
+
+@router.get("/fitters", summary="List the fitters by whom the firm's cases can be filtered")
+async def list_fitters(caller: Contractor) -> Fitters:
+    return await caller.call(ListFitters())
 
 
 @router.get(

@@ -9,6 +9,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.addresses.form_rows import pick_value
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
+from gateway.features.cases.contractor import case_highlights
 from gateway.features.cases.corrections import fields_to_correct, show_corrections
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.versions import versions_page
@@ -78,8 +79,13 @@ def signature_of(case: CaseView) -> str:
 
 def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
     writes = caller.actor.has("firm_admin", "applicant", "field_worker")
+    case, values = data.case, data.values
+    documents = values["documents"] or []
     return {
-        **data.values,
+        **values,
+        "letters": case_highlights.current_letters(case, documents),
+        "photos": case_highlights.photos_of(documents),
+        "names": case_highlights.document_names(case, documents, caller.language),
         "corrections": show_corrections(fields_to_correct(data.case, data.type)),
         "lookup": None,
         "pick_value": pick_value,

@@ -3,33 +3,33 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Annotated, Any, get_args
+from typing import Annotated, get_args
 
 from fastapi import Query, Request, Response
 
+from gateway.features.cases.contractor.start_page import find_cases, show_start
 from gateway.features.cases.listing import ALL_CASES_TAB, Listing, ListingQuery, View, list_context
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, Contractor
+from gateway.platform.session import Contractor
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.routes import contractor_pages
-from services.cases.contract.operations.overview import GetOverview
+from services.cases.contract.operations.overview import ListFitters
 from services.cases.contract.operations.parties import (
     AnswerInvitation,
     ListFormerCases,
     ListInvitations,
 )
-from services.cases.contract.types.case import CasePage, CaseRow
-from services.cases.contract.types.enums import Status
+from services.cases.contract.types.enums import FirmTask, Status
 
 router = contractor_pages()
 ENDED: list[Status] = ["closed", "closed_unanswered", "withdrawn", "lapsed", "dismissed", "refused"]
 DECIDED: list[Status] = ["approved", "approved_with_conditions", "statement_given"]
-PAGE, FEW = 25, 5
+PAGE = 25
 
 VIEWS = (
     View(ALL_CASES_TAB, {}),
-    View("hos-dere", {"waiting_on": "firm", "sort": "due"}),
+    View("hos-dere", {"task": get_args(FirmTask), "sort": "due"}),
     View("hos-oss", {"waiting_on": "utility"}),
     View("medvirker", {"shared": True}),
     View("kladder", {"status": ["draft"]}),
@@ -42,10 +42,13 @@ VIEWS = (
 async def show_cases(
     request: Request, caller: Contractor, query: Annotated[ListingQuery, Query()]
 ) -> Response:
-    """Show a filtered tab of the case list. The default first page also lists pending tasks."""
+    """Show a filtered tab of the case list, or the start page if the address selects none."""
+    if query == ListingQuery():
+        return await show_start(request, caller)
     listing = Listing.of(query, VIEWS)
+    asked = listing.request(PAGE)
     if request.headers.get("hx-request"):
-        found, others = await _find(caller, listing)
+        found, others = await find_cases(caller, asked)
         return fragment(
             request,
             caller,
@@ -56,28 +59,22 @@ async def show_cases(
             view=listing.view,
             q=query.q,
         )
-    at_first = listing.view.slug == ALL_CASES_TAB and not query.chosen and not query.cursor
-    (found, others), context, overview = await asyncio.gather(
-        _find(caller, listing),
+    (found, others), context, fitters = await asyncio.gather(
+        find_cases(caller, asked),
         list_context(caller, listing),
-        or_none(caller.call(GetOverview())) if at_first else _nothing(),
+        or_none(caller.call(ListFitters())),
     )
-    values = {"found": found, "others": others, "overview": overview, **context}
-    return await page(request, caller, "contractor/cases.html", statuses=get_args(Status), **values)
-
-
-async def _find(caller: Caller, listing: Listing) -> tuple[CasePage, list[CaseRow]]:
-    """Return a page of cases and, on the first page, a few matches shared by other firms."""
-    asked = listing.request(PAGE)
-    if asked.shared or asked.cursor or asked.status == ["draft"]:
-        return await caller.call(asked), []
-    elsewhere = asked.model_copy(update={"shared": True, "limit": FEW})
-    found, others = await asyncio.gather(caller.call(asked), or_none(caller.call(elsewhere)))
-    return found, others.items if others else []
-
-
-async def _nothing() -> Any:
-    return None
+    return await page(
+        request,
+        caller,
+        "contractor/cases.html",
+        found=found,
+        others=others,
+        statuses=get_args(Status),
+        tasks=get_args(FirmTask),
+        fitters=fitters.items if fitters else [],
+        **context,
+    )
 
 
 @router.get("/saker/invitasjoner")

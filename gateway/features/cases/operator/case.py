@@ -98,7 +98,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
     data, seen, zones, people = await asyncio.gather(
         case_page_data(caller, case_id),
         viewed_document(request, caller, case_id),
-        or_none(caller.call(ListZones())),
+        or_none(caller.call(ListZones(outlines=False))),
         or_none(caller.call(ListCaseworkers())),
     )
     letter_forms, context, contact, undelivered, _read = await asyncio.gather(

@@ -120,7 +120,7 @@ def _bulk_action(form: PostedForm) -> BulkAction:
         for case_id in form.all("case_ids")
     ]
     values = {"action": form.text("do"), "cases": cases, "person_id": form.text("person_id")}
-    return validate(BulkAction, values)
+    return validate(BulkAction, {**values, "check_meters": True})
 
 
 async def _queue_values(caller: Caller, listing: Listing, query: QueueQuery) -> dict[str, Any]:

@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import Query
 
 from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, Contractor, SignedIn, operator
 from services.cases.contract.operations.completion import (
@@ -15,6 +16,7 @@ from services.cases.contract.operations.completion import (
     GetChecklist,
     ListOwedDocumentation,
     ListUncheckedDocumentation,
+    OrderCompletionLetter,
     TakeBackFile,
 )
 from services.cases.contract.types.completion import (
@@ -76,3 +78,8 @@ async def check_item(
     caller: Checker, request: Annotated[CheckItem, from_body(CheckItem, "case_id", "item")]
 ) -> Checklist:
     return await caller.call(request)
+
+
+@router.post("/cases/{case_id}/completion-letter", summary="Order a missing completion letter")
+async def order_completion_letter(caller: Contractor, case_id: PathId) -> LabelledCase:
+    return with_labels(await caller.call(OrderCompletionLetter(case_id=case_id)), caller.language)

@@ -6,6 +6,7 @@ from fastapi import Request, Response
 
 from gateway.features.cases.case_page_data import case_page_data
 from gateway.features.cases.contractor.case import case_page
+from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Contractor
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
@@ -17,8 +18,10 @@ from services.cases.contract.operations.completion import (
     DeliverItem,
     TakeBackFile,
 )
+from services.chassis.messages import FieldError, InvalidRequest
 
 router = contractor_pages()
+FORM_FIELDS = {"document_ids": "documents", "text": "text", "taken": "taken_at"}
 
 
 @router.get("/saker/{case_id}/dokumentasjon")
@@ -46,8 +49,18 @@ async def deliver_item(request: Request, caller: Contractor, case_id: str, item:
         "document_ids": documents,
         "taken": [{"document_id": each, "at": taken_at} for each in documents if taken_at],
     }
-    await caller.call_with_retry(validate(DeliverItem, values), "DocumentNotReady")
+    try:
+        await caller.call_with_retry(validate(DeliverItem, values), "DocumentNotReady")
+    except (InvalidRequest, RemoteRefusal) as refusal:
+        refusal.errors = [_in_form_of(item, each) for each in refusal.errors]
+        raise
     return redirect(f"/saker/{case_id}/dokumentasjon#del-{item}")
+
+
+def _in_form_of(item: str, error: FieldError) -> FieldError:
+    """Point an error at the field of this item's form, since each item has its own."""
+    field = FORM_FIELDS.get(error.field.partition(".")[0])
+    return error.model_copy(update={"field": f"{item}.{field}"}) if field else error
 
 
 @router.post("/saker/{case_id}/dokumentasjon/{item}/ta-tilbake")

@@ -9,11 +9,10 @@ from fastapi import Request, Response
 
 from gateway.features.cases.contractor.case import case_page
 from gateway.features.cases.corrections import fields_to_correct, read_corrections, show_corrections
-from gateway.features.drafts.row_buttons import press_row_button
+from gateway.features.drafts.row_buttons import complete_properties, press_row_button
 from gateway.platform.problem import Problem
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import type_of
-from gateway.ui.form_fields import ShownField
 from gateway.ui.forms import (
     FAILURES,
     PostedForm,
@@ -43,10 +42,11 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
     case = await caller.call(GetCase(case_id=case_id))
     fields = fields_to_correct(case, await type_of(caller, case))
     values = read_corrections(form, fields)
-    if pressed := await press_row_button(request, form, fields.values()):
+    if pressed := await press_row_button(request, caller, form, fields.values()):
         shown = show_corrections(fields, {**values, pressed.name: pressed.rows})
         more = {"typed": form.typed(), "corrections": shown, "lookup": pressed.lookup}
         return await case_page(request, caller, case_id, **more)
+    lookup = await complete_properties(request, caller, form, fields.values(), values)
     answers: list[dict[str, Any]] = []
     try:
         for item in _items(case):
@@ -60,9 +60,8 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
     except FAILURES as failure:
         problem = _by_item(problem_for(caller, failure), answers)
         shown = show_corrections(fields, values, problem)
-        return await _show_again(
-            request, caller, case_id, problem=problem, form=form, corrections=shown
-        )
+        more = {"corrections": shown, "lookup": lookup}
+        return await _show_again(request, caller, case_id, problem=problem, form=form, more=more)
     return redirect(f"/saker/{case_id}#status")
 
 
@@ -98,18 +97,14 @@ async def _show_again(
     *,
     problem: Problem,
     form: PostedForm,
-    corrections: dict[str, ShownField],
+    more: dict[str, Any],
 ) -> Response:
     """Render the current case page with the rejected reply's input.
 
     If the letter no longer needs answers, the typed text moves to the supplement form.
     """
     case = await caller.call(GetCase(case_id=case_id))
-    shown: dict[str, Any] = {
-        "problem": problem,
-        "typed": form.typed(),
-        "corrections": corrections,
-    }
+    shown: dict[str, Any] = {"problem": problem, "typed": form.typed(), **more}
     if case.status != "information_requested":
         written = (form.text(f"answers.{item.item_id}.text") for item in _items(case))
         shown = {

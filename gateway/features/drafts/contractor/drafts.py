@@ -3,28 +3,32 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Annotated
+from typing import Annotated, Any, get_args
 from urllib.parse import quote
 
 from fastapi import Query, Request, Response
 
+from gateway.features.cases.applicant import find_applicant
 from gateway.features.cases.case_page_data import documents_by_id
-from gateway.features.drafts.step_page import is_recent
+from gateway.features.drafts.step_page import attached_names, is_recent
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import fields_of, type_of
 from gateway.ui.form_answers import answers_by_step
+from gateway.ui.form_errors import with_instructions
 from gateway.ui.forms import (
     FAILURES,
     on_refusal,
     problem_for,
     read_form,
     submit,
+    validate,
     with_idempotency_key,
 )
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
+from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.drafts import (
     CheckCase,
     CreateCase,
@@ -33,9 +37,12 @@ from services.cases.contract.operations.drafts import (
     RestoreDraft,
     SubmitCase,
 )
+from services.cases.contract.operations.overview import ListUsualTypes
 from services.cases.contract.operations.publishing import RenewDraft
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.enums import Topic
+from services.chassis import clock
 from services.chassis.messages import FieldError
 from services.documents.contract.operations import ListDocuments
 
@@ -43,10 +50,26 @@ router = contractor_pages()
 
 
 @router.get("/saker/ny")
-async def show_new(caller: Contractor, type: Annotated[str, Query(max_length=40)] = "") -> Response:
-    """Redirect to the catalogue, or to the given case type."""
-    del caller  # only needed to require a login
-    return redirect(f"/katalog/{quote(type)}" if type else "/katalog")
+async def show_new(
+    request: Request, caller: Contractor, type: Annotated[str, Query(max_length=40)] = ""
+) -> Response:
+    """List the case types that the firm can start, its usual ones first, or open the given one."""
+    if type:
+        return redirect(f"/katalog/{quote(type)}")
+    catalogue, usual = await asyncio.gather(
+        caller.call(ListCaseTypes(utility=caller.utility)), or_none(caller.call(ListUsualTypes()))
+    )
+    first = usual.items if usual else []
+    own, listed = caller.actor.professions, {each.code for each in first}
+    others = [
+        each
+        for each in catalogue.items
+        if each.code not in listed
+        and (each.open or (each.opens_at and each.opens_at > clock.now()))
+        and not (own and own.isdisjoint(each.professions))
+    ]
+    shown: dict[str, Any] = {"usual": first, "others": others, "topics": get_args(Topic)}
+    return await page(request, caller, "contractor/new_case.html", **shown)
 
 
 @router.post("/saker/ny")
@@ -60,6 +83,7 @@ async def create_draft(request: Request, caller: Contractor) -> Response:
         type=form.text("type"),
         copy_of=form.text("copy_of") or None,
         reference_case=form.text("reference_case") or None,
+        applicant=await find_applicant(caller),
     )
     return await _first_step(caller, case)
 
@@ -128,7 +152,11 @@ async def submit_case(request: Request, caller: Contractor, case_id: str) -> Res
     """Submit the draft. On failure, show the summary with the errors to correct."""
     form = await read_form(request)
     version = form.text("version")
-    asked = SubmitCase(case_id=case_id, version=int(version) if version.isdigit() else None)
+    seen = int(version) if version.isdigit() else None
+    confirmed = {"confirmed_warnings": form.all("confirmed_warnings")}
+    asked = validate(
+        SubmitCase, {"case_id": case_id, "version": seen, "within_area": True, **confirmed}
+    )
     try:
         await with_idempotency_key(caller, form).call_with_retry(asked, "DocumentNotReady")
     except FAILURES as failure:
@@ -155,14 +183,16 @@ async def _summary(
 ) -> Response:
     case_type, check, documents = await asyncio.gather(
         type_of(caller, case),
-        caller.call(CheckCase(case_id=case.case_id)),
+        caller.call(CheckCase(case_id=case.case_id, within_area=True)),
         documents_by_id(caller, case.case_id),
     )
     errors = [
         FieldError(field=found.field, code=found.code, facts=found.facts)
         for found in check.problems
     ]
-    missing = problem_for(caller, RemoteRefusal("FormIncomplete", "invalid", errors=errors)).errors
+    views = fields_of(case_type)
+    incomplete = problem_for(caller, RemoteRefusal("FormIncomplete", "invalid", errors=errors))
+    missing = with_instructions(incomplete, views).errors
     steps_of = {view.name: step.key for step in case_type.steps for view in step.fields}
     return await page(
         request,
@@ -174,9 +204,12 @@ async def _summary(
         steps=answers_by_step(case_type, case.values, documents),
         complete=check.complete,
         duplicates=check.duplicates,
+        warnings=check.warnings,
+        warnings_are_new=problem is not None and problem.code == "WarningsUnconfirmed",
         is_recent=is_recent,
         steps_complete=check.steps_complete,
         missing=missing,
-        labels={name: view.label for name, view in fields_of(case_type).items()},
+        views=views,
+        attached=attached_names(case_type, case.values, documents),
         step_of={each.field: steps_of.get(each.field.partition(".")[0], "") for each in missing},
     )

@@ -6,9 +6,10 @@ from typing import Any
 
 from fastapi import Request, Response
 
+from gateway.features.addresses.form_rows import AddressLookup
 from gateway.features.drafts.autosaving import autosave
 from gateway.features.drafts.conflicts import SETTLE, chosen_answers, conflict_page
-from gateway.features.drafts.row_buttons import PressedRows, look_up_unchosen, press_row_button
+from gateway.features.drafts.row_buttons import complete_properties, press_row_button
 from gateway.features.drafts.saving import PostedAnswers, save_and_merge
 from gateway.features.drafts.step_files import drop_file, take_files
 from gateway.features.drafts.step_page import DraftStep, step_page
@@ -51,9 +52,12 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
     if wanted == AUTOSAVE:
         return await autosave(caller, here, _draft_of_form(form, here, read_step(form, here.step)))
     values = chosen_answers(form) if wanted == SETTLE else read_step(form, here.step)
+    lookup = None
+    if wanted == "next":
+        lookup = await complete_properties(request, caller, form, here.step.fields, values)
     try:
         drop_file(values, wanted)
-        pressed = await press_row_button(request, form, here.step.fields)
+        pressed = await press_row_button(request, caller, form, here.step.fields)
         if pressed and (pressed.picked or pressed.removed):
             [kind] = [view.type for view in here.step.fields if view.name == pressed.name]
             values[pressed.name] = answered_rows(kind, pressed.rows)
@@ -65,57 +69,30 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
     here = DraftStep(saved.case, here.type, here.step)
     if saved.others and saved.others.conflicts:
         return await conflict_page(request, caller, here, saved.others.conflicts)
-    return await _after(
-        request,
-        caller,
-        here,
-        form,
-        pressed=pressed,
-        problem=refused,
-        typed=saved.unseen(values),
-    )
+    typed = saved.unseen(values)
+    if pressed and not pressed.picked and pressed.name in typed:
+        typed[pressed.name], lookup = pressed.rows, pressed.lookup
+    if refused or (pressed and not pressed.picked):
+        return await step_page(request, caller, here, problem=refused, typed=typed, lookup=lookup)
+    if wanted == "next":
+        return await _go_on(request, caller, here, lookup, form.all("confirmed_warnings"))
+    return redirect("/saker?vis=kladder" if wanted == "later" else here.url)
 
 
-async def _after(
+async def _go_on(
     request: Request,
     caller: Caller,
     here: DraftStep,
-    form: PostedForm,
-    *,
-    pressed: PressedRows | None,
-    problem: Problem | None,
-    typed: dict[str, Any],
+    lookup: AddressLookup | None,
+    confirmed: list[str],
 ) -> Response:
-    """Redirect as the button requested, or show the step again with its errors."""
-    if pressed and not pressed.picked and pressed.name in typed:
-        typed = {**typed, pressed.name: pressed.rows}
-        return await step_page(request, caller, here, typed=typed, lookup=pressed.lookup)
-    wanted = form.text("go", "next")
-    shown: dict[str, Any] | None = typed
-    asked = False
-    if problem is None and wanted == "next":
-        check = await caller.call(CheckCase(case_id=here.case.case_id))
-        problem, shown = _problem_of_step(caller, here, check), None
-        asked = _needs_location_confirmation(here, check, form)
-    if problem is not None or asked:
-        lookup = await look_up_unchosen(request, form, here.step.fields) if problem else None
-        return await step_page(
-            request, caller, here, problem=problem, typed=shown, lookup=lookup, asked=asked
-        )
-    if wanted == "next":
-        return redirect(here.next)
-    if wanted == "later":
-        return redirect("/saker?vis=kladder")
-    return redirect(f"/saker/{here.case.case_id}/skjema/{here.step.key}")
-
-
-def _needs_location_confirmation(here: DraftStep, check: CheckView, form: PostedForm) -> bool:
-    """Return whether to ask the user to confirm a property outside the utility's area.
-
-    The question is asked once; continuing again confirms it.
-    """
-    places = any(view.type == "properties" for view in here.step.fields)
-    return places and not set(check.elsewhere) <= set(form.all("elsewhere"))
+    """Redirect to the next step, or show this one again with its errors or unconfirmed warnings."""
+    check = await caller.call(CheckCase(case_id=here.case.case_id, within_area=True))
+    if problem := _problem_of_step(caller, here, check):
+        return await step_page(request, caller, here, problem=problem, lookup=lookup)
+    if any(each.key not in confirmed for each in here.warnings(check)):
+        return await step_page(request, caller, here, warnings_are_new=True)
+    return redirect(here.next)
 
 
 def _problem_of_step(caller: Caller, here: DraftStep, check: CheckView) -> Problem | None:

@@ -1,4 +1,4 @@
-"""The public firm search page ("Finn mitt firma")."""
+"""The public firm search page ("Finn foretaket")."""
 
 from __future__ import annotations
 

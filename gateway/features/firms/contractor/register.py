@@ -148,7 +148,8 @@ async def _look_up(request: Request, caller: Caller, form: PostedForm) -> Respon
     except FAILURES as failure:
         values["problem"] = problem_for(caller, failure)
     if answer and answer.found:
-        typed["firm.name"], typed["firm.municipality"] = answer.name, answer.municipality
+        typed["firm.name"] = answer.suggested_name or answer.name
+        typed["firm.municipality"] = answer.municipality
     return await _form_page(request, caller, typed, registry=answer or "unavailable", **values)
 
 

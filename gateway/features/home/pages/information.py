@@ -14,12 +14,6 @@ from gateway.ui.site_context import SiteContextCache
 router = shared_pages()
 
 
-@router.get("/uten-nett")
-async def show_offline(request: Request, caller: Public) -> Response:
-    """Show the offline fallback page, which devices cache for pages that need a connection."""
-    return await page(request, caller, "shared/offline.html")
-
-
 @router.get("/tilgjengelighet")
 async def show_accessibility(request: Request, caller: Public) -> Response:
     """Show the accessibility statement."""

@@ -8,7 +8,8 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import SignedIn
+from gateway.platform.session import Contractor, SignedIn
+from services.identity.contract.operations.ansattporten import UnlinkAnsattporten
 from services.identity.contract.operations.factors import (
     AddPasskey,
     BeginPasskey,
@@ -37,7 +38,7 @@ _new_mobile = from_body(BeginMobileChange, fill={"caller": lambda c: c.origin})
 
 @router.get("/me/factors", summary="Get your second factors and step-up status")
 async def get_factors(caller: SignedIn) -> FactorsView:
-    return await caller.call(GetFactors())
+    return await caller.call(GetFactors(utility=caller.default_utility))
 
 
 @router.post("/me/totp", status_code=201, summary="Start setting up an authenticator app")
@@ -90,6 +91,12 @@ async def rename_passkey(
 @router.delete("/me/passkeys/{passkey_id}", status_code=204, summary="Remove a passkey")
 async def remove_passkey(caller: SignedIn, passkey_id: PathId) -> Response:
     await caller.call(RemovePasskey(passkey_id=passkey_id))
+    return Response(status_code=204)
+
+
+@router.delete("/me/ansattporten", status_code=204, summary="Unlink your account from Ansattporten")
+async def unlink_ansattporten(caller: Contractor) -> Response:
+    await caller.call(UnlinkAnsattporten())
     return Response(status_code=204)
 
 

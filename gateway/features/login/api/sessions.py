@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Annotated, Literal
 
 from fastapi import Request, Response
+from pydantic import Field
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.json_types import STRICT_JSON
@@ -13,22 +14,24 @@ from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Public, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.cookies import login_attempt
-from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
 from services.chassis import clock
 from services.chassis.messages import Message
 from services.identity.contract.operations.login import (
     AskLoginPasskey,
+    AskPasswordlessChallenge,
     BeginLogin,
     BeginMobileEnrolment,
     CompleteFactor,
     ConfirmMobileEnrolment,
+    GetLoginOptions,
+    LogInWithPasskey,
     ResendCode,
 )
 from services.identity.contract.operations.sessions import EndEverySession, EndSession, ListSessions
 from services.identity.contract.types.enums import FactorMethod, SecretText
 from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
-from services.identity.contract.types.login import OpenedSession, SessionRows
+from services.identity.contract.types.login import LoginOptions, OpenedSession, SessionRows
 from services.identity.contract.types.people import PersonView
 
 router = resource("sessions", *WRITES)
@@ -41,6 +44,21 @@ class NextStep(Message):
     methods: list[FactorMethod]
     hint: str
     resend_after: int
+    code_withheld: bool = False
+    """Whether `prefer_passkey` suppressed the SMS code. Ask for a resend to get one."""
+
+
+class PasskeyLogin(Message):
+    """A login with a passkey alone. `credential` is the browser's WebAuthn response as JSON.
+
+    Set `remember` to stay logged in for as long as the utility allows, and `token` to receive a
+    Bearer token instead of a cookie.
+    """
+
+    credential: FactorAnswer
+    firm_id: str = Field(default="", max_length=100)
+    remember: bool = False
+    token: bool = False
 
 
 class Factor(Message):
@@ -80,6 +98,36 @@ _begin = from_body(
         "attempt": lambda _: "",
     },
 )
+
+
+@router.get("/sessions/options", summary="Get the ways of logging in that this portal offers")
+async def get_login_options(caller: Public) -> LoginOptions:
+    return await caller.call(GetLoginOptions(portal=caller.portal, utility=caller.default_utility))
+
+
+@router.get("/sessions/passkey/options", summary="Get a challenge for a login without a password")
+async def ask_passwordless_challenge(caller: Public) -> PasskeyOptions:
+    return await caller.call(AskPasswordlessChallenge(portal=caller.portal))
+
+
+@router.post(
+    "/sessions/passkey",
+    status_code=201,
+    response_model_exclude_none=True,
+    summary="Log in with a passkey that verifies its user",
+)
+async def log_in_with_passkey(
+    response: Response, caller: Public, login: Annotated[PasskeyLogin, STRICT_JSON]
+) -> SignedInPerson:
+    opened = await caller.call(
+        LogInWithPasskey(
+            **login.model_dump(exclude={"token"}),
+            portal=caller.portal,
+            utility=caller.default_utility,
+            caller=caller.origin,
+        )
+    )
+    return signed_in_person(response, opened, token=login.token)
 
 
 @router.post("/sessions", status_code=201, summary="Start a login and send the SMS code")
@@ -192,7 +240,7 @@ async def end_one_session(caller: SignedIn, session_id: PathId) -> Response:
 def signed_in_person(response: Response, opened: OpenedSession, *, token: bool) -> SignedInPerson:
     """Return the signed-in user, delivering the session as cookies or as a token, never both."""
     if not token:
-        cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+        cookies.open_session(response, opened)
         cookies.set_device(response, opened.known_as)
     return SignedInPerson(
         **dict(opened.person),

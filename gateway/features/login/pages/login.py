@@ -1,7 +1,8 @@
-"""The login pages: email and password, then a second factor."""
+"""The login pages: a passkey, or email and password and then a second factor."""
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import hmac
 import json
@@ -20,13 +21,18 @@ from gateway.platform.rpc import CallTimedOut, or_none
 from gateway.platform.session import Caller, Public, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.cookies import login_attempt, read_json_cookie
-from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import FAILURES, problem_for, read_form, submit, with_idempotency_key
 from gateway.ui.page import HOME_PAGES, local_path, page, redirect
 from gateway.ui.routes import shared_pages
 from services.chassis import ids
-from services.identity.contract.operations.login import BeginLogin, CompleteFactor, ResendCode
+from services.identity.contract.operations.login import (
+    BeginLogin,
+    CompleteFactor,
+    GetLoginOptions,
+    LogInWithPasskey,
+    ResendCode,
+)
 from services.identity.contract.operations.login_provider import GetStaffLogin
 from services.identity.contract.operations.sessions import EndSession
 from services.identity.contract.types.login import LoginStep, OpenedSession
@@ -35,6 +41,9 @@ router = shared_pages()
 PENDING_LOGIN_COOKIE = "login"
 """The cookie with a pending login's masked number, methods and return URL. It has no secrets."""
 _PENDING_LOGIN_SECONDS = 600
+ANSATTPORTEN_COOKIE = "ansattporten"
+"""The cookie that marks a login through Ansattporten, so that logout continues there."""
+ANSATTPORTEN_LOGOUT = "/logg-ut/ansattporten"
 RESET = "passord"
 """The logout reason in the login URL after a password reset."""
 LATE = "tid"
@@ -81,20 +90,50 @@ async def begin_login(request: Request, caller: Public) -> Response:
             utility=form.text("utility") or caller.default_utility,
             firm_id=form.text("firm"),
             attempt=attempt,
+            remember=bool(form.text("remember")),
+            prefer_passkey=True,
             caller=caller.origin,
         )
     except FAILURES as failure:
         if _may_have_begun(failure):
             return to_second_factor(LoginStep(attempt=attempt, **_UNANSWERED), til)
-        return await login_page(
+        return await _refused(request, caller, til, failure)
+    return to_second_factor(step, til)
+
+
+@router.post("/logg-inn/passnokkel")
+async def log_in_with_passkey(request: Request, caller: Public) -> Response:
+    """Open a session from the WebAuthn response that a script put in the form."""
+    form = await read_form(request)
+    til = local_path(form.text("til"), HOME_PAGES[caller.portal])
+    try:
+        opened = await submit(
             request,
             caller,
-            til,
-            problem=problem_for(caller, failure),
-            typed=form.typed(),
-            chosen=await chosen_firm(caller, FirmPreselection.of(form)),
+            LogInWithPasskey,
+            credential=form.text("credential"),
+            portal=caller.portal,
+            utility=form.text("utility") or caller.default_utility,
+            firm_id=form.text("firm"),
+            remember=bool(form.text("remember")),
+            caller=caller.origin,
         )
-    return to_second_factor(step, til)
+    except FAILURES as failure:
+        return await _refused(request, caller, til, failure)
+    return open_portal(opened, caller, {"til": til})
+
+
+async def _refused(request: Request, caller: Caller, til: str, failure: Exception) -> Response:
+    """Show the login form again, with the error and the user's choices."""
+    form = await read_form(request)
+    return await login_page(
+        request,
+        caller,
+        til,
+        problem=problem_for(caller, failure),
+        typed=form.typed(),
+        chosen=await chosen_firm(caller, FirmPreselection.of(form)),
+    )
 
 
 def _attempt_of(key: str) -> str:
@@ -117,6 +156,10 @@ async def login_page(
     **refused: Any,
 ) -> Response:
     """Render the login form. `why` is the logout reason; `refused` may hold a `problem`."""
+    provider, offers = await asyncio.gather(
+        _provider_name(caller),
+        or_none(caller.call(GetLoginOptions(portal=caller.portal, utility=caller.default_utility))),
+    )
     return await page(
         request,
         caller,
@@ -126,7 +169,8 @@ async def login_page(
         fresh=why == RESET,
         late=why == LATE,
         chosen=chosen,
-        provider=await _provider_name(caller),
+        provider=provider,
+        offers=offers,
         **refused,
     )
 
@@ -157,9 +201,12 @@ async def complete_login(request: Request, caller: Public) -> Response:
     try:
         if form.text("go") == "resend":
             await submit(request, caller, ResendCode, attempt=attempt, caller=caller.origin)
-            return await page(
-                request, caller, "shared/login_code.html", login=login, sent_again=True
+            again, login = not login["withheld"], login | {"withheld": ""}
+            response = await page(
+                request, caller, "shared/login_code.html", login=login, sent_again=again
             )
+            _store_pending_login(response, login)
+            return response
         opened = await submit(
             request,
             caller,
@@ -182,7 +229,8 @@ async def log_out(request: Request, caller: SignedIn) -> Response:
     """End the current session immediately and clear its cookies."""
     await caller.call(EndSession())
     gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
-    response = redirect("/logg-inn?utlogget=1" if caller.portal == "operator" else "/")
+    home = ANSATTPORTEN_LOGOUT if ANSATTPORTEN_COOKIE in request.cookies else "/"
+    response = redirect("/logg-inn?utlogget=1" if caller.portal == "operator" else home)
     cookies.end_session(response)
     return response
 
@@ -199,18 +247,23 @@ def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) ->
     """Set the session cookies and redirect to the page that the user originally requested."""
     wanted = local_path(login["til"])
     response = redirect(HOME_PAGES[caller.portal] if wanted == "/" else wanted)
-    cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+    cookies.open_session(response, opened)
     cookies.set_device(response, opened.known_as)
     response.set_cookie(
         cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
     )
     response.delete_cookie(PENDING_LOGIN_COOKIE, path="/logg-inn")
+    response.delete_cookie(ANSATTPORTEN_COOKIE, path="/logg-ut")
     return response
 
 
 def remember_login(response: Response, step: LoginStep, til: str) -> None:
     """Store the display state of a pending login in a cookie for the next page."""
     shown = {"hint": step.hint, "methods": " ".join(step.methods), "til": til}
+    _store_pending_login(response, shown | {"withheld": "1" if step.code_withheld else ""})
+
+
+def _store_pending_login(response: Response, shown: dict[str, str]) -> None:
     response.set_cookie(
         PENDING_LOGIN_COOKIE,
         quote(json.dumps(shown)),
@@ -227,5 +280,6 @@ def pending_login(request: Request) -> dict[str, str]:
         "hint": "",
         "methods": "sms",
         "til": "",
+        "withheld": "",
         **read_json_cookie(request, PENDING_LOGIN_COOKIE),
     }

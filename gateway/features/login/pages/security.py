@@ -11,7 +11,6 @@ from fastapi import Query, Request, Response
 from gateway.platform.problem import Problem
 from gateway.platform.session import Caller, SignedIn, cookies
 from gateway.platform.session.check import SessionCheck
-from gateway.platform.session.csrf import csrf_token
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import FAILURES, problem_for, read_form, submit
 from gateway.ui.page import local_path, page, redirect
@@ -27,7 +26,17 @@ from services.identity.contract.operations.sessions import (
 from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 
 router = shared_pages()
-DONE = ("app", "app_fjernet", "passnokkel", "passnokkel_fjernet", "mobil", "passord", "okt")
+DONE = (
+    "app",
+    "app_fjernet",
+    "passnokkel",
+    "passnokkel_fjernet",
+    "mobil",
+    "passord",
+    "okt",
+    "ansattporten",
+    "ansattporten_fjernet",
+)
 """The accepted values of the `gjort` parameter, each of which selects a confirmation message."""
 NEWEST = 5
 
@@ -38,7 +47,7 @@ async def show_security(
 ) -> Response:
     """Show the user's second factors, sessions and latest security events."""
     factors, sessions, events = await asyncio.gather(
-        caller.call(GetFactors()),
+        caller.call(GetFactors(utility=caller.default_utility)),
         caller.call(ListSessions()),
         caller.call(ListSecurityEvents(limit=NEWEST)),
     )
@@ -116,7 +125,7 @@ async def step_up(request: Request, caller: SignedIn) -> Response:
         proven = replace(caller, secret=opened.secret)
         template = "shared/security/go_on.html"
         response = await page(request, proven, template, afterwards=afterwards)
-    cookies.open_session(response, opened.secret, csrf_token(opened.secret))
+    cookies.open_session(response, opened)
     return response
 
 

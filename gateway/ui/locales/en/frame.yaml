@@ -8,6 +8,7 @@ frame:
   menu: Menu
   main_menu: Main menu
   about: About the portal
+  contact_and_about: Contact and about the portal
   back: Back
   language: Language
   newer: A new version of the portal is available. Your draft has been saved.

@@ -8,6 +8,7 @@ frame:
   menu: Meny
   main_menu: Hovedmeny
   about: Om portalen
+  contact_and_about: Kontakt og om portalen
   back: Tilbake
   language: Språk
   newer: Ny versjon av portalen er klar. Det du har skrevet i et utkast, er lagret.

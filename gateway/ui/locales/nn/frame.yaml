@@ -8,6 +8,7 @@ frame:
   menu: Meny
   main_menu: Hovudmeny
   about: Om portalen
+  contact_and_about: Kontakt og om portalen
   back: Tilbake
   language: Språk
   newer: Ny versjon av portalen er klar. Det du har skrive i eit utkast, er lagra.

@@ -22,10 +22,10 @@ contractor:
       - vannposter
   follow:
     title: {nb: Følg saken, nn: Følg saka, en: Following the case}
-    chapters: [finne-saker, mangelbrev, skrive-til-oss, flere-foretak, under-saken, varsler]
+    chapters: [finne-saker, mangelbrev, skrive-til-oss, flere-foretak, foresporsler, under-saken, varsler]
   work:
     title: {nb: Utfør arbeidet, nn: Utfør arbeidet, en: Doing the work}
-    chapters: [bestille, arbeidet, plikter, kalender]
+    chapters: [bestille, arbeidet, ferdigbrev, pa-telefonen, plikter, kalender]
   around:
     title: {nb: Akutt og nytt, nn: Akutt og nytt, en: Emergencies and news}
     chapters: [akutt, folge-med, fagdager]
@@ -39,7 +39,7 @@ operator:
   cases:
     title: {nb: Saker, nn: Saker, en: Cases}
     roles: [caseworker, approver, archivist]
-    chapters: [saksbehandling, finne-i-koen, dokumenter, uttalelser, klage-og-frister, kontrollere, rapporter]
+    chapters: [saksbehandling, finne-i-koen, dokumenter, uttalelser, mer-tid, klage-og-frister, kontrollere, rapporter]
   zone:
     title: {nb: Arbeid ute, nn: Arbeid ute, en: Work in the field}
     roles: [zone_operator]

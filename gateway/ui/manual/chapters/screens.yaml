@@ -29,6 +29,9 @@ contractor:
   /katalog/{code}: sende-inn
   /kontakt: skrive-til-oss#hvem-har-saken
   /logg-inn: innlogging
+  /logg-inn/ansattporten: innlogging#ansattporten
+  /logg-inn/ansattporten/svar: innlogging#ansattporten
+  /logg-ut/ansattporten: innlogging#ansattporten
   /logg-inn/kode: innlogging#far-du-ikke-koden
   /logg-inn/mobil: innlogging#forste-gang-med-to-trinn
   /meld-feil: folge-med#virker-portalen
@@ -38,6 +41,8 @@ contractor:
   /min-side/kalender: kalender#fa-den-pa-telefonen-eller-i-outlook
   /min-side/personvern: varsler#se-eller-slett-det-vi-har-om-deg
   /min-side/sikkerhet: innlogging
+  /min-side/sikkerhet/ansattporten: innlogging#ansattporten
+  /min-side/sikkerhet/ansattporten/koble: innlogging#ansattporten
   /min-side/sikkerhet/app: innlogging
   /min-side/sikkerhet/bekreft: innlogging#far-du-ikke-koden
   /min-side/sikkerhet/hendelser: innlogging#automatisk-utlogging
@@ -60,9 +65,15 @@ contractor:
   /saker: finne-saker
   /saker/invitasjoner: flere-foretak#svar-pa-en-invitasjon
   /saker/ny: sende-inn
+  /saker/ny/{code}/rask: vannmaler#meld-et-malerbytte-pa-en-side
+  /saker/{case_id}/rask: vannmaler#meld-et-malerbytte-pa-en-side
   /saker/{case_id}: finne-saker#hva-betyr-statusen
   /saker/{case_id}/bestill: bestille#slik-bestiller-du
   /saker/{case_id}/dokumentasjon: arbeidet#lever-dokumentasjon-underveis
+  /saker/{case_id}/ferdigbrev: ferdigbrev
+  /saker/{case_id}/mer-tid: foresporsler
+  /foresporsler: foresporsler
+  /foresporsler/overta: foresporsler
   /saker/{case_id}/kart: finne-saker
   /saker/{case_id}/kvittering: finne-saker#nar-far-vi-svar
   /saker/{case_id}/oppsummering: sende-inn#se-over-og-send
@@ -166,6 +177,7 @@ operator:
   /nytt-passord: ansatt#mistet-telefonen
   /oppsett: ta-i-bruk#sett-opp-vannverket
   /oppsett/klart: ta-i-bruk#sett-opp-vannverket
+  /oppsett/huskede-telefoner: ansatte#krav-til-innlogging
   /oppsett/to-trinn: ansatte#krav-til-innlogging
   /oppsett/ubrukte-kontoer: ansatte#krav-til-innlogging
   /oppsett/vannverket: ta-i-bruk#sett-opp-vannverket
@@ -191,6 +203,7 @@ operator:
   /status: feilmeldinger
   /tavle: vakt#vakttavlen
   /skjermer: vakt#vakttavlen
+  /mer-tid: mer-tid
   /ubesvarte: finne-i-koen#mangelbrev-ingen-har-svart-pa
   /vaktplan: vaktplan
   /vaktplan/varsling: vaktplan#hvem-blir-ringt

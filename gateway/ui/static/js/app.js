@@ -8,19 +8,20 @@ import { watchForm } from "./autosave.js";
 import { showConditionalFields } from "./conditions.js";
 import { repeatGroups } from "./repeat.js";
 import { takeFiles } from "./upload.js";
-import { lookUpFirm } from "./lookup.js";
 import { purgeAccepted } from "./device.js";
 import { saveInputOnChange, restoreFromOtherTabs, showOrphanedInput } from "./putback.js";
 import { sendSafely, watchConnection } from "./send.js";
 import { sendUrgently, watchUnsent } from "./urgent.js";
 import { cachePages } from "./kept-pages.js";
-import { offerPasskeys } from "./passkeys.js";
+import { offerInstallation } from "./install.js";
+import { clearOnLogout } from "./logout.js";
 import { focusProblem, returnToPage } from "./refused.js";
 import { planWeek } from "./week.js";
 import { removeHiddenDocuments } from "./documents.js";
 import { rememberList } from "./back.js";
 import { takePhotos, watchPhotos } from "./photos.js";
 import { showChosenPictures } from "./preview.js";
+import { watchNotices } from "./notices-waiting.js";
 import { setUpViewer } from "./viewer.js";
 
 function enhance(root) {
@@ -29,8 +30,6 @@ function enhance(root) {
   repeatGroups(root);
   takeFiles(root);
   watchForm(root);
-  lookUpFirm(root);
-  offerPasskeys(root);
   sendUrgently(root); // must come first: later submit handlers skip events that it has handled
   sendSafely(root);
   saveInputOnChange(root);
@@ -57,7 +56,10 @@ watchIdle();
 watchPhotos();
 setUpViewer();
 watchUnsent();
+watchNotices();
 cachePages();
+offerInstallation();
+clearOnLogout();
 document.body.addEventListener("htmx:load", (event) => {
   if (event.detail.elt !== document.body) enhance(event.detail.elt);
 });

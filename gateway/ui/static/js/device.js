@@ -12,6 +12,7 @@ const own = stores[person ? 0 : 1];
 const tab = (() => { try { return (sessionStorage.tab ??= crypto.randomUUID()); } catch { return ""; } })();
 
 const names = (store, prefix) => Object.keys(store).filter((name) => name.startsWith(prefix));
+const withoutTab = (name) => name.replace(/@[^@]*$/, "");
 
 function parse(text) {
   try { return JSON.parse(text); } catch { return null; }
@@ -21,6 +22,9 @@ function parse(text) {
 export function storageKeyOf(form) {
   return `${PREFIX}${person}:${form.getAttribute("action") ?? location.pathname}#${form.dataset.draft ?? ""}@${tab}`;
 }
+
+// Return the storage key of a note that all tabs share. It expires and is purged like form input.
+export const keyOf = (name) => `${PREFIX}${person}:${name}`;
 
 export function read(name) {
   return parse(own?.getItem(name));
@@ -50,7 +54,7 @@ export async function takeOver(isWanted) {
   const taken = [];
   const others = entries().filter(([name]) => !name.endsWith(`@${tab}`)).sort(([, one], [, other]) => other.at - one.at);
   for (const [name, entry] of others) {
-    const here = name.replace(/@[^@]*$/, `@${tab}`);
+    const here = `${withoutTab(name)}@${tab}`;
     if (!isWanted(here, entry)) continue;
     await navigator.locks?.request(name, { ifAvailable: true }, (lock) => {
       if (!lock || own.getItem(here) || !own.getItem(name)) return;
@@ -63,15 +67,15 @@ export async function takeOver(isWanted) {
 }
 
 // Delete saved form input that the server has accepted or that has expired. Text typed after the submit is retained. So
-// is input autosaved on leaving a page that is reopened at once: that page may have been rendered before the save
-// arrived.
+// is input autosaved on leaving a page that is reopened at once, in any tab: that page may have been rendered before
+// the save arrived.
 export function purgeAccepted() {
-  const here = [...document.querySelectorAll("form[data-autosave]")].map(storageKeyOf);
+  const here = [...document.querySelectorAll("form[data-autosave]")].map(storageKeyOf).map(withoutTab);
   const taken = document.cookie.match(/(?:^|; )__Host-taken=([^;]*)/)?.[1].split(".") ?? [];
   for (const store of stores) {
     for (const name of names(store, PREFIX)) {
       const entry = parse(store.getItem(name));
-      const done = entry?.sent && taken.includes(entry.key) && !(entry.sent === "left" && here.includes(name));
+      const done = entry?.sent && taken.includes(entry.key) && !(entry.sent === "left" && here.includes(withoutTab(name)));
       if (!entry || done || Date.now() - entry.at > DAYS * DAY) store.removeItem(name);
     }
   }

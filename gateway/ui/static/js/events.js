@@ -80,8 +80,8 @@ function runStream(broadcast) {
       release();
     };
     source.addEventListener("open", () => {
-      // Resync on every connect, to catch changes missed while disconnected or since the page was rendered.
-      handleEvent("resync", {});
+      // Resync all tabs on every connect, to catch changes missed while disconnected or since the page was rendered.
+      broadcast("resync", {});
       document.documentElement.dataset.live = "on";
     });
     source.addEventListener("error", async () => {

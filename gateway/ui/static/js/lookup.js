@@ -2,7 +2,7 @@
 const LENGTH = 9;
 const PRIVATE = 11;
 
-async function fetchFirm(digits) {
+export async function fetchFirm(digits) {
   try {
     const answer = await fetch(`/api/v1/registry/${digits}`, { headers: { Accept: "application/json" } });
     if (answer.status === 422) return { source: "wrong" };
@@ -44,7 +44,7 @@ export function lookUpFirm(root) {
       status.textContent = status.dataset.asking;
       const found = await fetchFirm(digits);
       status.textContent = words(found, status.dataset);
-      fill("f-firm-name", found.found ? found.name : "");
+      fill("f-firm-name", found.found ? found.suggested_name || found.name : "");
       fill("f-firm-municipality", found.found ? found.municipality : "");
     }
   });

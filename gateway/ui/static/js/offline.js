@@ -1,6 +1,8 @@
-// The portal's service worker. When the network fails, it serves the pages that kept-pages.js has cached, or else a
-// page with the duty centre's number. It caches nothing itself.
+// The portal's service worker. When the network fails, it serves the pages that kept-pages.js has cached, or else the
+// offline page with the user's jobs and the duty centre's number. It caches nothing itself.
 const OFFLINE_PAGE = "/uten-nett";
+const START_PAGE = "/saker";
+const PATIENCE_MS = 8000;
 
 // Find a cached response, preferring the user's own copy to the anonymous one.
 async function findCached(request) {
@@ -8,14 +10,29 @@ async function findCached(request) {
     const found = await caches.match(request, { cacheName, ignoreVary: true });
     if (found) return found;
   }
-  return request.mode === "navigate" ? caches.match(OFFLINE_PAGE, { ignoreVary: true }) : undefined;
+  return undefined;
+}
+
+// With a weak signal a request hangs instead of failing, so the start page and cached pages wait only for a while.
+async function afterWaiting(request) {
+  await new Promise((done) => setTimeout(done, PATIENCE_MS));
+  const isStart = request.url === self.location.origin + START_PAGE;
+  return (await findCached(isStart ? OFFLINE_PAGE : request)) ?? new Promise(() => {});
+}
+
+function navigate(request) {
+  const fallback = async () => (await findCached(request)) ?? (await findCached(OFFLINE_PAGE)) ?? Response.error();
+  return Promise.race([fetch(request).catch(fallback), afterWaiting(request)]);
 }
 
 self.addEventListener("install", () => self.skipWaiting());
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener("fetch", (event) => {
   const { request } = event;
-  const mayBeCached = request.mode === "navigate" || request.url.startsWith(`${self.location.origin}/static/`);
-  if (request.method !== "GET" || !mayBeCached) return;
-  event.respondWith(fetch(request).catch(async () => (await findCached(request)) ?? Response.error()));
+  if (request.method !== "GET") return;
+  if (request.mode === "navigate") {
+    event.respondWith(navigate(request));
+  } else if (request.url.startsWith(`${self.location.origin}/static/`)) {
+    event.respondWith(findCached(request).then((found) => found ?? fetch(request))); // the name holds the content's hash
+  }
 });

@@ -1,5 +1,9 @@
-// Passkeys (WebAuthn). The authenticator's response is submitted in the form's `code` field.
+// Passkeys (WebAuthn): registration, the second factor, and login without a password. The authenticator's response is
+// submitted in a hidden field.
 import { call } from "./requests.js";
+
+const PASSWORDLESS_OPTIONS = "/sessions/passkey/options";
+const RENEW_AFTER = 0.8; // of the challenge's lifetime
 
 const decode = (text) =>
   Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
@@ -7,8 +11,9 @@ const encode = (bytes) =>
   btoa(String.fromCharCode(...new Uint8Array(bytes))).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 const decodeIds = (keys) => (keys ?? []).map((key) => ({ ...key, id: decode(key.id) }));
 
-async function getAssertion(options) {
+async function getAssertion(options, request = {}) {
   const { response, rawId } = await navigator.credentials.get({
+    ...request,
     publicKey: { ...options, challenge: decode(options.challenge), allowCredentials: decodeIds(options.allowCredentials) },
   });
   return answer(rawId, {
@@ -53,14 +58,56 @@ function attachPasskey(form, path, authenticator) {
       return;
     }
     form.submit();
-  });
+  }, { capture: true }); // before send.js, which skips a submit that is already handled
 }
 
-export function offerPasskeys(root) {
-  if (!window.PublicKeyCredential) return;
-  for (const form of root.querySelectorAll("form[data-passkey]")) attachPasskey(form, form.dataset.passkey, getAssertion);
-  for (const form of root.querySelectorAll("form[data-passkey-new]")) {
+// Offer a login with a passkey alone: from a button, and among the e-mail field's suggestions (conditional mediation).
+// A browser allows one request at a time, so each new one aborts the last.
+function offerPasswordless(form, button) {
+  const problem = document.getElementById("passkey-problem");
+  let pending = new AbortController();
+  let renewal = 0;
+
+  async function logIn(mediation) {
+    clearTimeout(renewal);
+    pending.abort();
+    pending = new AbortController();
+    const { signal } = pending;
+    const options = (await call("GET", PASSWORDLESS_OPTIONS)).public_key;
+    signal.throwIfAborted();
+    if (mediation === "conditional") renewal = setTimeout(suggest, options.timeout * RENEW_AFTER);
+    form.elements.credential.value = await getAssertion(options, { mediation, signal });
+    clearTimeout(renewal);
+    form.elements.remember.value = document.getElementById("f-remember")?.checked ? "1" : "";
+    form.submit();
+  }
+
+  async function suggest() {
+    // The user has not asked for anything yet, so a failure is not shown.
+    if (await PublicKeyCredential.isConditionalMediationAvailable?.()) await logIn("conditional").catch(() => {});
+  }
+
+  button.addEventListener("click", async () => {
+    problem.hidden = true;
+    try {
+      await logIn("optional");
+    } catch (failure) {
+      if (failure.name === "AbortError") return;
+      problem.hidden = false;
+      suggest();
+    }
+  });
+  suggest();
+}
+
+const loginButton = document.getElementById("passkey-login");
+if (window.PublicKeyCredential) {
+  for (const form of document.querySelectorAll("form[data-passkey]")) attachPasskey(form, form.dataset.passkey, getAssertion);
+  for (const form of document.querySelectorAll("form[data-passkey-new]")) {
     attachPasskey(form, "/me/passkeys/options", createCredential);
     document.querySelector("[data-passkey-missing]")?.remove();
   }
+  if (loginButton) offerPasswordless(document.querySelector("form[data-passwordless]"), loginButton);
+} else {
+  loginButton?.remove();
 }

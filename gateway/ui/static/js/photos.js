@@ -1,5 +1,7 @@
 // Photos of site work and of incidents. Each is stored on the device when taken, and uploaded automatically once
 // online. Every step has its own idempotency key, so an interrupted upload resumes without duplicates.
+import { updateCached } from "./kept-pages.js";
+import { captionOf, deliverPhoto } from "./photo-targets.js";
 import { call, isFinal, Refused } from "./requests.js";
 import { shelf } from "./shelf.js";
 import { sendFile } from "./upload.js";
@@ -72,15 +74,15 @@ async function deliverToIncident({ key, to, file, name, takenAt, place }) {
 }
 
 async function deliverToCase(photo) {
-  const { key, caseId, item, kind, file, name, takenAt, place } = photo;
+  const { key, caseId, item, kind, file, name } = photo;
   let { documentId } = photo;
   if (!documentId) {
-    const sent = await sendFile(new File([file], name, { type: file.type }), { caseId, kind, answers: `${item}.photos` }, () => {}, key);
+    const sent = await sendFile(new File([file], name, { type: file.type }), { caseId, kind, answers: photo.into === "draft" ? "" : `${item}.photos` }, () => {}, key);
     documentId = sent.document_id;
     await changePhoto(key, { documentId });
   }
-  const taken = [{ document_id: documentId, at: takenAt, ...place }];
-  await call("POST", `/cases/${caseId}/checklist/${item}`, { document_ids: [documentId], taken }, `${key}-delivered`);
+  await deliverPhoto({ ...photo, documentId });
+  await updateCached([`/saker/${caseId}/dokumentasjon`]); // so that the photo is listed if the page is opened offline
 }
 
 // An upload expires if it is not completed within a day, and must then be restarted.
@@ -156,14 +158,15 @@ function locate() {
 const isPhoto = (file) => !file.type || file.type.startsWith("image/");
 
 async function take(box, files) {
-  const { caseId, item, kind, to, anybody } = box.dataset;
+  const { caseId, item, kind, into, to, anybody } = box.dataset;
   const photos = [];
   box.querySelector("[data-no-photo]").hidden = files.every(isPhoto);
   for (const file of files.filter(isPhoto)) {
     const picture = to === undefined ? { file, name: file.name || "foto.jpg" } : await smaller(file);
+    const takenAt = new Date(file.lastModified || Date.now()).toISOString();
     photos.push({
-      ...picture, key: crypto.randomUUID(), person: anybody === undefined ? person : "", caseId, item, kind, to,
-      takenAt: new Date(file.lastModified || Date.now()).toISOString(), keptAt: Date.now(),
+      ...picture, key: crypto.randomUUID(), person: anybody === undefined ? person : "", caseId, item, kind, into, to,
+      takenAt, caption: captionOf(takenAt), keptAt: Date.now(),
     });
   }
   const wanted = box.querySelector("[data-with-place]")?.checked;

@@ -34,7 +34,10 @@ async function openMap(spot) {
   button.hidden = true;
   try {
     const { pointMap } = await import("./map.js");
-    drawn.set(spot, pointMap(box, (lat, lon) => put(spot, lat, lon, box.dataset.moved)));
+    drawn.set(spot, pointMap(box, (lat, lon) => {
+      put(spot, lat, lon, box.dataset.moved);
+      spot.dispatchEvent(new Event("pointed", { bubbles: true }));
+    }));
     drawn.get(spot)(pointOf(spot));
   } catch {
     show(false);

@@ -81,7 +81,7 @@ function hasUnsavedInput(part) {
   if (part.matches("[data-kept], [data-kept] .file")) return false; // the server has the current state of files
   if (hasRejectedInput(part)) return true;
   const hasForms = part.matches("#arbeid, #handlinger, #hendelsesliste, #hendelse-skjema");
-  if (hasForms && part.querySelector("details[open]")) return true;
+  if (hasForms && part.querySelector("details[open]:not(.fold)")) return true;
   return [...part.querySelectorAll("textarea, input:not([type=hidden])")].some(
     (field) => field.value !== field.defaultValue || field.checked !== field.defaultChecked,
   );
@@ -111,6 +111,7 @@ function preserveExpanded(part) {
 export function watchAnswers() {
   document.body.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
     if (hasUnsavedInput(detail.target)) detail.shouldSwap = false;
+    else if (detail.target.closest(".firm-case")) preserveExpanded(detail.target);
   });
   document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
     const part = detail.target;

@@ -1,8 +1,6 @@
 // Form submission that prevents double submits and waits while offline. A waiting form is sent when the connection
 // returns, unless the user edits it first. A later submit replaces the waiting one, except in `data-queued` forms,
 // where every submit is sent, in order.
-import { purgeUserEntries } from "./device.js";
-import { broadcastLogout } from "./events.js";
 import { focusProblem } from "./refused.js";
 import { csrf, isFinal } from "./requests.js";
 import { discardInput, hasSavedInput, markSent, listUntouched } from "./typed.js";
@@ -106,10 +104,6 @@ function leave(form) {
   refreshCsrf(form);
   listUntouched(form);
   markSent(form);
-  if (form.hasAttribute("data-logs-out")) {
-    purgeUserEntries();
-    broadcastLogout();
-  }
   form.dataset.sending = "1";
   setTimeout(() => { delete form.dataset.sending; }, STUCK);
 }

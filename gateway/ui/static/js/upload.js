@@ -1,6 +1,6 @@
 // Resumable uploads: files are sent in parts as soon as they are chosen, with a progress bar.
 import { refresh } from "./refreshing.js";
-import { call, newKey, Refused } from "./requests.js";
+import { call, csrf, newKey, Refused } from "./requests.js";
 
 const TRIES = 8;
 const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
@@ -24,8 +24,7 @@ function put(part, blob, onSent) {
     const address = new URL(part.url, location.href);
     request.open("PUT", address.pathname + address.search);
     request.setRequestHeader("Content-Type", "application/octet-stream");
-    const csrf = document.querySelector('meta[name="csrf"]')?.content;
-    if (csrf) request.setRequestHeader("X-CSRF-Token", csrf);
+    request.setRequestHeader("X-CSRF-Token", csrf());
     request.upload.onprogress = (event) => onSent(event.loaded);
     request.onload = () => (request.status < 300 ? done() : failed(new Error(String(request.status))));
     request.onerror = () => failed(new Error("line"));
@@ -158,6 +157,10 @@ export function takeFiles(root) {
       for (const each of enqueueFiles(box, files)) await take(box, each);
       resumeSubmit(form);
     };
+    let sorted = Promise.resolve(); // files from the sorter (attachments.js) arrive one by one, and are sent in turn
+    box.addEventListener("take-file", ({ detail }) => {
+      for (const each of enqueueFiles(box, [detail])) sorted = sorted.then(() => take(box, each)).then(() => resumeSubmit(form));
+    });
     const takeChosen = () => {
       const chosen = [...input.files];
       input.value = "";

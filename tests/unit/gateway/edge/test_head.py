@@ -14,7 +14,8 @@ pytestmark = pytest.mark.anyio
 
 @pytest.mark.parametrize("path", ["/healthz", "/akutt", "/logg-inn", "/api/v1/nothing"])
 async def test_head_has_the_status_and_headers_of_get(client: AsyncClient, path: str) -> None:
-    head, get = await client.head(path), await client.get(path)
+    plain = {"Accept-Encoding": "identity"}  # a compressed page's length varies with its form keys
+    head, get = await client.head(path, headers=plain), await client.get(path, headers=plain)
     assert head.status_code == get.status_code
     for name in ("content-type", "content-length"):
         assert head.headers[name] == get.headers[name]

@@ -67,6 +67,12 @@ async def test_a_gateway_without_its_broker_is_not_ready(client: AsyncClient, bu
     assert answer.json()["broker"] != "ok"
 
 
+async def test_local_readiness_does_not_depend_on_the_broker(client: AsyncClient, bus: Bus) -> None:
+    bus.connected = False
+    answer = await client.get("/readyz?local=true")
+    assert (answer.status_code, answer.json()) == (200, {"spool": "ok"})
+
+
 @pytest.mark.parametrize(
     ("domain", "status"),
     [("localhost:8000", 200), ("OPERATOR.localhost:8000", 200), ("stranger.example", 404)],

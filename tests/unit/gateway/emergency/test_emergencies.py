@@ -12,10 +12,12 @@ import pytest
 from httpx import AsyncClient
 
 from gateway.emergency.lane import EmergencyLane
+from gateway.emergency.replication.replicator import Replicator
 from gateway.emergency.spool import Spool
 from gateway.platform.addresses.kartverket import Kartverket
 from gateway.platform.limits.rates import Rate
 from gateway.platform.limits.tarpit import Tarpit
+from gateway.platform.portal_addresses import PortalAddresses
 from gateway.platform.rpc import CallTimedOut, ServiceUnavailable
 from gateway.settings import GatewaySettings
 from services.chassis import clock
@@ -70,10 +72,12 @@ def kept(settings: GatewaySettings) -> EmergencyReport:
     return report
 
 
-def lane_for(spool: Spool, bus: Bus) -> EmergencyLane:
+def lane_for(spool: Spool, bus: Bus, settings: GatewaySettings | None = None) -> EmergencyLane:
     """Build an emergency intake whose rate limit never delays a response."""
     late = Tarpit(Rate(at_once=1000, a_minute=1000))
-    return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1))  # type: ignore[arg-type]  # fake RPC client
+    settings = settings or GatewaySettings(environment="sandbox", lifeline_dir=str(spool.folder))
+    peers = Replicator(settings, spool, PortalAddresses(settings))
+    return EmergencyLane(spool, bus, late, Kartverket(NOBODY_THERE, 1), peers)  # type: ignore[arg-type]  # fake RPC client
 
 
 @pytest.fixture

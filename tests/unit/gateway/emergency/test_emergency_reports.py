@@ -81,3 +81,22 @@ async def test_report_includes_the_logged_in_users_firm(
     report = kept(settings)
     assert report.reporter.orgnr == "311153056"
     assert page_values(report, "")["reporter"].endswith(", Muffe Rør AS")
+
+
+async def test_the_form_asks_where_and_what_first_and_presets_no_answer(
+    client: AsyncClient,
+) -> None:
+    page = (await client.get("/akutt")).text
+    asked = ("place.address", "description", "severity", "water_off", "hazards")
+    assert sorted(asked, key=lambda name: page.index(f'name="{name}"')) == list(asked)
+    assert 'name="water_off" value="unknown"' in page
+    assert " checked" not in page
+
+
+async def test_an_unanswered_water_question_is_unknown_and_not_read_out(
+    client: AsyncClient, settings: GatewaySettings
+) -> None:
+    await client.post("/akutt", data=FORM)
+    report = kept(settings)
+    assert report.water_off == "unknown"
+    assert "stengt" not in alarm(report) + " ".join(page_values(report, "").values())

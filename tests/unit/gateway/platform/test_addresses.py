@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import time
 from collections.abc import Iterator
 from typing import Any
@@ -16,13 +15,9 @@ from deploy.sandbox import address_book
 from gateway.platform.addresses.kartverket import PAUSE_SECONDS, Kartverket
 from gateway.platform.addresses.models import AddressQuery
 from gateway.settings import GatewaySettings
-from services.cases.contract.operations.drafts import CheckCase, SaveForm
-from services.cases.contract.types.catalogue import FieldView
-from services.cases.contract.types.forms import CheckView, FieldProblem
 from services.chassis import clock
 from tests.unit.gateway.bus import Bus
-from tests.unit.gateway.cases import WORDS, show_case
-from tests.unit.gateway.people import KARI, by_cookie, by_token
+from tests.unit.gateway.people import KARI, by_token
 from tests.unit.sandbox.outside import Portal, PortalServer, Sandbox
 
 pytestmark = pytest.mark.anyio
@@ -87,29 +82,6 @@ async def test_incomplete_query_is_refused(
     bus.open_session("kari", KARI)
     answer = await client.get("/api/v1/addresses", params=query, headers=by_token("kari"))
     assert (answer.status_code, answer.json()["code"]) == (422, "InvalidRequest")
-
-
-async def test_continuing_without_a_choice_shows_the_hits_beside_the_error(
-    client: AsyncClient, bus: Bus
-) -> None:
-    bus.open_session("kari", KARI)
-    where = FieldView(name="properties", type="properties", label=WORDS, required=True)
-    half = {"properties": [{"address": "Eksempelveien 14"}]}
-    draft: dict[str, Any] = {"status": "draft", "waiting_on": "firm", "unfinished": half}
-    bus.answer(SaveForm, show_case(bus, fields=[where], type="UNCHOSEN", **draft))
-    lacks = FieldProblem(field="properties.0.gnr", code="required", step="form")
-    bus.answer(CheckCase, CheckView(complete=False, problems=[lacks], steps_complete=[]))
-    typed = {"properties.0.address": "Eksempelveien 14", "version": "1"}
-    address, headers = "/saker/case-1/skjema/form", by_cookie("kari")
-    page = (await client.post(address, data=typed, headers=headers)).text
-    assert 'value="pick:properties:0:4601/164/123/0/' in page
-    whole = {"kommunenr": "4601", "gnr": 1, "bnr": 2, "address": "Storgata 1"}
-    draft["unfinished"] = {"properties": [whole, *half["properties"]]}
-    bus.answer(SaveForm, show_case(bus, fields=[where], type="UNCHOSEN", **draft))
-    both = {f"properties.0.{part}": str(value) for part, value in whole.items()}
-    both |= {"properties.1.address": "Eksempelveien 14", "version": "1"}
-    page = (await client.post(address, data=both, headers=headers)).text
-    assert re.findall(r'value="pick:properties:(\d):4601/164/123/', page) == ["1"]
 
 
 async def test_anonymous_lookup_is_refused(client: AsyncClient) -> None:

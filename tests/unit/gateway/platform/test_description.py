@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import threading
 from collections.abc import Iterator
 from typing import Any
 
@@ -11,7 +13,7 @@ from fastapi import FastAPI
 from fastapi.dependencies.models import Dependant
 from httpx import AsyncClient
 
-from gateway.platform.api.description import ADDRESS, openapi
+from gateway.platform.api.description import ADDRESS, describe, openapi
 from gateway.platform.api.json_types import STRICT_JSON
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.types.catalogue import Catalogue
@@ -119,3 +121,21 @@ async def test_response_that_violates_the_schema_is_detected(client: AsyncClient
     assert len(described.faults(planted)) == 1
     undescribed = httpx.Response(207, request=answer.request)
     assert described.faults(undescribed) == ["GET /api/v1/catalogue 207: not described"]
+
+
+async def test_document_is_built_once_and_off_the_event_loop(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    threads = []
+
+    def build(_app: FastAPI) -> dict[str, Any]:
+        threads.append(threading.current_thread())
+        return {"openapi": "3.1.0"}
+
+    monkeypatch.setattr("gateway.platform.api.description.openapi", build)
+    app = FastAPI()
+    describe(app)
+    async with AsyncClient(transport=httpx.ASGITransport(app), base_url="http://portal") as client:
+        answers = await asyncio.gather(client.get(ADDRESS), client.get(ADDRESS))
+    assert [answer.json() for answer in answers] == [{"openapi": "3.1.0"}] * 2
+    assert [thread is threading.current_thread() for thread in threads] == [False]

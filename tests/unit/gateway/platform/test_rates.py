@@ -133,7 +133,7 @@ def test_usage_is_shared_between_gateways_unless_it_is_small(
     there.count("often")
     assert refused(there, "often") == 2
     there.add({"often": 1000})
-    assert refused(there, "often") == 2
+    assert refused(there, "often") == 62, "the debt is at most one more burst"
     here.count("seldom")
     assert here.take_unshared() == {"seldom": 3}
 

@@ -14,6 +14,8 @@ from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_cookie
 
 pytestmark = pytest.mark.anyio
+NEXT_PAGE = "/saker/ny?type=RORM"
+"""A page that needs no reply from a service."""
 FORM = "019b2c6e-form"
 
 
@@ -67,13 +69,13 @@ async def test_cookie_is_set_on_the_next_page_after_a_lost_response(
 ) -> None:
     await send(client)
     client.cookies.clear()
-    missed = await client.get("/saker/ny", headers=by_cookie("second"))
+    missed = await client.get(NEXT_PAGE, headers=by_cookie("second"))
     assert "__Host-taken" not in missed.headers.get("set-cookie", ""), "it was another's"
-    part = await client.get("/saker/ny", headers={**by_cookie("first"), "HX-Request": "true"})
+    part = await client.get(NEXT_PAGE, headers={**by_cookie("first"), "HX-Request": "true"})
     assert "set-cookie" not in part.headers, "the page may be left before the part arrives"
-    told = await client.get("/saker/ny", headers=by_cookie("first"))
+    told = await client.get(NEXT_PAGE, headers=by_cookie("first"))
     assert told.headers["set-cookie"].startswith(f"__Host-taken={FORM};")
-    once = await client.get("/saker/ny", headers=by_cookie("first"))
+    once = await client.get(NEXT_PAGE, headers=by_cookie("first"))
     assert "set-cookie" not in once.headers
 
 

@@ -61,6 +61,7 @@ audit:
     direction: Direction
     dropped: Removed
     due_at: Due
+    duties: Remaining obligations
     duties_open: Open obligations
     duty_phone: Duty phone
     email: Email
@@ -122,6 +123,7 @@ audit:
     nothing_to_turn_on: The water was not off
     now: After
     number: Number
+    on_acceptance: Closed on acceptance
     on_site: On site
     opens_at: Opens
     operator_url: Operator portal address
@@ -151,6 +153,7 @@ audit:
     received_at: Received
     reference: Reference
     removed: Removed
+    remembered_until: Remembered until
     rest_days: Days until deactivation
     rests_at: To be deactivated
     right: Access

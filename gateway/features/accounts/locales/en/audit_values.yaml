@@ -1,6 +1,8 @@
 audit:
   value:
     change:
+      ansattporten_linked: Linked to Ansattporten
+      ansattporten_unlinked: Link to Ansattporten removed
       passkey_added: Passkey added
       passkey_removed: Passkey removed
       recovery_codes_made: New recovery codes

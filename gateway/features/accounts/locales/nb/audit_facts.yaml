@@ -61,6 +61,7 @@ audit:
     direction: Retning
     dropped: Fjernet
     due_at: Frist
+    duties: Plikter som gjenstår
     duties_open: Åpne plikter
     duty_phone: Vakttelefon
     email: E-post
@@ -122,6 +123,7 @@ audit:
     nothing_to_turn_on: Vannet var ikke stengt
     now: Etter
     number: Nummer
+    on_acceptance: Avsluttet da meldingen ble tatt til etterretning
     on_site: På stedet
     opens_at: Åpner
     operator_url: Adresse for ansatte
@@ -151,6 +153,7 @@ audit:
     received_at: Mottatt
     reference: Referanse
     removed: Fjernet
+    remembered_until: Husket til
     rest_days: Dager til stenging
     rests_at: Stenges
     right: Tilgang

@@ -1,6 +1,8 @@
 audit:
   value:
     change:
+      ansattporten_linked: Koblet til Ansattporten
+      ansattporten_unlinked: Koblingen til Ansattporten fjernet
       passkey_added: Passnøkkel lagt til
       passkey_removed: Passnøkkel fjernet
       recovery_codes_made: Nye reservekoder

@@ -61,6 +61,7 @@ audit:
     direction: Retning
     dropped: Fjerna
     due_at: Frist
+    duties: Plikter som står att
     duties_open: Opne plikter
     duty_phone: Vakttelefon
     email: E-post
@@ -122,6 +123,7 @@ audit:
     nothing_to_turn_on: Vatnet var ikkje stengt
     now: Etter
     number: Nummer
+    on_acceptance: Avslutta då meldinga vart teken til etterretning
     on_site: På staden
     opens_at: Opnar
     operator_url: Adresse for tilsette
@@ -151,6 +153,7 @@ audit:
     received_at: Motteke
     reference: Referanse
     removed: Fjerna
+    remembered_until: Hugsa til
     rest_days: Dagar til stenging
     rests_at: Blir stengd
     right: Tilgang

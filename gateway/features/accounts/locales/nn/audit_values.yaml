@@ -1,6 +1,8 @@
 audit:
   value:
     change:
+      ansattporten_linked: Kopla til Ansattporten
+      ansattporten_unlinked: Koplinga til Ansattporten fjerna
       passkey_added: Passnøkkel lagd til
       passkey_removed: Passnøkkel fjerna
       recovery_codes_made: Nye reservekodar

@@ -1,7 +1,6 @@
 api_keys:
   title: API keys
   lead: An API key lets your own software retrieve and submit cases for {firm}.
-  link: API keys for the firm's own software
   made: Key {name} created
   copy_now: Copy the key now. It will not be shown again.
   secret: API key

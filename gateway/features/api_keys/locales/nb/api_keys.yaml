@@ -1,7 +1,6 @@
 api_keys:
   title: API-nøkler
   lead: Med en nøkkel kan et program dere bruker selv, hente og sende saker for {firm}.
-  link: API-nøkler for foretakets egne programmer
   made: Nøkkelen {name} er laget
   copy_now: Kopier nøkkelen nå. Den vises bare denne ene gangen.
   secret: Nøkkelen

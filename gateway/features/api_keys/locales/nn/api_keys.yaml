@@ -1,7 +1,6 @@
 api_keys:
   title: API-nøklar
   lead: Med ein nøkkel kan eit program de bruker sjølve, hente og sende saker for {firm}.
-  link: API-nøklar for programma til føretaket
   made: Nøkkelen {name} er laga
   copy_now: Kopier nøkkelen no. Han blir berre vist denne eine gongen.
   secret: Nøkkelen

@@ -1,6 +1,7 @@
 calendar:
   title: Calendar
   all_orders: All orders
+  from_today: From today
   weeks: Weeks
   nothing: Nothing
   starts: Work starting this week

@@ -1,6 +1,7 @@
 calendar:
   title: Kalender
   all_orders: Alle bestillinger
+  from_today: Fra i dag
   weeks: Uker
   nothing: Ingenting
   starts: Oppstart denne uken

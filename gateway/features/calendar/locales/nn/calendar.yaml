@@ -1,6 +1,7 @@
 calendar:
   title: Kalender
   all_orders: Alle bestillingar
+  from_today: Frå i dag
   weeks: Veker
   nothing: Ingenting
   starts: Oppstart denne veka

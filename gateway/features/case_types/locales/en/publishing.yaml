@@ -32,6 +32,12 @@ field:
   fault_version_reserved: Numbers below {own_from} are reserved for built-in versions.
   fault_version_taken: Version {version} already exists. A published version cannot be changed.
   fault_version_not_newer: "The number must be above {last}."
+  fault_quick_unknown_field: "The form has no field named {field}."
+  fault_quick_field_type: "The field {field} does not fit on one page. Tables and drawings need the full form."
+  fault_quick_hidden: "The field {field} is hidden by the answers under preset. Change them, or leave out the field."
+  fault_quick_preset: "The value under preset is not a valid answer to {field}. Properties, cases and attachments cannot be preset."
+  fault_quick_scan: "The field {field} must have the type text and be listed under ask to be read from a barcode."
+  fault_quick_scan_into: "The field {field} must be an attachment that accepts JPEG photos."
 change:
   field_added: "New field"
   field_removed: Field removed

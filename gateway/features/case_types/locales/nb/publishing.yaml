@@ -32,6 +32,12 @@ field:
   fault_version_reserved: "Numre under {own_from} er for utgaver som følger med produktet."
   fault_version_taken: "Utgave {version} finnes allerede. En utgitt utgave endres aldri."
   fault_version_not_newer: "Nummeret må være høyere enn {last}."
+  fault_quick_unknown_field: "Feltet {field} finnes ikke i skjemaet."
+  fault_quick_field_type: "Feltet {field} passer ikke på én side. Tabeller og tegninger fylles ut i hele skjemaet."
+  fault_quick_hidden: "Feltet {field} vises ikke med svarene under preset. Endre svarene, eller ta ut feltet."
+  fault_quick_preset: "Verdien under preset er ikke et gyldig svar på {field}. Eiendommer, saker og vedlegg kan ikke fylles ut på forhånd."
+  fault_quick_scan: "Feltet {field} må være av typen text og stå under ask for å kunne leses fra en strekkode."
+  fault_quick_scan_into: "Feltet {field} må være et vedlegg som tar imot JPEG-bilder."
 change:
   field_added: "Nytt felt"
   field_removed: "Feltet er fjernet"

@@ -32,6 +32,12 @@ field:
   fault_version_reserved: "Nummer under {own_from} er for utgåver som følgjer med produktet."
   fault_version_taken: "Utgåve {version} finst allereie. Ei utgitt utgåve blir aldri endra."
   fault_version_not_newer: "Nummeret må vere høgare enn {last}."
+  fault_quick_unknown_field: "Feltet {field} finst ikkje i skjemaet."
+  fault_quick_field_type: "Feltet {field} passar ikkje på éi side. Tabellar og teikningar blir fylte ut i heile skjemaet."
+  fault_quick_hidden: "Feltet {field} blir ikkje vist med svara under preset. Endre svara, eller ta ut feltet."
+  fault_quick_preset: "Verdien under preset er ikkje eit gyldig svar på {field}. Eigedomar, saker og vedlegg kan ikkje fyllast ut på førehand."
+  fault_quick_scan: "Feltet {field} må vere av typen text og stå under ask for å kunne lesast frå ein strekkode."
+  fault_quick_scan_into: "Feltet {field} må vere eit vedlegg som tek imot JPEG-bilete."
 change:
   field_added: "Nytt felt"
   field_removed: "Feltet er fjerna"

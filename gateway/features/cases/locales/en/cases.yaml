@@ -249,7 +249,7 @@ file:
     checksum: The upload was incomplete. Upload the file again.
     size: The file size does not match. Upload the file again.
     type_not_allowed: This file type cannot be used here.
-    type_mismatch: The content is not a {ending} file.
+    type_mismatch: This is not a {ending} file.
     unreadable: The file cannot be read.
     encrypted: The file, or something attached inside it, is protected by a password. Remove the password.
     too_large_image: The image has too many pixels.
@@ -259,14 +259,12 @@ file:
     infected: The file contains a virus. Check the computer it came from.
     other: The file cannot be used.
 property:
-  elsewhere: "{utility} does not serve any area in municipality {number}. Check the number. If it is correct, you can continue."
   heading: Property
   kommunenr: Municipality no.
   gnr: Gnr.
   bnr: Bnr.
   fnr: Lease no.
   snr: Section no.
-  address: Address
   add: Add a property
   remove: Remove property
   line: gnr. {gnr} bnr. {bnr}

@@ -22,7 +22,7 @@ dialogue:
     internal_note: Internal note
   internal_help: Only visible to staff. No attachments.
   write:
-    contractor: Write to the utility
+    contractor: Write to {utility}
     operator: Write to the firm
   help: To reply to a deficiency letter, use the form below the letter. You can send messages even when submissions are closed.
   files: Attachments

@@ -83,8 +83,8 @@ life:
   received: Received
   complete: Deadline counted from
   not_complete: Awaiting information
-  lapses: Lapses
-  lapses_words: Unless work has started {day}
+  lapses: Work must start
+  lapses_words: By {day}
   started: Work started
   reason: Reasons
   reason_help: The firm can see this.

@@ -1,14 +1,46 @@
 start:
-  figures: Overview
+  title: Today
+  search_hint: Address, customer, meter
+  usual_types: Usual case types
+  agenda: In the calendar today
+  in_calendar: in the calendar today
+  work: Approved work
+  latest: Recently changed
+  all_cases: All cases
+  duties:
+    one: obligation
+    other: obligations
+  task:
+    question: Answer the question
+    deficiency: Answer the deficiency letter
+    correction: Correct the faults
+    documentation: Deliver documentation
+    work: Document and report completion
+  count:
+    question:
+      one: question from us
+      other: questions from us
+    deficiency:
+      one: deficiency letter
+      other: deficiency letters
+    correction:
+      one: case to correct
+      other: cases to correct
+    documentation:
+      one: lacks documentation
+      other: lack documentation
+    work:
+      one: to report as completed
+      other: to report as completed
   at_least: '{count}+'
-  ours: waiting for you
   theirs: being processed by us
   drafts: in draft
   unread: with updates
-  next: What you need to do now
 cases:
   news: New since your last visit
 filter:
+  fitter: Fitter
+  task: Task
   title: Filter, sort and download
   type: Case type
   status: Status

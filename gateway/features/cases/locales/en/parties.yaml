@@ -1,7 +1,6 @@
 parties:
   in_others: In other firms' cases
   all_others: All cases you are involved in
-  own_cases: Your own cases
   title: Firms on the case
   role:
     SOK: Applicant (SØK)

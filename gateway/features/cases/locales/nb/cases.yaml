@@ -249,7 +249,7 @@ file:
     checksum: Innholdet kom ikke helt fram. Last opp på nytt.
     size: Størrelsen stemmer ikke. Last opp på nytt.
     type_not_allowed: Filtypen kan ikke brukes her.
-    type_mismatch: Innholdet er ikke en {ending}.
+    type_mismatch: Dette er ikke en {ending}-fil.
     unreadable: Filen kan ikke leses.
     encrypted: Filen, eller noe som er lagt ved i den, er passordbeskyttet. Fjern passordet.
     too_large_image: Bildet har for mange piksler.
@@ -259,14 +259,12 @@ file:
     infected: Det er virus i filen. Sjekk maskinen den kom fra.
     other: Filen kan ikke brukes.
 property:
-  elsewhere: '{utility} har ikke områder i kommune {number}. Sjekk nummeret. Stemmer det, går du bare videre.'
   heading: Eiendom
   kommunenr: Kommunenr.
   gnr: Gnr.
   bnr: Bnr.
   fnr: Festenr.
   snr: Seksjonsnr.
-  address: Adresse
   add: Legg til eiendom
   remove: Fjern eiendommen
   line: gnr. {gnr} bnr. {bnr}

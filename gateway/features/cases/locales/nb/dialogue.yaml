@@ -22,7 +22,7 @@ dialogue:
     internal_note: Internt notat
   internal_help: Vises bare for ansatte. Uten vedlegg.
   write:
-    contractor: Skriv til vannverket
+    contractor: Skriv til {utility}
     operator: Skriv til foretaket
   help: Skal dere svare på et mangelbrev, gjør det under mangelbrevet. Meldinger kan sendes også når innsending er stengt.
   files: Vedlegg

@@ -83,8 +83,8 @@ life:
   received: Mottatt
   complete: Fristen regnes fra
   not_complete: Venter på opplysninger
-  lapses: Faller bort
-  lapses_words: Hvis arbeidet ikke er i gang {day}
+  lapses: Arbeidet må starte
+  lapses_words: Senest {day}
   started: Arbeidet startet
   reason: Begrunnelse
   reason_help: Foretaket får lese den.

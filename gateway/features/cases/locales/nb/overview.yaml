@@ -1,14 +1,46 @@
 start:
-  figures: Oversikt
+  title: I dag
+  search_hint: Adresse, kunde eller måler
+  usual_types: Vanlige sakstyper
+  agenda: I kalenderen i dag
+  in_calendar: i kalenderen i dag
+  work: Godkjent arbeid
+  latest: Sist endret
+  all_cases: Alle saker
+  duties:
+    one: plikt
+    other: plikter
+  task:
+    question: Svar på spørsmålet
+    deficiency: Svar på mangelbrevet
+    correction: Rett feil
+    documentation: Lever dokumentasjon
+    work: Dokumenter og meld ferdig
+  count:
+    question:
+      one: spørsmål fra oss
+      other: spørsmål fra oss
+    deficiency:
+      one: mangelbrev
+      other: mangelbrev
+    correction:
+      one: sak må rettes
+      other: saker må rettes
+    documentation:
+      one: mangler dokumentasjon
+      other: mangler dokumentasjon
+    work:
+      one: skal meldes ferdig
+      other: skal meldes ferdig
   at_least: '{count}+'
-  ours: venter på dere
   theirs: til behandling hos oss
   drafts: utkast
   unread: med noe nytt
-  next: Dette må dere gjøre nå
 cases:
   news: Nytt siden sist
 filter:
+  fitter: Montør
+  task: Oppgave
   title: Filtrer, sorter og last ned
   type: Sakstype
   status: Status

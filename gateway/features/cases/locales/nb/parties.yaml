@@ -1,7 +1,6 @@
 parties:
   in_others: I andres saker
   all_others: Alle saker der dere medvirker
-  own_cases: Deres egne saker
   title: Foretak på saken
   role:
     SOK: Søker (SØK)

@@ -249,7 +249,7 @@ file:
     checksum: Innhaldet kom ikkje heilt fram. Last opp på nytt.
     size: Storleiken stemmer ikkje. Last opp på nytt.
     type_not_allowed: Filtypen kan ikkje brukast her.
-    type_mismatch: Innhaldet er ikkje ein {ending}.
+    type_mismatch: Dette er ikkje ei {ending}-fil.
     unreadable: Fila kan ikkje lesast.
     encrypted: Fila, eller noko som er lagt ved i ho, er passordverna. Fjern passordet.
     too_large_image: Biletet har for mange pikslar.
@@ -259,14 +259,12 @@ file:
     infected: Det er virus i fila. Sjekk maskina ho kom frå.
     other: Fila kan ikkje brukast.
 property:
-  elsewhere: '{utility} har ikkje område i kommune {number}. Sjekk nummeret. Stemmer det, går du berre vidare.'
   heading: Eigedom
   kommunenr: Kommunenr.
   gnr: Gnr.
   bnr: Bnr.
   fnr: Festenr.
   snr: Seksjonsnr.
-  address: Adresse
   add: Legg til eigedom
   remove: Fjern eigedomen
   line: gnr. {gnr} bnr. {bnr}

@@ -22,7 +22,7 @@ dialogue:
     internal_note: Internt notat
   internal_help: Blir berre vist for tilsette. Utan vedlegg.
   write:
-    contractor: Skriv til vassverket
+    contractor: Skriv til {utility}
     operator: Skriv til føretaket
   help: Skal de svare på eit mangelbrev, gjer det under mangelbrevet. Meldingar kan sendast òg når innsending er stengd.
   files: Vedlegg

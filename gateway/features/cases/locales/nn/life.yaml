@@ -83,8 +83,8 @@ life:
   received: Motteken
   complete: Fristen blir rekna frå
   not_complete: Ventar på opplysningar
-  lapses: Fell bort
-  lapses_words: Om arbeidet ikkje er i gang {day}
+  lapses: Arbeidet må starte
+  lapses_words: Seinast {day}
   started: Arbeidet starta
   reason: Grunngjeving
   reason_help: Føretaket får lese ho.

@@ -1,14 +1,46 @@
 start:
-  figures: Oversikt
+  title: I dag
+  search_hint: Adresse, kunde eller målar
+  usual_types: Vanlege sakstypar
+  agenda: I kalenderen i dag
+  in_calendar: i kalenderen i dag
+  work: Godkjent arbeid
+  latest: Sist endra
+  all_cases: Alle saker
+  duties:
+    one: plikt
+    other: plikter
+  task:
+    question: Svar på spørsmålet
+    deficiency: Svar på mangelbrevet
+    correction: Rett feil
+    documentation: Lever dokumentasjon
+    work: Dokumenter og meld ferdig
+  count:
+    question:
+      one: spørsmål frå oss
+      other: spørsmål frå oss
+    deficiency:
+      one: mangelbrev
+      other: mangelbrev
+    correction:
+      one: sak må rettast
+      other: saker må rettast
+    documentation:
+      one: manglar dokumentasjon
+      other: manglar dokumentasjon
+    work:
+      one: skal meldast ferdig
+      other: skal meldast ferdige
   at_least: '{count}+'
-  ours: ventar på dykk
   theirs: til behandling hos oss
   drafts: utkast
   unread: med noko nytt
-  next: Dette må de gjere no
 cases:
   news: Nytt sidan sist
 filter:
+  fitter: Montør
+  task: Oppgåve
   title: Filtrer, sorter og last ned
   type: Sakstype
   status: Status

@@ -1,7 +1,6 @@
 parties:
   in_others: I sakene til andre
   all_others: Alle saker der de medverkar
-  own_cases: Dykkar eigne saker
   title: Føretak på saka
   role:
     SOK: Søkjar (SØK)

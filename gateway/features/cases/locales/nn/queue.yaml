@@ -26,7 +26,7 @@ queue:
     firm: Føretak
     status: Status
     due: Frist
-    submitted: Send inn
+    submitted: Innsend
     updated: Endra
     caseworker: Saksbehandlar
     zone: Sone

@@ -117,6 +117,7 @@ trail:
     order_routed: Order moved to another zone
     order_rules_set: Ordering rules changed
 sent_message:
+  notice_closed: Notice of finished work accepted
   documentation_kept: Documentation to keep
   order_called_off: Order cancelled
   turn_on_cancelled: Water is off and the turn-on is cancelled
@@ -173,13 +174,14 @@ work:
   orders_cancel: Yes, cancel it
   orders_keep: No, we still need it
   papers: Documentation
-  papers_of:
-    one: "{done} of 1 item uploaded."
-    other: "{done} of {count} items uploaded."
+  papers_for: 'Documentation: {place}'
+  undelivered: Files under “{item}” have not been delivered. Deliver or remove them before you submit for review.
+  parts_missing: 'Missing: {parts}.'
+  papers_in: Everything is delivered.
   papers_open: Upload documentation
   papers_see: View documentation
   papers_lead: We need this before the case can be closed. You can upload it as you go, even from the trench.
-  papers_due: Due {due}.
+  papers_due: Due by {due}.
   optional: Only if relevant
   condition: Condition of the decision
   note: Note
@@ -205,6 +207,7 @@ work:
   not_delivered:
     one: 1 item has not been uploaded
     other: "{count} items have not been uploaded"
+  accept_and_close: The work is reported as done. The attachments will be approved as its documentation, the case closed and the firm notified.
   accept_words: The notice is in order. The firm will be notified.
   item:
     missing: Missing
@@ -214,7 +217,7 @@ work:
 photos:
   take: Take photo
   choose: Choose photos
-  with_place: Include photo location
+  with_place: Include the position
   no_place: Could not get your location. The photos will be uploaded without it.
   no_photo: Only photos can be added here.
   kept: Saved on your phone. It will be uploaded when you have a signal.
@@ -234,6 +237,3 @@ catalogue:
   after_orders: You order work on the public network from the case page.
   after_orders_link: What you can order
   after_papers: "Documentation due within {weeks} weeks of completing the work:"
-offline:
-  title: You are offline
-  words: The page will load when you have a signal again. Photos and text saved on your phone are safe.

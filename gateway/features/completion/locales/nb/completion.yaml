@@ -117,6 +117,7 @@ trail:
     order_routed: Bestilling gått til en annen sone
     order_rules_set: Regler for bestilling endret
 sent_message:
+  notice_closed: Melding om ferdig arbeid tatt til etterretning
   documentation_kept: Dokumentasjon å ta vare på
   order_called_off: Bestilling avlyst
   turn_on_cancelled: Vannet er stengt, og påsetting avbestilt
@@ -173,13 +174,14 @@ work:
   orders_cancel: Ja, avbestill
   orders_keep: Nei, vi trenger det likevel
   papers: Dokumentasjon
-  papers_of:
-    one: '{done} av én del er levert.'
-    other: '{done} av {count} deler er levert.'
+  papers_for: 'Dokumentasjon: {place}'
+  undelivered: Filer under «{item}» er ikke levert. Lever eller fjern dem før dere sender til kontroll.
+  parts_missing: 'Mangler: {parts}.'
+  papers_in: Alt er levert.
   papers_open: Lever dokumentasjon
   papers_see: Se dokumentasjonen
   papers_lead: Dette må være på plass før saken kan avsluttes. Lever litt om gangen, gjerne fra grøften.
-  papers_due: Leveres {due}.
+  papers_due: Lever senest {due}.
   optional: Bare hvis det er aktuelt
   condition: Vilkår i vedtaket
   note: Merknad
@@ -205,6 +207,7 @@ work:
   not_delivered:
     one: Én del er ikke levert
     other: '{count} deler er ikke levert'
+  accept_and_close: Arbeidet er meldt ferdig. Vedleggene godkjennes som dokumentasjon, saken avsluttes, og foretaket får beskjed.
   accept_words: Meldingen er i orden. Foretaket får beskjed.
   item:
     missing: Mangler
@@ -214,7 +217,7 @@ work:
 photos:
   take: Ta bilde
   choose: Velg bilder
-  with_place: Legg ved hvor bildene er tatt
+  with_place: Ta med posisjon
   no_place: Fikk ikke posisjonen. Bildene leveres uten.
   no_photo: Bare bilder kan tas med her.
   kept: Ligger på telefonen. Sendes når du har dekning.
@@ -234,6 +237,3 @@ catalogue:
   after_orders: Arbeid på det offentlige nettet bestiller dere fra saken.
   after_orders_link: Dette kan bestilles
   after_papers: 'Dokumentasjon som skal leveres senest {weeks} uker etter at arbeidet er ferdig:'
-offline:
-  title: Du er uten nett
-  words: Siden kommer når du har dekning igjen. Bilder og tekst som ligger på telefonen, er trygge.

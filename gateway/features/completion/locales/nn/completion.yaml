@@ -117,6 +117,7 @@ trail:
     order_routed: Bestilling gått til ei anna sone
     order_rules_set: Reglar for bestilling endra
 sent_message:
+  notice_closed: Melding om ferdig arbeid teken til etterretning
   documentation_kept: Dokumentasjon å ta vare på
   order_called_off: Bestilling avlyst
   turn_on_cancelled: Vatnet er stengt, og påsetjing avbestilt
@@ -137,7 +138,7 @@ sent_message:
   documentation_late: Varsel om sein dokumentasjon
 way:
   step:
-    sent: Send inn
+    sent: Innsend
     handled: Vurdering
     decided: Avgjord
     work: Arbeid
@@ -173,13 +174,14 @@ work:
   orders_cancel: Ja, avbestill
   orders_keep: Nei, vi treng det likevel
   papers: Dokumentasjon
-  papers_of:
-    one: '{done} av éin del er levert.'
-    other: '{done} av {count} delar er levert.'
+  papers_for: 'Dokumentasjon: {place}'
+  undelivered: Filer under «{item}» er ikkje leverte. Lever eller fjern dei før de sender til kontroll.
+  parts_missing: 'Manglar: {parts}.'
+  papers_in: Alt er levert.
   papers_open: Lever dokumentasjon
   papers_see: Sjå dokumentasjonen
   papers_lead: Dette må vere på plass før saka kan avsluttast. Lever litt om gongen, gjerne frå grøfta.
-  papers_due: Skal leverast {due}.
+  papers_due: Lever seinast {due}.
   optional: Berre om det er aktuelt
   condition: Vilkår i vedtaket
   note: Merknad
@@ -205,6 +207,7 @@ work:
   not_delivered:
     one: Éin del er ikkje levert
     other: '{count} delar er ikkje leverte'
+  accept_and_close: Arbeidet er meldt ferdig. Vedlegga blir godkjende som dokumentasjon, saka blir avslutta, og føretaket får beskjed.
   accept_words: Meldinga er i orden. Føretaket får beskjed.
   item:
     missing: Manglar
@@ -214,7 +217,7 @@ work:
 photos:
   take: Ta bilete
   choose: Vel bilete
-  with_place: Legg ved kvar bileta er tekne
+  with_place: Ta med posisjon
   no_place: Fekk ikkje posisjonen. Bileta blir leverte utan.
   no_photo: Berre bilete kan takast med her.
   kept: Ligg på telefonen. Blir sendt når du har dekning.
@@ -234,6 +237,3 @@ catalogue:
   after_orders: Arbeid på det offentlege nettet bestiller de frå saka.
   after_orders_link: Dette kan bestillast
   after_papers: 'Dokumentasjon som skal leverast seinast {weeks} veker etter at arbeidet er ferdig:'
-offline:
-  title: Du er utan nett
-  words: Sida kjem når du har dekning igjen. Bilete og tekst som ligg på telefonen, er trygge.

@@ -1,5 +1,6 @@
 draft:
   behind: '{name} har lagra i dette steget. Sjå endringane før du skriv vidare.'
+  usual_types: Vanlegast hos dykk
   see_changes: Sjå endringane
   versions: Tidlegare versjonar av utkastet
   versions_words: Alt som er skrive i utkastet, kan hentast fram att til det er sendt inn. Filer som er fjerna, er sletta.
@@ -11,9 +12,9 @@ draft:
   restore: Hent tilbake
   also_writing: '{name} lagra i utkastet {when}. De kan skrive begge to: ingen skriv over den andre utan å bli spurd.'
   copied: Kopi av {case}
-  copied_words: Sjå over svara før de sender inn.
-  dropped: 'Dette vart ikkje med:'
-  prefilled: Nokre felt er fylte inn med det de svara sist. Sjå over dei.
+  copied_words: Dei tekniske svara er med. Sjekk adressa først.
+  dropped: Dette vart ikkje med
+  prefilled: Nokre felt er fylte inn med det vi veit frå før. Sjå over dei.
   follows_on: Byggjer på
   duplicate_own: 'De har alt ei open sak av denne typen på eigedomen:'
   duplicate_other: Vassverket har alt ei open sak av denne typen på eigedomen, frå eit anna føretak.
@@ -24,14 +25,31 @@ draft:
   keep_chosen: Lagre det valde
   last_saved: '{name} lagra {when}'
   again: Lag ei lik sak
-  again_words: De får eit nytt utkast med svara frå denne saka. Vedlegg blir ikkje med.
+  again_words: De får eit nytt utkast med dei tekniske svara. Kunde, målarar, referansar og vedlegg blir ikkje med.
   copy: Kopier til nytt utkast
   reason:
-    gone: spørsmålet finst ikkje lenger
-    does_not_fit: svaret passar ikkje lenger
-    attachment: vedlegg må leggjast ved på nytt
-    date_passed: datoen har passert
+    customer: Gjeld førre kunde
+    meter: Gjeld førre målar
+    this_job: Gjeld førre jobb
+    gone: Spørsmålet finst ikkje lenger
+    does_not_fit: Svaret passar ikkje lenger
+    attachment: Vedlegg må leggjast ved på nytt
+    date_passed: Datoen har passert
+sorter:
+  choose: Vel alle filene
+  help: Eller dra dei hit. Vi føreslår kvar filene høyrer heime.
+  check: Sjekk at kvar fil har rett vedleggstype.
+  field_of: Vedleggstype for {name}
+  attach: Legg ved filene
+  unsorted: 'Ikkje teken med: vel vedleggstype, eller fjern fila.'
+  done: Filene står under kvar sin vedleggstype nedanfor.
+  left_out: Desse filene vart ikkje lagde ved
+  left_out_help: Skal dei vere med, må de velje dei på nytt i skjemaet.
+  dismiss: Dei skal ikkje vere med
 refusal:
   NoSuchVersion: Vi finn ikkje versjonen.
 timeline:
   expire: Utkastet vart sletta fordi ingen skreiv i det
+name_lookup:
+  none: Nummeret finst ikkje i Einingsregisteret. Sjekk det, eller skriv namnet sjølv.
+  unavailable: Einingsregisteret svarer ikkje. Skriv namnet sjølv.

@@ -12,6 +12,8 @@ front:
     choose: Choose a case type and fill in the form step by step. Everything is saved as you go.
     answer: If anything is missing, we notify you by SMS and email, and you reply on the case.
     follow: Track the case and find all its documents in one place, right up to the decision.
+    order: Once the case is approved, order shut-offs and inspections from it.
+    deliver: Deliver photos and the survey from your phone, and report the work complete.
   manual: Read the manual
   private: Private individuals can find their forms on the municipality's website.
 find:
@@ -114,7 +116,6 @@ catalogue:
   before: Before you start
   steps: What we ask
   steps_lead: You fill in one step at a time and can take a break whenever you like.
-  begin: Start
   sign_in: Log in to start.
   not_yours: This case type is not available for the trades your firm is registered for.
   start: Start

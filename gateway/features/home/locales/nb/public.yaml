@@ -12,10 +12,12 @@ front:
     choose: Velg sakstype og fyll ut steg for steg. Alt lagres underveis.
     answer: Mangler noe, får dere beskjed på SMS og e-post, og svarer rett i saken.
     follow: Følg saken og finn alle dokumentene samlet, helt til vedtaket er fattet.
+    order: Bestill stenging, påsetting og kontroll i saken når den er godkjent.
+    deliver: Lever bilder og innmåling fra telefonen, og meld arbeidet ferdig.
   manual: Les brukerveiledningen
   private: Privatpersoner finner sine skjemaer på nettsidene til kommunen.
 find:
-  title: Finn mitt firma
+  title: Finn foretaket
   lead: Sjekk om foretaket er registrert hos oss, og åpne portalen.
   label: Navn på foretaket eller organisasjonsnummer
   hits:
@@ -114,7 +116,6 @@ catalogue:
   before: Før du begynner
   steps: Dette spør vi om
   steps_lead: Du fyller ut ett steg om gangen og kan ta pause når du vil.
-  begin: Begynn
   sign_in: Logg inn for å begynne.
   not_yours: Denne sakstypen er for andre fagområder enn dem foretaket er registrert med.
   start: Start utfylling

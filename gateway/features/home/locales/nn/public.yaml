@@ -12,10 +12,12 @@ front:
     choose: Vel sakstype og fyll ut steg for steg. Alt blir lagra undervegs.
     answer: Manglar noko, får de beskjed på SMS og e-post, og svarer rett i saka.
     follow: Følg saka og finn alle dokumenta samla, heilt til vedtaket er gjort.
+    order: Bestill stenging, påsetjing og kontroll i saka når ho er godkjend.
+    deliver: Lever bilete og innmåling frå telefonen, og meld arbeidet ferdig.
   manual: Les brukarrettleiinga
   private: Privatpersonar finn skjemaa sine på nettsidene til kommunen.
 find:
-  title: Finn firmaet mitt
+  title: Finn føretaket
   lead: Sjekk om føretaket er registrert hos oss, og opne portalen.
   label: Namn på føretaket eller organisasjonsnummer
   hits:
@@ -114,7 +116,6 @@ catalogue:
   before: Før du byrjar
   steps: Dette spør vi om
   steps_lead: Du fyller ut eitt steg om gongen og kan ta pause når du vil.
-  begin: Kom i gang
   sign_in: Logg inn for å byrje.
   not_yours: Denne sakstypen er for andre fagområde enn dei føretaket er registrert med.
   start: Start utfylling

@@ -13,9 +13,11 @@ emergency:
   severity: How serious is it?
   water_off: Is the water shut off?
   partly: Partly
+  unknown: I don't know
   hazards: Are any of these a risk?
   name: Your name
   phone: Phone
+  phone_help: With a Norwegian mobile number you get a status link by SMS.
   role: Who are you?
   send: Send and alert the duty officer
   sending: Sending the report …

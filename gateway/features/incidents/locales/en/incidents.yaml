@@ -5,6 +5,7 @@ incidents:
     apne: Open
     alle: All
   water_off:
+    unknown: The reporter does not know whether the water is shut off.
     'yes': The water is shut off.
     partly: The water is partly shut off.
     'no': The water is not shut off, according to the report.

@@ -13,9 +13,11 @@ emergency:
   severity: Hvor alvorlig er det?
   water_off: Er vannet stengt?
   partly: Delvis
+  unknown: Vet ikke
   hazards: Er det fare for noe av dette?
   name: Navnet ditt
   phone: Telefon
+  phone_help: Med mobilnummer får du lenke til status på SMS.
   role: Hvem er du?
   send: Send og varsle vakten
   sending: Sender meldingen …

@@ -5,6 +5,7 @@ incidents:
     apne: Åpne
     alle: Alle
   water_off:
+    unknown: Innmelderen vet ikke om vannet er stengt.
     'yes': Vannet er stengt.
     partly: Vannet er delvis stengt.
     'no': Vannet er ikke stengt, ifølge meldingen.

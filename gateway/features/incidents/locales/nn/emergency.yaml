@@ -13,9 +13,11 @@ emergency:
   severity: Kor alvorleg er det?
   water_off: Er vatnet stengt?
   partly: Delvis
+  unknown: Veit ikkje
   hazards: Er det fare for noko av dette?
   name: Namnet ditt
   phone: Telefon
+  phone_help: Med mobilnummer får du lenkje til status på SMS.
   role: Kven er du?
   send: Send og varsle vakta
   sending: Sender meldinga …

@@ -5,6 +5,7 @@ incidents:
     apne: Opne
     alle: Alle
   water_off:
+    unknown: Innmeldaren veit ikkje om vatnet er stengt.
     'yes': Vatnet er stengt.
     partly: Vatnet er delvis stengt.
     'no': Vatnet er ikkje stengt, ifølgje meldinga.

@@ -8,7 +8,11 @@ login:
   email: Email
   password: Password
   go_on: Continue
-  code_follows: We will then send you a code by SMS.
+  code_follows: After the password, you confirm with a code or a passkey.
+  with_passkey: Log in with a passkey
+  no_passkey: No passkey was used. Try again, or log in with your password and create one under My account, Security.
+  sms_instead: Don't have your passkey here?
+  send_sms: Send a code by SMS
   new: New here?
   new_words: Check whether your firm is registered, or register it.
   help: Help with logging in

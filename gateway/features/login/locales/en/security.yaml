@@ -22,6 +22,8 @@ security:
     mobil: Mobile number changed. Codes will now be sent to the new number.
     passord: Password changed.
     okt: Session ended.
+    ansattporten: You can now log in with Ansattporten.
+    ansattporten_fjernet: The link to Ansattporten has been removed.
   sms:
     name: Code by SMS
     change: Change mobile number
@@ -48,7 +50,8 @@ security:
       one: One passkey
       other: "{count} passkeys"
     manage: Manage passkeys
-    lead: A passkey is stored on your phone, computer or security key. No one can trick you into giving it away.
+    lead: With a passkey you log in with your fingerprint, face or PIN, without a password or SMS. Nobody can trick you into giving it away.
+    needs_password: Used together with your password. Once it has asked for your fingerprint, face or PIN at such a login, it works alone.
     yours: Your passkeys
     added: Added {day}
     new_name: New name for {name}
@@ -83,7 +86,7 @@ security:
     name: Password
     kept: Set
     change: Change password
-    lead: Your other sessions will end, and you will be notified by email and SMS.
+    lead: Your other sessions will end, and you will be notified by email and SMS. Passkeys must be used once with the new password, and any link to Ansattporten is removed.
     now: Current password
     new: New password
     rules: At least 10 characters. Do not use your name, your email address or a common password.
@@ -115,6 +118,8 @@ security:
     passkey: Passkey
     recovery: Recovery code
     provider: Employer's login
+    passwordless: Passkey without a password
+    ansattporten: Ansattporten
   tag:
     logged_in: Logged in
     logged_out: Logged out
@@ -127,6 +132,8 @@ security:
     totp_removed: App removed
     passkey_added: Passkey added
     passkey_removed: Passkey removed
+    ansattporten_linked: Linked to Ansattporten
+    ansattporten_unlinked: Link to Ansattporten removed
     recovery_codes_made: New recovery codes generated
     recovery_code_used: Recovery code used
     password_changed: Password changed

@@ -8,7 +8,11 @@ login:
   email: E-post
   password: Passord
   go_on: Gå videre
-  code_follows: Deretter sender vi en kode på SMS.
+  code_follows: Etter passordet bekrefter du med en kode eller passnøkkel.
+  with_passkey: Logg inn med passnøkkel
+  no_passkey: Ingen passnøkkel ble brukt. Prøv igjen, eller logg inn med passord og lag en under Min side, Sikkerhet.
+  sms_instead: Har du ikke passnøkkelen her?
+  send_sms: Send kode på SMS
   new: Ny her?
   new_words: Sjekk om foretaket er registrert, eller registrer det.
   help: Hjelp til innlogging

@@ -22,6 +22,8 @@ security:
     mobil: Mobilnummeret er endret. Koder sendes heretter dit.
     passord: Passordet er endret.
     okt: Økten er avsluttet.
+    ansattporten: Du kan nå logge inn med Ansattporten.
+    ansattporten_fjernet: Koblingen til Ansattporten er fjernet.
   sms:
     name: Kode på SMS
     change: Bytt mobilnummer
@@ -48,7 +50,8 @@ security:
       one: Én passnøkkel
       other: "{count} passnøkler"
     manage: Se passnøkler
-    lead: En passnøkkel ligger på telefonen, PC-en eller en sikkerhetsnøkkel. Ingen kan lure den fra deg.
+    lead: Med en passnøkkel logger du inn med fingeravtrykk, ansikt eller PIN, uten passord og SMS. Ingen kan lure den fra deg.
+    needs_password: Brukes sammen med passordet. Når den har bedt om fingeravtrykk, ansikt eller PIN ved én slik innlogging, holder den alene.
     yours: Passnøklene dine
     added: Lagt til {day}
     new_name: Nytt navn på {name}
@@ -83,7 +86,7 @@ security:
     name: Passord
     kept: Satt
     change: Bytt passord
-    lead: Andre økter avsluttes, og du får beskjed på e-post og SMS.
+    lead: Andre økter avsluttes, og du får beskjed på e-post og SMS. Passnøkler må brukes sammen med det nye passordet én gang, og en kobling til Ansattporten fjernes.
     now: Nåværende passord
     new: Nytt passord
     rules: Minst ti tegn. Ikke navnet ditt, e-postadressen eller et vanlig passord.
@@ -115,6 +118,8 @@ security:
     passkey: Passnøkkel
     recovery: Gjenopprettingskode
     provider: Arbeidsgiverens innlogging
+    passwordless: Passnøkkel uten passord
+    ansattporten: Ansattporten
   tag:
     logged_in: Logget inn
     logged_out: Logget ut
@@ -127,6 +132,8 @@ security:
     totp_removed: App fjernet
     passkey_added: Passnøkkel lagt til
     passkey_removed: Passnøkkel fjernet
+    ansattporten_linked: Koblet til Ansattporten
+    ansattporten_unlinked: Koblingen til Ansattporten fjernet
     recovery_codes_made: Nye gjenopprettingskoder laget
     recovery_code_used: Gjenopprettingskode brukt
     password_changed: Passord byttet

@@ -8,7 +8,11 @@ login:
   email: E-post
   password: Passord
   go_on: Gå vidare
-  code_follows: Deretter sender vi ein kode på SMS.
+  code_follows: Etter passordet stadfestar du med ein kode eller passnøkkel.
+  with_passkey: Logg inn med passnøkkel
+  no_passkey: Ingen passnøkkel vart brukt. Prøv igjen, eller logg inn med passord og lag ein under Mi side, Sikkerheit.
+  sms_instead: Har du ikkje passnøkkelen her?
+  send_sms: Send kode på SMS
   new: Ny her?
   new_words: Sjekk om føretaket er registrert, eller registrer det.
   help: Hjelp til innlogging

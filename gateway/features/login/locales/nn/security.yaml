@@ -22,6 +22,8 @@ security:
     mobil: Mobilnummeret er endra. Kodar blir heretter sende dit.
     passord: Passordet er endra.
     okt: Økta er avslutta.
+    ansattporten: Du kan no logge inn med Ansattporten.
+    ansattporten_fjernet: Koplinga til Ansattporten er fjerna.
   sms:
     name: Kode på SMS
     change: Byt mobilnummer
@@ -48,7 +50,8 @@ security:
       one: Éin passnøkkel
       other: "{count} passnøklar"
     manage: Sjå passnøklar
-    lead: Ein passnøkkel ligg på telefonen, PC-en eller ein sikkerheitsnøkkel. Ingen kan lure han frå deg.
+    lead: Med ein passnøkkel loggar du inn med fingeravtrykk, ansikt eller PIN, utan passord og SMS. Ingen kan lure han frå deg.
+    needs_password: Blir brukt saman med passordet. Når han har bede om fingeravtrykk, ansikt eller PIN ved éi slik innlogging, held han åleine.
     yours: Passnøklane dine
     added: Lagd til {day}
     new_name: Nytt namn på {name}
@@ -83,7 +86,7 @@ security:
     name: Passord
     kept: Sett
     change: Byt passord
-    lead: Andre økter blir avslutta, og du får beskjed på e-post og SMS.
+    lead: Andre økter blir avslutta, og du får beskjed på e-post og SMS. Passnøklar må brukast saman med det nye passordet éin gong, og ei kopling til Ansattporten blir fjerna.
     now: Noverande passord
     new: Nytt passord
     rules: Minst ti teikn. Ikkje namnet ditt, e-postadressa eller eit vanleg passord.
@@ -115,6 +118,8 @@ security:
     passkey: Passnøkkel
     recovery: Gjenopprettingskode
     provider: Innlogginga til arbeidsgivaren
+    passwordless: Passnøkkel utan passord
+    ansattporten: Ansattporten
   tag:
     logged_in: Logga inn
     logged_out: Logga ut
@@ -127,6 +132,8 @@ security:
     totp_removed: App fjerna
     passkey_added: Passnøkkel lagd til
     passkey_removed: Passnøkkel fjerna
+    ansattporten_linked: Kopla til Ansattporten
+    ansattporten_unlinked: Koplinga til Ansattporten fjerna
     recovery_codes_made: Nye gjenopprettingskodar laga
     recovery_code_used: Gjenopprettingskode brukt
     password_changed: Passord bytt

@@ -52,6 +52,7 @@ sent_message:
   qualification_verified: Qualification verified
   registration_code: Code to register a firm
   registration_link: Link to register a firm
+  report_received: Status link to the person who reported an emergency
   report_taken: Reply to the person who reported an emergency
   staff_invitation: Staff invitation
   step_up_code: Code to reconfirm identity

@@ -52,6 +52,7 @@ sent_message:
   qualification_verified: Kompetanse bekreftet
   registration_code: Kode for å registrere foretak
   registration_link: Lenke for å registrere foretak
+  report_received: Statuslenke til den som meldte en akutt hendelse
   report_taken: Svar til den som meldte en akutt hendelse
   staff_invitation: Invitasjon til en ansatt
   step_up_code: Kode for å bekrefte på nytt

@@ -52,6 +52,7 @@ sent_message:
   qualification_verified: Kompetanse stadfesta
   registration_code: Kode for å registrere føretak
   registration_link: Lenkje for å registrere føretak
+  report_received: Statuslenkje til den som melde ei akutt hending
   report_taken: Svar til den som melde ei akutt hending
   staff_invitation: Invitasjon til ein tilsett
   step_up_code: Kode for å stadfeste på nytt

@@ -26,7 +26,7 @@ orders:
   told_by: Who will notify them?
   told_by_firm: The firm
   told_by_utility: The utility
-  plans: Are you building to the approved plan?
+  plans: Are you following the approved plan?
   plans_yes: 'Yes'
   plans_no: No, the plan has changed
   urgent: Cannot wait
@@ -104,6 +104,8 @@ orders:
   turn_on_order: Order the water to be turned back on
   turn_on_when: When should the water be turned back on?
   turn_on_when_help: If you do not know yet, you can order it later from the case.
+  turn_on_first: The water cannot be turned on before it is shut off.
+  turn_on_ordered: The water is turned back on
   turn_on_later: We will order it later
   again: Order again
   told_wrong_time: Those affected were given the wrong time. Notify them again.

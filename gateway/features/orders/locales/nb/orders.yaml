@@ -26,7 +26,7 @@ orders:
   told_by: Hvem varsler dem?
   told_by_firm: Foretaket
   told_by_utility: Vannverket
-  plans: Bygger dere som planen som er godkjent?
+  plans: Følger dere den godkjente planen?
   plans_yes: Ja
   plans_no: Nei, planen er endret
   urgent: Kan ikke vente
@@ -104,6 +104,8 @@ orders:
   turn_on_order: Bestill når det skal på igjen
   turn_on_when: Når skal vannet på igjen?
   turn_on_when_help: Vet dere det ikke ennå, kan dere bestille det senere fra saken.
+  turn_on_first: Vannet kan ikke settes på før det er stengt.
+  turn_on_ordered: Vannet settes på igjen
   turn_on_later: Vi bestiller det senere
   again: Bestill på nytt
   told_wrong_time: De berørte har fått feil tid. Varsle dem på nytt.

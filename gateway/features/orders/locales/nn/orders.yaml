@@ -26,7 +26,7 @@ orders:
   told_by: Kven varslar dei?
   told_by_firm: Føretaket
   told_by_utility: Vassverket
-  plans: Byggjer de som planen som er godkjend?
+  plans: Følgjer de den godkjende planen?
   plans_yes: Ja
   plans_no: Nei, planen er endra
   urgent: Kan ikkje vente
@@ -104,6 +104,8 @@ orders:
   turn_on_order: Bestill når det skal på igjen
   turn_on_when: Når skal vatnet på att?
   turn_on_when_help: Veit de det ikkje enno, kan de bestille det seinare frå saka.
+  turn_on_first: Vatnet kan ikkje setjast på før det er stengt.
+  turn_on_ordered: Vatnet blir sett på att
   turn_on_later: Vi bestiller det seinare
   again: Bestill på nytt
   told_wrong_time: Dei det gjeld har fått feil tid. Varsle dei på nytt.

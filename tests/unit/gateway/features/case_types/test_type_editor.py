@@ -62,9 +62,9 @@ async def test_first_own_version_is_shown_as_number_one(
 def test_examples_on_the_help_page_are_valid(language: str) -> None:
     text = (FOLDER / language / "sakstype-format.md").read_text(encoding="utf-8")
     blocks = re.findall(r"```\n(.*?)```", text, re.DOTALL)
-    [question], condition = (yaml.safe_load(dedent(block)) for block in blocks)
+    [question], condition, quick = (yaml.safe_load(dedent(block)) for block in blocks)
     meter = json.loads(json.dumps(next(each for each in read_types() if each["code"] == "VMAL")))
     meter["steps"][0]["fields"] += [question, {**question, "name": "later", **condition}]
-    changed = CaseType(read_type(yaml.safe_dump(meter)))
+    changed = CaseType(read_type(yaml.safe_dump(meter | quick)))
     later = next(field for field in changed.definition.fields() if field.name == "later")
     assert later.shown_when == {question["name"]: ["yes"]}

@@ -33,6 +33,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         "waiting_on": "nobody",
         "question": False,
         "noted": False,
+        "completed": False,
     }
     return TURN.render(
         language=language,
@@ -50,6 +51,7 @@ def _shown(status: str, language: Language = "nb", actor: Actor = KARI) -> str:
         },
         actions={},
         closed_unapproved=False,
+        letters=[],
         closed_because="",
         asked_by="",
         actor=actor,

@@ -37,26 +37,9 @@ async def test_partial_property_is_saved_and_flagged_on_continuing(
     assert (later.status_code, later.headers["location"]) == (303, "/saker?vis=kladder")
     assert bus.of(SaveForm)[-1].request.values == half
     on = await client.post(STEP, data={**typed, "go": "next"}, headers=headers)
-    assert "Melding 1, Gnr.:" in on.text
+    assert "Eiendom 1, Gnr.:" in on.text
     told = await client.post(STEP, data={**typed, "go": "autosave"}, headers=headers)
     assert "Noen felt må rettes" in told.json()["words"]
-
-
-async def test_property_in_another_municipality_is_confirmed_once(
-    client: AsyncClient, bus: Bus
-) -> None:
-    bus.open_session("kari", KARI)
-    place = {"kommunenr": "0301", "gnr": "1", "bnr": "2"}
-    draft = {"status": "draft", "waiting_on": "firm", "values": {"properties": [place]}}
-    bus.answer(SaveForm, show_case(bus, fields=[WHERE], type="ELSEWHERE", **draft))
-    check = CheckView(complete=True, problems=[], steps_complete=["form"], elsewhere=["0301"])
-    bus.answer(CheckCase, check)
-    typed = {f"properties.0.{part}": value for part, value in place.items()} | {"version": "1"}
-    headers = by_cookie("kari")
-    asked = await client.post(STEP, data=typed, headers=headers)
-    assert "har ikke områder i kommune 0301" in asked.text.partition("data-focus")[2]
-    meant = await client.post(STEP, data={**typed, "elsewhere": "0301"}, headers=headers)
-    assert (meant.status_code, meant.headers["location"]) == (303, "/saker/case-1/oppsummering")
 
 
 async def test_picked_address_is_saved_but_an_empty_row_is_not(

@@ -49,6 +49,11 @@ ASKED: dict[tuple[Portal, Language], dict[str, str]] = {
         "sosi fil feil": "vedlegg#innmaling",
         "rørlegermelding": "rorleggermelding",
         "jeg trenger å få satt på vannet igjen": "bestille#steng-eller-apne-vannet",
+        "hva koster det": "kom-i-gang#hva-koster-det",
+        "webhook": "egne-programmer",
+        "uten dekning": "pa-telefonen#uten-dekning",
+        "slette utkast": "sende-inn#slett-et-utkast",
+        "installere appen": "pa-telefonen#installer-appen",
         "trekke søknaden": "under-saken#trekk-en-sak",
     },
     ("contractor", "nn"): {

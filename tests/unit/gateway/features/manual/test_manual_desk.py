@@ -63,15 +63,15 @@ def _known(bus: Bus) -> None:
 
 
 async def test_edited_chapter_is_shown_searchable_and_cached(client: AsyncClient, bus: Bus) -> None:
-    found = (await client.get("/hjelp?q=hva koster festeavgift")).text
+    found = (await client.get("/hjelp?q=hva er festeavgift")).text
     assert "Vi fant ikke noe" in found
-    assert [each.request.words for each in bus.of(NoteManualQuestion)] == ["hva koster festeavgift"]
+    assert [each.request.words for each in bus.of(NoteManualQuestion)] == ["hva er festeavgift"]
     fees = own("gebyrer", "Gebyrer", "# For kaien\n\nDet koster.", asked_as={"nb": "festeavgift"})
     starting = own("kom-i-gang", "Velkommen til oss", "Ring Kari.")
     bus.answer(ListManualChapters, ManualChapters(items=[fees, starting]))
     bus.tell(ManualChanged(slug="gebyrer", number=1, dropped=False))
     found = (
-        await client.get("/hjelp?q=hva koster festeavgift", headers={"Accept-Language": "en"})
+        await client.get("/hjelp?q=hva er festeavgift", headers={"Accept-Language": "en"})
     ).text
     assert re.findall(r'class="cover" href="([^"]+)"', found)[0] == "/hjelp/gebyrer"
     contents = (await client.get("/hjelp")).text

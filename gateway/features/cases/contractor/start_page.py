@@ -1,0 +1,65 @@
+"""A firm's start page ("I dag"): search, its usual case types, and everything that waits for it."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from fastapi import Request, Response
+
+from gateway.platform.rpc import or_none
+from gateway.platform.session import Caller
+from gateway.ui.agenda import without_cancelled
+from gateway.ui.page import fragment, page
+from services.cases.contract.operations.calendar import GetCalendar
+from services.cases.contract.operations.firm_requests import ListFirmRequests
+from services.cases.contract.operations.overview import GetOverview, ListUsualTypes
+from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.types.case import CasePage, CaseRow
+from services.chassis import clock
+
+FEW = 5
+
+
+async def show_start(request: Request, caller: Caller) -> Response:
+    """Show the start page, or for a live update only the part that changes with the cases."""
+    if request.headers.get("hx-request"):
+        return fragment(request, caller, "contractor/parts/start.html", **await _pending(caller))
+    pending, usual = await asyncio.gather(_pending(caller), or_none(caller.call(ListUsualTypes())))
+    return await page(
+        request,
+        caller,
+        "contractor/start.html",
+        is_start=True,
+        usual_types=usual.items if usual else [],
+        **pending,
+    )
+
+
+async def find_cases(caller: Caller, asked: ListCases) -> tuple[CasePage, list[CaseRow]]:
+    """Return a page of cases and, on the first page, a few matches shared by other firms."""
+    if asked.shared or asked.cursor or asked.status == ["draft"]:
+        return await caller.call(asked), []
+    elsewhere = asked.model_copy(update={"shared": True, "limit": FEW})
+    found, others = await asyncio.gather(caller.call(asked), or_none(caller.call(elsewhere)))
+    return found, others.items if others else []
+
+
+async def _pending(caller: Caller) -> dict[str, Any]:
+    today = clock.today()
+    (latest, others), overview, calendar, work, requests = await asyncio.gather(
+        find_cases(caller, ListCases(limit=FEW)),
+        or_none(caller.call(GetOverview())),
+        or_none(caller.call(GetCalendar(from_=today, to=today))),
+        or_none(caller.call(ListCases(task=["work"], limit=FEW))),
+        or_none(caller.call(ListFirmRequests())),
+    )
+    pressing = {row.case_id for row in overview.next} if overview else set()
+    return {
+        "overview": overview,
+        "agenda": without_cancelled(calendar.items) if calendar else [],
+        "work": [row for row in work.items if row.case_id not in pressing] if work else [],
+        "requests": requests.items if requests else [],
+        "latest": latest.items,
+        "others": others,
+    }

@@ -1,0 +1,12 @@
+refusal:
+  WarningsUnconfirmed: Some answers look wrong. Correct them, or confirm that they are right.
+field:
+  meter_fitted: "Meter {value} has already been reported as fitted. Check the number."
+  meter_removed: "Meter {value} has already been reported as removed. Check the number."
+  meter_same: "The old and the new meter have the same number. Check the numbers."
+  planned_date_passed: "The date has passed. Check the day and the year."
+  meter_in_doubt: "A meter number needs checking. Open the case to see why."
+warning:
+  heading: Is this right?
+  go_on: Correct the answer, or continue if it is right.
+  send: Correct the answer, or submit if it is right.

@@ -1,0 +1,12 @@
+refusal:
+  WarningsUnconfirmed: Noen svar ser ut til å være feil. Rett dem, eller bekreft at de stemmer.
+field:
+  meter_fitted: "Måler {value} er allerede meldt montert. Sjekk nummeret."
+  meter_removed: "Måler {value} er allerede meldt tatt ned. Sjekk nummeret."
+  meter_same: "Gammel og ny måler har samme nummer. Sjekk numrene."
+  planned_date_passed: "Datoen har passert. Sjekk dag og år."
+  meter_in_doubt: "Et målernummer må sjekkes. Åpne saken for å se hvorfor."
+warning:
+  heading: Stemmer dette?
+  go_on: Rett svaret, eller gå videre hvis det stemmer.
+  send: Rett svaret, eller send inn hvis det stemmer.

@@ -1,0 +1,12 @@
+refusal:
+  WarningsUnconfirmed: Nokre svar ser ut til å vere feil. Rett dei, eller stadfest at dei stemmer.
+field:
+  meter_fitted: "Målar {value} er alt meld montert. Sjekk nummeret."
+  meter_removed: "Målar {value} er alt meld teken ned. Sjekk nummeret."
+  meter_same: "Gammal og ny målar har same nummer. Sjekk numra."
+  planned_date_passed: "Datoen har passert. Sjekk dag og år."
+  meter_in_doubt: "Eit målarnummer må sjekkast. Opne saka for å sjå kvifor."
+warning:
+  heading: Stemmer dette?
+  go_on: Rett svaret, eller gå vidare om det stemmer.
+  send: Rett svaret, eller send inn om det stemmer.

@@ -1,0 +1,11 @@
+offline:
+  title: Du er utan nett
+  words: Sida kjem når du har dekning igjen. Bilete og tekst som ligg på telefonen, er trygge.
+  jobs: Jobbar på telefonen
+  jobs_words: Denne lista opnar seg òg utan dekning. Bilete du tek, blir sende når du har nett.
+  none: De har ingen opne saker eller utkast.
+  saved: Sida vart lagra på telefonen
+  as_message: Blir sendt som melding i saka
+  photo_message: Bilete frå arbeidsstaden, teke {when}.
+  lose: Noko du har laga på denne eininga, er ikkje sendt enno. Det blir sletta om du loggar ut. Vil du logge ut likevel?
+  install: Installer som app

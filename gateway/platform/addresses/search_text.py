@@ -1,0 +1,102 @@
+"""Parses what people type in an address field: a street address or a cadastral number.
+
+Kartverket matches whole words or prefixes. It expands no abbreviations, indexes `7A` as one word
+and reads `/` as a space, so the text is normalised here.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from dataclasses import dataclass
+
+_CADASTRAL = re.compile(
+    r"(?:[^\d,]{1,60}, ?)?"  # a farm's name, as in "Brønnsgården, 305/1"
+    r"(?:(?P<kommunenr>\d{4})(?: ?- ?| |/(?=\d{1,5}/)))?"
+    r"(?P<gnr>\d{1,5}) ?/ ?(?P<bnr>\d{1,5})(?:/(?P<fnr>\d{1,5}))?(?:/(?P<snr>\d{1,5}))?/?"
+)
+_LABELLED = re.compile(r"gnr[.: ]{0,3}(?P<gnr>\d{1,5})[,/ ]{0,3}bnr[.: ]{0,3}(?P<bnr>\d{1,5})")
+_DWELLING = re.compile(r"\b[hukl]\d{4}\b")
+"""A dwelling number (bolignummer) such as H0101, which is not part of the street address."""
+_TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?")
+_ENDINGS = {
+    "ve": ("veien", "vegen", "vei", "veg", "vn", "v"),
+    "gat": ("gaten", "gata", "gate", "gt"),
+    "pl": ("plassen", "plass"),
+}
+"""The spellings of common street name endings, by the prefix that the full spellings share."""
+_MAX_HOUSE_DIGITS = 4
+
+
+@dataclass(frozen=True)
+class CadastralNumber:
+    """A typed cadastral number; `kommunenr` is None if it was left out."""
+
+    kommunenr: str | None
+    gnr: int
+    bnr: int
+    fnr: int = 0
+    snr: int = 0
+
+
+@dataclass(frozen=True)
+class StreetAddress:
+    """A typed address, in lower case and with the street name's endings reduced to prefixes."""
+
+    street: tuple[str, ...]
+    number: int | None = None
+    letter: str = ""
+    town: tuple[str, ...] = ()
+    """The words after the house number: postcode, town or municipality."""
+
+    @property
+    def terms(self) -> str:
+        """The words as Kartverket's `sok` parameter, each matched as a prefix unless a number."""
+        words = (*self.street, *self.town)
+        return " ".join(word if word[0].isdecimal() else f"{word}*" for word in words)
+
+    def is_same_house(self, other: StreetAddress) -> bool:
+        """Return whether both name the same street, house number and letter."""
+        house = (self.street, self.number, self.letter)
+        return self.number is not None and house == (other.street, other.number, other.letter)
+
+
+def parse(typed: str) -> CadastralNumber | StreetAddress | None:
+    """Return what the text names; None if it has no letters or digits."""
+    text = " ".join(unicodedata.normalize("NFC", typed).lower().split())
+    if found := _CADASTRAL.fullmatch(text) or _LABELLED.fullmatch(text):
+        parts = {name: value for name, value in found.groupdict().items() if value}
+        kommunenr = parts.pop("kommunenr", None)
+        return CadastralNumber(kommunenr, **{name: int(value) for name, value in parts.items()})
+    return parse_street(text) if _TOKEN.search(text) else None
+
+
+def parse_street(typed: str) -> StreetAddress:
+    """Split an address at its house number, which is the first number that follows a word."""
+    tokens: list[str] = _TOKEN.findall(_DWELLING.sub(" ", typed.lower()))
+    numbers = (at for at, token in enumerate(tokens) if _is_house_number(token))
+    if len(tokens) == 2 and _is_house_number(tokens[0]) and _is_letter(tokens[1]):
+        return StreetAddress((), int(tokens[0]), tokens[1])
+    at = next((at for at in numbers if at > 0), len(tokens))
+    street, rest = tuple(map(_stem, tokens[:at])), tokens[at + 1 :]
+    if at == len(tokens):
+        return StreetAddress(street)
+    letter = rest.pop(0) if rest and _is_letter(rest[0]) else ""
+    return StreetAddress(street, int(tokens[at]), letter, tuple(rest))
+
+
+def _is_house_number(token: str) -> bool:
+    return token.isdecimal() and len(token) <= _MAX_HOUSE_DIGITS
+
+
+def _is_letter(token: str) -> bool:
+    return len(token) == 1 and token.isalpha()
+
+
+def _stem(word: str) -> str:
+    """Reduce `eksempelveien`, `eksempelvegen` and `eksempelvn` to `eksempelve`."""
+    for prefix, endings in _ENDINGS.items():
+        for ending in endings:
+            if word.endswith(ending):
+                return word.removesuffix(ending) + prefix
+    return word

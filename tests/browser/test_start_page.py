@@ -1,0 +1,74 @@
+"""A new user of a firm with forty cases finds the work on a phone's first screen."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Locator, expect
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter
+from tests.browser.test_parties import approved_rival
+from tests.journeys.cases import sent_in
+from tests.journeys.conftest import STAFF, NewFirm
+from tests.journeys.phones import Phones
+from tests.journeys.visitor import Visitor
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+JOB = {
+    "owner_name": "Kari Kundesen",
+    "own_reference": "Ordre 4471",
+    "responsible_name": "Mons Muffe",
+}
+
+
+def with_forty_cases(bed: Description, firm: NewFirm) -> None:
+    """Give the firm 38 drafts and two submitted cases, one with a question from the caseworker."""
+    with Visitor(bed) as own, Visitor(bed, "operator") as caseworker:
+        own.log_in(firm.email, firm.mobile)
+        asked = sent_in(own, "RORM", **JOB)["case_id"]
+        sent_in(own, "RORM", responsible_name="Ada Anboring")
+        for _draft in range(38):
+            own.post("/cases", {"type": "SAN"})
+        caseworker.log_in(*STAFF["caseworker"])
+        caseworker.post(f"/cases/{asked}/messages", {"kind": "question", "text": "Hvilken dag?"})
+
+
+def on_first_screen(element: Locator) -> None:
+    assert element.page.evaluate("scrollY") == 0
+    expect(element).to_be_in_viewport(ratio=1)
+
+
+def test_start_list_and_search_show_their_first_result_without_scrolling(
+    enter: Enter, bed: Description, phones: Phones
+) -> None:
+    firm = approved_rival(bed, phones)
+    with_forty_cases(bed, firm)
+    phone = enter(viewport={"width": 390, "height": 844})
+    phone.log_in(firm.email, firm.mobile)
+    page, first = phone.page, phone.page.locator("main a.cover").first
+    expect(page.locator("h1")).to_have_text("I dag")
+    expect(page.locator("#introduksjon")).to_be_attached()
+    expect(page.locator(".usual-types a")).to_have_count(3)
+    on_first_screen(page.locator(".usual-types a[data-offline]"))
+    expect(first).to_contain_text("Kari Kundesen, Ordre 4471")
+    on_first_screen(first)
+
+    page.get_by_role("link", name="1 spørsmål fra oss").click()
+    expect(page.locator("#saksliste li")).to_have_text([re.compile("Svar på spørsmålet")])
+    on_first_screen(first)
+
+    phone.open("/saker?vis=alle")
+    expect(page.locator("#saksliste li")).to_have_count(25)
+    on_first_screen(first)
+    page.click(".filtering > summary")
+    page.get_by_label("Montør").select_option("Mons Muffe")
+    phone.press("Vis")
+    expect(page.locator("#saksliste li")).to_have_text([re.compile("Montør: Mons Muffe")])
+    on_first_screen(first)
+
+    page.get_by_label("Søk i sakene").fill("kundesen")
+    page.keyboard.press("Enter")
+    expect(page.locator("#saksliste")).to_contain_text("Navn på tiltakshaver: Kari Kundesen")
+    on_first_screen(first)

@@ -1,0 +1,111 @@
+"""A firm's start page, its case list and its calendar."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from html import unescape
+
+import pytest
+from httpx import AsyncClient
+
+from services.cases.contract.operations.calendar import GetCalendar
+from services.cases.contract.operations.firm_requests import ListFirmRequests
+from services.cases.contract.operations.overview import GetOverview
+from services.cases.contract.operations.reading import ListCases
+from services.cases.contract.types.calendar import Calendar
+from services.cases.contract.types.case import CasePage
+from services.cases.contract.types.firm_requests import FirmRequests
+from services.cases.contract.types.overview import Overview
+from services.chassis import clock
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import WORDS
+from tests.unit.gateway.features.cases.test_case_file import AT, row
+from tests.unit.gateway.people import KARI, by_cookie
+
+pytestmark = pytest.mark.anyio
+SATURDAY = date(2026, 9, 12)
+
+
+@pytest.fixture(autouse=True)
+def _signed_in(bus: Bus, monkeypatch: pytest.MonkeyPatch) -> None:
+    bus.open_session("kari", KARI)
+    bus.answer(ListCases, CasePage(items=[]))
+    monkeypatch.setattr(clock, "today", lambda: SATURDAY)
+
+
+async def opened(client: AsyncClient, address: str) -> str:
+    page = await client.get(address, headers=by_cookie("kari"))
+    assert page.status_code == 200
+    return page.text
+
+
+async def test_each_count_opens_the_list_with_its_filter(client: AsyncClient, bus: Bus) -> None:
+    counts = {"ours": 0, "theirs": 0, "drafts": 0, "unread": 4, "shared": 3, "next": []}
+    bus.answer(
+        GetOverview, Overview.model_validate({**counts, "tasks": {"question": 2, "work": 0}})
+    )
+    tiles = re.findall(r'href="([^"]+)"><strong>(\d+)', await opened(client, "/saker"))
+    asked = {}
+    for address, count in tiles:
+        bus.asked.clear()
+        await opened(client, unescape(address))
+        request = bus.of(ListCases)[0].request
+        asked[count] = (request.task, request.shared, request.news)
+    assert asked == {
+        "2": (["question"], False, False),
+        "3": (["question", "work"], True, False),
+        "4": ([], False, True),
+    }
+
+
+async def test_todays_orders_are_shown_unless_cancelled(client: AsyncClient, bus: Bus) -> None:
+    entry = {"kind": "order", "title": WORDS, "firm": row("x").firm, "zone": "", "date": SATURDAY}
+    entry |= {"case": {"case_id": "c", "number": "1"}, "place": "", "revision": 1, "changed_at": AT}
+    items = [{**entry, "entry_id": status, "status": status} for status in ("planned", "cancelled")]
+    bus.answer(GetCalendar, Calendar.model_validate({"items": items}))
+    assert re.findall(r'href="/bestillinger/(\w+)"', await opened(client, "/saker")) == ["planned"]
+    [asked] = bus.of(GetCalendar)
+    assert (asked.request.from_, asked.request.to) == (SATURDAY, SATURDAY)
+
+
+async def test_a_row_leads_with_the_job_and_escapes_it(client: AsyncClient, bus: Bus) -> None:
+    job = {"place": "Storgata 1", "customer": "<b>Kari", "own_reference": "4471", "fitter": "Mons"}
+    matched = [{"label": WORDS, "value": "68123456"}]
+    bus.answer(ListCases, CasePage(items=[row("x", matched_answers=matched, **job)]))
+    page = await opened(client, "/saker?q=3456")
+    assert ">Storgata 1, &lt;b&gt;Kari, 4471</a>" in page
+    assert "Montør: Mons" in page
+    assert 'Melding: <span class="strong">68123456' in page
+
+
+@pytest.mark.parametrize(
+    ("query", "first", "last"),
+    [("", SATURDAY, date(2026, 9, 18)), (f"?uke={SATURDAY}", date(2026, 9, 7), date(2026, 9, 13))],
+)
+async def test_the_calendar_opens_on_today_unless_a_week_is_chosen(
+    client: AsyncClient, bus: Bus, query: str, first: date, last: date
+) -> None:
+    bus.answer(GetCalendar, Calendar(items=[]))
+    shown = re.findall(r'<h3><time datetime="([\d-]+)"', await opened(client, f"/kalender{query}"))
+    [asked] = bus.of(GetCalendar)
+    assert (asked.request.from_, asked.request.to) == (first, last)
+    assert len(shown) == 5
+    assert min(shown) >= first.isoformat()
+
+
+async def test_only_waiting_requests_are_listed(client: AsyncClient, bus: Bus) -> None:
+    request = {
+        **dict.fromkeys(("deadline", "until", "settled_at")),
+        **dict.fromkeys(("number", "place", "reason", "answer", "case_id"), "x"),
+        "kind": "takeover",
+        "firm": {"firm_id": "sluk", "name": "Sluk AS", "orgnr": "312124718"},
+        "asked_by": {"person_id": "stig", "name": "Stig"},
+        "asked_at": AT,
+        "expires_at": AT,
+    }
+    items = [{**request, "firm_request_id": each, "state": each} for each in ("waiting", "refused")]
+    bus.answer(ListFirmRequests, FirmRequests.model_validate({"items": items}))
+    page = await opened(client, "/saker")
+    assert re.findall(r'href="/foresporsler#f-(\w+)"', page) == ["waiting"]
+    assert "Sluk AS ber om å overta saken." in page

@@ -1,0 +1,62 @@
+"""The list of case types to start from, and files that a step without JavaScript leaves out."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from httpx import AsyncClient
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.files import read_types
+from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
+from services.cases.contract.operations.drafts import SaveForm
+from services.cases.contract.operations.overview import ListUsualTypes
+from services.cases.contract.types.catalogue import Catalogue, FieldView
+from services.cases.contract.types.overview import UsualTypes
+from services.chassis import clock
+from services.documents.contract.operations import StartUpload
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import WORDS, show_case
+from tests.unit.gateway.people import KARI, by_cookie
+
+pytestmark = pytest.mark.anyio
+NOTICE = next(CaseType(each) for each in read_types() if CaseType(each).definition.code == "RORM")
+
+
+async def test_new_case_lists_what_the_firm_can_start_usual_types_first(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.open_session("kari", KARI.model_copy(update={"professions": frozenset({"rorlegger"})}))
+    changes: dict[str, dict[str, object]] = {
+        "OTHER": {},
+        "USUAL": {},
+        "CLOSED": {"open": False},
+        "CONSULTANTS": {"professions": ["konsulent"]},
+    }
+    summary = NOTICE.summary(clock.now(), None)
+    types = [summary.model_copy(update={"code": code, **own}) for code, own in changes.items()]
+    bus.answer(ListCaseTypes, Catalogue(items=types))
+    bus.answer(ListUsualTypes, UsualTypes(items=[types[1]]))
+    page = (await client.get("/saker/ny", headers=by_cookie("kari"))).text
+    assert re.findall(r'href="/katalog/(\w+)"', page) == ["USUAL", "OTHER"]
+
+
+async def test_start_button_precedes_the_requirements(client: AsyncClient, bus: Bus) -> None:
+    bus.open_session("kari", KARI)
+    bus.answer(GetCaseType, NOTICE.view(clock.now()))
+    page = (await client.get("/katalog/RORM", headers=by_cookie("kari"))).text
+    assert page.index("Start utfylling") < page.index("Dette spør vi om")
+
+
+async def test_every_refused_file_is_named(client: AsyncClient, bus: Bus) -> None:
+    bus.open_session("kari", KARI)
+    field = FieldView(name="other", type="attachment", kind="ANNET", label=WORDS)
+    case = show_case(bus, fields=[field], type="FILES", status="draft", waiting_on="firm")
+    bus.answer(SaveForm, case)
+    bus.answer(StartUpload, RemoteRefusal("FileTypeNotAllowed", "invalid"))
+    files = [("other.files", (name, b"MZ")) for name in ("kart.exe", "plan.exe")]
+    answer = await client.post("/saker/case-1/skjema/form", files=files, headers=by_cookie("kari"))
+    listed = re.findall(r'<li><a href="#f-other">Melding: (\S+) ble ikke tatt med', answer.text)
+    assert listed == ["kart.exe", "plan.exe"]

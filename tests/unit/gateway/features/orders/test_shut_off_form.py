@@ -1,0 +1,74 @@
+"""The shut-off form offers only what will be accepted, and confirms the turn-on ordered with it."""
+
+from __future__ import annotations
+
+import re
+from datetime import date, datetime, time, timedelta
+
+import pytest
+from httpx import AsyncClient
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.order_rules import GetOrderRules
+from services.cases.contract.operations.orders import GetOrder, ListOrderDays, PlaceOrder
+from services.cases.contract.types.orders import FreeWindow, OrderDay, OrderDays, OrderRules
+from services.chassis.clock import OSLO
+from services.chassis.messages import FieldError
+from services.identity.contract.operations.qualifications import GetApplicant
+from services.identity.contract.types.qualifications import Applicant
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import show_case
+from tests.unit.gateway.features.orders.test_order_pages import KINDS, MONDAY, order
+from tests.unit.gateway.people import KARI, by_cookie
+
+pytestmark = pytest.mark.anyio
+FORM = "/saker/case-1/bestill?type=shut_off"
+TUESDAY, WEDNESDAY = MONDAY + timedelta(days=1), MONDAY + timedelta(days=2)
+
+
+def days(*offered: date) -> OrderDays:
+    windows = [FreeWindow(from_=time(8), to=time(10), free=True)]
+    by = datetime(2026, 9, 1, 10, tzinfo=OSLO)
+    items = [OrderDay(day=day, order_by=by, windows=windows) for day in offered]
+    return OrderDays(earliest=offered[0], items=items)
+
+
+@pytest.fixture(autouse=True)
+def _case(bus: Bus) -> None:
+    show_case(bus, order_kinds=["shut_off", "turn_on"])
+    bus.open_session("kari", KARI)
+    bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=[]))
+    offered = {"shut_off": days(TUESDAY, WEDNESDAY), "turn_on": days(MONDAY, TUESDAY, WEDNESDAY)}
+    bus.answer(ListOrderDays, lambda asked: offered[asked.kind])
+
+
+async def test_contact_is_prefilled_with_the_users_mobile(client: AsyncClient, bus: Bus) -> None:
+    bus.answer(GetApplicant, Applicant(mobile="+4790000001"))
+    page = (await client.get(FORM, headers=by_cookie("kari"))).text
+    [value] = re.findall(r'name="on_site" type="text" value="([^"]*)"', page)
+    assert value.startswith(KARI.name)
+    assert re.sub(r"\D", "", value) == "90000001"
+
+
+async def test_no_turn_on_is_offered_before_the_first_shut_off(client: AsyncClient) -> None:
+    page = (await client.get(FORM, headers=by_cookie("kari"))).text
+    assert re.findall(r'<option value="([^"]+)T', page) == [str(TUESDAY), str(WEDNESDAY)]
+
+
+async def test_early_turn_on_is_named_in_the_heading(client: AsyncClient, bus: Bus) -> None:
+    early = FieldError(field="turn_on", code="before_shut_off")
+    bus.answer(PlaceOrder, RemoteRefusal("NoWorkThatDay", "conflict", errors=[early]))
+    said = {"window": f"{WEDNESDAY}T08:00", "window_on": f"{TUESDAY}T08:00"}
+    page = (await client.post(FORM, data=said, headers=by_cookie("kari"))).text
+    assert "<h2>Vannet kan ikke settes på før det er stengt.</h2>" in page
+
+
+async def test_confirmation_shows_the_turn_on(client: AsyncClient, bus: Bus) -> None:
+    shut_off = order("B-2", TUESDAY)
+    earlier, own = order("B-1", MONDAY, kind="turn_on"), order("B-3", WEDNESDAY, kind="turn_on")
+    show_case(bus, orders=[earlier, shut_off, own])
+    bus.answer(GetOrder, shut_off)
+    page = (await client.get("/bestillinger/B-2", headers=by_cookie("kari"))).text
+    assert re.findall(r'href="/bestillinger/(B-[13])"><time datetime="([^"]+)', page) == [
+        ("B-3", str(WEDNESDAY))
+    ]

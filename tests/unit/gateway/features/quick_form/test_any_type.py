@@ -1,0 +1,137 @@
+"""The one-page form follows the case type's data, here the rain garden of docs/case-types.md."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+from httpx import AsyncClient, Response
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.files import read_type
+from services.cases.contract.operations.catalogue import GetCaseType
+from services.cases.contract.operations.drafts import (
+    CreateCase,
+    GetPrefilledAnswers,
+    SaveForm,
+    SubmitCase,
+)
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.drafts import PrefilledAnswers
+from services.chassis import clock
+from tests.support.documentation import example
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.cases import show_case
+from tests.unit.gateway.people import KARI, by_cookie
+
+pytestmark = pytest.mark.anyio
+PATH = "/saker/ny/REGNBED/rask"
+RAIN_GARDEN = CaseType(read_type(example("case-types.md", "yaml")))
+FORM = {
+    "key": "k" * 32,
+    "whose": "kari.firm-1",
+    "properties.0.kommunenr": "4601",
+    "properties.0.gnr": "164",
+    "properties.0.bnr": "123",
+    "area": "12",
+    "has_overflow": "no",
+}
+
+
+@pytest.fixture(autouse=True)
+def draft(bus: Bus) -> CaseView:
+    case = show_case(bus, type="REGNBED", status="draft", version=0, submitted_at=None)
+    bus.open_session("kari", KARI)
+    bus.answer(GetCaseType, RAIN_GARDEN.view(clock.now()))
+    bus.answer(GetPrefilledAnswers, PrefilledAnswers(values={"own_reference": "P-7"}))
+    bus.answer(CreateCase, case)
+    bus.answer(SaveForm, lambda asked: case.model_copy(update={"values": asked.values}))
+    bus.answer(SubmitCase, case)
+    return case
+
+
+async def _post(client: AsyncClient, **changes: Any) -> Response:
+    return await client.post(PATH, data=FORM | changes, headers=by_cookie("kari"))
+
+
+async def test_the_page_asks_scans_and_summarises_what_the_type_declares(
+    client: AsyncClient, bus: Bus
+) -> None:
+    page = (await client.get(PATH, headers=by_cookie("kari"))).text
+    asked, _, folded = page.partition("Dette melder du også")
+    assert "<h1>Enkelt regnbed</h1>" in asked
+    assert 'name="area"' in asked
+    assert 'name="photos.files.valve_number"' in asked
+    assert 'name="has_overflow" value="no" checked' in folded
+    assert re.findall(r'<li data-answer="\w+">(.*?)</li>', folded) == [
+        "Har det overløp? <b>Nei</b>",
+        "Deres referanse <b>P-7</b>",
+    ]
+    assert not bus.of(CreateCase)
+
+
+async def test_a_required_field_that_is_not_listed_is_asked(client: AsyncClient, bus: Bus) -> None:
+    quick = {**RAIN_GARDEN.source["quick"], "preset": {}}
+    bus.answer(GetCaseType, CaseType({**RAIN_GARDEN.source, "quick": quick}).view(clock.now()))
+    page = (await client.get(PATH, headers=by_cookie("kari"))).text
+    assert 'name="has_overflow"' in page.partition("Dette melder du også")[0]
+
+
+async def test_a_type_without_a_one_page_form_leads_to_its_page(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(GetCaseType, CaseType({**RAIN_GARDEN.source, "quick": None}).view(clock.now()))
+    answer = await client.get(PATH, headers=by_cookie("kari"))
+    assert answer.headers["location"] == "/katalog/REGNBED"
+
+
+async def test_one_post_saves_and_submits_with_every_check(client: AsyncClient, bus: Bus) -> None:
+    answer = await _post(client, go="send")
+    assert answer.headers["location"] == "/saker/case-1/kvittering"
+    [saved], [submitted] = bus.of(SaveForm), bus.of(SubmitCase)
+    assert not RAIN_GARDEN.find_problems(RAIN_GARDEN.normalise(saved.request.values))
+    assert (submitted.request.within_area, submitted.request.confirmed_warnings) == (True, [])
+
+
+async def test_the_wizard_gets_what_was_typed(client: AsyncClient, bus: Bus) -> None:
+    answer = await _post(client, go="wizard")
+    assert answer.headers["location"] == "/saker/case-1/skjema/property"
+    assert bus.of(SaveForm)[0].request.values["area"] == "12"
+    assert not bus.of(SubmitCase)
+
+
+async def test_a_retry_has_the_same_key_and_does_not_overwrite_the_draft(
+    client: AsyncClient, bus: Bus, draft: CaseView
+) -> None:
+    await _post(client, csrf="first")
+    bus.answer(GetCase, draft.model_copy(update={"version": 3}))
+    await _post(client, csrf="after a new login")
+    assert len({asked.key for asked in bus.of(CreateCase)}) == 1
+    assert (len(bus.of(SaveForm)), len(bus.of(SubmitCase))) == (1, 2)
+
+
+async def test_a_refusal_shows_the_saved_draft_with_the_reason(
+    client: AsyncClient, bus: Bus
+) -> None:
+    bus.answer(SubmitCase, RemoteRefusal("FirmNotApproved", "forbidden"))
+    answer = await _post(client)
+    assert answer.status_code == 403
+    assert 'data-saved-at="/saker/case-1/rask" data-reason="' in answer.text
+    assert re.search(r'name="area"[^>]* value="12"', answer.text)
+
+
+async def test_an_outage_shows_the_answers_as_unsaved(client: AsyncClient, bus: Bus) -> None:
+    bus.answer(CreateCase, RemoteRefusal("OutOfService", "unavailable"))
+    answer = await _post(client)
+    assert answer.status_code == 503
+    assert "data-saved-at" not in answer.text
+    assert re.search(r'name="area"[^>]* value="12"', answer.text)
+
+
+async def test_a_form_is_not_sent_as_another_user(client: AsyncClient, bus: Bus) -> None:
+    answer = await _post(client, whose="ola.firm-2")
+    assert answer.headers["location"].startswith("/logg-inn")
+    assert not bus.of(CreateCase)

@@ -3,10 +3,16 @@
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up down set-up status doctor follow backup restore test test-system check docs audit bench proofs fuzz faults browsers images manual-pictures
+.PHONY: up cluster node down set-up status doctor follow backup restore test test-system check docs audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
+
+cluster:  ## run the portal as a cluster on this machine, to try failover; see docs/failover.md
+	@exec $(LOCAL) cluster $(ARGS)
+
+node:  ## kill, stop, start, cut or heal one process; ARGS="kill primary"
+	@$(LOCAL) node $(ARGS)
 
 down:  ## stop the portal that runs in DATA
 	@$(LOCAL) down

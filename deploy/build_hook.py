@@ -15,7 +15,7 @@ SERVED = (
     "htmx.org/dist/htmx.min.js",
     "@digdir/designsystemet-css/dist/src/*.css",
     "@digdir/designsystemet-theme/brand/digdir.css",
-    "@fontsource-variable/inter/files/inter-latin*-wght-normal.woff2",
+    "@fontsource-variable/inter/files/inter-latin-ext-wght-normal.woff2",
     "@navikt/aksel-icons/dist/svg/*.svg",
 )
 """The files in `node_modules` that the gateway serves."""
@@ -23,6 +23,7 @@ SHIPPED_PACKAGES = (
     *("htmx.org", "@digdir/*", "@fontsource-variable/*", "@navikt/*", "ol", "rbush", "quickselect"),
     *("prosemirror-*", "orderedmap", "rope-sequence", "w3c-keyname"),
     *("markdown-it", "entities", "linkify-it", "mdurl", "punycode.js", "uc.micro"),
+    *("@zxing/library", "ts-custom-error"),
 )
 """The npm packages that are served or bundled, whose licences must be included."""
 

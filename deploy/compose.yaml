@@ -167,7 +167,6 @@ services:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
       - files:/data/objects
-      - staging:/data/staging
       - spool:/data/spool
       - lifeline:/data/lifeline
     networks: [inside, outside, storage]

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import importlib
 import os
+import warnings
 from collections.abc import Generator, Iterator
 from contextlib import ExitStack
 from datetime import UTC, datetime
@@ -17,9 +19,14 @@ from deploy.local.failure import CannotStart
 from deploy.local.paths import DataFolder
 from deploy.local.testbed import Testbed
 from services.chassis import garbage
+from tests.support.collector import Collector, collecting
 from tests.support.logs import trouble_since
 from tests.support.s3_server import S3Server
 from tests.support.servers.mail import MailServers, mail_servers
+
+with warnings.catch_warnings():  # FastAPI imports this deprecated module, which warns once
+    warnings.filterwarnings("ignore", message="The opentelemetry._logs module is deprecated")
+    importlib.import_module("opentelemetry._logs")
 
 settings.register_profile("suite", deadline=None, derandomize=True)
 settings.register_profile("proofs", deadline=None, derandomize=False)  # obeys --hypothesis-seed
@@ -85,6 +92,13 @@ def mail_server() -> Iterator[MailServers]:
         except CannotStart as reason:
             pytest.skip(f"no mail servers to test against: {reason}")
         yield servers
+
+
+@pytest.fixture
+def collector() -> Iterator[Collector]:
+    """An OTLP receiver on loopback."""
+    with collecting() as running:
+        yield running
 
 
 class FileByFile(LoadScopeScheduling):

@@ -1,6 +1,7 @@
 """`python -m deploy.backup save` and `python -m deploy.backup restore [NAME]`.
 
 SUPERUSER_URL, OBJECT_STORE, SPOOL_DIR and LIFELINE_DIR locate the data, and BACKUPS the backups.
+The two folders are optional, because replicated gateways share theirs with no other process.
 The portal can run during a backup but must be stopped for a restore.
 """
 
@@ -35,10 +36,11 @@ def save(backups: Backups, now: datetime) -> str:
     server = Server.at(os.environ["SUPERUSER_URL"])
     # A mistyped bucket must fail the backup, not be created and saved as empty.
     store = store_from(os.environ["OBJECT_STORE"], create=False)
-    spool, lifeline = Path(os.environ["SPOOL_DIR"]), Path(os.environ["LIFELINE_DIR"])
+    spool, lifeline = _folder("SPOOL_DIR"), _folder("LIFELINE_DIR")
     backup = backups.begin(now)
     backup.lifeline.mkdir()
-    reports.replace_folder(lifeline, backup.lifeline)
+    if lifeline:
+        reports.replace_folder(lifeline, backup.lifeline)
     known = reports.known_to_notify(spool)
     files = stored_files.copy_new(store, backups.objects)
     with consistent_snapshot(server) as seen:
@@ -61,7 +63,6 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     StillRunning.
     """
     server, store = Server.at(os.environ["SUPERUSER_URL"]), store_from(os.environ["OBJECT_STORE"])
-    spool, lifeline = Path(os.environ["SPOOL_DIR"]), Path(os.environ["LIFELINE_DIR"])
     backup = backups.find(name)
     if users := databases.connected_clients(server):
         raise StillRunning(
@@ -77,13 +78,29 @@ def restore(backups: Backups, name: str) -> tuple[str, bool]:
     lost = stored_files.restore(backups.objects, store, backup.files)
     for database in DATABASES:
         databases.swap_in(server, database)
-    reports.replace_folder(backup.lifeline, lifeline)
-    count = reports.restore(backup.reports, spool)
+    databases.republish_rosters(server, "notify")
+    reports.announce_restore(store, backup.taken_at, datetime.now(UTC))
+    if lifeline := _restorable("LIFELINE_DIR"):
+        reports.replace_folder(backup.lifeline, lifeline)
+    spool = _restorable("SPOOL_DIR")
+    count = reports.restore(backup.reports, spool) if spool else 0
     found = f"{_summary(contents)}, {len(backup.files) - len(lost)} files, {count} reports"
     lines = [f"Restored {backup.folder}: {found}; {len(lost)} differences."]
+    if not spool and any(backup.reports.iterdir()):
+        lines.append(f"There is no writable SPOOL_DIR. Copy {backup.reports} to a gateway's spool.")
     return "\n".join(
         [*lines, *(f"missing or damaged in the backup: {key}" for key in lost)]
     ), not lost
+
+
+def _folder(setting: str) -> Path | None:
+    return Path(value) if (value := os.environ.get(setting)) else None
+
+
+def _restorable(setting: str) -> Path | None:
+    """Return a folder unless it is unset or read-only, as an image's unused mount point is."""
+    folder = _folder(setting)
+    return None if folder is None or os.statvfs(folder).f_flag & os.ST_RDONLY else folder
 
 
 def _summary(contents: dict[str, databases.Contents]) -> str:

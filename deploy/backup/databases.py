@@ -27,6 +27,16 @@ UPDATE outbox SET published_at = NULL
 WHERE published_at > (SELECT max(published_at) FROM outbox) - interval '1 day'
 """
 """Republishes the last day's events, as broker queues are not backed up. Consumers deduplicate."""
+_SKIP_REVISIONS = """
+UPDATE on_call
+SET revision = greatest(revision, extract(epoch FROM now() - timestamptz '2025-01-01Z')::integer)
+"""
+"""Exceeds every revision issued so far, also after earlier restores, as rosters change rarely."""
+_EXPIRE_ROSTERS = """
+DO $$ BEGIN UPDATE on_call SET told_until = now();
+EXCEPTION WHEN undefined_column THEN NULL;  -- a backup from before the roster existed
+END $$
+"""
 
 
 def save(server: Server, database: str, seen: Connection, file: Path) -> Contents:
@@ -81,6 +91,14 @@ def swap_in(server: Server, database: str) -> None:
         f"ALTER DATABASE {_temporary_name(database)} RENAME TO {database}",
     )
     server.execute(database, *grant_statements(database))
+
+
+def republish_rosters(server: Server, database: str) -> None:
+    """Make notify publish its restored on-call rosters under revisions that the lifelines accept.
+
+    A lifeline whose folder was not restored would ignore the revisions that are issued again.
+    """
+    server.execute(database, _SKIP_REVISIONS, _EXPIRE_ROSTERS)
 
 
 def differences(saved: Mapping[str, Contents], restored: Mapping[str, Contents]) -> list[str]:

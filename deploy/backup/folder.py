@@ -12,7 +12,7 @@ import json
 import shutil
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from deploy.backup.databases import Contents
@@ -33,6 +33,10 @@ class Backup:
     """The folder of one backup."""
 
     folder: Path
+
+    @property
+    def taken_at(self) -> datetime:
+        return datetime.strptime(self.folder.name, _NAME).replace(tzinfo=UTC)
 
     @property
     def reports(self) -> Path:

@@ -7,23 +7,27 @@ files may be newer, and a restore preserves them.
 
 from __future__ import annotations
 
+import json
 import shutil
 from collections.abc import Collection
 from contextlib import suppress
+from datetime import datetime
 from pathlib import Path
+
+from services.chassis.objects import LAST_RESTORE, ObjectStore
 
 KNOWN_TO_NOTIFY = (".handed", ".told")
 
 
-def known_to_notify(spool: Path) -> set[str]:
+def known_to_notify(spool: Path | None) -> set[str]:
     """Return the marker files that record receipt by the notify service.
 
     Call this before taking the database snapshot.
     """
-    return {file.name for file in spool.iterdir() if file.suffix in KNOWN_TO_NOTIFY}
+    return {file.name for file in _complete_files(spool) if file.suffix in KNOWN_TO_NOTIFY}
 
 
-def save(spool: Path, known: Collection[str], target: Path) -> int:
+def save(spool: Path | None, known: Collection[str], target: Path) -> int:
     """Copy the reports and their markers, and return the number of reports.
 
     Of the markers that record receipt by notify, only those in `known` are copied.
@@ -49,6 +53,12 @@ def restore(kept: Path, spool: Path) -> int:
     return len(list(spool.glob("*.json")))
 
 
+def announce_restore(store: ObjectStore, backup_at: datetime, now: datetime) -> None:
+    """Store the period that a restore has undone, so that each gateway resends its reports."""
+    note = {"backup_at": backup_at.isoformat(), "at": now.isoformat()}
+    store.put(LAST_RESTORE, [json.dumps(note).encode()])
+
+
 def replace_folder(source: Path, target: Path) -> None:
     """Replace the contents of `target` with those of `source`.
 
@@ -63,6 +73,7 @@ def replace_folder(source: Path, target: Path) -> None:
     shutil.copytree(source, target, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".*"))
 
 
-def _complete_files(folder: Path) -> list[Path]:
+def _complete_files(folder: Path | None) -> list[Path]:
     """List a folder, skipping files that are still being written (names starting with a dot)."""
-    return [file for file in folder.iterdir() if not file.name.startswith(".")]
+    files = folder.iterdir() if folder else ()
+    return [file for file in files if not file.name.startswith(".")]

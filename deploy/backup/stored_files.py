@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
-from services.chassis.objects import LAST_DIAGNOSIS, NoSuchObject, ObjectStore, hash_in
+from services.chassis.objects import (
+    LAST_DIAGNOSIS,
+    LAST_RESTORE,
+    NoSuchObject,
+    ObjectStore,
+    hash_in,
+)
 
 Sizes = dict[str, int]
 """Object key -> size in bytes."""
@@ -22,7 +28,7 @@ def copy_new(source: ObjectStore, target: ObjectStore) -> Sizes:
     """
     found = {}
     for listed in source.walk():
-        if listed.key == LAST_DIAGNOSIS:  # mutable, but backups share one copy of each key
+        if listed.key in (LAST_DIAGNOSIS, LAST_RESTORE):  # mutable, but backups share each key
             continue
         with suppress(NoSuchObject, Damaged):
             found[listed.key] = _copy(source, target, listed.key, listed.size)

@@ -18,6 +18,7 @@ CHECKS: tuple[Check, ...] = (
     Check("imap", "mail:check_imap", ("notify",)),
     # Login and registers
     Check("login", "login:check_login", ("identity",)),
+    Check("ansattporten", "ansattporten:check_ansattporten", ("identity",)),
     Check("firm_register", "registers:check_firm_register", ("identity",)),
     Check("addresses", "registers:check_addresses", ("gateway",)),
     # Telephone

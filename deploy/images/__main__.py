@@ -1,4 +1,4 @@
-"""`python3 -m deploy.images SITE FOLDER`: generate the files that `deploy/compose.yaml` reads.
+"""`python3 -m deploy.images SITE FOLDER`: generate the files that Compose and the Helm chart read.
 
 SITE holds the site's own settings (`NAME=value` lines, see `site_settings.py`). Secrets and keys
 are generated once and stored in FOLDER. Run the command again after changing SITE.

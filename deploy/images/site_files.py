@@ -7,7 +7,9 @@ from pathlib import Path
 from typing import Any
 
 from deploy.images.alarm_mail import alarm_mails
-from deploy.images.site_settings import container_environment, deployed, read_site
+from deploy.images.kubernetes_files import kubernetes_files
+from deploy.images.kubernetes_site import read_cluster
+from deploy.images.site_settings import container_environment, deployed, env_file, read_site
 from deploy.local.keys import ensure_keys
 from deploy.local.paths import PRIVATE_MODE, DataFolder
 from deploy.local.processes import TOOLS
@@ -30,14 +32,15 @@ IN_CONTAINER = DataFolder(Path("/data"))
 
 
 def database_script(secrets: Mapping[str, str]) -> str:
-    """Return the SQL that the PostgreSQL image runs to initialise an empty volume."""
-    statements: list[str] = []
+    """Return an idempotent `psql` script that creates the roles, databases and privileges."""
+    script = ""
     for database in DATABASES:
         roles = (database, owner_role(database))
         passwords = {role: secrets[f"postgres/{role}"] for role in roles}
-        statements += role_statements(database, passwords)
-        statements.append(create_database_statement(database))
-    script = "".join(f"{statement};\n" for statement in statements)
+        script += "".join(f"{statement};\n" for statement in role_statements(database, passwords))
+        exists = f"SELECT FROM pg_database WHERE datname = '{database}'"
+        create = create_database_statement(database)
+        script += f"SELECT $${create}$$ WHERE NOT EXISTS ({exists}) \\gexec\n"
     for database in DATABASES:
         script += f"\\connect {database}\n"
         script += "".join(f"{statement};\n" for statement in grant_statements(database))
@@ -59,7 +62,11 @@ def s3_users(secrets: Mapping[str, str]) -> dict[str, Any]:
 
 
 def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
-    """Return each generated file's contents by relative path. Missing secrets are generated."""
+    """Return each generated file's contents by relative path. Raises CannotStart.
+
+    Missing secrets are generated. The keys must exist.
+    """
+    cluster = read_cluster(site)
     secrets = open_secrets(folder)
     site = with_own_store(site, secrets)
     instance = Instance(
@@ -79,10 +86,15 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
         "alertmanager/site.json": json.dumps(alarm_mails(site), indent=2),
         "grafana/password": secrets["grafana"],
     }
-    for process in (*deployed(), *TOOLS):
-        settings = container_environment(process, instance, site)
-        lines = [f"{name}={value}\n" for name, value in settings.items()]
-        files[f"env/{process.name}.env"] = "".join(lines)
+    environments = {
+        process.name: container_environment(process, instance, site)
+        for process in (*deployed(), *TOOLS)
+    }
+    files |= {f"env/{name}.env": env_file(settings) for name, settings in environments.items()}
+    if cluster:
+        keys = {key.name: key.read_text() for key in folder.keys.iterdir()}
+        script = files["postgres/databases.sql"]
+        files |= kubernetes_files(cluster, environments, secrets, keys, script)
     return files
 
 

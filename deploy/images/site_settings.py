@@ -11,7 +11,10 @@ from deploy.local.processes import (
     TEXT_HOURS,
     Process,
 )
-from deploy.local.settings import Instance, environment
+from deploy.local.settings import Instance, environment, is_tracing_setting, tracing_settings
+
+# Empty unless the site runs on Kubernetes; see kubernetes_site.py.
+KUBERNETES = ("HELM_RELEASE", "POSTGRES_SERVER", "RABBITMQ_SERVER")
 
 # Settings that come from `site.env`. A missing one is an error unless it is in OPTIONAL.
 SITE_SETTINGS = (
@@ -27,6 +30,7 @@ SITE_SETTINGS = (
     "SMTP_HOST",
     "SMTP_PORT",
     "SMTP_TLS",
+    "SMTP_CONNECTIONS",
     "SMTP_USER",
     "SMTP_PASSWORD",
     "MAIL_FROM",
@@ -37,6 +41,7 @@ SITE_SETTINGS = (
     "REGISTRY_URL",
     "OIDC_PROVIDERS",
     "OIDC_CLIENT_SECRETS",
+    "ANSATTPORTEN",
     "ADDRESSES_URL",
     "MAP_TILES",
     "ALARMS_TO",
@@ -46,6 +51,7 @@ SITE_SETTINGS = (
     "HEARTBEAT",
     "NOTICE_LISTS",
     "TEST_ALARMS",
+    *KUBERNETES,
 )
 
 # Only the first release's `site.env` has the deprecated UTILITY_HOSTS. Such a file gets that
@@ -61,10 +67,18 @@ FIRST_RELEASE_DEFAULTS = {
 }
 
 # Any `site.env` may lack these, which were added after the second release.
-OPTIONAL = {"SMTP_TLS": "auto", "MAIL_OAUTH": "{}", "MAIL_CA": "", "ALARMS_SMTP": "{}"}
+OPTIONAL = {
+    "SMTP_TLS": "auto",
+    "SMTP_CONNECTIONS": "3",
+    "MAIL_OAUTH": "{}",
+    "MAIL_CA": "",
+    "ALARMS_SMTP": "{}",
+    "ANSATTPORTEN": "[]",
+    **dict.fromkeys(KUBERNETES, ""),
+}
 
 # These may be empty, for example if the mail server needs no login.
-MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA")
+MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA", *KUBERNETES)
 
 # Placeholders from `site.example`. A value that still contains one is rejected.
 EXAMPLES = (".example", "ACCESS:SECRET", "0000000")
@@ -107,7 +121,8 @@ def read_site(path: Path) -> dict[str, str]:
     ]
     if missing:
         raise CannotStart(f"{path} lacks {', '.join(missing)}.")
-    unknown = sorted(set(site) - {*SITE_SETTINGS, "UTILITY_HOSTS"})
+    known = {*SITE_SETTINGS, "UTILITY_HOSTS", *filter(is_tracing_setting, site)}
+    unknown = sorted(set(site) - known)
     if unknown:
         raise CannotStart(f"{path} has unknown settings: {', '.join(unknown)}.")
     copied = [name for name, value in site.items() if any(each in value for each in EXAMPLES)]
@@ -131,6 +146,7 @@ def container_environment(
     }
     local = environment(process, instance, inherited=())
     settings = {name: moved.get(name, value) for name, value in local.items()}
+    settings |= tracing_settings(site, process)
     if process.name == "gateway" and "UTILITY_HOSTS" in site:
         settings["UTILITY_HOSTS"] = site["UTILITY_HOSTS"]
     for name, server in SERVERS.items():
@@ -139,6 +155,11 @@ def container_environment(
     return {
         name: value for name, value in settings.items() if name not in (*STAND_INS, *DEMO_LIMITS)
     }
+
+
+def env_file(settings: Mapping[str, str]) -> str:
+    """Return the settings in Compose's `raw` env file format, which `doctor` also reads."""
+    return "".join(f"{name}={value}\n" for name, value in settings.items())
 
 
 def at_server(address: str, server: str) -> str:

@@ -12,9 +12,11 @@ from dataclasses import replace
 from functools import partial
 from importlib import metadata
 
+from deploy.local import debian
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
+from deploy.local.running import running_folder, stop_running
 from deploy.local.setup import Needs, prepare
 
 NAME = "entreprenorportalen"
@@ -25,7 +27,8 @@ ENVIRONMENT = f"""environment:
   SANDBOX_PORT  port of the demo's phones and mailboxes (default PORT+{SANDBOX_PORT_OFFSET})
   DATA          data folder (default var)
   BACKUPS       folder of backups, for backup and restore
-  RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba"""
+  RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba
+  OTEL_*        tracing, which OTEL_EXPORTER_OTLP_ENDPOINT turns on"""
 TEST_COMMANDS = {
     "test": "run the unit, storage and architecture tests and the main job; or those named",
     "test-system": "run the other tests, against whole instances and a browser",
@@ -66,14 +69,21 @@ def arguments() -> argparse.ArgumentParser:
     up.add_argument(
         "--only", default=os.environ.get("ONLY", ""), help="names of processes, separated by commas"
     )
-    up.add_argument("--silent", action="store_true", help="print nothing; logs go to files as JSON")
-    up.add_argument("--no-seed", action="store_true", help="without demo data")
-    up.add_argument(
-        "--small-demo",
-        action="store_true",
-        default=os.environ.get("DEMO") == "small",
-        help="demo accounts without cases (also DEMO=small)",
-    )
+    cluster = commands.add_parser("cluster", help="run the portal as a cluster, to try failover")
+    for start in (up, cluster):
+        start.add_argument(
+            "--silent", action="store_true", help="print nothing; logs go to files as JSON"
+        )
+        start.add_argument("--no-seed", action="store_true", help="without demo data")
+        start.add_argument(
+            "--small-demo",
+            action="store_true",
+            default=os.environ.get("DEMO") == "small",
+            help="demo accounts without cases (also DEMO=small)",
+        )
+    node = commands.add_parser("node", help="kill, stop, start, cut off or reconnect one process")
+    node.add_argument("action", choices=("kill", "stop", "start", "cut", "heal"))
+    node.add_argument("name", help="a name that `status` lists, or `primary`")
     commands.add_parser("down", help="stop the portal")
     commands.add_parser("status", help="list the portal's processes")
     commands.add_parser(
@@ -113,9 +123,9 @@ def port_setting(name: str, default: int) -> int:
 
 def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
     """Install the command's dependencies, switch to `.venv` and run the command."""
+    if chosen.command not in ("up", "cluster", "restore"):
+        data = running_folder(data)
     if chosen.command == "down":
-        from deploy.local.running import stop_running
-
         echo(
             f"Stopped the portal in {data.root}."
             if stop_running(data)
@@ -130,6 +140,8 @@ def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
         from deploy.local.docs import build
 
         return build()
+    if chosen.command == "cluster":
+        debian.install(debian.TO_RUN + debian.CLUSTER)
     prepare(dependencies_of(chosen.command, rest))
     return dispatch(chosen, rest, data)
 
@@ -139,24 +151,23 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
     # Imported here: the packages they use were possibly installed a moment ago.
     from deploy.images import trial
     from deploy.local import suite, tools
+    from deploy.local.cluster import commands as cluster
     from deploy.local.up import Options, up
 
     port = port_setting("PORT", DEFAULT_PORT)
     options = Options(data, port, port_setting("SANDBOX_PORT", port + SANDBOX_PORT_OFFSET))
-    if chosen.command == "up":
-        only = tuple(filter(None, chosen.only.split(",")))
-        up(
-            replace(
-                options,
-                only=only,
-                silent=chosen.silent,
-                seed=not chosen.no_seed,
-                small_demo=chosen.small_demo,
-            )
+    if chosen.command in ("up", "cluster"):
+        options = replace(
+            options, silent=chosen.silent, seed=not chosen.no_seed, small_demo=chosen.small_demo
         )
+        if chosen.command == "up":
+            up(replace(options, only=tuple(filter(None, chosen.only.split(",")))))
+        else:
+            cluster.run(options)
         return 0
     commands: dict[str, Callable[[], int]] = {
         "status": lambda: suite.status(data),
+        "node": lambda: cluster.act(data, chosen.action, chosen.name),
         "follow": lambda: tools.follow(data, chosen.number),
         "backup": lambda: tools.save(data),
         "restore": lambda: tools.restore(replace(options, only=("postgres",)), chosen.name),

@@ -24,7 +24,8 @@ class Launch:
     """The command, environment and readiness probe of a child process.
 
     `quiet` sends its output to the log file only. `grace` is the number of seconds between the stop
-    signal and SIGKILL.
+    signal and SIGKILL. `group` replaces the user's primary group. `daemon_pid_file` names the
+    PostgreSQL server that the process starts in a session of its own, and that is killed with it.
     """
 
     name: str
@@ -37,6 +38,8 @@ class Launch:
     stop_signal: signal.Signals = signal.SIGTERM
     grace: float = 30.0
     quiet: bool = False
+    group: int | None = None
+    daemon_pid_file: Path | None = None
 
 
 @dataclass
@@ -95,13 +98,18 @@ class Child:
         if self._readers:
             await asyncio.wait(self._readers, timeout=2)
 
-    async def kill(self) -> bool:
+    async def kill(self, *, restart: bool = True) -> bool:
         """Send SIGKILL to simulate a crash and wait for the exit. Return False if not running."""
         if self.process is None or self.pid is None:
             return False
         process = self.process
+        self.wanted = self.wanted and restart
         self.signal(signal.SIGKILL)
+        _kill_daemon(self.launch.daemon_pid_file)
         await process.wait()
+        if not restart:
+            _kill_group(process.pid)
+            await self.stop()
         return True
 
     async def _end(self, process: asyncio.subprocess.Process) -> None:
@@ -115,6 +123,7 @@ class Child:
             await process.wait()
         # Also kill any subprocess that remains in the child's process group.
         _kill_group(process.pid)
+        _kill_daemon(self.launch.daemon_pid_file)
 
     def signal(self, number: signal.Signals) -> None:
         """Send a signal to the process if it is running."""
@@ -127,6 +136,7 @@ class Child:
         self.wanted = False
         if self.pid is not None:
             _kill_group(self.pid)
+        _kill_daemon(self.launch.daemon_pid_file)
 
     async def run_once(self) -> int:
         """Run a one-off task, such as a migration, and return its exit status."""
@@ -163,7 +173,7 @@ class Child:
                 limit=LINE_LIMIT,
                 start_new_session=True,
                 user=user,
-                group=pwd.getpwnam(user).pw_gid if user else None,
+                group=self.launch.group or (pwd.getpwnam(user).pw_gid if user else None),
                 extra_groups=[] if user else None,
             )
         except BaseException:
@@ -219,6 +229,24 @@ def _kill_group(leader: int) -> None:
     """Kill the remaining members of the process group whose leader had this process id."""
     with contextlib.suppress(ProcessLookupError):
         os.killpg(leader, signal.SIGKILL)
+
+
+def _kill_daemon(pid_file: Path | None) -> None:
+    """Kill the server that a pid file names, and its children.
+
+    The file can be stale, so the process must have the file's folder as its working directory.
+    """
+    if pid_file is None:
+        return
+    with contextlib.suppress(OSError, ValueError):
+        pid = int(pid_file.read_text().partition("\n")[0])
+        if Path(f"/proc/{pid}/cwd").samefile(pid_file.parent):
+            os.kill(pid, signal.SIGKILL)
+            for process in Path("/proc").glob("[0-9]*"):
+                with contextlib.suppress(OSError):
+                    is_child = (process / "comm").read_text() == "postgres\n"
+                    if is_child and (process / "cwd").samefile(pid_file.parent):
+                        os.kill(int(process.name), signal.SIGKILL)
 
 
 def describe(status: int) -> str:

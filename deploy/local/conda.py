@@ -1,4 +1,4 @@
-"""Servers from conda-forge, in the versions that compose.yaml pins. Standard library only."""
+"""Pinned programs from conda-forge; the servers match compose.yaml. Standard library only."""
 
 import os
 import shutil
@@ -9,6 +9,13 @@ from deploy.local.failure import CannotStart
 from deploy.local.output import long_step
 
 VERSIONS = {"rabbitmq-server": "4.2.5", "seaweedfs": "4.18", "caddy": "2.11.2"}
+CHART_TOOLS = {
+    "kubernetes-helm": "4.2.0",
+    "kubernetes-server": "1.34.3",
+    "kubernetes-client": "1.34.3",
+    "etcd": "3.4.16",
+}
+"""The programs that check the Helm chart."""
 RABBITMQ_SERIES = VERSIONS["rabbitmq-server"].rpartition(".")[0]
 READABLE_BY_ALL = 0o022
 """The umask for installation: under root, each server runs as its own user and must read it."""
@@ -31,7 +38,7 @@ def selected_rabbitmq() -> Path | None:
 
 def install(package: str) -> Path:
     """Return a conda package's prefix, installing it on first use. Raises CannotStart."""
-    version = VERSIONS[package]
+    version = (VERSIONS | CHART_TOOLS)[package]
     prefix = cache_folder() / f"{package}-{version}"
     complete = prefix / ".complete"
     if complete.exists():

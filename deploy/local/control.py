@@ -44,9 +44,20 @@ class Control:
         """
         self._ask("start", name=name, environment=environment or {})
 
-    def kill(self, name: str) -> None:
-        """Send SIGKILL to simulate a crash and wait for the exit. The supervisor restarts it."""
-        self._ask("kill", name=name)
+    def kill(self, name: str, *, restart: bool = True) -> None:
+        """Send SIGKILL to simulate a crash and wait for the exit.
+
+        The supervisor restarts the process; without `restart`, it stays down until `start`.
+        """
+        self._ask("kill", name=name, restart=restart)
+
+    def cut(self, name: str) -> None:
+        """Drop all packets between a node of the cluster and the other nodes, until `heal`."""
+        self._ask("cut", name=name)
+
+    def heal(self, name: str) -> None:
+        """End the partition of a node."""
+        self._ask("heal", name=name)
 
     def wait_ready(self, name: str, within: float = 30.0) -> None:
         """Wait until the readiness probe succeeds. Raises Refused after `within` seconds."""

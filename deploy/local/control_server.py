@@ -9,7 +9,9 @@ from collections.abc import AsyncIterator
 from typing import Any
 
 from deploy.local.child import Child
+from deploy.local.cluster.partitions import Partitions
 from deploy.local.control import short_path
+from deploy.local.failure import CannotStart
 from deploy.local.paths import DataFolder
 from deploy.local.supervisor import POLL_SECONDS, Supervisor
 
@@ -17,8 +19,9 @@ from deploy.local.supervisor import POLL_SECONDS, Supervisor
 class ControlServer:
     """Executes JSON commands, one per line. Only the socket's owner can connect (mode 0600)."""
 
-    def __init__(self, supervisor: Supervisor) -> None:
+    def __init__(self, supervisor: Supervisor, partitions: Partitions | None = None) -> None:
         self._supervisor = supervisor
+        self._partitions = partitions
 
     @contextlib.asynccontextmanager
     async def listening(self, data: DataFolder) -> AsyncIterator[None]:
@@ -40,6 +43,8 @@ class ControlServer:
             while line := await reader.readline():
                 try:
                     answer = await self._execute(json.loads(line))
+                except CannotStart as failure:
+                    answer = {"refused": str(failure)}
                 except Exception as failure:
                     answer = {"refused": f"{type(failure).__name__}: {failure}"}
                 writer.write(json.dumps(answer).encode() + b"\n")
@@ -58,8 +63,12 @@ class ControlServer:
             case "start":
                 await child.start(order.get("environment"))
             case "kill":
-                if not await child.kill():
+                if not await child.kill(restart=order.get("restart", True)):
                     return {"refused": f"{child.name} is not running"}
+            case "cut" if self._partitions:
+                await self._partitions.cut(child.name)
+            case "heal" if self._partitions:
+                await self._partitions.heal(child.name)
             case "wait_ready":
                 return await self._wait_ready(child, float(order["within"]))
             case unknown:

@@ -14,7 +14,16 @@ from pathlib import Path
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo, long_step
 from deploy.local.paths import ROOT
-from deploy.local.server_files import CLAMD, FONTS, LIBREOFFICE, RABBITMQ_SERVER, postgres_contrib
+from deploy.local.server_files import (
+    CLAMD,
+    FONTS,
+    HAPROXY,
+    LIBREOFFICE,
+    NFT,
+    PATRONI,
+    RABBITMQ_SERVER,
+    postgres_contrib,
+)
 
 STARTS_SERVICES = Path("/usr/sbin/policy-rc.d")
 DO_NOT_START = "#!/bin/sh\nexit 101\n"
@@ -51,6 +60,14 @@ TO_RUN = (
     Package("python3-venv", lambda: find_spec("ensurepip") is not None),
     Package("util-linux", lambda: shutil.which("setpriv") is not None),
 )
+CLUSTER = (
+    Package("python3-etcd", Path("/usr/lib/python3/dist-packages/etcd").exists),
+    Package("patroni", PATRONI.exists),
+    Package("etcd-server", lambda: shutil.which("etcd") is not None),
+    Package("haproxy", HAPROXY.exists),
+    Package("nftables", NFT.exists),
+)
+"""The additional programs of the failover rehearsal."""
 OFFICE = (
     Package("libreoffice-writer-nogui", (LIBREOFFICE / "libswlo.so").exists),
     Package("libreoffice-calc-nogui", (LIBREOFFICE / "libsclo.so").exists),

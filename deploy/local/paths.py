@@ -29,6 +29,11 @@ class DataFolder:
         return cls(Path(os.path.normpath((ROOT if IN_CHECKOUT else Path.cwd()) / place)))
 
     @property
+    def cluster(self) -> "DataFolder":
+        """The folder of the failover rehearsal, which shares no data with `up`."""
+        return DataFolder(self.root / "cluster")
+
+    @property
     def logs(self) -> Path:
         return self.root / "logs"
 

@@ -14,7 +14,7 @@ from deploy.local.child import Launch
 from deploy.local.failure import CannotStart
 from deploy.local.logs import Console
 from deploy.local.paths import ROOT, DataFolder
-from deploy.local.probes import postgres
+from deploy.local.probes import LOOPBACK, postgres
 from deploy.local.server_files import postgres_programs
 from deploy.local.server_folders import Home, home_of
 from deploy.postgres.roles import (
@@ -34,11 +34,16 @@ class PostgresServer:
     """The PostgreSQL cluster of one instance."""
 
     def __init__(
-        self, data: DataFolder, port: int, secrets: dict[str, str], console: Console
+        self,
+        data: DataFolder,
+        port: int,
+        secrets: dict[str, str],
+        console: Console,
+        host: str = LOOPBACK,
     ) -> None:
         self.home: Home = home_of(data, NAME, NAME)
         self.cluster: Path = self.home.path / "cluster"
-        self.port = port
+        self.host, self.port = host, port
         self.secrets = secrets
         if self.home.moved:
             console.say(
@@ -136,15 +141,15 @@ class PostgresServer:
                 cursor.execute(statement)
 
     def _superuser(self, database: str) -> "_Session":
-        return _Session(self.port, database, self.secrets["postgres/postgres"])
+        return _Session(self.host, self.port, database, self.secrets["postgres/postgres"])
 
 
 class _Session:
     """A superuser cursor in autocommit mode, which CREATE DATABASE requires."""
 
-    def __init__(self, port: int, database: str, password: str) -> None:
+    def __init__(self, host: str, port: int, database: str, password: str) -> None:
         self._place = (
-            f"host=127.0.0.1 port={port} dbname={database} user=postgres password={password}"
+            f"host={host} port={port} dbname={database} user=postgres password={password}"
             " connect_timeout=10"
         )
 
@@ -161,7 +166,9 @@ class _Session:
         self._connection.close()
 
 
-def database_url(port: int, secrets: dict[str, str], database: str, *, owner: bool = False) -> str:
+def database_url(
+    port: int, secrets: dict[str, str], database: str, *, owner: bool = False, host: str = LOOPBACK
+) -> str:
     """Return a database's URL for its runtime role or, for migrations, its owner."""
     role = owner_role(database) if owner else database
-    return f"postgresql+psycopg2://{role}:{secrets[f'postgres/{role}']}@127.0.0.1:{port}/{database}"
+    return f"postgresql+psycopg2://{role}:{secrets[f'postgres/{role}']}@{host}:{port}/{database}"

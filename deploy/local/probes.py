@@ -5,15 +5,16 @@ from collections.abc import Awaitable, Callable
 
 Probe = Callable[[], Awaitable[bool]]
 
+LOOPBACK = "127.0.0.1"
 TIMEOUT_SECONDS = 2.0
 AMQP_GREETING = b"AMQP\x00\x00\x09\x01"
 
 
-async def _exchange(port: int, request: bytes, length: int) -> bytes:
+async def _exchange(host: str, port: int, request: bytes, length: int) -> bytes:
     """Send a request and return the first `length` bytes of the response, or b"" on failure."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
-            reader, writer = await asyncio.open_connection("127.0.0.1", port)
+            reader, writer = await asyncio.open_connection(host, port)
             try:
                 writer.write(request)
                 return await reader.readexactly(length)
@@ -23,12 +24,12 @@ async def _exchange(port: int, request: bytes, length: int) -> bytes:
         return b""
 
 
-def http_ok(port: int, path: str = "/readyz") -> Probe:
+def http_ok(port: int, path: str = "/readyz", host: str = LOOPBACK) -> Probe:
     """Return a probe that succeeds when the readiness endpoint responds with 200."""
 
     async def probe() -> bool:
         request = f"GET {path} HTTP/1.1\r\nHost: localhost:{port}\r\nConnection: close\r\n\r\n"
-        return (await _exchange(port, request.encode(), 12))[9:12] == b"200"
+        return (await _exchange(host, port, request.encode(), 12))[9:12] == b"200"
 
     return probe
 
@@ -39,7 +40,7 @@ def listening(port: int) -> Probe:
     async def probe() -> bool:
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
-                _, writer = await asyncio.open_connection("127.0.0.1", port)
+                _, writer = await asyncio.open_connection(LOOPBACK, port)
         except (OSError, TimeoutError):
             return False
         writer.close()
@@ -48,19 +49,19 @@ def listening(port: int) -> Probe:
     return probe
 
 
-def amqp(port: int) -> Probe:
+def amqp(port: int, host: str = LOOPBACK) -> Probe:
     """Return a probe that succeeds when the broker sends Connection.Start (frame type 1).
 
     RabbitMQ opens its listeners last, after loading users and permissions.
     """
 
     async def probe() -> bool:
-        return await _exchange(port, AMQP_GREETING, 1) == b"\x01"
+        return await _exchange(host, port, AMQP_GREETING, 1) == b"\x01"
 
     return probe
 
 
-def postgres(port: int) -> Probe:
+def postgres(port: int, host: str = LOOPBACK) -> Probe:
     """Return a probe that succeeds when PostgreSQL requests authentication.
 
     During start-up or recovery, it sends an error instead.
@@ -69,6 +70,6 @@ def postgres(port: int) -> Probe:
     greeting = (len(body) + 4).to_bytes(4, "big") + body
 
     async def probe() -> bool:
-        return await _exchange(port, greeting, 1) == b"R"
+        return await _exchange(host, port, greeting, 1) == b"R"
 
     return probe

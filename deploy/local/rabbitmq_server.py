@@ -7,7 +7,7 @@ from deploy.local import conda
 from deploy.local.child import Launch
 from deploy.local.logs import Console
 from deploy.local.paths import ROOT, DataFolder
-from deploy.local.probes import amqp, listening
+from deploy.local.probes import LOOPBACK, amqp, listening
 from deploy.local.server_files import RABBITMQ_SERVER
 from deploy.local.server_folders import Home, home_of
 from deploy.rabbitmq.definitions import USERS, definitions
@@ -16,16 +16,15 @@ NAME = "rabbitmq"
 PORT_MAPPER = "epmd"
 SETTINGS = ROOT / "deploy" / "rabbitmq" / "rabbitmq.conf"
 
-# One scheduler and no busy waiting: a small machine is shared with everything else. Distribution
-# listens on loopback only.
-ERLANG = (
-    "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none"
-    " -kernel inet_dist_use_interface {127,0,0,1} -start_epmd false"
-)
+# One scheduler and no busy waiting: a small machine is shared with everything else.
+ERLANG = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false"
 
 
 class RabbitmqServer:
     """The RabbitMQ node of one instance."""
+
+    host = LOOPBACK
+    node_name = "portal@localhost"
 
     def __init__(
         self, data: DataFolder, ports: dict[str, int], secrets: dict[str, str], console: Console
@@ -44,21 +43,25 @@ class RabbitmqServer:
                 f"{data.root} is not accessible to user {NAME}; its files are in {self.home.path}"
             )
 
-    def write_settings(self) -> None:
+    def write_settings(self, added: str = "") -> None:
         """Write the configuration, users, permissions and Erlang cookie."""
         passwords = {user: self.secrets[f"rabbitmq/{user}"] for user in USERS}
         users = self.home.write("definitions.json", json.dumps(definitions(passwords), indent=2))
         self.home.write(
             "rabbitmq.conf",
             f"{SETTINGS.read_text()}\n"
-            f"listeners.tcp.1 = 127.0.0.1:{self.ports[NAME]}\n"
-            f"load_definitions = {users}\n",
+            f"listeners.tcp.1 = {self.host}:{self.ports[NAME]}\n"
+            f"load_definitions = {users}\n{added}",
         )
         self.home.write("enabled_plugins", "[].\n")
         # The cookie must be in HOME with mode 0400. Erlang's generated cookie is guessable.
         (self.home.path / ".erlang.cookie").unlink(missing_ok=True)
         self.home.write(".erlang.cookie", self.secrets["rabbitmq-cookie"]).chmod(0o400)
         self.home.folder(self._store)
+
+    def has_data(self) -> bool:
+        """Return whether the node has been started before."""
+        return any(self.home.folder(self._store).iterdir())
 
     def port_mapper(self) -> Launch:
         """Return how to start epmd in the foreground. By default it would outlive the node."""
@@ -81,7 +84,7 @@ class RabbitmqServer:
             name=NAME,
             command=(str(self._server),),
             environment=self._environment(),
-            ready=amqp(self.ports[NAME]),
+            ready=amqp(self.ports[NAME], self.host),
             port=self.ports[NAME],
             user=self.home.user,
             folder=self.home.path,
@@ -100,7 +103,7 @@ class RabbitmqServer:
             # Without this the start script stays in between as a shell, and killing it would leave
             # the node running.
             "RUNNING_UNDER_SYSTEMD": "true",
-            "RABBITMQ_NODENAME": "portal@localhost",
+            "RABBITMQ_NODENAME": self.node_name,
             "RABBITMQ_DIST_PORT": str(self.ports["rabbitmq-distribution"]),
             "RABBITMQ_MNESIA_BASE": str(home / self._store),
             "RABBITMQ_LOG_BASE": str(home / "log"),
@@ -110,10 +113,11 @@ class RabbitmqServer:
             "RABBITMQ_ADVANCED_CONFIG_FILE": str(home / "none.config"),
             "RABBITMQ_CONFIG_FILES": str(home / "none.d"),
             "RABBITMQ_ENABLED_PLUGINS_FILE": str(home / "enabled_plugins"),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": ERLANG,
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"{ERLANG} -kernel inet_dist_use_interface"
+            f" {{{self.host.replace('.', ',')}}}",
         }
 
 
-def amqp_uri(port: int, secrets: dict[str, str], user: str) -> str:
+def amqp_uri(port: int, secrets: dict[str, str], user: str, host: str = LOOPBACK) -> str:
     """Return the broker URL for a user. Both kombu and pika read %2F as the virtual host `/`."""
-    return f"amqp://{user}:{secrets[f'rabbitmq/{user}']}@127.0.0.1:{port}/%2F"
+    return f"amqp://{user}:{secrets[f'rabbitmq/{user}']}@{host}:{port}/%2F"

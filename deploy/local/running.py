@@ -46,6 +46,11 @@ def running_pid(data: DataFolder) -> int | None:
     return pid if _start_time(pid) == written["born"] else None
 
 
+def running_folder(data: DataFolder) -> DataFolder:
+    """Return the folder of the failover rehearsal if only that is running, otherwise `data`."""
+    return data.cluster if running_pid(data) is None and running_pid(data.cluster) else data
+
+
 def stop_running(data: DataFolder) -> bool:
     """Stop the instance and wait for it to exit. Return False if it was not running."""
     pid = running_pid(data)

@@ -36,8 +36,12 @@ def generators() -> dict[str, Callable[[], str]]:
     for service in (*DATABASES, "gateway"):
         made[f"hash/{service}"] = lambda: secrets.token_hex(32)
     made["rabbitmq-cookie"] = _password
+    made["rabbitmq-operator"] = _password
     made["factors"] = lambda: secrets.token_hex(32)
     made["upload"] = lambda: secrets.token_hex(32)
+    made["peers"] = lambda: secrets.token_hex(32)
+    made["postgres/replicator"] = _password
+    made["patroni"] = _password
     made["s3"] = _password
     made["grafana"] = _password
     made["imap"] = _password

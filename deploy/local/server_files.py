@@ -8,6 +8,9 @@ from pathlib import Path
 
 RABBITMQ_SERVER = Path("/usr/lib/rabbitmq/bin/rabbitmq-server")
 CLAMD = Path("/usr/sbin/clamd")
+PATRONI = Path("/usr/bin/patroni")
+HAPROXY = Path("/usr/sbin/haproxy")
+NFT = Path("/usr/sbin/nft")
 LIBREOFFICE = Path("/usr/lib/libreoffice/program")
 FONTS = Path("/usr/share/fonts/truetype")
 OLDEST_POSTGRES = 15

@@ -2,6 +2,7 @@
 
 import json
 import os
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from deploy.local.paths import DataFolder
@@ -9,7 +10,7 @@ from deploy.local.postgres_server import database_url
 from deploy.local.processes import COMMON_SETTINGS, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
-# The only environment variables that child processes inherit.
+# The only environment variables that child processes inherit, besides those of tracing.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 
 INTERNAL_PORTS = (
@@ -84,6 +85,7 @@ VALUES = {
     "SMTP_HOST": "127.0.0.1",
     "SMTP_PORT": "{smtp_port}",
     "SMTP_TLS": "auto",
+    "SMTP_CONNECTIONS": "3",
     "MAIL_OAUTH": "{{}}",
     "MAIL_CA": "",
     "SMTP_USER": "",
@@ -107,6 +109,9 @@ VALUES = {
     .replace("{", "{{")
     .replace("}", "}}")
     .replace("SANDBOX", "http://127.0.0.1:{sandbox_port}"),
+    "ANSATTPORTEN": '[{{"utility": "fjordby", "client_id": "entreprenorportalen-ansattporten", '
+    '"client_secret": "{oidc}", "issuer": "http://127.0.0.1:{sandbox_port}/ansattporten", '
+    '"resource": "urn:altinn:resource:fjordby-entreprenorportalen"}}]',
     "TRUSTED_PROXIES": "",
     "STRANGERS_READS_AT_ONCE": "60000",
     "STRANGERS_READS_A_MINUTE": "60000",
@@ -136,6 +141,7 @@ class Instance:
     """The data folder, ports and secrets of one local instance.
 
     `broker` is the URL of an external broker that replaces the private RabbitMQ node.
+    `servers_host` is the address of the broker and the database.
     """
 
     data: DataFolder
@@ -145,6 +151,7 @@ class Instance:
     secrets: dict[str, str]
     broker: str | None = None
     log_format: str = "pretty"
+    servers_host: str = "127.0.0.1"
 
     @property
     def public_url(self) -> str:
@@ -159,17 +166,20 @@ class Instance:
         return f"http://127.0.0.1:{self.sandbox_port}"
 
     def amqp_uri(self, user: str) -> str:
-        return self.broker or amqp_uri(self.ports["rabbitmq"], self.secrets, user)
+        return self.broker or amqp_uri(
+            self.ports["rabbitmq"], self.secrets, user, self.servers_host
+        )
 
     def database_url(self, service: str, *, owner: bool = False) -> str:
-        return database_url(self.ports["postgres"], self.secrets, service, owner=owner)
+        return database_url(
+            self.ports["postgres"], self.secrets, service, owner=owner, host=self.servers_host
+        )
 
     @property
     def superuser_url(self) -> str:
         password = self.secrets["postgres/postgres"]
-        return (
-            f"postgresql+psycopg2://postgres:{password}@127.0.0.1:{self.ports['postgres']}/postgres"
-        )
+        address = f"{self.servers_host}:{self.ports['postgres']}"
+        return f"postgresql+psycopg2://postgres:{password}@{address}/postgres"
 
     def metrics_port(self, process: Process) -> int | None:
         """Return the port of the process's metrics endpoint, or None for a one-off task."""
@@ -186,7 +196,21 @@ def environment(
         names.remove("METRICS_PORT")
     values = {ALIASES.get(name, name): VALUES[name].format_map(facts) for name in names}
     passed_on = {name: os.environ[name] for name in inherited if name in os.environ}
+    if inherited:
+        passed_on |= tracing_settings(os.environ, process)
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
+
+
+def is_tracing_setting(name: str) -> bool:
+    """Return whether this `OTEL_*` variable can be shared; each process has its own name."""
+    return name.startswith("OTEL_") and name != "OTEL_SERVICE_NAME"
+
+
+def tracing_settings(given: Mapping[str, str], process: Process) -> dict[str, str]:
+    """Return the `OTEL_*` variables for a process. One-off tasks record no spans, so get none."""
+    if process.task or process in TOOLS:
+        return {}
+    return {name: value for name, value in given.items() if is_tracing_setting(name) and value}
 
 
 def every_environment(instance: Instance) -> dict[str, dict[str, str]]:

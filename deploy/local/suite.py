@@ -83,7 +83,7 @@ def status(data: DataFolder) -> int:
         raise CannotStart(f"{str(nothing).capitalize()}.") from nothing
     for child in children:
         echo(
-            f"{child.name:<22} pid {child.pid or '-':<8} port {child.port or '-':<6}"
+            f"{child.name:<24} pid {child.pid or '-':<8} port {child.port or '-':<6}"
             f" restarts {child.restarts}"
         )
     return 0

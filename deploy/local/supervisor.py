@@ -95,18 +95,13 @@ class Supervisor:
         """Return the status of every process as JSON-serialisable dictionaries."""
         return [asdict(status) for status in self.status()]
 
-    async def close(self, last: tuple[str, ...]) -> None:
-        """Stop all processes, and then the servers in `last`: two in parallel, the rest in
-        order.
-        """
-        first = [child for name, child in self.children.items() if name not in last]
-        await asyncio.gather(*(child.stop() for child in first))
-        await asyncio.gather(
-            *(self.children[name].stop() for name in last[:2] if name in self.children)
-        )
-        for name in last[2:]:
-            if name in self.children:
-                await self.children[name].stop()
+    async def close(self, last: tuple[tuple[str, ...], ...]) -> None:
+        """Stop all other processes, and then each group of servers in `last`, in order."""
+        first = tuple(name for name in self.children if not any(name in group for group in last))
+        for group in (first, *last):
+            await asyncio.gather(
+                *(self.children[name].stop() for name in group if name in self.children)
+            )
 
     def kill_all(self) -> None:
         """Kill all processes immediately. Used on the second Ctrl-C."""

@@ -32,7 +32,7 @@ class Testbed:
 
     `only` names processes (default: the ONLY variable, or all). `release` is the source tree to
     run. KEEP=1 in the environment preserves the folder and its logs. The small demo is loaded
-    unless `full_demo` is true.
+    unless `full_demo` is true. `cluster` starts the failover rehearsal.
     """
 
     # Stop pytest from collecting this class because of its name.
@@ -45,14 +45,17 @@ class Testbed:
         seed: bool = True,
         release: Path = ROOT,
         full_demo: bool = False,
+        cluster: bool = False,
     ) -> None:
         self._only = ",".join(only) or os.environ.get("ONLY", "")
         self._seed = seed
         self._demo = "full" if full_demo else "small"
         self._release = release
-        self.data = DataFolder(Path(tempfile.mkdtemp(prefix="entreprenorportalen-")))
+        self._command = "cluster" if cluster else "up"
+        self._folder = DataFolder(Path(tempfile.mkdtemp(prefix="entreprenorportalen-")))
+        self.data = self._folder.cluster if cluster else self._folder
         # The PostgreSQL system user must be able to traverse the folder.
-        self.data.root.chmod(TRAVERSABLE_MODE)
+        self._folder.root.chmod(TRAVERSABLE_MODE)
         self._supervisor: subprocess.Popen[str] | None = None
 
     @property
@@ -84,7 +87,7 @@ class Testbed:
         """Start a release on the existing data folder. Raises CannotStart."""
         ports = assign(("port", "sandbox"), {}, ())
         python = release / PYTHON.relative_to(ROOT)
-        command = [str(python), "-m", "deploy.local", "up", "--silent"]
+        command = [str(python), "-m", "deploy.local", self._command, "--silent"]
         self._supervisor = subprocess.Popen(
             # If this process is killed, the kernel signals the supervisor to shut down.
             [
@@ -98,7 +101,7 @@ class Testbed:
             cwd=release,
             env={
                 **os.environ,
-                "DATA": str(self.data.root),
+                "DATA": str(self._folder.root),
                 "PORT": str(ports["port"]),
                 "SANDBOX_PORT": str(ports["sandbox"]),
                 "ONLY": self._only,
@@ -135,4 +138,4 @@ class Testbed:
         self.stop()
         if "KEEP" not in os.environ:
             remove_moved(self.data)
-            shutil.rmtree(self.data.root, ignore_errors=True)
+            shutil.rmtree(self._folder.root, ignore_errors=True)

@@ -5,7 +5,7 @@ import json
 import os
 import signal
 import time
-from collections.abc import Coroutine
+from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
 from typing import Any
 
@@ -26,7 +26,7 @@ from deploy.local.settings import INTERNAL_PORTS, Instance, every_environment
 from deploy.local.supervisor import Supervisor
 
 # Servers that are stopped last. The port mapper must outlive the RabbitMQ node.
-STOP_LAST = ("rabbitmq", "postgres", "epmd")
+STOP_LAST = (("rabbitmq", "postgres"), ("epmd",))
 
 
 @dataclass(frozen=True)
@@ -54,25 +54,30 @@ class Options:
 
 
 def open_instance(options: Options) -> Instance:
-    """Load or create the instance's keys, ports and secrets, and write the environment file."""
+    """Load or create the instance, and write its description and environment file."""
+    instance = load_instance(options, INTERNAL_PORTS)
+    describe(instance).write(options.data.description)
+    write_private(options.data.environment, json.dumps(every_environment(instance), indent=2))
+    return instance
+
+
+def load_instance(options: Options, ports: tuple[str, ...]) -> Instance:
+    """Load or create an instance's keys, secrets and named ports."""
     options.data.create()
     if not options.only or "gateway" in options.only:
         require_free(options.port, "PORT")
     if not options.only or "sandbox" in options.only:
         require_free(options.sandbox_port, "SANDBOX_PORT")
     ensure_keys(options.data)
-    instance = Instance(
+    return Instance(
         data=options.data,
         port=options.port,
         sandbox_port=options.sandbox_port,
-        ports=assign_in(options.data, INTERNAL_PORTS, (options.port, options.sandbox_port)),
+        ports=assign_in(options.data, ports, (options.port, options.sandbox_port)),
         secrets=open_secrets(options.data),
         broker=os.environ.get("AMQP_URI"),
         log_format="json" if options.silent else "pretty",
     )
-    describe(instance).write(options.data.description)
-    write_private(options.data.environment, json.dumps(every_environment(instance), indent=2))
-    return instance
 
 
 def up(options: Options) -> None:
@@ -84,28 +89,43 @@ def up(options: Options) -> None:
 
 
 async def _run(options: Options, console: Console) -> None:
-    began = time.monotonic()
     instance = open_instance(options)
     supervisor = Supervisor(options.data.logs, console)
+    bring_up = BringUp(instance, supervisor, console, options.only)
+    try:
+        await supervise(
+            options,
+            bring_up,
+            ControlServer(supervisor),
+            lambda seconds: ready_block(instance, bring_up.processes, seconds),
+        )
+    finally:
+        await supervisor.close(STOP_LAST)
+        console.say("stopped")
+
+
+async def supervise(
+    options: Options, bring_up: BringUp, control: ControlServer, message: Callable[[float], str]
+) -> None:
+    """Start everything, print `message` with the seconds it took, and wait for a signal."""
+    began = time.monotonic()
+    supervisor, console = bring_up.supervisor, bring_up.console
     asked_to_stop = _on_signals(supervisor, console)
     ready = options.data.ready
     ready.unlink(missing_ok=True)
     console.is_starting = True
     try:
-        async with ControlServer(supervisor).listening(options.data):
-            bring_up = BringUp(instance, supervisor, console, options.only)
+        async with control.listening(options.data):
             everything = bring_up.everything(seed=options.seed, small_demo=options.small_demo)
             if await _run_unless_stopped(asked_to_stop, everything):
                 write_private(ready, f"{time.monotonic() - began:.1f}\n")
-                console.block(ready_block(instance, bring_up.processes, time.monotonic() - began))
+                console.block(message(time.monotonic() - began))
                 console.is_starting = False
                 if not options.silent:
                     debian.install_optional_in_background(options.data.logs / "apt.log")
                 await asked_to_stop.wait()
     finally:
         ready.unlink(missing_ok=True)
-        await supervisor.close(STOP_LAST)
-        console.say("stopped")
 
 
 async def _run_unless_stopped(stop: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:

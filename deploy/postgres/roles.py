@@ -10,6 +10,9 @@ DATABASES = ("identity", "cases", "documents", "notify")
 # Created by the superuser, because neither role may create extensions.
 EXTENSIONS = {"identity": ("pg_trgm", "unaccent"), "cases": ("pg_trgm", "unaccent")}
 
+# Norwegian sort order (æ, ø, å), also on a server that was initialised with another locale.
+LOCALE = "TEMPLATE template0 ENCODING UTF8 LOCALE 'C.UTF-8' LOCALE_PROVIDER icu ICU_LOCALE 'nb-NO'"
+
 # Short timeouts, because a blocked worker also holds up the calls that it has prefetched.
 RUNTIME_LIMITS = {
     "statement_timeout": "15s",
@@ -44,7 +47,7 @@ def role_statements(database: str, passwords: dict[str, str]) -> list[str]:
 
 def create_database_statement(database: str, called: str = "") -> str:
     """Return the CREATE DATABASE statement. `called` overrides the name during a restore."""
-    return f"CREATE DATABASE {called or database} OWNER {owner_role(database)}"
+    return f"CREATE DATABASE {called or database} OWNER {owner_role(database)} {LOCALE}"
 
 
 def grant_statements(database: str) -> list[str]:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from typing import Any, Self
-from urllib.parse import urlsplit
+from urllib.parse import unquote, urlsplit
 
 import psycopg2
 from psycopg2 import extensions
@@ -53,8 +53,8 @@ class Server:
         return cls(
             host=parts.hostname or "127.0.0.1",
             port=parts.port or 5432,
-            user=parts.username or "",
-            password=parts.password or "",
+            user=unquote(parts.username or ""),
+            password=unquote(parts.password or ""),
         )
 
     @contextmanager

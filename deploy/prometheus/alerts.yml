@@ -1,5 +1,6 @@
 # Alarms for the portal's operators. `severity: urgent` needs action now, `soon` by the next working day.
 # Each alarm has a page in deploy/runbook; tests/unit/local/test_alarms.py shows when it fires.
+# Every target needs the label `process`. All replicas report the gauges of shared state, such as a backlog, so those use `max`.
 groups:
   - name: emergencies
     rules:
@@ -12,6 +13,11 @@ groups:
         for: 2m
         labels: { severity: urgent }
         annotations: { summary: No on-call phone has been reached about an emergency report }
+      - alert: EmergencyUnreplicated
+        expr: increase(spool_unreplicated_total[15m]) > 0 or (spool_peers_configured > 0 and spool_peers_reachable == 0)
+        for: 5m
+        labels: { severity: soon }
+        annotations: { summary: A gateway cannot copy emergency reports to another gateway }
       - alert: LifelineDeaf
         expr: lifeline_broker_connected == 0
         for: 5m
@@ -29,22 +35,28 @@ groups:
   - name: processes
     rules:
       - alert: ProcessDown
-        expr: up == 0
+        # A process without pods has no `up` series, so this compares with the last 24 hours.
+        expr: count by (process) (last_over_time(up{process!=""}[1d])) unless on (process) up == 1
         for: 2m
         labels: { severity: urgent }
-        annotations: { summary: A process is not responding }
+        annotations: { summary: No replica of a process is responding }
+      - alert: ReplicaDown
+        expr: up{process!=""} == 0 and on (process) up == 1
+        for: 10m
+        labels: { severity: soon }
+        annotations: { summary: One of a process's replicas is not responding }
       - alert: BrokerBlocks
         expr: rabbitmq_alarms_memory_used_watermark == 1 or rabbitmq_alarms_free_disk_space_watermark == 1
         for: 1m
         labels: { severity: urgent }
         annotations: { summary: RabbitMQ is blocking publishers because memory or disk is low }
       - alert: EventsParked
-        expr: inbox_parked > 0
+        expr: max by (process) (inbox_parked) > 0
         for: 5m
         labels: { severity: soon }
         annotations: { summary: An event could not be handled and waits for an administrator }
       - alert: EventsWait
-        expr: outbox_waiting >= 100 or inbox_waiting > 500
+        expr: max by (process) (outbox_waiting) >= 100 or max by (process) (inbox_waiting) > 500
         for: 10m
         labels: { severity: urgent }
         annotations: { summary: Events are backing up in an outbox or inbox }
@@ -62,12 +74,14 @@ groups:
         labels: { severity: soon }
         annotations: { summary: An invalid message was moved to a dead-letter queue }
       - alert: AccountRejected
-        expr: provider_account_fault > 0 or telephone_account_fault > 0
+        expr: >-
+          max by (account, setting) (provider_account_fault) > 0
+          or max by (provider, account, setting) (telephone_account_fault) > 0
         for: 5m
         labels: { severity: urgent }
         annotations: { summary: "A provider rejects our account for {{ $labels.account }}; check {{ $labels.setting }}" }
       - alert: MailSetAside
-        expr: inbound_mails_set_aside > 0
+        expr: max by (process) (inbound_mails_set_aside) > 0
         for: 5m
         labels: { severity: soon }
         annotations: { summary: A mail in the portal's mailbox could not be processed }
@@ -103,7 +117,7 @@ groups:
         labels: { severity: soon }
         annotations: { summary: The virus signatures are more than a week old }
       - alert: FilesWait
-        expr: documents_in_quarantine > 50 or letters_waiting > 20
+        expr: max(documents_in_quarantine) > 50 or max(letters_waiting) > 20
         for: 15m
         labels: { severity: soon }
         annotations: { summary: File inspection or letter rendering has a backlog }
@@ -114,11 +128,11 @@ groups:
         labels: { severity: urgent }
         annotations: { summary: "The file store (OBJECT_STORE) rejects our key, is full or is down" }
       - alert: StoredFileFaulty
-        expr: documents_store_faults{fault=~"missing|damaged"} > 0
+        expr: max by (fault) (documents_store_faults{fault=~"missing|damaged"}) > 0
         labels: { severity: urgent }
         annotations: { summary: A document's file is missing or damaged }
       - alert: BackupMissing
-        expr: time() - last_backup_timestamp_seconds > 26 * 3600
+        expr: time() - max(last_backup_timestamp_seconds) > 26 * 3600
         for: 10m
         labels: { severity: urgent }
         annotations: { summary: The last backup is more than 26 hours old }

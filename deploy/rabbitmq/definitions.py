@@ -43,6 +43,7 @@ def _service(name: str) -> User:
 
 
 _GATEWAYS_OWN = r"reply\.gateway\..*|gateway\.events\..*"
+_LIFELINES_OWN = r"^lifeline\.live\..*$"
 _PEERS = r"gateway\.peers"
 # The gateway counts the consumers of the RPC queues with a passive declare. Since RabbitMQ 4.2.7
 # and 4.3.1 that needs a permission on the queue, and `write` is the only one that does not allow
@@ -66,7 +67,7 @@ USERS: dict[str, User] = {
         calls_write=rf"^({'|'.join(SERVICES)})\.",
         calls_read=r"^reply\.gateway\.",
     ),
-    "lifeline": User(read=r"^lifeline\..*$"),
+    "lifeline": User(configure=_LIFELINES_OWN, write=_LIFELINES_OWN, read=r"^lifeline\..*$"),
 }
 
 

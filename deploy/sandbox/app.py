@@ -8,6 +8,7 @@ from fastapi.staticfiles import StaticFiles
 
 from . import (
     addresses,
+    ansattporten,
     api,
     heartbeat,
     mail_replies,
@@ -37,6 +38,7 @@ def build(world: World) -> FastAPI:
     for part in (twilio_messages, twilio_calls, twilio_lookup, vonage, api, heartbeat, oidc, pages):
         app.include_router(part.router)
     app.include_router(twilio_account.router)
+    app.include_router(ansattporten.router)
     app.include_router(mail_replies.router)
     app.include_router(registry.routes())
     app.include_router(addresses.routes())

@@ -158,7 +158,7 @@ async def token(request: Request, world: TheWorld) -> JSONResponse:
             await fault.hold()
         return JSONResponse({"error": "temporarily_unavailable"}, 429 if mode == "429" else 503)
     fields = {name: values[0] for name, values in parse_qs((await request.body()).decode()).items()}
-    client = _client(request)
+    client = basic_credentials(request)
     right = (world.settings.oidc_client, world.settings.oidc_secret)
     if not secrets.compare_digest(":".join(client), ":".join(right)):
         return _error("invalid_client", 7000215, "Invalid client secret.", status=401)
@@ -222,7 +222,7 @@ def _granted(fields: dict[str, str], world: World) -> tuple[Person, Authorizatio
     return person, asked
 
 
-def _client(request: Request) -> tuple[str, str]:
+def basic_credentials(request: Request) -> tuple[str, str]:
     """Return the client id and secret from HTTP Basic authentication (RFC 6749, 2.3.1)."""
     scheme, _, value = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() != "basic":

@@ -61,7 +61,7 @@ class Tokens:
         }
 
     def code_for(self, asked: AuthorizationParameters, sub: str) -> str:
-        """Issue an authorization code for an account."""
+        """Issue an authorization code. `sub` identifies the account, and `redeem` returns it."""
         code = secrets.token_urlsafe(24)
         self._codes[code] = _Issued(asked, sub, time.monotonic() + CODE_SECONDS)
         return code

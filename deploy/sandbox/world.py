@@ -35,6 +35,7 @@ class World:
         self.last_heartbeat: datetime | None = None
         self.people = People()
         self.tokens = Tokens()
+        self.ansattporten_tokens = Tokens(key=self.tokens.key)
         self.agenda = Agenda()
         self.ledger = Ledger(Journal(settings.folder) if settings.folder else None)
         self.portal_mailbox = PortalMailbox()

@@ -85,6 +85,7 @@
     - POST /hjelp/ubesvart
     - GET /tilgjengelighet
     - GET /uten-nett
+    - GET /manifest.webmanifest
     - GET /personvern
     - GET /static/{name}
     - GET /varsler
@@ -119,6 +120,9 @@
     - POST /registrer/{registration_id}/epost
 - why: The way to a session
   routes:
+    - GET /api/v1/sessions/options
+    - GET /api/v1/sessions/passkey/options
+    - POST /api/v1/sessions/passkey
     - POST /api/v1/sessions
     - POST /api/v1/sessions/current/factor
     - POST /api/v1/sessions/current/factor/options
@@ -135,7 +139,11 @@
     - GET /oving/inn
     - GET /logg-inn/tilbyder
     - GET /logg-inn/tilbyder/svar
+    - GET /logg-inn/ansattporten
+    - GET /logg-inn/ansattporten/svar
+    - GET /logg-ut/ansattporten
     - POST /logg-inn
+    - POST /logg-inn/passnokkel
     - GET /logg-inn/kode
     - POST /logg-inn/kode
     - GET /logg-inn/mobil

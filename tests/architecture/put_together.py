@@ -14,6 +14,7 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "waiting_on.staff.": "ends with whose turn it is, as the utility reads it",
         "calendar.in.": "ends with a calendar program",
         "calendar.way.": "ends with a calendar program",
+        "case_page.letter.": "ends with the kind of a current letter",
         "cases.none.": "ends with the view of the firm's overview",
         "cases.view.": "ends with the view of the firm's overview",
         "escalation.calls.": "ends with whether a phone is called or only texted",
@@ -67,6 +68,7 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "survey.system.": "ends with a family of coordinate systems",
     },
     "services/documents": {
+        "completion.review.": "ends with what the utility did with a documentation item",
         "common.": "ends with the reference a letter shows",
         **{
             f"firm_decision.{each}.": "ends with what was decided about the firm"
@@ -83,6 +85,9 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         },
     },
     "services/notify": {
+        "request.deadline.": "ends with the kind of deadline that a firm asked to have extended",
+        "request.limit.": "ends with the kind of deadline that a firm asked to have extended",
+        "request.settled.": "ends with the outcome of a firm's request",
         "after_waiving.": "ends with the status of the case",
         "appeal_step.": "ends with the step an appeal has taken",
         "blocks.": "ends with what a freeze blocks",

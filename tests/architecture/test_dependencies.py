@@ -6,7 +6,7 @@ import ast
 import subprocess
 import sys
 import tomllib
-from importlib.metadata import packages_distributions
+from importlib.metadata import files, packages_distributions
 from pathlib import Path
 
 import pytest
@@ -58,8 +58,19 @@ def imported(*folders: str) -> set[str]:
             if isinstance(node, ast.Import):
                 modules |= {alias.name for alias in node.names}
             elif isinstance(node, ast.ImportFrom) and not node.level:
-                modules.add(node.module or "")
-    return {name for module in modules for name in DISTRIBUTIONS.get(module.split(".")[0], ())}
+                modules |= {f"{node.module}.{alias.name}" for alias in node.names}
+    return {name for module in modules for name in providers(module)}
+
+
+def providers(module: str) -> set[str]:
+    """The distributions of a dotted name. Several share a namespace such as `opentelemetry`."""
+    names: set[str] = set(DISTRIBUTIONS.get(module.split(".", maxsplit=1)[0], ()))
+    while len(names) > 1 and "." in module:
+        paths = {module.replace(".", "/") + end for end in (".py", "/__init__.py")}
+        if owners := {name for name in names if paths & set(map(str, files(name) or ()))}:
+            return owners
+        module = module.rpartition(".")[0]
+    return names
 
 
 def modules_of(place: str) -> list[str]:

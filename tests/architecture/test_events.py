@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ast
-from unittest.mock import Mock
+from unittest.mock import MagicMock
 
 import pytest
 
@@ -70,7 +70,7 @@ def test_every_event_has_a_consumer() -> None:
 
 def test_every_event_is_routable_without_a_running_gateway() -> None:
     """An event that the broker returns as unroutable would block the outbox relay."""
-    channel = Mock()
+    channel = MagicMock()
     declare(channel)
     ways = {each.args[1:] for each in channel.queue_bind.call_args_list}
     none_of(

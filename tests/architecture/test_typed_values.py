@@ -34,6 +34,7 @@ EXEMPT = {
     "Caller.address": "set by the gateway",
     "Caller.device": "set by the gateway",
     "GetLogo.name": "an identifier",
+    "Property.address": "from the address register, and only echoed",
     "FindOldForm.address": "part of a URL",
     "AssignCase.person_name": "a stored name",
     "BindCaseFiles.names": "stored names",

@@ -31,7 +31,7 @@ def test_forms_and_letters_address_the_firm_in_the_plural() -> None:
 
 
 def test_banned_word_is_detected() -> None:
-    own = Source("a/nb/b.yaml", "a: Finn mitt firma\nb: Firmaet ditt")
+    own = Source("a/nb/b.yaml", "a: Se /finn-firma\nb: Firmaet ditt")
     mixed = Source("c.yaml", "- {nb: Ballen er hos oss, en: firmaet}")
     assert unwanted([own, mixed], ["firma", "firmaet", "ballen"]) == [
         "a/nb/b.yaml: «Firmaet» in «Firmaet ditt»",

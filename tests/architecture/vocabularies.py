@@ -29,6 +29,8 @@ from services.cases.contract.types.enums import (
     CaseClass,
     ChangeKind,
     DeficiencyReason,
+    FieldType,
+    FirmTask,
     FreezeState,
     ItemStatus,
     OrderStatus,
@@ -39,6 +41,7 @@ from services.cases.contract.types.enums import (
     VersionState,
     WaitingOn,
 )
+from services.cases.contract.types.firm_requests import RequestKind, RequestState, TimeLimitKind
 from services.cases.contract.types.legacy_cases import (
     LegacyColumn,
     LegacyFault,
@@ -101,6 +104,11 @@ from tests.architecture.services_map import every_event
 
 NOTED = frozenset(
     {
+        *(
+            f"{kind}_{step}"
+            for kind in ("time", "takeover")
+            for step in ("requested", "granted", "refused", "withdrawn", "expired")
+        ),
         "accept_invitation",
         "ask_for_new_application",
         "decline_invitation",
@@ -151,6 +159,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "unanswered.outcome.": of_field(ClosingOutcome, "outcome"),
     "appeals.state.": frozenset(get_args(AppealState)),
     "waiting_on.": frozenset(get_args(WaitingOn)),
+    "waiting_on.short.": frozenset(get_args(WaitingOn)) - {"nobody"},
     "calendar.kind.": frozenset(get_args(CalendarKind)) - {"order"},
     "case_rules.about.": frozenset(get_args(CaseRuleKind)),
     "case_rules.answers_help.": frozenset(get_args(CaseRuleKind)),
@@ -165,6 +174,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "client.kind.": of_field(ClientView, "kind"),
     "contact.purpose.": of_field(ContactPoint, "purpose"),
     "contacts.where.": of_field(ContactPoint, "purpose"),
+    "instruction.": frozenset(get_args(FieldType)),
     "delivery.": of_field(DeliveryRow, "state"),
     "dialogue.kind.": frozenset(get_args(MessageKind)),
     "draft.reason.": frozenset(get_args(DropReason)),
@@ -212,6 +222,11 @@ CLOSED: dict[str, frozenset[str]] = {
     "next.operator.": frozenset(get_args(Status)),
     "incoming.outcome.": frozenset(SEVERITY),
     "on_call.line.": frozenset(get_args(DutyLine)),
+    "requests.deadline.": frozenset(get_args(TimeLimitKind)),
+    "requests.kind.": frozenset(get_args(RequestKind)),
+    "requests.move.": frozenset(get_args(TimeLimitKind)),
+    "requests.on_hold.": frozenset(get_args(TimeLimitKind)),
+    "requests.state.": frozenset(get_args(RequestState)),
     "roster.answer.": of_field(AnswerSwap, "answer"),
     "roster.fault.": of_field(FlawView, "fault"),
     "opinions.state.": frozenset(get_args(OpinionState)),
@@ -254,6 +269,10 @@ CLOSED: dict[str, frozenset[str]] = {
     "role_help.": frozenset({*get_args(FirmRole), *get_args(StaffRole)}),
     "security.method.": frozenset(words_of(Proof)),
     "security.tag.": frozenset(get_args(SecurityTag)),
+    "start.count.": frozenset(
+        f"{task}.{form}" for task in get_args(FirmTask) for form in ("one", "other")
+    ),
+    "start.task.": frozenset(get_args(FirmTask)),
     "status.": frozenset(get_args(Status)),
     "stored_files.kind.": frozenset(get_args(FileFault)),
     "survey.fault.": frozenset(get_args(SurveyFaultCode)),

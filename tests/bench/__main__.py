@@ -17,10 +17,12 @@ from tests.bench import (
     growing,
     legacy_import,
     logins,
+    pages,
     renames,
     rpc,
     start,
     surveys,
+    users,
 )
 from tests.bench.report import Result, store
 from tests.support.runs import selected
@@ -32,10 +34,11 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
     "bulk-mail": bulk_mail.measure,
     "start": start.measure,
     "logins": logins.measure,
+    "pages": pages.measure,
     "renames": renames.measure,
     "import": legacy_import.measure,
 }
-NAMES = ("surveys", *ON_A_SYSTEM, *growing.MEASURED)
+NAMES = ("surveys", *ON_A_SYSTEM, *growing.MEASURED, "users")
 ALIASES = {
     "S1": "rpc",
     "S2": "submit",
@@ -64,6 +67,8 @@ def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
             yield name, measure(Description.read())
     if grown := set(wanted) & set(growing.MEASURED):  # last, because it fills the databases
         yield from growing.measure(Description.read(), grown).items()
+    if "users" in wanted:  # reuses those cases
+        yield "users", users.measure(Description.read())
 
 
 def main() -> None:

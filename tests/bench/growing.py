@@ -19,7 +19,7 @@ MEASURED: dict[str, Any] = {"lists": lists, "reports": reports, "submit": submit
 
 def measure(bed: Description, wanted: Collection[str]) -> dict[str, list[Result]]:
     """Grow the utility to each size, and run the wanted benchmarks at each."""
-    crowd = _crowd(bed)
+    crowd = demo_crowd(bed)
     found: dict[str, dict[int, Any]] = {name: {} for name in MEASURED if name in wanted}
     for before, size in zip((0, *SIZES), SIZES, strict=False):
         copy_cases(bed.superuser_url, "cases", crowd, before, size)
@@ -28,7 +28,8 @@ def measure(bed: Description, wanted: Collection[str]) -> dict[str, list[Result]
     return {name: MEASURED[name].results(by_size) for name, by_size in found.items()}
 
 
-def _crowd(bed: Description) -> Crowd:
+def demo_crowd(bed: Description) -> Crowd:
+    """Return the demo's utility, firm and caseworker, to whom generated cases belong."""
     firm, worker = logged_in(bed, "contractor").me, logged_in(bed, "operator").me
     acting = next(one for one in firm["firms"] if one["firm_id"] == firm["firm_id"])
     return Crowd(

@@ -26,7 +26,7 @@ def logged_in(
 ) -> Person:
     """Log in as a firm user (by default its administrator) or as a caseworker."""
     email, mobile = firm_person if portal == "contractor" else STAFF["caseworker"]
-    with Visitor(bed, portal) as visitor:
+    with Visitor(bed, portal, compares=False) as visitor:
         visitor.log_in_anew(email, mobile)
         headers = {n: v for n, v in visitor.headers().items() if n not in IGNORED}
         return Person(headers, visitor.get("/me"))

@@ -33,10 +33,18 @@ class PlainHttp:
         self._writer.write(head.encode() + body)
         return await self._answer(self._reader)
 
+    async def subscribe(self, path: str) -> int:
+        """Open an event stream on a new connection and return its status. It is not read."""
+        await self.close()
+        self._reader, self._writer = await asyncio.open_connection("127.0.0.1", self._port)
+        self._writer.write(f"GET {path} HTTP/1.1\r\n{self._head}\r\n".encode())
+        return int((await self._reader.readuntil(b"\r\n\r\n")).split(b" ", 2)[1])
+
     async def close(self) -> None:
-        """Close the connection."""
+        """Close the connection; the next request opens another."""
         if self._writer is not None:
             self._writer.close()
+            self._reader = self._writer = None
 
     async def _answer(self, reader: asyncio.StreamReader) -> Answered:
         head = (await reader.readuntil(b"\r\n\r\n")).decode("latin-1").lower()

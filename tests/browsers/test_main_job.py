@@ -1,4 +1,4 @@
-"""Submit a notice in Firefox and WebKit. Runs only with `make browsers`."""
+"""Submit a notice and a meter swap in Firefox and WebKit. Runs only with `make browsers`."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -20,13 +21,16 @@ from tests.browsers.tab import Tab
 from tests.browsers.webkit import webkit
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
+from tests.support import barcodes, seeded
 from tests.support.inputs import INPUTS
+from tests.support.waiting import until
 
 pytestmark = [
     pytest.mark.system,
     pytest.mark.timeout(600),
     pytest.mark.skipif("BROWSERS" not in os.environ, reason="asked for with `make browsers`"),
 ]
+ADDRESS = '[name="properties.0.address"]'
 
 
 @dataclass
@@ -63,7 +67,7 @@ def address(bed: Description, tmp_path_factory: pytest.TempPathFactory) -> Itera
 
 
 @pytest.mark.parametrize("browser", [firefox, webkit], ids=["firefox", "safari"])
-def test_notice_can_be_submitted(
+def test_notice_and_meter_swap_can_be_submitted(
     bed: Description,
     address: str,
     tmp_path: Path,
@@ -79,7 +83,7 @@ def test_notice_can_be_submitted(
         firm.open("/logg-inn?til=/saker")
         log_in(page, Phones(bed.sandbox_url))
         notice.begin(firm)
-        notice.fill_property(firm.page)
+        page.fill(ADDRESS, "Eksempelveien 14")
         notice.go_on(firm, "work")
         notice.fill_work(firm.page)
         notice.go_on(firm, "parties")
@@ -92,3 +96,22 @@ def test_notice_can_be_submitted(
         page.wait_for_url("*/oppsummering")
         firm.press("Send inn")
         assert "VA-" in page.text(".receipt .big")
+        swap_meter(firm, tmp_path)
+
+
+def swap_meter(firm: Window, folder: Path) -> None:
+    """Send the one-page form. These browsers read barcodes with the bundled library."""
+    page = firm.page
+    firm.open("/saker/ny/VMAL/rask")
+    page.text("form[data-quick][data-ready]")
+    page.fill(ADDRESS, "Eksempelveien 14")
+    for field in ("old_meter_number", "new_meter_number"):
+        number, photo = seeded.digits(8), folder / f"{field}.jpg"
+        photo.write_bytes(barcodes.meter_photo(barcodes.qr_code(number)))
+        page.attach(f"[data-scans={field}] input", photo)
+        has_number = f"return document.querySelector('[name={field}]').value === '{number}'"
+        until(partial(page.run, has_number), within=60, what="the number in the barcode")
+    page.fill("[name=old_meter_reading]", "842")
+    page.fill("[name=owner_name]", "Frida Rev")
+    firm.press("Send inn")
+    assert "VA-" in page.text(".receipt .big")

@@ -17,6 +17,11 @@ PDF, PHOTO = "situasjonsplan.pdf", "grøft med posisjon.jpg"
 
 def sent_in(firm: Visitor, kind: str, **answers: Any) -> Any:
     """Submit a complete case of the given type, with its attachments."""
+    return until(partial(submitted, firm, complete_draft(firm, kind, **answers)), what="received")
+
+
+def complete_draft(firm: Visitor, kind: str, **answers: Any) -> str:
+    """Create a draft that is ready to be submitted, and return its id."""
     case = firm.post("/cases", {"type": kind, "title": f"Sakens gang {kind}"})
     case_id = case["case_id"]
     values = {**COMPLETE[kind], **answers}
@@ -27,7 +32,7 @@ def sent_in(firm: Visitor, kind: str, **answers: Any) -> Any:
             values[name] = [firm.upload(case_id, file, INPUTS[file](), "ANNET")]
     body = {"version": case["version"], "values": values}
     firm.did("PATCH", f"/cases/{case_id}/form", json=body)
-    return until(partial(submitted, firm, case_id), what="received")
+    return str(case_id)
 
 
 def submitted(firm: Visitor, case_id: str) -> Any:

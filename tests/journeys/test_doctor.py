@@ -44,6 +44,7 @@ def test_each_planted_misconfiguration_is_named(bed, tmp_path):
         "smtp": ("notify", "SMTP_PORT", ".+", closed.partition(":")[2]),
         "imap": ("notify", "INBOX", r'(?<="password": ")\w+', WRONG),
         "login": ("identity", "OIDC_CLIENT_SECRETS", r'(?<=": ")\w+', WRONG),
+        "ansattporten": ("identity", "ANSATTPORTEN", r'(?<=_secret": ")\w+', WRONG),
         "firm_register": ("identity", "REGISTRY_URL", "/api$", ""),
         "addresses": ("gateway", "ADDRESSES_URL", "/v1$", "/v0"),
         "twilio": ("notify", "TWILIO_AUTH_TOKEN", ".+", WRONG),

@@ -36,6 +36,10 @@ FULL_SIZE = {
     "MAIL_OUTAGE_SECONDS": "600",
     "CALLBACKS": "10000",
     "PINNED_SERVERS": "1",
+    "TRACING": "1",
+    "FAULTS": "all",
+    "EMERGENCIES": "50",
+    "ROLLING": "1",
 }
 """Sizes that replace the small defaults of the ordinary suite; see docs/reliability.md."""
 MEASURED = "measured: "
@@ -45,19 +49,22 @@ MEASURED = "measured: "
 def run(proof: Proof) -> tuple[bool, str]:
     """Return whether the proof holds, and pytest's summary line with the measurements."""
     hypothesis = ("--hypothesis-profile=proofs", f"--hypothesis-seed={SEED}")
-    done = subprocess.run(
+    lines = []
+    with subprocess.Popen(
         [sys.executable, "-m", "pytest", "-q", *hypothesis, *proof.tests],
         cwd=ROOT,
         env={**FULL_SIZE, "SEED": SEED, **os.environ},
-        capture_output=True,
+        stdout=subprocess.PIPE,
         text=True,
-        check=False,
-    )
-    if done.returncode:
-        sys.stdout.write(done.stdout[-4000:] + done.stderr[-4000:])
-    lines = done.stdout.strip().splitlines()
+    ) as pytest:
+        for line in filter(None, map(str.rstrip, pytest.stdout or ())):
+            lines.append(line)
+            if line.startswith(MEASURED):
+                sys.stderr.write(f"{line}\n")  # progress during a long proof
+    if pytest.returncode:
+        sys.stdout.write("\n".join(lines) + "\n")  # whole: the instance's logs are deleted
     measured = [line for line in lines if line.startswith(MEASURED)]
-    return done.returncode == 0, "; ".join([*lines[-1:], *measured])
+    return pytest.returncode == 0, "; ".join([*lines[-1:], *measured])
 
 
 def chosen() -> list[Proof]:

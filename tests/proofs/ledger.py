@@ -92,6 +92,18 @@ PROOFS = (
         ("tests/proofs/test_broker.py", "tests/wire/test_outages.py"),
     ),
     Proof(
+        "failover",
+        "during 1,000 submissions and 50 emergency reports, each node of a cluster is killed and "
+        "four are cut off; nothing is lost or doubled, every emergency rings, and service is back "
+        "within 30 s",
+        ("tests/proofs/cluster/test_failover.py",),
+    ),
+    Proof(
+        "rolling",
+        "a rolling restart of every portal process under load fails no request",
+        ("tests/proofs/cluster/test_rolling.py",),
+    ),
+    Proof(
         "poison-messages",
         "a message that always fails is parked, the others are processed, and an operator can "
         "replay it once",
@@ -177,6 +189,12 @@ PROOFS = (
         ),
     ),
     Proof(
+        "tracing",
+        "one trace leads from an HTTP request to its SMS, mail or call, and a collector that hangs "
+        "fails no request",
+        ("tests/proofs/test_tracing.py",),
+    ),
+    Proof(
         "real-servers",
         "the main job and an emergency run through Caddy with TLS, RabbitMQ 4.2, SeaweedFS, "
         "Postfix and Dovecot, and the emergency fallback is served while the gateway is down",
@@ -187,6 +205,12 @@ PROOFS = (
         "the bundled S3 server needs a key and opens an earlier release's volume, and a folder "
         "store syncs each file before it acknowledges it",
         ("tests/proofs/test_bundled_store.py",),
+    ),
+    Proof(
+        "helm",
+        "a real Kubernetes API server accepts the Helm chart's manifests and pods under the "
+        "restricted Pod Security level, and every container's settings load",
+        ("tests/proofs/helm",),
     ),
 )
 

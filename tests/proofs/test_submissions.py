@@ -105,6 +105,25 @@ class Ledgers:
             engine.dispose()
 
 
+def assert_each_once(ledgers: Ledgers, sent: dict[str, str], earlier: dict[str, str]) -> int:
+    """Check that each confirmed case has one row, one number, one receipt and its mail.
+
+    `sent` and `earlier` map case ids to numbers. Returns how many mails were repeated, which is
+    allowed only after an attempt whose answer was lost.
+    """
+    numbers = set(sent.values())
+    until(lambda: ledgers.receipts().keys() >= sent.keys(), within=300, what="each receipt")
+    until(lambda: ledgers.mails(numbers).keys() == numbers, within=300, what="each mail")
+    tries = dict(ledgers.rows("notify", TRIED))
+    again = {number for number, count in ledgers.mails(numbers).items() if count > 1}
+    assert len(numbers) == len(sent)
+    assert dict(ledgers.rows("cases", STORED, type=TYPE)) == {**earlier, **sent}
+    receipts = ledgers.receipts()
+    assert {case_id: receipts[case_id] for case_id in sent} == dict.fromkeys(sent, 1)
+    assert all(tries[case_id] > 1 for case_id, number in sent.items() if number in again)
+    return len(again)
+
+
 @pytest.fixture
 def ledgers(bed: Description) -> Iterator[Ledgers]:
     made = Ledgers(bed)
@@ -130,17 +149,10 @@ def test_submissions_take_effect_once_while_components_are_killed(
             sent = dict(pair for pairs in pool.map(some, range(AT_ONCE)) for pair in pairs)
         seconds = time.monotonic() - started
 
-    numbers = set(sent.values())
-    until(lambda: ledgers.receipts().keys() >= sent.keys(), within=300, what="each receipt")
-    until(lambda: ledgers.mails(numbers).keys() == numbers, within=300, what="each mail")
-    tries = dict(ledgers.rows("notify", TRIED))
-    again = {number for number, count in ledgers.mails(numbers).items() if count > 1}
-    assert len(numbers) == SUBMISSIONS
-    assert dict(ledgers.rows("cases", STORED, type=TYPE)) == {**earlier, **sent}
-    assert {case_id: ledgers.receipts()[case_id] for case_id in sent} == dict.fromkeys(sent, 1)
-    assert all(tries[case_id] > 1 for case_id, number in sent.items() if number in again)
+    assert len(sent) == SUBMISSIONS
+    again = assert_each_once(ledgers, sent, earlier)
     with capsys.disabled():
         sys.stdout.write(
             f"\nmeasured: {SUBMISSIONS} cases in {seconds:.0f} s while {len(deaths)} parts died: "
-            f"0 lost, 0 doubled, {len(again)} mails sent again since their answer was lost\n"
+            f"0 lost, 0 doubled, {again} mails sent again since their answer was lost\n"
         )

@@ -49,7 +49,7 @@ def test_an_unknown_value_lists_the_names(monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def test_the_tests_of_every_proof_exist() -> None:
-    assert [test for proof in PROOFS for test in proof.tests if not (ROOT / test).is_file()] == []
+    assert [test for proof in PROOFS for test in proof.tests if not (ROOT / test).exists()] == []
 
 
 def test_proof_results_are_merged_in_the_data_folder(

@@ -17,7 +17,8 @@ from services.notify.contract.telephony import fallback_name
 def check_fallback() -> Iterator[Problem]:
     """Check that the lifeline has written the fallback TwiML and the proxy serves it over TLS.
 
-    The file's name is secret, so no problem contains it.
+    The file's name is secret, so no problem contains it. Where the lifeline's folder is not
+    mounted, as in Kubernetes, only the response is checked.
     """
     base = os.environ["PUBLIC_URL"].rstrip("/")
     if urlsplit(base).scheme != "https":
@@ -26,7 +27,9 @@ def check_fallback() -> Iterator[Problem]:
         return
     utility = os.environ["UTILITY"]
     name = fallback_name(os.environ["TWILIO_AUTH_TOKEN"], utility)
-    if not (Path(os.environ["LIFELINE_DIR"]) / "fallback" / name).exists():
+    folder = Path(os.environ["LIFELINE_DIR"])
+    is_mounted = any(folder.glob("*"))
+    if is_mounted and not (folder / "fallback" / name).exists():
         yield Problem("not_written", {"utility": utility})
         return
     try:
@@ -39,7 +42,9 @@ def check_fallback() -> Iterator[Problem]:
         yield Problem("unreachable", {"url": base})
     else:
         media_type = answer.headers.get("Content-Type", "").partition(";")[0]
-        if answer.status_code != requests.codes.ok or "<Response" not in answer.text:
+        if answer.status_code == requests.codes.not_found and not is_mounted:
+            yield Problem("not_found", {"url": base, "utility": utility})
+        elif answer.status_code != requests.codes.ok or "<Response" not in answer.text:
             yield Problem("not_served", {"url": base, "status": str(answer.status_code)})
         elif media_type not in ("text/xml", "application/xml"):
             yield Problem("not_xml", {"type": media_type})

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
-from datetime import date, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -138,10 +138,13 @@ def roster_steps(world: dict[str, Any], people: dict[str, str]) -> Iterator[Step
 def news_steps(world: dict[str, Any]) -> Iterator[Step]:
     """Yield the requests that write and publish the news articles, oldest first."""
     for item in world["news"]:
-        slug, published_at = item["slug"], item["published_at"]
+        slug, published_at, key = item["slug"], item.get("published_at"), item["slug"]
+        if published_at is None:  # dated from today, so that the front page has recent news
+            day = clock.today() - timedelta(days=item["days_ago"])
+            published_at, key = datetime.combine(day, time(9), UTC), f"{slug}:{day}"
         texts = {part: item[part] for part in ("title", "lead", "body")}
         yield f"news:{slug}", WriteNews(slug=slug, **texts)
-        yield f"publish:{slug}", PublishNews(slug=slug, published_at=published_at)
+        yield f"publish:{key}", PublishNews(slug=slug, published_at=published_at)
 
 
 def seminar_day(month: int, tuesday: int, *, held: bool) -> date:

@@ -69,7 +69,7 @@ news:
 
         # Er foretaket registrert?
 
-        Søk det opp under «Finn mitt firma», og registrer det hvis det ikke er der. Sjekk at e-postadressene stemmer. Har en sak fått nytt foretak, sier dere fra til oss.
+        Søk det opp under «Finn foretaket», og registrer det hvis det ikke er der. Sjekk at e-postadressene stemmer. Har en sak fått nytt foretak, sier dere fra til oss.
       nn: |
         # Olje- og feittutskiljarar
 
@@ -88,7 +88,7 @@ news:
 
         # Er føretaket registrert?
 
-        Søk det opp under «Finn mitt firma», og registrer det om det ikkje er der. Sjekk at e-postadressene stemmer. Har ei sak fått nytt føretak, seier de frå til oss.
+        Søk det opp under «Finn føretaket», og registrer det om det ikkje er der. Sjekk at e-postadressene stemmer. Har ei sak fått nytt føretak, seier de frå til oss.
       en: |
         # Oil and grease separators
 
@@ -294,6 +294,17 @@ news:
       nb: Vi håper dere lærte noe nytt, og takker for tilbakemeldingene. Flere av dem er alt på vei inn i portalen.
       nn: Vi håper de lærte noko nytt, og takkar for tilbakemeldingane. Fleire av dei er alt på veg inn i portalen.
       en: We hope you learnt something new, and thank you for your comments. Several of them are already on their way into the portal.
+  - slug: portalen-som-app
+    days_ago: 12
+    title: {nb: Legg portalen på hjemskjermen, nn: Legg portalen på heimskjermen, en: Add the portal to your home screen}
+    lead:
+      nb: Appen åpner jobbene dine også der du ikke har dekning.
+      nn: Appen opnar jobbane dine òg der du ikkje har dekning.
+      en: The app opens your jobs even where you have no signal.
+    body:
+      nb: Ta bildene i grøfta, så sendes de når du har nett igjen. [Slik installerer du appen](/hjelp/pa-telefonen).
+      nn: Ta bileta i grøfta, så blir dei sende når du har nett igjen. [Slik installerer du appen](/hjelp/pa-telefonen).
+      en: Take your photos in the trench, and they are sent when you are online again. [How to install the app](/hjelp/pa-telefonen).
 seminars:
   - when: {month: 3, tuesday: 1, held: false}
     plan:

@@ -11,7 +11,7 @@ import yaml
 from tests.architecture.checks.sources import Source
 
 NORWEGIAN = ("nb", "nn")
-NAMES = re.compile(r"Finn mitt firma|Finn firmaet mitt|/finn-firma|@firma\.no", re.IGNORECASE)
+NAMES = re.compile(r"/finn-firma|@firma\.no", re.IGNORECASE)
 """Established names that are exempt from the check."""
 COMMENT = "[//]"
 """The prefix of a Markdown comment, which holds search keywords for the manual."""

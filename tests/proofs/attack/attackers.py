@@ -6,6 +6,7 @@ import asyncio
 import json
 import os
 from collections import Counter
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from random import Random
 from typing import Any
@@ -17,12 +18,13 @@ from tests.support.hostile_files import HostileFiles, progressive_jpeg
 from tests.support.inputs import jpeg_trench_photo, pdf_fdv_separator
 
 ADDRESSES = 50
-OF_THE_FIRM = 5
-"""How many of the IP addresses the malicious firm uploads files from."""
+ANONYMOUS = 45
+"""How many of the IP addresses are anonymous. The malicious firm uploads files from the others."""
 PAUSE_SECONDS = 1.5
 """The mean of the random pause between an attacker's requests."""
 LAST = 19
 """The attackers' `nice` value: the lowest CPU priority."""
+Way = Callable[[PlainHttp], Awaitable[Answered]]
 
 
 def _json(body: object) -> bytes:
@@ -97,51 +99,57 @@ class Attack:
 
     async def run(self, stop: asyncio.Event) -> None:
         """Attack until `stop` is set, from fifty IP addresses given in X-Forwarded-For."""
-        strangers = ADDRESSES - OF_THE_FIRM
+        anonymous = [(WAYS[n % len(WAYS)], {"Host": self.host}) for n in range(ANONYMOUS)]
+        firm = [(_hostile_uploads(n), self.firm.headers) for n in range(ANONYMOUS, ADDRESSES)]
         await asyncio.gather(
-            *(self._from(number, stop) for number in range(strangers)),
-            *(self._send_files(number, stop) for number in range(strangers, ADDRESSES)),
+            *(
+                self._repeat(way, {**headers, **_from_address(number)}, stop)
+                for number, (way, headers) in enumerate([*anonymous, *firm])
+            )
         )
 
-    async def _send_files(self, number: int, stop: asyncio.Event) -> None:
-        """Upload mutated files one by one to a draft of the malicious firm."""
-        http = PlainHttp(self.port, {**self.firm.headers, **_from_address(number)})
-        originals = {
-            "plan.pdf": pdf_fdv_separator(),
-            "foto.jpg": jpeg_trench_photo(),
-            "skannet.jpg": progressive_jpeg(),
-        }
-        files = HostileFiles(originals, Random(number))
-        case = await _ask(http, "/api/v1/cases", {"type": "FORH"})
-        while not stop.is_set():
-            name, content = files.next()
-            body = {"filename": name, "size": len(content), "kind": "ANNET"}
-            upload = await _ask(http, f"/api/v1/cases/{case['case_id']}/uploads", body)
-            for part in upload.get("parts", []):
-                start = (part["number"] - 1) * upload["part_size"]
-                await http.ask("PUT", part["url"], content[start : start + part["size"]])
-            done = "refused"
-            if upload:
-                done = "sent"
-                await _ask(http, f"/api/v1/uploads/{upload['upload_id']}/complete", {})
-            self.answers[f"hostile file {done}"] += 1
-            await asyncio.sleep(seeded.generator().expovariate(1 / PAUSE_SECONDS))
-        await http.close()
-
-    async def _from(self, number: int, stop: asyncio.Event) -> None:
-        way = WAYS[number % len(WAYS)]
-        headers = {"Host": self.host, **_from_address(number)}
-        http = PlainHttp(self.port, headers)
+    async def _repeat(self, way: Way, headers: dict[str, str], stop: asyncio.Event) -> None:
+        """Repeat one attack, reconnecting if the gateway closes the connection."""
+        http, name = PlainHttp(self.port, headers), way.__name__.strip("_")
         while not stop.is_set():
             try:
-                answer = await way(http)
-                self.answers[f"{way.__name__.strip('_')} {answer.status}"] += 1
+                self.answers[f"{name} {(await way(http)).status}"] += 1
             except (OSError, asyncio.IncompleteReadError, IndexError):
-                self.answers[f"{way.__name__.strip('_')} hung up"] += 1
+                self.answers[f"{name} hung up"] += 1
                 await http.close()
                 http = PlainHttp(self.port, headers)
             await asyncio.sleep(seeded.generator().expovariate(1 / PAUSE_SECONDS))
         await http.close()
+
+
+def _hostile_uploads(seed: int) -> Way:
+    """Return an attack that uploads one mutated file at a time to a draft of the malicious firm."""
+    originals = {
+        "plan.pdf": pdf_fdv_separator(),
+        "foto.jpg": jpeg_trench_photo(),
+        "skannet.jpg": progressive_jpeg(),
+    }
+    files, key = HostileFiles(originals, Random(seed)), seeded.identifier()
+    draft: dict[str, Any] = {}
+
+    async def hostile_file(http: PlainHttp) -> Answered:
+        if not draft:
+            created = await _post(http, "/api/v1/cases", {"type": "FORH"}, key)
+            if created.status >= 400:
+                return created
+            draft.update(json.loads(created.body))
+        name, content = files.next()
+        body = {"filename": name, "size": len(content), "kind": "ANNET"}
+        begun = await _post(http, f"/api/v1/cases/{draft['case_id']}/uploads", body)
+        if begun.status >= 400:
+            return begun
+        upload = json.loads(begun.body)
+        for part in upload["parts"]:
+            start = (part["number"] - 1) * upload["part_size"]
+            await http.ask("PUT", part["url"], content[start : start + part["size"]])
+        return await _post(http, f"/api/v1/uploads/{upload['upload_id']}/complete", {})
+
+    return hostile_file
 
 
 def attack_for(seconds: float, attack: Attack) -> Counter[str]:
@@ -165,7 +173,5 @@ def _from_address(number: int) -> dict[str, str]:
     return {"X-Forwarded-For": f"198.51.100.{number + 1}"}
 
 
-async def _ask(http: PlainHttp, path: str, body: object) -> dict[str, Any]:
-    """POST the body and return the JSON response, or an empty dict on an error status."""
-    answer = await http.ask("POST", path, _json(body), Idempotency_Key=seeded.identifier())
-    return dict(json.loads(answer.body)) if answer.status < 400 else {}
+async def _post(http: PlainHttp, path: str, body: object, key: str = "") -> Answered:
+    return await http.ask("POST", path, _json(body), Idempotency_Key=key or seeded.identifier())

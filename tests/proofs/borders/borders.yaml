@@ -105,6 +105,22 @@
     POST /min-side/sikkerhet/passnokler/{passkey_id}/fjern: {form: {}}
     POST /min-side/sikkerhet/passnokler/{passkey_id}/navn: {form: {new_name: Ny}}
 
+- rule: Every firm's user may link their account to Ansattporten
+  of: contractor
+  in: [firm, foreign]
+  403: [key]
+  routes:
+    GET /min-side/sikkerhet/ansattporten:
+    GET /min-side/sikkerhet/ansattporten/koble:
+
+- rule: A user without a link to Ansattporten has none to remove
+  of: contractor
+  404: [firm, foreign]
+  403: [key]
+  routes:
+    DELETE /api/v1/me/ansattporten:
+    POST /min-side/sikkerhet/ansattporten/fjern: {form: {}}
+
 - rule: A session is ended by its owner
   of: both
   in: [firm_admin]
@@ -138,7 +154,10 @@
     GET /api/v1/firm:
     GET /api/v1/firm/letters:
     GET /api/v1/overview:
+    GET /api/v1/usual-types:
+    GET /api/v1/fitters:
     GET /api/v1/case-invitations:
+    GET /api/v1/firm-requests:
     GET /api/v1/firm/qualifications:
     GET /api/v1/firm/utilities:
     GET /api/v1/former-cases:
@@ -152,6 +171,8 @@
     GET /saker:
     GET /saker/ny:
     GET /saker/invitasjoner:
+    GET /foresporsler:
+    GET /foresporsler/overta:
     GET /foretaket:
     GET /foretaket/kompetanse:
     GET /foretaket/verk:
@@ -212,6 +233,7 @@
     POST /api/v1/cases/{case_id}/form/comparison: {body: {version: 1, values: {}}, with: {case_id: draft}}
     GET /saker/{case_id}/skjema/{key}: {with: {case_id: draft}}
     GET /saker/{case_id}/oppsummering: {with: {case_id: draft}}
+    GET /saker/{case_id}/rask: {with: {case_id: draft}}
 
 - rule: Its pages, for the utility
   of: operator
@@ -275,6 +297,8 @@
   403: [field_worker, reader, key]
   routes:
     POST /saker/ny: {form: {type: RORM}}
+    GET /saker/ny/{code}/rask: {with: {code: case_type}}
+    POST /saker/ny/{code}/rask: {with: {code: case_type}, form: {go: wizard}}
 
 - rule: The firm's draft is written by those who write
   of: contractor
@@ -282,6 +306,7 @@
   403: [field_worker, reader]
   404: [foreign]
   routes:
+    POST /api/v1/cases/{case_id}/form/files: {body: {field: none, document_id: none}, with: {case_id: draft}}
     PATCH /api/v1/cases/{case_id}/form: {body: {version: 1, values: {}}, with: {case_id: draft}}
     POST /api/v1/cases/{case_id}/form/renew: {with: {case_id: draft}}
     DELETE /api/v1/cases/{case_id}/form: {last: true, with: {case_id: draft}}
@@ -297,6 +322,7 @@
   404: [foreign]
   routes:
     POST /saker/{case_id}/skjema/{key}: {with: {case_id: draft}, form: {go: save}}
+    POST /saker/{case_id}/rask: {with: {case_id: draft}, form: {go: wizard}}
     POST /saker/{case_id}/send-inn: {with: {case_id: draft}, form: {}}
     POST /saker/{case_id}/utkastversjoner: {with: {case_id: draft}, form: {version: 1, to: 1}}
     POST /saker/{case_id}/ny-utgave: {with: {case_id: draft}, form: {}}
@@ -313,6 +339,7 @@
   routes:
     POST /api/v1/cases/{case_id}/parties: {body: {orgnr: "{other_orgnr}", role: UTF}}
     POST /api/v1/cases/{case_id}/contact:
+    POST /api/v1/cases/{case_id}/time-requests: {body: {until: "2020-01-15", reason: Ferie}}
 
 - rule: The same on pages, where no machine comes
   of: contractor
@@ -322,12 +349,15 @@
   routes:
     POST /saker/{case_id}/foretak: {form: {orgnr: "{other_orgnr}", role: UTF}}
     POST /saker/{case_id}/kontakt: {form: {}}
+    POST /saker/{case_id}/mer-tid: {form: {until: "2020-01-15", reason: Ferie}}
 
 - rule: A part somebody else has in a case is nobody's
   of: contractor
   404: [firm, foreign, key]
   routes:
     POST /api/v1/parties/{party_id}/end:
+    POST /api/v1/firm-requests/{firm_request_id}/withdraw:
+    POST /api/v1/takeover-requests/{firm_request_id}/answer: {body: {consent: true}}
     POST /api/v1/case-invitations/{party_id}/{answer}: {with: {answer: accept}}
 
 - rule: Nor on pages, where no machine comes
@@ -335,6 +365,8 @@
   404: [firm, foreign]
   403: [key]
   routes:
+    POST /foresporsler/{firm_request_id}/svar: {form: {go: consent}}
+    POST /foresporsler/{firm_request_id}/trekk: {form: {}}
     POST /saker/invitasjoner/{party_id}: {form: {answer: accept}}
     POST /saker/{case_id}/foretak/{party_id}/avslutt: {form: {}}
 
@@ -550,6 +582,7 @@
     POST /api/v1/firm/users/{person_id}/roles: {body: {roles: [reader]}}
     POST /api/v1/firm/users/{person_id}/lock:
     POST /api/v1/firm/users/{person_id}/unlock:
+    POST /api/v1/firm/users/{person_id}/end-remembered-sessions:
     POST /api/v1/firm/users/{person_id}/lost-phone: {body: {checked: Ringte firmaets eget nummer}}
     DELETE /api/v1/firm/users/{person_id}: {last: true}
     POST /api/v1/firm/invitations/{invitation_id}/resend:
@@ -603,6 +636,7 @@
     GET /api/v1/operator/caseworkers:
     GET /api/v1/operator/contacts:
     GET /api/v1/operator/inactivity:
+    GET /api/v1/operator/remembered-devices:
     GET /kontaktpunkter:
     GET /api/v1/operator/legal-bases:
     GET /meldinger:
@@ -618,6 +652,8 @@
   routes:
     GET /statistikk:
     GET /ubesvarte:
+    GET /mer-tid:
+    GET /api/v1/operator/time-requests:
     GET /uttalelser:
     GET /api/v1/operator/opinions:
     GET /journal:
@@ -725,6 +761,43 @@
     POST /saker/{case_id}/uttalelser/{opinion_id}/trekk: {form: {}}
     POST /api/v1/cases/{case_id}/opinions/{opinion_id}/withdraw:
 
+- rule: An unknown request for more time cannot be answered
+  of: operator
+  404: [caseworker, approver, neighbour]
+  else: 403
+  routes:
+    POST /mer-tid/{firm_request_id}: {form: {go: grant}}
+    POST /api/v1/operator/time-requests/{firm_request_id}/answer: {body: {grant: true}}
+
+- rule: Every firm reaches the takeover request, whose incomplete body is refused before any case is looked up
+  of: contractor
+  in: [firm, foreign, key]
+  routes:
+    POST /api/v1/takeover-requests: {body: {}}
+
+- rule: API keys cannot use the takeover form
+  of: contractor
+  in: [firm, foreign]
+  403: [key]
+  routes:
+    POST /foresporsler/overta: {form: {}}
+
+- rule: The completion letter is ordered by those who document the work
+  of: contractor
+  in: [firm_admin, applicant, field_worker, key]
+  403: [reader]
+  404: [foreign]
+  routes:
+    POST /api/v1/cases/{case_id}/completion-letter:
+
+- rule: API keys cannot use the page that orders it
+  of: contractor
+  in: [firm_admin, applicant, field_worker]
+  403: [reader, key]
+  404: [foreign]
+  routes:
+    POST /saker/{case_id}/ferdigbrev: {form: {}}
+
 - rule: An unknown request for an opinion cannot be answered
   of: operator
   404: [staff, neighbour]
@@ -831,6 +904,7 @@
   routes:
     POST /api/v1/operator/users/{person_id}/roles: {body: {roles: [reader], firm_id: "{firm_id}"}}
     POST /api/v1/operator/users/{person_id}/lock: {body: {firm_id: "{firm_id}"}}
+    POST /api/v1/operator/users/{person_id}/end-remembered-sessions: {body: {firm_id: "{firm_id}"}}
     POST /api/v1/operator/users/{person_id}/unlock: {body: {firm_id: "{firm_id}"}}
     POST /api/v1/operator/users/{person_id}/remove:
       body: {firm_id: "{firm_id}"}
@@ -922,6 +996,9 @@
     POST /oppsett/fagomrader: {form: {}}
     GET /oppsett/to-trinn:
     PUT /api/v1/operator/inactivity: {body: {warn_days: 1, rest_days: 1, erase_days: 1}}
+    PUT /api/v1/operator/remembered-devices: {body: {days: -1}}
+    GET /oppsett/huskede-telefoner:
+    POST /oppsett/huskede-telefoner: {form: {days: -1}}
     GET /oppsett/ubrukte-kontoer:
     POST /oppsett/ubrukte-kontoer: {form: {warn_days: 1}}
     POST /oppsett/to-trinn: {form: {why.en: Because}}
@@ -1444,6 +1521,8 @@
   routes:
     GET /saker/{case_id}/bestill:
     GET /saker/{case_id}/dokumentasjon:
+    GET /saker/{case_id}/ferdigbrev:
+    GET /saker/{case_id}/mer-tid:
     POST /saker/{case_id}/bestill: {query: "type=shut_off", form: {kind: shut_off}}
     POST /saker/{case_id}/dokumentasjon/{item}: {form: {}}
     POST /saker/{case_id}/dokumentasjon/{item}/ta-tilbake: {form: {document_id: fil}}

@@ -179,7 +179,12 @@ def _of_case_handling(town: Town) -> Objects:
     rule = administrator.post("/operator/case-rules", terms)
     member = administrator.get("/operator/units")["staff"][0]["person_id"]
     unit = administrator.post("/operator/units", {"name": rule["rule_id"], "member_ids": [member]})
-    return {"rule_id": str(rule["rule_id"]), "unit_id": str(unit["unit_id"]), "opinion_id": "none"}
+    return {
+        "rule_id": str(rule["rule_id"]),
+        "unit_id": str(unit["unit_id"]),
+        "opinion_id": "none",
+        "firm_request_id": "none",
+    }
 
 
 def _seminar(editor: Visitor) -> str:

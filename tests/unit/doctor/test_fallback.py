@@ -62,3 +62,10 @@ def test_a_misconfiguration_is_named_without_the_secret_file_name(site, change, 
 def test_a_proxy_without_the_folder_is_named(site):
     state, advice = doctor("fallback", site | {"PUBLIC_URL": f"{site['PUBLIC_URL']}/elsewhere"})
     assert (state, "(HTTP 404)" in advice) == ("failed", True)
+
+
+def test_only_the_response_is_checked_without_the_lifelines_folder(site, tmp_path):
+    site |= {"LIFELINE_DIR": str(tmp_path / "not-mounted")}
+    assert doctor("fallback", site) == ("ok", "")
+    state, advice = doctor("fallback", site | {"UTILITY": "vestvik"})
+    assert (state, "FALLBACK_PORT" in advice) == ("failed", True)

@@ -33,9 +33,19 @@ class Case(NamedTuple):
 
 
 NOTIFY = {"process": "notify"}
+MISSING = {"fault": "missing"}
 CASES = {
     "EmergencyWaits": Case({"spool_oldest_seconds": "0 30 59 90"}, 2, 3),
     "EmergencyUnheard": Case({"lifeline_pending": "0 1 0 1 1 1"}, 4, 5),
+    "EmergencyUnreplicated": Case(
+        {
+            "spool_unreplicated_total": "0 0 1x9",
+            "spool_peers_configured": "1x11",
+            "spool_peers_reachable": "1x11",
+        },
+        6,
+        7,
+    ),
     "LifelineDeaf": Case({"lifeline_broker_connected": "1 0x9"}, 5, 6),
     "HeartbeatUnheard": Case(
         {'heartbeats_total{outcome="not_heard"}': "0+0x9 2+2x9"}, 10, 14, {"outcome": "not_heard"}
@@ -50,6 +60,15 @@ CASES = {
         {"provider": "a", "kind": "call"},
     ),
     "ProcessDown": Case({'up{process="notify"}': "1 1 0x9"}, 3, 4, NOTIFY),
+    "ReplicaDown": Case(
+        {
+            'up{process="notify",instance="a"}': "1x20",
+            'up{process="notify",instance="b"}': "1 0x20",
+        },
+        10,
+        11,
+        NOTIFY | {"instance": "b"},
+    ),
     "BrokerBlocks": Case({"rabbitmq_alarms_free_disk_space_watermark": "0 1x5"}, 1, 2),
     "EventsParked": Case({'inbox_parked{process="notify"}': "0 1x9"}, 5, 6, NOTIFY),
     "EventsWait": Case({'inbox_waiting{process="notify"}': "9 501x20"}, 10, 11, NOTIFY),
@@ -122,10 +141,48 @@ CASES = {
         },
         1,
         2,
-        {"fault": "missing"},
+        MISSING,
     ),
-    "BackupMissing": Case({"last_backup_timestamp_seconds": "0x2000"}, 26 * 60 + 10, 26 * 60 + 11),
+    # The backup turns 26 hours old in minute 5. Simulating all those hours would be slow.
+    "BackupMissing": Case({"last_backup_timestamp_seconds": f"{300 - 26 * 3600}x20"}, 15, 16),
 }
+
+
+def replicated(series: str, *values: str) -> dict[str, str]:
+    """Return the series as each replica reports it."""
+    return {
+        f'{series[:-1]},instance="replica-{number}"}}': each for number, each in enumerate(values)
+    }
+
+
+def on_two_replicas(name: str) -> tuple[str, Case]:
+    """Return the alarm's case with its one series reported twice. It must still fire once."""
+    [(series, values)] = CASES[name].series.items()
+    labelled = series if "{" in series else f'{series}{{job="portal"}}'
+    return name, CASES[name]._replace(series=replicated(labelled, values, values))
+
+
+SHARED_STATE = (
+    "EventsParked",
+    "EventsWait",
+    "AccountRejected",
+    "MailSetAside",
+    "FilesWait",
+    "BackupMissing",
+)
+REPLICA_CASES = [
+    *map(on_two_replicas, SHARED_STATE),
+    ("ProcessDown", Case(replicated('up{process="notify"}', "0x20", "1x9 0x9"), 11, 12, NOTIFY)),
+    # Kubernetes discovers no target once the last pod is gone, and has other applications' targets.
+    (
+        "ProcessDown",
+        Case({'up{process="notify"}': "1 1 stale", 'up{job="other"}': "0x9"}, 3, 4, NOTIFY),
+    ),
+    (
+        "StoredFileFaulty",
+        Case(replicated('documents_store_faults{fault="missing"}', "0 1", "0 1"), 0, 1, MISSING),
+    ),
+]
 
 
 def checked(name: str, case: Case) -> dict[str, Any]:
@@ -155,6 +212,7 @@ def test_every_alarm_fires_on_time_and_not_before(tmp_path: Path) -> None:
     if shutil.which("promtool") is None:
         pytest.skip("Debian's prometheus is not installed")
     tests = [checked(name, CASES[name]) for name in RULES]
+    tests += [checked(name, case) for name, case in REPLICA_CASES]
     written = {"rule_files": [str(PROMETHEUS / "alerts.yml")], "tests": tests}
     (tmp_path / "test.json").write_text(json.dumps(written))
     done = subprocess.run(
@@ -192,8 +250,8 @@ def test_rules_and_dashboard_use_only_exported_metrics() -> None:
 
 
 def bare(question: str) -> str:
-    """Strip label selectors and `by` clauses from a query."""
-    return re.sub(r"\bby \([^)]*\)|\{[^}]*\}", "", question)
+    """Strip label selectors and `by` and `on` clauses from a query."""
+    return re.sub(r"\b(?:by|on) \([^)]*\)|\{[^}]*\}", "", question)
 
 
 def test_every_process_is_scraped() -> None:

@@ -82,6 +82,12 @@ def test_the_lifeline_only_reads_its_own_queue() -> None:
         assert not may("lifeline", right, "lifeline.emergencies")
 
 
+def test_a_lifeline_replica_can_bind_a_private_queue_but_not_publish() -> None:
+    for right in ("configure", "write", "read"):
+        assert may("lifeline", right, f"lifeline.live.{QUEUE}")
+        assert may("lifeline", right, "lifeline.events") == (right == "read")
+
+
 def test_only_the_topology_user_is_an_administrator() -> None:
     document = definitions(dict.fromkeys(USERS, "secret"))
     administrators = [user["name"] for user in document["users"] if user["tags"]]

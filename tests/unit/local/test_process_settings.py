@@ -25,6 +25,15 @@ def test_a_secret_goes_only_to_its_holders(secret: str, instance: Instance) -> N
     assert given == HOLDERS[secret]
 
 
+def test_tracing_variables_of_the_shell_are_passed_on(
+    instance: Instance, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("OTEL_TRACES_SAMPLER", "always_on")
+    monkeypatch.setenv("OTEL_SERVICE_NAME", "portal")
+    values = environment(BY_NAME["cases"], instance)
+    assert (values["OTEL_TRACES_SAMPLER"], "OTEL_SERVICE_NAME" in values) == ("always_on", False)
+
+
 def test_only_migrations_know_an_owners_password(instance: Instance) -> None:
     for name, values in every_environment(instance).items():
         assert ("_owner:" in str(values)) == name.startswith("migrate-")

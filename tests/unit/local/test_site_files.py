@@ -17,6 +17,7 @@ from deploy.local.failure import CannotStart
 from deploy.local.paths import ROOT, DataFolder
 from deploy.local.processes import TOOLS, Process
 from tests.releases.snapshot import recorded
+from tests.support.site import site_file
 
 IMAGES = ROOT / "deploy" / "images"
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
@@ -40,12 +41,7 @@ every_process = pytest.mark.parametrize("process", deployed(), ids=lambda proces
 @pytest.fixture
 def filled_in(tmp_path: Path) -> Path:
     """Provide the example site file with its placeholders filled in."""
-    text = (IMAGES / "site.example").read_text()
-    for example, own in ((".example", ".test"), ("ACCESS:SECRET", "a:b"), ("0000000", "1234567")):
-        text = text.replace(example, own)
-    path = tmp_path / "site.env"
-    path.write_text(text)
-    return path
+    return site_file(tmp_path)
 
 
 @pytest.fixture
@@ -65,6 +61,23 @@ def test_the_containers_are_the_processes_and_the_servers() -> None:
     watching = {"prometheus", "alertmanager", "grafana"}
     processes = {process.name for process in (*deployed(), *TOOLS)}
     assert set(COMPOSE["services"]) == processes | servers | watching | {"doctor"}
+
+
+def test_tracing_variables_reach_the_long_running_containers(
+    site: DataFolder, filled_in: Path
+) -> None:
+    name, value = "OTEL_EXPORTER_OTLP_HEADERS", "authorization=Bearer%20key"
+    assert name not in settings(site, "gateway")
+    filled_in.write_text(filled_in.read_text() + f"{name}={value}\n")
+    write(filled_in, site)
+    given = {each for each in (*deployed(), *TOOLS) if settings(site, each.name).get(name) == value}
+    assert given == {each for each in deployed() if not each.task}
+
+
+def test_one_service_name_for_all_containers_is_refused(filled_in: Path) -> None:
+    filled_in.write_text(filled_in.read_text() + "OTEL_SERVICE_NAME=portal\n")
+    with pytest.raises(CannotStart, match="unknown settings: OTEL_SERVICE_NAME"):
+        read_site(filled_in)
 
 
 def test_every_mounted_file_exists(site: DataFolder) -> None:

@@ -83,6 +83,20 @@ def test_crashed_process_is_restarted(supervise: Callable[[Story], None], data: 
     supervise(story)
 
 
+def test_process_killed_without_restart_stays_down_until_started(
+    supervise: Callable[[Story], None], data: DataFolder
+) -> None:
+    async def story(supervisor: Supervisor) -> None:
+        control = Control(data.root)
+        child = await supervisor.run(launch(FOR_EVER))
+        await asyncio.to_thread(control.kill, "child", restart=False)
+        assert (child.pid, child.wanted) == (None, False)
+        await asyncio.to_thread(control.start, "child")
+        assert child.pid is not None
+
+    supervise(story)
+
+
 def test_stopped_process_stays_down_until_started(
     supervise: Callable[[Story], None], data: DataFolder
 ) -> None:

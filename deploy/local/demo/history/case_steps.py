@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 from deploy.local.demo.history import orders
@@ -18,6 +19,7 @@ from services.cases.contract.operations import (
     dialogue,
     drafts,
     endings,
+    firm_requests,
     handling,
     opinions,
     overview,
@@ -72,6 +74,11 @@ class CaseSteps:
         """Send a deficiency letter."""
         item = MissingItem(code="clarify", reason=self._lack["reason"], text=self._lack["text"])
         self._move(deficiencies.RequestInformation, self.caseworker, missing=[item])
+
+    def ask_for_time(self) -> None:
+        """Ask as the firm for three more weeks to answer the deficiency letter."""
+        until = self.case.deficiencies[-1].due_at.date() + timedelta(weeks=3)
+        self._send(firm_requests.RequestMoreTime, self.firm, until=until, reason=TEXTS["more_time"])
 
     def supplement(self) -> None:
         """Answer the deficiency letter as the firm."""
@@ -156,6 +163,11 @@ class CaseSteps:
         """Answer the firm's question as the caseworker."""
         text = self._dialogue["answer"]
         self._send(dialogue.SendMessage, self.caseworker, kind="answer", text=text)
+
+    def ask_firm(self) -> None:
+        """Send a question from the caseworker to the firm."""
+        text = self._pick("questions_to_firm")
+        self._send(dialogue.SendMessage, self.caseworker, kind="question", text=text)
 
     def note(self) -> None:
         """Write an internal note as the caseworker."""

@@ -53,6 +53,7 @@ def _open(script: Script, people: People, group: dict[str, Any], code: str) -> C
     dice, kind = script.dice, case_types()[code]
     applicants = [people[email] for email in group.get("applicants", PLAN["applicants"])]
     allowed = [each for each in applicants if each.professions & set(kind.definition.professions)]
-    form = Form(kind, dice.choice(CONTENT["types"][code]), Site.pick(dice), dice.choice(allowed))
+    variant = {**dice.choice(CONTENT["types"][code]), **group.get("answers", {})}
+    form = Form(kind, variant, Site.pick(dice), dice.choice(allowed))
     caseworker = people[dice.choice(group.get("caseworkers", PLAN["caseworkers"]))]
     return CaseSteps(script, people, form, caseworker)

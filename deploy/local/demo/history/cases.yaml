@@ -21,6 +21,7 @@ waits:
 # steps: methods of CaseSteps, with an argument after a space.
 # last_step: how long ago the group's oldest and newest case took its last step.
 # types: used in turn.
+# answers: override those in forms.yaml.
 groups:
   lapsed: {count: 1, last_step: [825, 825], types: [RORM], steps: [submit, assign, accept_notice],
            applicants: [oddvar@stikkledning.example], caseworkers: [tidligere@vann.example]}
@@ -33,6 +34,9 @@ groups:
               steps: [submit, assign, ask, supplement, accept_supplement, propose approved_with_conditions, decide, order, start, document, approve_documentation]}
   metered: {count: 6, last_step: [205, 8], types: [VMAL],
             steps: [submit, assign, question, answer, ask, supplement, accept_supplement, accept_notice, document, approve_documentation]}
+  swapped: {count: 1, last_step: [2, 2], types: [VMAL], steps: [submit, accept_notice], applicants: [montor@rorlegger.example],
+            answers: &swap {title: Bytte av vannmåler, meter_work: replace, old_meter_number: "68120417", old_meter_reading: 1432,
+                            new_meter_number: "77009315", handed_out_on: {days: -5}, fitted_on: {days: -1}}}
   permitted: {count: 8, last_step: [220, 3], types: [VANNPOST, MIDL, VANNPOST, PASL-OLJE, VANNPOST, UTSL, VANNPOST, SPRI], steps: [submit, assign, propose, decide]}
   conditional: {count: 3, last_step: [90, 2], types: [PASL-FETT, HOVED, MIDL], steps: [submit, assign, note, ask_for_opinion, give_opinion, propose approved_with_conditions, decide]}
   advised: {count: 8, last_step: [215, 2], types: [FORH, FORH-DEL, FORH-BRUK],
@@ -54,7 +58,8 @@ groups:
   # Waiting for the firm
   drafts: {count: 4, last_step: [8, 1], types: [RORM, SAN, VMAL], steps: [draft], applicants: [admin@rorlegger.example, montor@rorlegger.example]}
   asked: {count: 5, last_step: [19, 1], types: [RORM, FORH, VMAL, MIDL], steps: [submit, assign, ask_for_opinion, ask]}
-  asked_at_fjordby_ror: {count: 2, last_step: [6, 2], types: [RORM, SAN], steps: [submit, assign, ask], applicants: [montor@rorlegger.example]}
+  asked_at_fjordby_ror: {count: 2, last_step: [6, 2], types: [RORM, SAN], steps: [submit, assign, ask, ask_for_time], applicants: [montor@rorlegger.example]}
+  question_to_fjordby_ror: {count: 1, last_step: [1, 1], types: [RORM], steps: [submit, assign, ask_firm], applicants: [montor@rorlegger.example]}
 
   # Waiting for the utility
   overdue: {count: 4, last_step: [27, 17], types: [FORH, RORM, FORH-DEL, MIDL], steps: [submit, assign, note]}
@@ -66,6 +71,7 @@ groups:
   proposed_with_conditions: {count: 3, last_step: [2, 0], types: [SAN, PASL-FETT, MIDL], steps: [submit, assign, question, answer, propose approved_with_conditions],
                              caseworkers: [saksbehandler@vann.example, saksbehandler2@vann.example]}
   sent_back: {count: 1, last_step: [1, 1], types: [MIDL], steps: [submit, assign, propose, decline_proposal], caseworkers: [saksbehandler@vann.example]}
+  same_meter: {count: 1, last_step: [1, 1], types: [VMAL], steps: [submit], answers: {<<: *swap, old_meter_number: "68120533"}}
   meter_notices: {count: 8, last_step: [2, 0], types: [VMAL], steps: [submit]}
   received: {count: 10, last_step: [4, 1], types: [VMAL, RORM, VAKART, FORH, VMAL, SLAM, VANNPOST, PALEGG], steps: [submit]}
   received_today: {count: 4, last_step: [0, 0], types: [RORM, VMAL, SAN, VAKART], steps: [submit]}

@@ -75,7 +75,8 @@ class Form:
         values: Values = {}
         for field in self.kind.fields.values():
             shown = self.kind.visible(values)
-            wanted = field.name in self.variant and condition_holds(field.shown_when, shown)
+            chosen = field.name in self.variant or field.name in CONTENT["always"]
+            wanted = chosen and condition_holds(field.shown_when, shown)
             if not (wanted or required(field, shown)):
                 continue
             if field.type == "attachment":

@@ -14,7 +14,11 @@ streets:
 given_names: [Astrid, Bjørn, Camilla, Einar, Fatima, Håkon, Ingrid, Kjetil, Linh, Magnus, Randi, Sunniva, Terje, Åse]
 surnames: [Aasheim, Brekkan, Dalsvik, Engelund, Fossmark, Grønlien, Holmefjell, Lyngvik, Nesbakk, Solvang, Tangerud, Ødegard]
 
+# Optional questions that every case answers.
+always: [own_reference]
+
 defaults:
+  own_reference: "Ordre {site.gnr}{site.bnr}"
   owner_kind: person
   owner_name: "{site.owner}"
   subscriber_is_owner: true

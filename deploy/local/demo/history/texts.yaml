@@ -8,6 +8,9 @@ dialogues:
   - {question: "Kan vi begynne en uke tidligere enn planlagt? Kunden har håndverkere inne da.", answer: Det går fint så snart dere har fått svar på saken. Husk å bestille stenging i god tid.}
   - {question: "Vet dere hvor den utvendige stoppekranen står? Vi finner den ikke.", answer: "Ifølge stikkledningskortet står den 1,5 m innenfor porten, på venstre side."}
   - {question: "Hvilket vanntrykk kan vi regne med på adressen?", answer: "Statisk trykk er omtrent 6,5 bar. Dere bør montere reduksjonsventil."}
+questions_to_firm:
+  - Ligger stoppekranen i veien eller inne på eiendommen?
+  - Deler eiendommen stikkledning med naboen?
 notes:
   - Har spurt sonen om kapasiteten på ledningen i veien. Venter på svar.
   - Ledningskartet er usikkert her. Sjekk det gamle stikkledningskortet før vi svarer.
@@ -15,6 +18,7 @@ notes:
 withdrawals:
   - Kunden har utsatt arbeidet til neste år.
   - Sendt på feil eiendom. Vi sender en ny sak.
+more_time: Landmåleren kan ikke komme før om to uker.
 unanswered: Vi har ikke fått svar på mangelbrevet eller påminnelsene. Send en ny sak hvis arbeidet fortsatt er aktuelt.
 approved:
   text: Søknaden er i samsvar med VA-normen og abonnementsvilkårene, og godkjennes slik den er sendt inn.

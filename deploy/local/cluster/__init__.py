@@ -1,0 +1,1 @@
+"""The failover rehearsal: every server and process as several nodes on one machine."""

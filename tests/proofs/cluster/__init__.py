@@ -1,0 +1,1 @@
+"""Load and faults for the checks that run on the failover rehearsal."""

@@ -1,0 +1,83 @@
+"""Emergency reports at the highest rate at which each gets its own call, and their answering."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from datetime import datetime
+
+import httpx
+
+from deploy.local.description import Description
+from services.chassis import clock
+from services.notify.delivery.rules.call_limits import MAX_CALLS, RATE_WINDOW
+from tests.journeys.phones import NO_CERTIFICATES, Phones
+from tests.proofs.test_emergencies import ON_CALL, heard, report
+from tests.support.waiting import until
+
+SECONDS_APART = RATE_WINDOW.total_seconds() / (MAX_CALLS * len(ON_CALL)) + 0.5
+"""Above this rate, several reports share a call, which names only the first."""
+
+
+class Duty:
+    """Reporters, and the people on call, who press 1 in every call."""
+
+    def __init__(self, bed: Description) -> None:
+        self.reports: dict[str, tuple[datetime, Future[datetime]]] = {}
+        """When each report was first sent and when it was accepted, by its marker."""
+        self._bed = bed
+        self._next_at = clock.monotonic()
+        self._pool = ThreadPoolExecutor(8)
+
+    def wait_for_turn(self) -> None:
+        """Wait until the next report is due."""
+        threading.Event().wait(self._next_at - clock.monotonic())
+
+    def report_if_due(self) -> None:
+        """Send a report in the background, unless the last one was too recent."""
+        if clock.monotonic() >= self._next_at:
+            self._next_at, number = clock.monotonic() + SECONDS_APART, len(self.reports)
+            marker, utility = f"sted-{number}", list(ON_CALL)[number % len(ON_CALL)]
+            sending = self._pool.submit(report, self._bed, utility, marker, 250 * number)
+            self.reports[marker] = (clock.now(), sending)
+
+    @contextmanager
+    def answering(self) -> Iterator[None]:
+        """Acknowledge each call during the block, so that escalations do not use up the rate."""
+        done, pressed = threading.Event(), set()
+
+        def answer() -> None:
+            while not done.wait(1):
+                for phone in ON_CALL.values():
+                    for message in Phones(self._bed.sandbox_url).messages(phone):
+                        if message["kind"] == "call" and message["id"] not in pressed:
+                            pressed.add(message["id"])
+                            self._pool.submit(self._press, message["id"])
+
+        with self._pool:
+            officer = self._pool.submit(answer)
+            try:
+                yield
+            finally:
+                done.set()
+            officer.result()
+
+    def _press(self, call: str) -> None:
+        with suppress(httpx.TransportError):
+            address, body = f"{self._bed.sandbox_url}/api/press", {"call": call, "digit": "1"}
+            httpx.post(address, json=body, timeout=20, verify=NO_CERTIFICATES)
+
+    def seconds_to_ring(self) -> dict[str, float]:
+        """Wait until a call has named every report; return the time from its first attempt."""
+        for _, sending in self.reports.values():
+            sending.result()
+        with suppress(AssertionError):
+            until(lambda: self.reports.keys() <= heard(self._bed, "call").keys(), within=90)
+        calls = heard(self._bed, "call")
+        assert not self.reports.keys() - calls.keys(), "these reports never rang"
+        return {
+            marker: (min(calls[marker]) - sent).total_seconds()
+            for marker, (sent, _) in self.reports.items()
+        }

@@ -37,15 +37,18 @@ nav:
       - Performance: performance.md
   - Install:
       - Deployment: deployment.md
+      - Kubernetes: kubernetes.md
       - Checking an installation: doctor.md
   - Configure:
       - Settings: configuration.md
       - Mail: providers/mail.md
-      - Staff login and registers: providers/login.md
+      - Login providers and registers: providers/login.md
       - Telephone: providers/telephone.md
       - Case types: case-types.md
   - Administer:
       - Reliability: reliability.md
+      - Failover: failover.md
+      - Tracing: tracing.md
       - Runbook: repository/deploy/runbook/README.md
       - Lifetimes and retention: periods.md
       - Compatibility: compatibility.md
@@ -53,8 +56,14 @@ nav:
       - Security: repository/SECURITY.md
   - Behaviour:
       - Accounts and login: behaviour/accounts.md
+      - The one-page form: behaviour/one-page-form.md
+      - Known answers and warnings: behaviour/answers.md
+      - A firm's start page: behaviour/start-page.md
+      - The app and offline use: behaviour/app.md
+      - The case form: behaviour/case-form.md
       - The operator portal: behaviour/operator-portal.md
       - Staff case page: behaviour/case-page.md
+      - The firm's case page: behaviour/firm-case-page.md
       - Standard texts: behaviour/standard-texts.md
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md

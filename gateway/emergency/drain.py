@@ -44,6 +44,7 @@ class Drain:
         self._waiting = ForwardingQueue()
         self._status_links = StatusLinks(services)
         self._wake = asyncio.Event()
+        self._in_round = asyncio.Lock()
         self._scanned_at = self._purged_at = _LONG_AGO
         self._late: set[str] = set()
         """References of reports whose first forwarding failure has been logged."""
@@ -80,10 +81,14 @@ class Drain:
                 log.exception("spool_round_failed")
 
     async def round(self) -> None:
-        """Forward a batch of waiting reports.
+        """Forward a batch of waiting reports, after any round that is in progress.
 
         Stop early if notify is down; they retain their order.
         """
+        async with self._in_round:
+            await self._round()
+
+    async def _round(self) -> None:
         await self._scan()
         failed: list[str] = []
         await asyncio.gather(*(self._forward_batch(failed) for _ in range(MAX_CONCURRENT)))

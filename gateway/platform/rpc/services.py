@@ -31,6 +31,7 @@ from gateway.platform.rpc.failures import (
 )
 from gateway.platform.rpc.presence import Presence
 from gateway.platform.rpc.subscription import Subscription
+from gateway.platform.rpc.watchdog import Watchdog
 from services.chassis import clock, tracing
 from services.chassis.logging import logger
 from services.chassis.messages import Envelope, FieldError, Request
@@ -72,6 +73,7 @@ class Services:
         self._heavy: dict[str, ConcurrencyLimiter] = {}
         self._on_connect: list[Callable[[], None]] = []
         self._connecting: asyncio.Task[None] | None = None
+        self._watchdog = Watchdog(self._canary)
         self.presence = Presence(self._canary)
 
     async def start(self) -> None:
@@ -194,6 +196,7 @@ class Services:
                     headers={**headers, "x-deadline": str(clock.now().timestamp() + seconds)},
                 ),
             )
+            self._watchdog.call_sent()
             async with asyncio.timeout(seconds):
                 return await future
         except TimeoutError:
@@ -219,7 +222,7 @@ class Services:
             try:
                 await self._connect(lost)
                 pause = 0.2
-                await lost.wait()
+                await self._until_lost_or_silent(lost)
                 log.warning("broker_lost")
             except (AMQPError, OSError, TimeoutError) as problem:
                 if not log_if_refused(problem):
@@ -227,6 +230,14 @@ class Services:
             self._disconnected()
             await asyncio.sleep(pause)
             pause = min(pause * 2, 2)
+
+    async def _until_lost_or_silent(self, lost: asyncio.Event) -> None:
+        watching = asyncio.create_task(self._watchdog.until_silent())
+        watching.add_done_callback(lambda _: lost.set())
+        try:
+            await lost.wait()
+        finally:
+            watching.cancel()
 
     async def _connect(self, lost: asyncio.Event) -> None:
         closed = self._closed = asyncio.Event()
@@ -264,6 +275,7 @@ class Services:
 
     def _on_reply(self, _channel: Channel, _method: Any, properties: Any, body: bytes) -> None:
         """Resolve the pending call that a reply belongs to; drop replies that arrive too late."""
+        self._watchdog.reply_received()
         _service, future = self._waiting.get(properties.correlation_id, ("", None))
         if future is not None and not future.done():
             future.set_result(body)

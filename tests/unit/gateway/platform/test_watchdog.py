@@ -1,0 +1,36 @@
+"""The watchdog gives up a connection only if no service answers on it."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from gateway.platform.rpc import watchdog
+from gateway.platform.rpc.watchdog import Watchdog
+
+pytestmark = pytest.mark.anyio
+
+
+async def test_a_slow_call_is_tolerated_until_no_service_answers(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(watchdog, "SILENCE_SECONDS", 0)
+    monkeypatch.setattr(watchdog, "CHECK_SECONDS", 0)
+    answers = [False, False, True]
+
+    async def canary(service: str) -> bool:
+        dog.call_sent()
+        if service == "cases" and answers.pop():
+            dog.reply_received()
+        return False
+
+    dog = Watchdog(canary)
+    watching = asyncio.create_task(dog.until_silent())
+    for _ in range(20):
+        await asyncio.sleep(0)
+    assert len(answers) == 3, "an idle connection is not tested"
+
+    dog.call_sent()
+    await asyncio.wait_for(watching, 30)
+    assert len(answers) == 1

@@ -25,8 +25,9 @@ class ProcessSettings(BaseSettings):
     amqp_uri: str = ""
     """RabbitMQ URL with this process's own broker user."""
     broker_clustered: bool = False
-    """Read by the topology task. Set it if RabbitMQ has several nodes: the RPC queues then become
-    quorum queues, which survive the loss of a node but write every call to disk.
+    """Set it for the topology task, the gateways and the lifelines if RabbitMQ has several nodes.
+    The RPC queues and each replica's event queue then become quorum queues, which survive the loss
+    of a node but write every message to disk.
     """
     database_url: str = ""
     """SQLAlchemy URL of the service's own PostgreSQL database."""

@@ -9,15 +9,21 @@ from pathlib import Path
 
 import pika
 import pytest
+from pika.exceptions import ChannelClosedByBroker
 
 from deploy.local.description import Description
 from gateway.platform.limits.caller_rates import CallerRates
 from gateway.platform.limits.shared_rates import SharedRates
 from gateway.platform.refusals import TooManyRequests
-from gateway.platform.rpc import Services
+from gateway.platform.rpc import CallFailed, Services, watchdog
+from gateway.platform.rpc.services import EXCHANGE
 from gateway.settings import GatewaySettings
+from services.chassis import private_queue
 from services.chassis.messages import Envelope
+from services.chassis.settings import ProcessSettings
+from services.documents.contract.operations import Canary
 from tests.support import seeded
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.system
 LONGEST_WAIT = 10.0
@@ -108,3 +114,59 @@ def test_every_gateway_receives_an_event_unless_its_publisher_is_wrong(bed: Desc
 
     heard = asyncio.run(listen())
     assert not {envelope.id for envelope in forged} & set(heard)
+
+
+def test_a_gateway_whose_reply_queue_has_lost_its_binding_reconnects(
+    bed: Description, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(watchdog, "SILENCE_SECONDS", 0.2)
+    monkeypatch.setattr(watchdog, "CHECK_SECONDS", 0.05)
+
+    async def call_without_a_binding() -> tuple[str, str]:
+        gateway = Services(broker_of(bed, "gateway"))
+        await gateway.start()
+        try:
+            first = gateway._reply_to
+            # Only the queue's own connection may unbind an exclusive queue.
+            await gateway._calls.call("queue_unbind", first, EXCHANGE, first)
+            async with asyncio.timeout(LONGEST_WAIT):
+                while not await is_answered(gateway):
+                    await asyncio.sleep(0.05)
+            return first, gateway._reply_to
+        finally:
+            await gateway.stop()
+
+    first, second = asyncio.run(call_without_a_binding())
+    assert first != second
+
+
+async def is_answered(gateway: Services) -> bool:
+    try:
+        await gateway.call(Canary())
+    except CallFailed:
+        return False
+    return True
+
+
+def test_in_a_cluster_a_gateway_subscribes_through_one_quorum_queue(
+    bed: Description, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """An exclusive queue on an unreachable node would make the broker reject every event."""
+    monkeypatch.setattr(private_queue, "settings", lambda: ProcessSettings(broker_clustered=True))
+
+    async def subscribe_twice() -> set[str]:
+        gateway, names = Services(broker_of(bed, "gateway")), set()
+        for _ in range(2):
+            await gateway.start()
+            await asyncio.to_thread(until, lambda: gateway.connected)
+            names.add(gateway._subscription._name)
+            await gateway.stop()
+        return names
+
+    [name] = asyncio.run(subscribe_twice())
+    with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as admin:
+        declaration = private_queue.PrivateQueue("").declaration() | {"queue": name}
+        declaration["arguments"]["x-queue-type"] = "classic"
+        with pytest.raises(ChannelClosedByBroker, match="quorum"):
+            admin.channel().queue_declare(**declaration)
+        admin.channel().queue_delete(name)

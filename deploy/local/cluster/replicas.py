@@ -37,6 +37,7 @@ def replica_launch(process: Process, number: int, instance: Instance, network: N
     address, port = network.address(name), ports[f"metrics/{name}"]
     single = launch_of(process, instance)
     environment = {**single.environment, "PROCESS": name, "METRICS_PORT": str(port)}
+    environment["BROKER_CLUSTERED"] = "true"
     for setting in OWN_FOLDERS:
         if setting in environment:
             node = "gateway" if process.name == "lifeline" else process.name

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
-from uuid import uuid4
 
 from pika.adapters.asyncio_connection import AsyncioConnection
 from pika.channel import Channel
@@ -14,31 +13,28 @@ from services.chassis.logging import logger
 from services.chassis.messages import Envelope, events_exchange
 from services.chassis.messages.contracts import event_types_of
 from services.chassis.metrics import EVENTS_REJECTED
+from services.chassis.private_queue import PrivateQueue
 
 log = logger(__name__)
 SERVICES = ("identity", "cases", "documents", "notify")
 PEERS_EXCHANGE = "gateway.peers"
-MAX_QUEUE_LENGTH = 10_000
 
 
 class Subscription:
-    """An exclusive, auto-deleted queue: no messages are stored while the gateway is
-    disconnected.
-    """
+    """The gateway's own queue. Messages may be lost while the gateway is disconnected."""
 
     def __init__(self) -> None:
         self.on_event: list[Callable[[Envelope], None]] = []
         self.on_peer: list[Callable[[bytes], None]] = []
+        self._queue = PrivateQueue("gateway.events")
         self._name = ""
 
     async def open(self, connection: AsyncioConnection) -> AsyncChannel:
         """Declare the queue and consume it on a new channel. Raises AMQPError, TimeoutError."""
         channel = await open_channel(connection)
-        self._name = f"gateway.events.{uuid4().hex}"
-        limit = {"x-max-length": MAX_QUEUE_LENGTH}
-        await channel.call(
-            "queue_declare", self._name, exclusive=True, auto_delete=True, arguments=limit
-        )
+        declaration = self._queue.declaration()
+        self._name = declaration["queue"]
+        await channel.call("queue_declare", **declaration)
         for service in SERVICES:
             await channel.call("queue_bind", self._name, events_exchange(service), "#")
         await channel.call("queue_bind", self._name, PEERS_EXCHANGE, "")

@@ -11,9 +11,9 @@ from pika.spec import Basic
 
 from services.chassis import clock
 from services.chassis.connections import broker_parameters
-from services.chassis.ids import new_id
 from services.chassis.logging import logger
 from services.chassis.messages import Envelope
+from services.chassis.private_queue import PrivateQueue
 from services.notify.contract.events.incidents import (
     IncidentAcknowledged,
     IncidentResolved,
@@ -30,7 +30,6 @@ log = logger(__name__)
 QUEUE = "lifeline.standdown"
 EXCHANGE = "lifeline.events"
 """A fanout exchange with the same events as `QUEUE`."""
-MAX_LIVE_QUEUE_LENGTH = 10_000
 LONGEST_PAUSE_SECONDS = 5.0
 
 
@@ -124,6 +123,7 @@ class LiveListener(Listener):
     def __init__(self, uri: str, spool: Spool, on_call: OnCallList, replicas: Replicas) -> None:
         super().__init__(uri, spool, on_call)
         self._replicas = replicas
+        self._private = PrivateQueue("lifeline.live")
 
     def run(self, stopping: threading.Event) -> None:
         """Consume until `stopping` is set. On a single host it never connects."""
@@ -132,9 +132,7 @@ class LiveListener(Listener):
         super().run(stopping)
 
     def _queue(self, channel: BlockingChannel) -> str:
-        name = f"lifeline.live.{new_id()}"
-        limit = {"x-max-length": MAX_LIVE_QUEUE_LENGTH}
-        channel.queue_declare(name, exclusive=True, auto_delete=True, arguments=limit)
+        name: str = channel.queue_declare(**self._private.declaration()).method.queue
         channel.queue_bind(name, EXCHANGE)
         return name
 

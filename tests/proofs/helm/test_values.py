@@ -81,13 +81,20 @@ def test_the_gateways_grace_period_covers_its_drain_settings(with_operators: Rel
 
 
 @pytest.mark.parametrize(("nodes", "clustered"), [(1, "false"), (3, "true")])
-def test_rpc_queues_are_replicated_on_several_broker_nodes(
+def test_queues_are_replicated_on_several_broker_nodes(
     with_operators: Release, nodes: int, clustered: str
 ) -> None:
-    jobs = with_operators.render(
-        f"--set=rabbitmq.replicas={nodes}", "--show-only=templates/jobs.yaml"
-    )
-    [job] = [each for each in jobs if "topology" in each["metadata"]["name"]]
-    [container] = job["spec"]["template"]["spec"]["containers"]
+    manifests = with_operators.render(f"--set=rabbitmq.replicas={nodes}")
+    pods = [
+        each["spec"]["template"]["spec"]
+        for each in manifests
+        if each["kind"] in ("Job", "StatefulSet")
+    ]
+    found = {
+        container["name"]: with_operators.environment(container)["BROKER_CLUSTERED"]
+        for pod in pods
+        for container in (*pod["containers"], *pod.get("initContainers", ()))
+        if container["name"] in ("topology", "gateway", "lifeline")
+    }
 
-    assert with_operators.environment(container)["BROKER_CLUSTERED"] == clustered
+    assert found == dict.fromkeys(("topology", "gateway", "lifeline"), clustered)

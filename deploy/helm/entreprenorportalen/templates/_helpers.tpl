@@ -75,3 +75,8 @@ resources:
   requests:
     storage: {{ .size | quote }}
 {{- end }}
+
+{{/* The value of BROKER_CLUSTERED. */}}
+{{- define "portal.brokerClustered" -}}
+{{ gt (int .Values.rabbitmq.replicas) 1 }}
+{{- end }}

@@ -35,7 +35,7 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
         # A sidecar starts before the gateway and stops after it, so it runs whenever a report can be accepted.
-        - {{ include "portal.process" (list . "lifeline" (dict "METRICS_PORT" "9091" "FALLBACK_PORT" "8002")) | indent 10 | trim }}
+        - {{ include "portal.process" (list . "lifeline" (dict "METRICS_PORT" "9091" "FALLBACK_PORT" "8002" "BROKER_CLUSTERED" (include "portal.brokerClustered" .))) | indent 10 | trim }}
           restartPolicy: Always
           ports:
             - { name: fallback, containerPort: 8002 }
@@ -44,7 +44,7 @@ spec:
           {{- include "portal.liveness" (list 9091 "/readyz") | nindent 10 }}
           {{- include "portal.mounts" (list . "lifeline-tmp" (dict "data" "/data")) | nindent 10 }}
       containers:
-        - {{ include "portal.process" (list . "gateway" (dict "DRAIN_DELAY_SECONDS" $delay "PEER_PORT" "8001" "PEER_URLS" (join "," $peers))) | indent 10 | trim }}
+        - {{ include "portal.process" (list . "gateway" (dict "DRAIN_DELAY_SECONDS" $delay "PEER_PORT" "8001" "PEER_URLS" (join "," $peers) "BROKER_CLUSTERED" (include "portal.brokerClustered" .))) | indent 10 | trim }}
           ports:
             - { name: http, containerPort: 8000 }
             - { name: peers, containerPort: 8001 }

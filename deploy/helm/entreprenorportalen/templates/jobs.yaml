@@ -47,7 +47,7 @@ spec:
       command: [python, -m, services.chassis.transport.declare]
       {{- include "portal.envFrom" (list . "topology") | nindent 6 }}
       env:
-        - { name: BROKER_CLUSTERED, value: {{ gt (int .Values.rabbitmq.replicas) 1 | quote }} }
+        - { name: BROKER_CLUSTERED, value: {{ include "portal.brokerClustered" . | quote }} }
       {{- include "portal.mounts" (list . "tmp" dict) | nindent 6 }}
   volumes:
     {{- include "portal.volumes" . | nindent 4 }}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from dataclasses import dataclass
 
 
@@ -34,11 +35,21 @@ class PlainHttp:
         return await self._answer(self._reader)
 
     async def subscribe(self, path: str) -> int:
-        """Open an event stream on a new connection and return its status. It is not read."""
+        """Open an event stream on a new connection and return its status."""
         await self.close()
         self._reader, self._writer = await asyncio.open_connection("127.0.0.1", self._port)
         self._writer.write(f"GET {path} HTTP/1.1\r\n{self._head}\r\n".encode())
         return int((await self._reader.readuntil(b"\r\n\r\n")).split(b" ", 2)[1])
+
+    async def read_for(self, seconds: float) -> bytes:
+        """Return what the open event stream delivers within `seconds`."""
+        assert self._reader is not None
+        received = b""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(seconds):
+                while chunk := await self._reader.read(4096):
+                    received += chunk
+        return received
 
     async def close(self) -> None:
         """Close the connection; the next request opens another."""

@@ -5,7 +5,7 @@ cannot hide the delay that it causes. `BENCH_SECONDS`, `BENCH_USERS` and `BENCH_
 duration and the sizes. Cases that an earlier run generated are reused.
 
 With `BENCH_LIVE=1` the users also do what a page's scripts do after it has loaded: open the event
-stream, leave it open, and refetch the page's live fragments.
+stream, leave it open, and refetch the page's live fragments if it begins with an update.
 """
 
 from __future__ import annotations
@@ -45,6 +45,7 @@ last. The first third is left out, because caches and connection pools fill duri
 NOT_THE_PORTAL = ("sandbox", "clamav")
 _A_CASE = 'href="/saker/0bench'
 _LIVE_FRAGMENT = re.compile(r' data-(?:live|case)="[^>]* hx-get="([^"]+)"')
+_EVENT = re.compile(rb"event: (\w+)")
 LIVE = os.environ.get("BENCH_LIVE") == "1"
 
 
@@ -101,10 +102,12 @@ class Browser:
         return html
 
     async def follow(self, html: str) -> None:
-        """Replace the event stream with a new one, and refetch the page's live fragments."""
-        status = await asyncio.wait_for(self._events.subscribe("/api/v1/events"), TIMEOUT_SECONDS)
-        if status != 200:
+        """Replace the event stream, and refetch the live fragments if it replays an update."""
+        opening = self._events.subscribe("/api/v1/events?replay=1")
+        if (status := await asyncio.wait_for(opening, TIMEOUT_SECONDS)) != 200:
             raise WrongAnswer(f"event stream {status}")
+        if set(_EVENT.findall(await self._events.read_for(1.0))) <= {b"version"}:
+            return
         for path in _LIVE_FRAGMENT.findall(html):
             await self._get(unescape(path), HX_Request="true", X_Unattended="1")
 

@@ -64,7 +64,7 @@ def test_file_that_arrives_with_a_refresh_stays_on_the_page(enter: Enter, bed: D
     caseworker = enter("operator")
     caseworker.log_in(*STAFF["caseworker"])
     page = caseworker.page
-    page.route("**/api/v1/events", lambda route: route.abort())  # the test refreshes instead
+    page.route("**/api/v1/events*", lambda route: route.abort())  # the test refreshes instead
     caseworker.open(f"/saker/{case_id}")
     refresh = "htmx.ajax('GET', document.getElementById('direkte').getAttribute('hx-get'), {swap: 'none'})"  # noqa: E501 - a script
     page.evaluate(refresh)

@@ -41,6 +41,22 @@ def test_open_case_page_makes_no_requests_until_something_changes(
     assert [url for url in asked if not any(part in url for part in parts)] == []
 
 
+def test_change_before_the_stream_opens_is_replayed(enter: Enter, bed: Description) -> None:
+    firm = enter()
+    firm.log_in(*FIRM_ADMIN)
+    case_id = received(bed, "RORM")
+    caseworker = enter("operator")
+    caseworker.log_in(*STAFF["caseworker"])
+    caseworker.open(f"/saker/{case_id}")
+    held: list[Route] = []
+    firm.page.route("**/api/v1/events*", lambda route: held.append(route), times=1)  # noqa: PLW0108
+    firm.open(f"/saker/{case_id}")
+    until(lambda: firm.page.evaluate("1") and held, what="the stream's request")
+    caseworker.press("Ta saken")
+    held[0].continue_()
+    expect(firm.page.locator("#status")).to_contain_text("under behandling", timeout=20_000)
+
+
 def test_change_during_an_ongoing_refresh_is_not_lost(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
@@ -109,7 +125,7 @@ def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Ente
     page = caseworker.page
     cut_short = "retry: 100\n\n"
     page.route(
-        "**/api/v1/events",
+        "**/api/v1/events*",
         lambda route: route.fulfill(body=cut_short, content_type="text/event-stream"),
     )
     caseworker.open("/")
@@ -126,7 +142,7 @@ def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Ente
 
 def note(request: Request, asked: list[str]) -> None:
     """Record a request, except the event stream and thumbnails, which load lazily."""
-    if request.resource_type != "image" and not request.url.endswith("/api/v1/events"):
+    if request.resource_type != "image" and "/api/v1/events" not in request.url:
         asked.append(request.url)
 
 
@@ -135,7 +151,7 @@ def test_a_page_from_before_a_deploy_offers_the_new_version(enter: Enter) -> Non
     caseworker.log_in(*STAFF["caseworker"])
     told = 'event: version\ndata: {"build": "newer"}\n\n'
     caseworker.page.route(
-        "**/api/v1/events",
+        "**/api/v1/events*",
         lambda route: route.fulfill(body=told, content_type="text/event-stream"),
     )
     caseworker.open("/")

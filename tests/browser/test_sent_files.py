@@ -125,7 +125,7 @@ def test_a_verdict_that_precedes_the_upload_response_is_shown(enter: Enter, tmp_
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id, page, held = notice.begin(firm), firm.page, []
-    page.route("**/api/v1/events", lambda route: route.abort())  # no later event refreshes the row
+    page.route("**/api/v1/events*", lambda route: route.abort())  # no later event refreshes the row
     page.route("**/uploads/*/complete", lambda route: held.append((route, route.fetch())))
     firm.open(f"/saker/{case_id}/skjema/attachments")
     false = tmp_path / "falsk.pdf"

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from fastapi import Request
+from typing import Annotated
+
+from fastapi import Query, Request
 from starlette.responses import StreamingResponse
 
 from gateway.platform.api.router import SESSION, resource
@@ -12,6 +14,15 @@ from gateway.platform.session import SignedIn
 from gateway.platform.state import gateway_of
 
 router = resource("events", *SESSION)
+Replay = Annotated[
+    float | None,
+    Query(
+        ge=0,
+        le=3600,
+        description="Begin with the events of at least this many past seconds, or with `resync` if"
+        " they are no longer known.",
+    ),
+]
 
 
 @router.get(
@@ -20,10 +31,14 @@ router = resource("events", *SESSION)
     summary="Server-sent events: `case`, `notices`, `news`, `incident`, `firm`, `version`, `end`",
     responses={200: {"content": {"text/event-stream": {}}}},
 )
-async def open_event_stream(http: Request, caller: SignedIn) -> StreamingResponse:
+async def open_event_stream(
+    http: Request, caller: SignedIn, replay: Replay = None
+) -> StreamingResponse:
     gateway = gateway_of(http)
     http.scope["untimed"] = True
     stream = gateway.part(Streams).open(caller)
+    if replay is not None:
+        gateway.part(Streams).replay(stream, replay)
     return StreamingResponse(
         feed(gateway, stream),
         media_type="text/event-stream",

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections import OrderedDict
+from collections.abc import Iterable
 
+from gateway.platform.live.recent import Received, RecentEvents
 from gateway.platform.live.stream import RESYNC, Stream
 from gateway.platform.live.topics import (
     DOCUMENT_TYPES,
@@ -15,10 +17,13 @@ from gateway.platform.live.topics import (
 from gateway.platform.metrics import EVENT_STREAMS
 from gateway.platform.session.caller import Caller
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, PartyEnded
+from services.chassis import clock
 from services.chassis.messages import Envelope
 from services.identity.contract.events.sessions import SessionEnded
 
 MAX_CACHED_CASES = 50_000
+REPLAY_MARGIN_SECONDS = 4.0
+"""Added to a replay, for the stream request's own delay. `events.js` allows that delay 3 s."""
 ENDINGS = frozenset({FirmChangedOnCase.type_name(), PartyEnded.type_name()})
 """Events that remove a firm from a case. It gets one last update, so its open pages refresh."""
 
@@ -29,6 +34,7 @@ class Streams:
     def __init__(self) -> None:
         self._open: dict[str, Stream] = {}
         self._concerns: OrderedDict[str, CaseAudience] = OrderedDict()
+        self._recent = RecentEvents()
 
     def open(self, caller: Caller) -> Stream:
         """Open a stream for a signed-in caller."""
@@ -41,6 +47,14 @@ class Streams:
             EVENT_STREAMS.labels(caller.portal).inc()
         self._open[session_id] = stream
         return stream
+
+    def replay(self, stream: Stream, seconds: float) -> None:
+        """Push the updates of the last `seconds`, or `resync` if some may be missing."""
+        events = self._recent.last(seconds + REPLAY_MARGIN_SECONDS)
+        if events is None:
+            stream.push(RESYNC)
+        for event in events or ():
+            self._push([stream], event)
 
     def close(self, stream: Stream) -> None:
         """Unregister a stream that has ended or whose browser has disconnected."""
@@ -57,6 +71,7 @@ class Streams:
     def resync(self) -> None:
         """Recover from the events that were lost while the broker was disconnected."""
         self._concerns.clear()
+        self._recent.restart()
         for stream in self._open.values():
             stream.push(RESYNC)
 
@@ -74,12 +89,17 @@ class Streams:
             if ended is not None:
                 ended.end("signed_out")
             return
-        before = self._concerns.get(envelope.aggregate)
+        event = Received(clock.monotonic(), envelope, self._concerns.get(envelope.aggregate))
         concern = case_audience_of(envelope)
         if concern is not None:
             self.learn(envelope.aggregate, concern)
-        about_case = concern is not None or envelope.type in DOCUMENT_TYPES
-        for stream in self._open.values():
+        self._recent.add(event)
+        self._push(self._open.values(), event)
+
+    def _push(self, streams: Iterable[Stream], event: Received) -> None:
+        _, envelope, before = event
+        about_case = envelope.type in DOCUMENT_TYPES or case_audience_of(envelope) is not None
+        for stream in streams:
             if about_case:
                 self._push_case_note(stream, envelope)
                 if envelope.type in ENDINGS and before and before.is_of(stream.caller.actor):

@@ -5,6 +5,8 @@ import { refresh, watchAnswers } from "./refreshing.js";
 const CHANNEL = "live";
 const NAMES = ["case", "notices", "news", "public_notice", "incident", "firm", "version", "resync", "end"];
 const PAUSE = 5000;
+const FRESH_MS = 5000; // less than the service worker waits before it serves a cached page
+const CONNECT_MS = 3000; // less than the margin that the gateway adds to a replay
 const build = document.querySelector('meta[name="build"]')?.content;
 const session = document.querySelector('meta[name="csrf"]')?.content;
 let hasSessionEnded = false;
@@ -49,7 +51,7 @@ export function listen() {
     return;
   }
   navigator.locks.request(CHANNEL, { ifAvailable: true }, (lock) => {
-    if (lock) return runStream(broadcast);
+    if (lock) return runStream(broadcast, isFresh() ? () => channel.postMessage({ name: "resync", body: {} }) : null);
     handleEvent("resync", {});
     return undefined;
   }).then(() => takeTurns(broadcast));
@@ -70,21 +72,31 @@ async function isSignedOut() {
   return answer?.status === 401;
 }
 
+// Whether the page has just come from the server, and not from a cache.
+function isFresh() {
+  return performance.now() < FRESH_MS && performance.getEntriesByType("navigation")[0]?.type !== "back_forward";
+}
+
 // Open the event stream. The promise resolves when the stream ends for good, not on reconnections.
-function runStream(broadcast) {
+// With `resyncOtherTabs`, the gateway replays the events since this page was requested, which spares it a resync.
+function runStream(broadcast, resyncOtherTabs) {
   return new Promise((release) => {
-    const source = new EventSource("/api/v1/events");
+    const askedAt = performance.now();
+    let isReplayed = Boolean(resyncOtherTabs);
+    const source = new EventSource(`/api/v1/events${isReplayed ? `?replay=${Math.ceil(askedAt / 1000)}` : ""}`);
     const end = (signedOut) => {
       source.close();
       if (signedOut) broadcast("signed_out", { session });
       release();
     };
     source.addEventListener("open", () => {
-      // Resync all tabs on every connect, to catch changes missed while disconnected or since the page was rendered.
-      broadcast("resync", {});
+      // Catch the changes that were missed while disconnected, or since the page was rendered.
+      if (isReplayed && performance.now() - askedAt < CONNECT_MS) resyncOtherTabs();
+      else broadcast("resync", {});
       document.documentElement.dataset.live = "on";
     });
     source.addEventListener("error", async () => {
+      isReplayed = false;
       document.documentElement.dataset.live = "off";
       if (source.readyState === EventSource.CLOSED) end(await isSignedOut());
     });

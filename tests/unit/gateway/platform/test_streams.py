@@ -230,3 +230,28 @@ async def test_draining_ends_all_streams(gateway: Gateway, bus: Bus) -> None:
     streams = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
     gateway.part(Streams).end_all("draining")
     assert {stream.ended for stream in streams} == {"draining"}
+
+
+async def test_a_new_stream_replays_the_recent_events_that_concern_it(
+    gateway: Gateway, bus: Bus, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    streams, began = gateway.part(Streams), clock.monotonic()
+
+    async def replayed(actor: Actor, *, at: float, seconds: float) -> list[str]:
+        monkeypatch.setattr(clock, "monotonic", lambda: began + at)
+        stream = await stream_of(gateway, bus, actor)
+        streams.replay(stream, seconds)
+        return [note.name for note in stream.taken()]
+
+    assert await replayed(KARI, at=0, seconds=3600) == ["resync"]
+    assert await replayed(KARI, at=100, seconds=1) == []
+    bus.tell(created())
+    assert await replayed(KARI, at=102, seconds=1) == ["case"]
+    assert await replayed(OLA, at=102, seconds=1) == []
+    assert await replayed(KARI, at=110, seconds=1) == []
+    assert await replayed(OLA, at=200, seconds=150) == []
+    bus.tell(uploaded())  # evicts the first event
+    assert await replayed(OLA, at=200, seconds=150) == ["resync"]
+    assert await replayed(OLA, at=200, seconds=1) == []
+    bus.connect()
+    assert await replayed(OLA, at=200, seconds=1) == ["resync"]

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import partial
 from importlib import metadata
 
-from deploy.local import debian
+from deploy.local import conda, debian
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
@@ -142,6 +142,7 @@ def run(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> int:
         return build()
     if chosen.command == "cluster":
         debian.install(debian.TO_RUN + debian.CLUSTER)
+        conda.prefer_deployed_rabbitmq()
     prepare(dependencies_of(chosen.command, rest))
     return dispatch(chosen, rest, data)
 

@@ -36,6 +36,14 @@ def selected_rabbitmq() -> Path | None:
     return install("rabbitmq-server")
 
 
+def prefer_deployed_rabbitmq() -> None:
+    """Select the RabbitMQ of compose.yaml and the chart, unless `RABBITMQ` is set or micromamba is
+    missing. Its clusters recover differently from those of Debian's version.
+    """
+    if shutil.which("micromamba"):
+        os.environ.setdefault("RABBITMQ", RABBITMQ_SERIES)
+
+
 def install(package: str) -> Path:
     """Return a conda package's prefix, installing it on first use. Raises CannotStart."""
     version = (VERSIONS | CHART_TOOLS)[package]

@@ -1,6 +1,8 @@
 """Selecting a server from conda-forge."""
 
+import os
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -28,3 +30,17 @@ def test_a_version_that_cannot_run_is_refused_with_the_reason(
     monkeypatch.setenv("RABBITMQ", value)
     with pytest.raises(CannotStart, match=message):
         conda.selected_rabbitmq()
+
+
+@pytest.mark.parametrize(
+    ("has_micromamba", "given", "selected"),
+    [(True, {}, "4.2"), (True, {"RABBITMQ": ""}, ""), (False, {}, None)],
+)
+def test_a_cluster_prefers_the_deployed_version(
+    tmp_path: Path, has_micromamba: bool, given: dict[str, str], selected: str | None
+) -> None:
+    if has_micromamba:
+        (tmp_path / "micromamba").touch(0o755)
+    with patch.dict(os.environ, {"PATH": str(tmp_path), **given}, clear=True):
+        conda.prefer_deployed_rabbitmq()
+        assert os.environ.get("RABBITMQ") == selected

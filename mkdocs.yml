@@ -50,6 +50,7 @@ nav:
       - Failover: failover.md
       - Tracing: tracing.md
       - Runbook: repository/deploy/runbook/README.md
+      - Privacy and accessibility: privacy.md
       - Lifetimes and retention: periods.md
       - Compatibility: compatibility.md
       - Changelog: repository/CHANGELOG.md

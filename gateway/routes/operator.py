@@ -5,7 +5,13 @@ from __future__ import annotations
 from fastapi import APIRouter
 
 from gateway.features.accounts.operator import audit_log, people
-from gateway.features.administration.operator import contacts, monitoring, readiness, setup
+from gateway.features.administration.operator import (
+    contacts,
+    legal_notices,
+    monitoring,
+    readiness,
+    setup,
+)
 from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
 from gateway.features.cases.operator import (
@@ -74,6 +80,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     setup.router,
     practice_operator.router,
     readiness.router,
+    legal_notices.router,
     legacy_cases.router,
     case_types_operator.router,
     standard_texts_operator.router,

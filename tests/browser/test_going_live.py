@@ -86,3 +86,28 @@ def test_administrator_sees_readiness_and_the_utilitys_name(enter: Enter) -> Non
         administrator.page.fill("[name=position]", "langt mot nord")
         administrator.press("Lagre")
         expect(administrator.page.locator(".summary")).to_be_visible()
+
+
+def test_the_public_pages_name_what_the_administrator_entered(enter: Enter) -> None:
+    administrator = enter("operator")
+    administrator.log_in(*STAFF["administrator"])
+    page, declaration = administrator.page, "https://uustatus.example/nb/erklaringer/1"
+    administrator.open("/oppsett/personvern")
+    page.fill("[name=accessibility_url]", declaration)
+    page.fill("[name=controller]", "Fjordby kommune <VA>")
+    page.fill("[name=officer_email]", "personvern@vann.example")
+    page.fill("[name='processors.2.name']", "Drift AS")
+    page.fill("[name='processors.2.purpose']", "")
+    administrator.press("Lagre")
+    expect(page.locator("[name='processors.2.purpose']")).to_have_attribute("aria-invalid", "true")
+    look(page, "personvern-feil")
+    page.fill("[name='processors.2.purpose']", "Drift av portalen")
+    administrator.press("Lagre")
+
+    visitor = enter()
+    visitor.open("/personvern")
+    for text in ("Fjordby kommune <VA>", "personvern@vann.example", "Drift AS: Drift av portalen"):
+        expect(visitor.page.locator("main")).to_contain_text(text)
+    look(visitor.page, "personvern")
+    visitor.open("/tilgjengelighet")
+    expect(visitor.page.locator(f"main a[href='{declaration}']")).to_be_visible()

@@ -231,6 +231,7 @@ ADMINISTRATOR = (
     "/oppsett/oving",
     "/oppsett/to-trinn",
     "/oppsett/huskede-telefoner",
+    "/oppsett/personvern",
     "/oppsett/ubrukte-kontoer",
     "/oppsett/vannverket",
     "/soner",

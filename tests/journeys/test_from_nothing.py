@@ -60,6 +60,7 @@ def test_an_empty_installation_is_set_up_and_decides_its_first_case(
         administrator.log_in(*ADMINISTRATOR)
         until(lambda: not missing(administrator) & {"sms", "email"}, what="both got through")
         assert missing(administrator) >= {"zones", "contacts", "approvers", "opening"}
+        assert missing(administrator) >= {"privacy", "accessibility"}
 
         set_up_the_rest(administrator)
         for person, roles in (
@@ -91,6 +92,13 @@ def set_up_the_rest(administrator: Visitor) -> None:
     for purpose in CONTACTS:
         body = {"name": "Kundesenteret", "phone": "+4755500098"}
         administrator.did("PUT", f"/operator/contacts/{purpose}", json=body)
+    legal = {
+        "accessibility_url": "https://nordvik.example/tilgjengelighet",
+        "controller": "Nordvik kommune",
+        "officer_email": "personvern@nordvik.example",
+        "processors": [{"name": "Drift AS", "purpose": "Drift av portalen"}],
+    }
+    administrator.did("PUT", "/operator/legal-notices", json=legal)
     at_once = clock.now() + timedelta(seconds=2)
     administrator.did("PATCH", "/operator/rules", json={"opens_at": at_once.isoformat()})
 

@@ -21,6 +21,7 @@ from services.chassis.messages.diagnosis import Diagnosis
 from services.chassis.objects import LAST_BACKUP, LAST_DIAGNOSIS, NoSuchObject, ObjectStore
 from services.documents.contract.operations import GetStoredFiles
 from services.identity.contract.operations.staff import ListStaff
+from services.identity.contract.operations.utilities import GetLegalNotices
 from services.identity.contract.types.enums import StaffRole
 from services.notify.contract.operations.contacts import ListContacts
 from services.notify.contract.operations.deliveries import CheckChannels
@@ -41,6 +42,8 @@ PointName = Literal[
     "zones",
     "contacts",
     "on_call",
+    "privacy",
+    "accessibility",
     "opening",
 ]
 State = Literal["ready", "missing", "unknown"]
@@ -91,10 +94,13 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
         "opening": _has_opening(caller),
         **{name: _has_staff(caller, *needed) for name, needed in REQUIRED_STAFF.items()},
     }
-    answers, channels, diagnosis = await asyncio.gather(
-        asyncio.gather(*asked.values()), _channels(caller), last_diagnosis(gateway, caller.utility)
+    answers, channels, legal, diagnosis = await asyncio.gather(
+        asyncio.gather(*asked.values()),
+        _channels(caller),
+        _legal_notices(caller),
+        last_diagnosis(gateway, caller.utility),
     )
-    known = {**dict(zip(asked, answers, strict=True)), **channels}
+    known = {**dict(zip(asked, answers, strict=True)), **channels, **legal}
     points = [ReadinessPoint(name=n, state=_state(known.get(n))) for n in POINTS]
     return Readiness(items=points, diagnosis=diagnosis)
 
@@ -129,6 +135,16 @@ async def _channels(caller: Caller) -> dict[PointName, bool]:
         if found
         else {}
     )
+
+
+async def _legal_notices(caller: Caller) -> dict[PointName, bool]:
+    found = await or_none(caller.call(GetLegalNotices(utility=caller.utility)))
+    if found is None:
+        return {}
+    return {
+        "privacy": bool(found.controller and found.officer_email and found.processors),
+        "accessibility": bool(found.accessibility_url),
+    }
 
 
 async def _is_encrypted(gateway: Gateway, utility: str) -> bool:

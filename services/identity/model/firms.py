@@ -50,6 +50,8 @@ class Utility(Base):
     """Inactivity periods set in the portal; None means the defaults from the settings."""
     chosen_remember_days: Mapped[int | None]
     """Days for which a device is remembered, set in the portal; None means the default."""
+    legal_notices: Mapped[dict[str, Any] | None]
+    """What the privacy and accessibility pages name (`LegalNotices`)."""
 
 
 class Firm(Base):

@@ -997,6 +997,10 @@
     GET /oppsett/to-trinn:
     PUT /api/v1/operator/inactivity: {body: {warn_days: 1, rest_days: 1, erase_days: 1}}
     PUT /api/v1/operator/remembered-devices: {body: {days: -1}}
+    GET /api/v1/operator/legal-notices:
+    PUT /api/v1/operator/legal-notices: {body: {accessibility_url: none}}
+    GET /oppsett/personvern:
+    POST /oppsett/personvern: {form: {accessibility_url: none}}
     GET /oppsett/huskede-telefoner:
     POST /oppsett/huskede-telefoner: {form: {days: -1}}
     GET /oppsett/ubrukte-kontoer:

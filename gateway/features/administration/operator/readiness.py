@@ -34,6 +34,8 @@ FIX_PAGES = {
     "zones": "/soner",
     "contacts": "/kontaktpunkter",
     "on_call": "/vaktplan",
+    "privacy": "/oppsett/personvern",
+    "accessibility": "/oppsett/personvern",
     "opening": "/oppsett",
 }
 """The page that fixes each checklist item. Items not listed are for the server administrator."""

@@ -11,7 +11,13 @@ from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
-from services.identity.contract.operations.utilities import DescribeUtility, SetLogo
+from services.identity.contract.operations.utilities import (
+    DescribeUtility,
+    GetLegalNotices,
+    SetLegalNotices,
+    SetLogo,
+)
+from services.identity.contract.types.legal_notices import LegalNoticesView
 from services.identity.contract.types.utilities import UtilityView
 
 router = resource("operator: utility", *WRITES)
@@ -38,4 +44,16 @@ async def describe_utility(
 async def set_logo(
     caller: Administrator, request: Annotated[SetLogo, from_body(SetLogo)]
 ) -> UtilityView:
+    return await caller.call(request)
+
+
+@router.get("/operator/legal-notices", summary="Get what the privacy and accessibility pages name")
+async def get_legal_notices(caller: Administrator) -> LegalNoticesView:
+    return await caller.call(GetLegalNotices(utility=caller.utility))
+
+
+@router.put("/operator/legal-notices", summary="Set what the privacy and accessibility pages name")
+async def set_legal_notices(
+    caller: Administrator, request: Annotated[SetLegalNotices, from_body(SetLegalNotices)]
+) -> LegalNoticesView:
     return await caller.call(request)

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from fastapi import Request, Response
 
+from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Public
 from gateway.platform.state import gateway_of
 from gateway.ui.manual.shipped import shipped_chapter
 from gateway.ui.page import fragment, page
 from gateway.ui.routes import shared_pages
 from gateway.ui.site_context import SiteContextCache
+from services.chassis.messages import utility_shown
+from services.identity.contract.operations.utilities import GetLegalNotices
 
 router = shared_pages()
 
@@ -17,13 +20,13 @@ router = shared_pages()
 @router.get("/tilgjengelighet")
 async def show_accessibility(request: Request, caller: Public) -> Response:
     """Show the accessibility statement."""
-    return await _text(request, caller, "tilgjengelighet")
+    return await _text(request, caller, "tilgjengelighet", "shared/accessibility.html")
 
 
 @router.get("/personvern")
 async def show_privacy(request: Request, caller: Public) -> Response:
     """Show the privacy statement."""
-    return await _text(request, caller, "personvern")
+    return await _text(request, caller, "personvern", "shared/privacy.html")
 
 
 @router.get("/kontakt")
@@ -39,6 +42,8 @@ async def show_notices(request: Request, caller: Public) -> Response:
     return fragment(request, caller, "shared/parts/notices.html", site=site)
 
 
-async def _text(request: Request, caller: Caller, slug: str) -> Response:
+async def _text(request: Request, caller: Caller, slug: str, template: str) -> Response:
+    """Show a shipped text with the utility's own details, or alone while identity is down."""
     text = shipped_chapter(slug, caller.language)
-    return await page(request, caller, "shared/text.html", text=text)
+    legal = await or_none(caller.call(GetLegalNotices(utility=utility_shown(caller.utility))))
+    return await page(request, caller, template, text=text, legal=legal)

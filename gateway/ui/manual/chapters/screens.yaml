@@ -177,6 +177,7 @@ operator:
   /nytt-passord: ansatt#mistet-telefonen
   /oppsett: ta-i-bruk#sett-opp-vannverket
   /oppsett/klart: ta-i-bruk#sett-opp-vannverket
+  /oppsett/personvern: ta-i-bruk#sett-opp-vannverket
   /oppsett/huskede-telefoner: ansatte#krav-til-innlogging
   /oppsett/to-trinn: ansatte#krav-til-innlogging
   /oppsett/ubrukte-kontoer: ansatte#krav-til-innlogging

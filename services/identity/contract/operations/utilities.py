@@ -9,6 +9,7 @@ from pydantic import Field
 from services.chassis.messages import Command, Edit, Lines, OneLine, Query
 from services.chassis.norway import Instant, NoNationalId
 from services.identity.contract.types.enums import Language, Name
+from services.identity.contract.types.legal_notices import LegalNotices, LegalNoticesView
 from services.identity.contract.types.trades import TradeCode
 from services.identity.contract.types.utilities import (
     CoordinateSystem,
@@ -113,4 +114,17 @@ class SetRememberPolicy(RememberPolicy, Edit[RememberPolicyView]):
 
     A shorter period also applies to open sessions, and a longer one only to new logins. Raises
     RoleMissing, Overtaken.
+    """
+
+
+class GetLegalNotices(Query[LegalNoticesView]):
+    """Return what a utility's privacy and accessibility pages name (public)."""
+
+    utility: str = Field(max_length=100)
+
+
+class SetLegalNotices(LegalNotices, Edit[LegalNoticesView]):
+    """Replace what the privacy and accessibility pages name (administrator).
+
+    Raises RoleMissing, Overtaken.
     """

@@ -293,6 +293,7 @@ class CasesService:
     on_document_shielded = listen(documents.on_document_shielded)
     on_shielding_lifted = listen(documents.on_shielding_lifted)
     on_letter_issued = listen(documents.on_letter_issued)
+    on_decision_unopened = listen(documents.on_decision_unopened)
     on_firm_approved = listen(identity.on_firm_approved)
     on_firm_rejected = listen(identity.on_firm_rejected)
     on_firm_changed = listen(identity.on_firm_changed)

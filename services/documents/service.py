@@ -61,6 +61,7 @@ from services.documents.contract.operations import (
 )
 from services.documents.files import sweeps as files_sweeps
 from services.documents.files.operations import stored_files, uploads
+from services.documents.journal import opening
 from services.documents.journal import sweeps as journal_sweeps
 from services.documents.journal.operations import journal, shielding
 from services.documents.letters.operations import drafts, manual
@@ -184,3 +185,4 @@ class DocumentsService:
     remove_unused_public_files = sweep(files_sweeps.remove_unused_public_files, every=3600)
     forget_virus_checks = sweep(files_sweeps.forget_virus_checks, every=3600)
     lift_ended_shieldings = sweep(journal_sweeps.lift_ended_shieldings, every=30)
+    remind_of_unopened_decisions = sweep(opening.remind_of_unopened_decisions, every=600)

@@ -10,6 +10,7 @@ from services.cases.contract.events.exemptions import ExemptionGranted, Exemptio
 from services.cases.contract.events.freezes import FreezeChanged
 from services.chassis.messages import Actor, Envelope
 from services.documents.contract.events import (
+    DecisionOpened,
     DocumentAccepted,
     DocumentPublished,
     DocumentRejected,
@@ -66,6 +67,7 @@ _TOPICS: dict[str, tuple[str, Audience, str]] = {
     ExemptionGranted.type_name(): ("notices", "firm_and_staff", "firm_id"),
     ExemptionRevoked.type_name(): ("notices", "firm_and_staff", "firm_id"),
     NoteWritten.type_name(): ("case", "staff", "case_id"),
+    DecisionOpened.type_name(): ("case", "staff", "case_id"),
     JournalKept.type_name(): ("case", "staff", "case_id"),
     FreezeChanged.type_name(): ("notices", "all", "freeze_id"),
     NewsPublished.type_name(): ("news", "all", "slug"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import ClassVar, Literal
 
 from services.chassis.messages import Event
@@ -114,6 +115,27 @@ class ReceiptIssued(LetterEvent):
 
     The case's timeline has already listed it since the case was received.
     """
+
+
+class DecisionOpened(Event):
+    """A user of the applicant firm opened a decision letter for the first time."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    document_id: str
+
+
+class DecisionUnopened(Event):
+    """The applicant firm has not opened a decision letter within a week."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    document_id: str
+    issued_at: datetime
 
 
 class DocumentPublished(DocumentEvent):

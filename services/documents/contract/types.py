@@ -138,6 +138,14 @@ class NamingLetter(Message):
     title: str
 
 
+class Opening(Message):
+    """Whether the applicant firm has opened a decision letter."""
+
+    opened_at: datetime | None
+    reminded_at: datetime | None
+    """When a second notification was requested, because the letter was unopened after a week."""
+
+
 class DocumentView(Message):
     """A document of a case."""
 
@@ -181,6 +189,8 @@ class DocumentView(Message):
     """The number of previewable pages: 0 if the file has no preview, None if not yet known."""
     shielding: ShieldingView | None = None
     """The active shielding. Never set for firms, which cannot see shielded documents."""
+    opening: Opening | None = None
+    """Set for decision letters, except those that an earlier release issued."""
     named_in: list[NamingLetter] = []
     """Letters that mention the document and would reveal it to firms if it were shielded.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import timedelta
 
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.chassis.messages import Actor, RoleMissing
@@ -15,6 +16,8 @@ BEFORE_RECEIPT: frozenset[Status] = frozenset({"draft", "submitted", "withdrawn"
 FIRM_ROLES = ("firm_admin", "applicant", "field_worker")
 STAFF_ROLES = ("caseworker", "approver", "zone_operator", "archivist")
 """Staff roles that may upload: those handling the case, and archivists entering paper mail."""
+REMIND_AFTER = timedelta(days=7)
+"""How long a decision letter may be unopened before a reminder (eForvaltningsforskriften § 8)."""
 
 
 def takes_files(status: Status, waiting_on: WaitingOn, *, duties_open: bool = False) -> bool:

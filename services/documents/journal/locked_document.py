@@ -34,6 +34,7 @@ from services.documents.contract.folders import is_case, is_incident, is_public_
 from services.documents.contract.surveys import SurveyReport
 from services.documents.contract.types import DocumentView, RejectionReason, Shield
 from services.documents.domain.shielding import ends_at
+from services.documents.journal.opening import record_opening
 from services.documents.model import Document, Shielding, Upload
 from services.documents.store import documents
 
@@ -304,3 +305,4 @@ def record_read(work: Work, row: Document) -> None:
         utility=row.utility,
         facts={"case_id": row.case_id, "document_id": row.id},
     )
+    record_opening(work, row)

@@ -9,6 +9,7 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.offload import outside
 from services.documents.contract.events import LetterIssued, ReceiptIssued
+from services.documents.domain.case_rules import REMIND_AFTER
 from services.documents.domain.letter_content import LetterContent, ReceiptContent
 from services.documents.letters.letter import Letter, compose
 from services.documents.letters.typesetting import typeset
@@ -87,6 +88,7 @@ def enter(
         size=size,
         sha256=sha256,
         media_type="application/pdf",
+        remind_at=work.now + REMIND_AFTER if letter.kind == "decision" else None,
     )
     if letter.replaces:
         letters.replace_newest(work.session, case_id, letter.kind, document_id)

@@ -21,6 +21,7 @@ from services.documents.contract.types import (
     DocumentView,
     JournalType,
     LetterKind,
+    Opening,
     RejectionReason,
     ShieldingView,
     UploadView,
@@ -154,6 +155,14 @@ class Document(Base):
             unique=True,
             postgresql_where=text("redacts IS NULL"),
         ),
+        Index(
+            "ix_document_unopened",
+            "remind_at",
+            postgresql_where=text(
+                "remind_at IS NOT NULL AND opened_at IS NULL AND reminded_at IS NULL"
+                " AND replaced_by IS NULL"
+            ),
+        ),
         UniqueConstraint("upload_id"),
     )
 
@@ -206,6 +215,10 @@ class Document(Base):
     """A counter incremented on each change to the document's shielding."""
     followed_up_at: Mapped[datetime | None]
     followed_up_by: Mapped[str | None]
+    remind_at: Mapped[datetime | None]
+    """When a decision letter gets a reminder unless it is opened. None for other documents."""
+    reminded_at: Mapped[datetime | None]
+    opened_at: Mapped[datetime | None]
     pages: Mapped[int | None]
     """The number of previewable pages, or None until the first is rendered (see `PagePicture`)."""
     public_since: Mapped[datetime | None]
@@ -226,6 +239,7 @@ class Document(Base):
 
     def view(self, shielding: Shielding | None = None) -> DocumentView:
         """Return the document's view, with its active shielding if given."""
+        opening = self.remind_at and Opening(opened_at=self.opened_at, reminded_at=self.reminded_at)
         return DocumentView(
             document_id=self.id,
             case_id=self.case_id,
@@ -252,6 +266,7 @@ class Document(Base):
             followed_up_at=self.followed_up_at,
             followed_up_by=self.followed_up_by or "",
             pages=self.pages,
+            opening=opening,
             shielding=shielding.view() if shielding else None,
             survey=SurveyView.model_validate(self.survey) if self.survey else None,
         )

@@ -33,11 +33,11 @@ WITH journal AS (
 INSERT INTO document (
     id, utility, case_id, journal_type, filename, title, dated_on, kind, letter, uploader_id,
     uploader_name, created_at, sent_at, journal_number, state, size, sha256, media_type,
-    inspected_at, attempts, leased_until, shielding_revision)
+    inspected_at, attempts, leased_until, shielding_revision, remind_at)
 VALUES (
     %(id)s, %(utility)s, %(case_id)s, 'U', %(filename)s, %(title)s, %(dated_on)s, %(kind)s,
     %(letter)s, '', %(sender)s, %(at)s, %(at)s, (SELECT number FROM journal), 'accepted',
-    %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0)
+    %(size)s, %(sha256)s, %(media_type)s, %(at)s, 0, %(at)s, 0, %(remind_at)s)
 RETURNING journal_number
 """
 

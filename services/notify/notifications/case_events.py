@@ -210,6 +210,12 @@ NOTIFICATIONS = (
     ),
     Notification(decisions.DecisionRecorded, "decision_recorded", firm, case_values.decision),
     Notification(decisions.DecisionCorrected, "decision_corrected", firm, case_values.correction),
+    Notification(
+        decisions.DecisionReminded,
+        "decision_reminder",
+        firm,
+        lambda event, language: {"day": show_date(event.issued_at, language)},
+    ),
     Notification(decisions.StatementGiven, "statement_given", firm),
     Notification(appeals.CaseAppealed, "case_appealed", firm, case_values.appeal),
     Notification(appeals.CaseAppealed, "case_appealed", caseworker, case_values.appeal),

@@ -32,7 +32,12 @@ from services.cases.contract.types.enums import Outcome
 from services.chassis import clock
 from services.chassis.messages import Actor, Request
 from services.chassis.norway import add_working_days
-from services.documents.contract.operations import CompleteUpload, StartUpload
+from services.documents.contract.operations import (
+    CompleteUpload,
+    ListDocuments,
+    OpenContent,
+    StartUpload,
+)
 from services.documents.contract.surveys import SurveyCase, SurveyPlace
 
 TEXTS = read_content("texts")
@@ -99,8 +104,12 @@ class CaseSteps:
         self._move(decisions.ProposeDecision, self.caseworker, outcome=outcome, **TEXTS[outcome])
 
     def decide(self) -> None:
-        """Make the proposed decision, as an approver other than the caseworker."""
+        """Make the proposed decision, as another approver. Nine in ten firms open the letter."""
         self._move(decisions.DecideCase, self._other_approver())
+        if not str(self.case.number).endswith("0"):
+            for document in self._send(ListDocuments, self.firm).items:
+                if document.opening:
+                    self.script.call(OpenContent(document_id=document.document_id), self.firm)
 
     def decline_proposal(self) -> None:
         """Send the proposal back to the caseworker."""

@@ -77,3 +77,9 @@ class StatementGiven(CaseEvent):
     given_by: PersonRef
     given_at: datetime
     client: ClientView | None = None
+
+
+class DecisionReminded(CaseEvent):
+    """The firm has not opened a decision letter within a week, and is due a second notification."""
+
+    issued_at: datetime

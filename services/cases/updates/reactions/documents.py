@@ -6,6 +6,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.letter_texts import replace_document
 from services.cases.contract.events.completion import DocumentationReturned, ReturnedPart
+from services.cases.contract.events.decisions import DecisionReminded
 from services.cases.contract.events.documents import DocumentPutIn
 from services.cases.contract.types.deficiencies import MissingItem
 from services.cases.deficiencies import letter as deficiency_letters
@@ -15,6 +16,7 @@ from services.cases.model import Letter
 from services.cases.store import cases, completion, documents, freezes, identity, letters
 from services.chassis.db.work import Work
 from services.documents.contract.events import (
+    DecisionUnopened,
     DocumentAccepted,
     DocumentPublished,
     DocumentRejected,
@@ -142,6 +144,13 @@ def on_letter_issued(event: LetterIssued, work: Work) -> None:
         return
     facts = {"letter": event.letter, "document_id": event.document_id, "title": event.title}
     LockedCase(work, row).note("issue_letter", facts)
+
+
+def on_decision_unopened(event: DecisionUnopened, work: Work) -> None:
+    """Publish the reminder of an unopened decision, with the case's current firm and contact."""
+    row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
+    if row is not None:
+        LockedCase(work, row).emit(DecisionReminded, issued_at=event.issued_at)
 
 
 def on_document_shielded(event: DocumentShielded, work: Work) -> None:

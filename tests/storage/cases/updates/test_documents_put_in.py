@@ -10,6 +10,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.store import documents
 from services.chassis.messages import Actor
 from services.documents.contract.events import (
+    DecisionUnopened,
     DocumentAccepted,
     DocumentPublished,
     DocumentShielded,
@@ -115,3 +116,10 @@ def test_an_older_change_never_overwrites_a_newer(desk: Desk) -> None:
     for event in (shielded(case, "rapport", 3), lifted(case, "rapport", 2), accepted):
         desk.hear(event)
     assert put_in(desk, case, FIRM) == []
+
+
+def test_unopened_decision_is_published_with_the_cases_firm(desk: Desk) -> None:
+    case = desk.assigned()
+    desk.hear(DecisionUnopened(case_id=case.case_id, document_id="brev", issued_at=case.created_at))
+    [reminded] = desk.told("decision_reminded")
+    assert (reminded["number"], reminded["firm"]["firm_id"]) == (case.number, FIRM.firm_id)

@@ -6,7 +6,7 @@ import pytest
 
 from services.cases.contract.events.appeals import AppealHandled, CaseAppealed
 from services.cases.contract.events.case_event import CaseEvent
-from services.cases.contract.events.decisions import DecisionCorrected
+from services.cases.contract.events.decisions import DecisionCorrected, DecisionReminded
 from services.cases.contract.events.deficiencies import (
     AnswerDateSet,
     ItemsWaived,
@@ -130,6 +130,10 @@ def _reminded(when: str) -> LetterReminded:
         (
             happened(LapseWarned, status="approved", lapses_at=DAY),
             ["til og med 17. september 2026", "Meld oppstart"],
+        ),
+        (
+            happened(DecisionReminded, status="approved", issued_at=DAY),
+            ["Ingen i foretaket har åpnet vedtaksbrevet", "september 2026"],
         ),
         (happened(CaseLapsed, status="lapsed", lapsed_at=DAY), ["saken er falt bort"]),
         (

@@ -76,6 +76,9 @@ trail:
     data_exported: Personal data downloaded
     decision_proposed: Decision proposed
     decision_recorded: Decision made
+    decision_opened: Decision letter opened by the firm
+    decision_unopened: Decision letter unopened after a week
+    decision_reminded: Second notice of a decision sent
     delivery_resent: Message resent
     device_seen: Login from a new device
     document_accepted: File checked

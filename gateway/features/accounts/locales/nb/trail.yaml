@@ -76,6 +76,9 @@ trail:
     data_exported: Egne opplysninger lastet ned
     decision_proposed: Vedtak foreslått
     decision_recorded: Vedtak fattet
+    decision_opened: Vedtaksbrev åpnet av foretaket
+    decision_unopened: Vedtaksbrev ikke åpnet etter en uke
+    decision_reminded: Nytt varsel om vedtak sendt
     delivery_resent: Melding sendt på nytt
     device_seen: Innlogging fra ny enhet
     document_accepted: Fil kontrollert

@@ -76,6 +76,9 @@ trail:
     data_exported: Eigne opplysningar lasta ned
     decision_proposed: Vedtak foreslått
     decision_recorded: Vedtak fatta
+    decision_opened: Vedtaksbrev opna av føretaket
+    decision_unopened: Vedtaksbrev ikkje opna etter ei veke
+    decision_reminded: Nytt varsel om vedtak sendt
     delivery_resent: Melding send på nytt
     device_seen: Innlogging frå ny eining
     document_accepted: Fil kontrollert

@@ -1,5 +1,8 @@
 journal:
   redacted: Redacted
+  opened: Opened by the firm {when}
+  unopened: Not opened by the firm
+  reminded: Not opened, second notice {when}
   redact: Show a redacted version instead
   redact_words: Firms see the redacted file in place of the restricted document, with the same document number. A new version replaces the previous one. If the restriction is lifted, they see the original document.
   redact_title: Title shown to firms

@@ -1,5 +1,8 @@
 journal:
   redacted: Sladdet
+  opened: Åpnet av foretaket {when}
+  unopened: Ikke åpnet av foretaket
+  reminded: Ikke åpnet, nytt varsel {when}
   redact: Vis en sladdet utgave i stedet
   redact_words: Foretakene ser den sladdede filen der det skjermede dokumentet ville stått, med samme dokumentnummer. En ny utgave tar plassen til den forrige. Oppheves skjermingen, ser de dokumentet selv.
   redact_title: Tittelen foretakene ser

@@ -1,5 +1,8 @@
 journal:
   redacted: Sladda
+  opened: Opna av føretaket {when}
+  unopened: Ikkje opna av føretaket
+  reminded: Ikkje opna, nytt varsel {when}
   redact: Vis ei sladda utgåve i staden
   redact_words: Føretaka ser den sladda fila der det skjerma dokumentet ville stått, med same dokumentnummer. Ei ny utgåve tek plassen til den førre. Blir skjerminga oppheva, ser dei dokumentet sjølv.
   redact_title: Tittelen føretaka ser

@@ -39,6 +39,7 @@ sent_message:
   interim_answer: Interim answer
   invitation_code: Invitation code
   lapse_warning: Warning that an approval will lapse
+  decision_reminder: Second notice of an unopened decision
   letter_overdue: Notice that a case may be closed
   letter_reminder: Deficiency letter reminder
   login_code: Login code

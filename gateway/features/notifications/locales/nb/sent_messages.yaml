@@ -39,6 +39,7 @@ sent_message:
   interim_answer: Foreløpig svar
   invitation_code: Kode til en invitert
   lapse_warning: Varsel om at godkjenning faller bort
+  decision_reminder: Nytt varsel om uåpnet vedtak
   letter_overdue: Varsel om at sak kan avsluttes
   letter_reminder: Påminning om mangelbrev
   login_code: Innloggingskode

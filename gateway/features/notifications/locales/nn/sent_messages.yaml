@@ -39,6 +39,7 @@ sent_message:
   interim_answer: Førebels svar
   invitation_code: Kode til ein invitert
   lapse_warning: Varsel om at godkjenning fell bort
+  decision_reminder: Nytt varsel om uopna vedtak
   letter_overdue: Varsel om at sak kan avsluttast
   letter_reminder: Påminning om mangelbrev
   login_code: Innloggingskode

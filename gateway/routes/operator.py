@@ -24,7 +24,7 @@ from gateway.features.cases.operator import (
     unanswered,
 )
 from gateway.features.completion.operator import documentation, duties
-from gateway.features.documents.operator import documents, journal
+from gateway.features.documents.operator import documents, journal, redaction
 from gateway.features.firm_requests import operator as firm_requests_operator
 from gateway.features.firms import operator as firms_operator
 from gateway.features.freezes import operator as freezes_operator
@@ -55,6 +55,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     absences.router,
     handovers.router,
     documents.router,
+    redaction.router,
     order_rules.router,
     urgent_order.router,
     orders.router,

@@ -49,6 +49,7 @@ def sources() -> Sources:
         "staff.css": b"\n".join(_own_style(name) for name in STAFF_STYLES),
         "map.css": _own_style("map") + _own_style("property"),
         "reports.css": _own_style("reports"),
+        "redaction.css": _own_style("redaction"),
         "quick-form.css": _own_style("quick-form"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},

@@ -68,6 +68,7 @@ from services.documents.letters.operations import drafts, manual
 from services.documents.previews import sweeps as previews_sweeps
 from services.documents.previews.operations import case_pdf, surveys
 from services.documents.previews.operations import pages as operations_pages
+from services.documents.redaction import operations as redaction
 from services.documents.store.privacy import RECORDS
 from services.documents.updates.reactions import cases, identity, notify
 
@@ -107,6 +108,8 @@ class DocumentsService:
     list_legal_bases = expose(shielding.list_legal_bases, open_to="staff")
     shield_document = expose(shielding.shield_document, open_to="staff")
     lift_shielding = expose(shielding.lift_shielding, open_to="staff")
+    preview_redaction = expose(redaction.preview_redaction, open_to="staff")
+    redact_document = expose(redaction.redact_document, open_to="staff")
 
     get_stored_files = expose(stored_files.get_stored_files, open_to="staff")
 

@@ -10,8 +10,10 @@ from playwright.sync_api import expect
 from deploy.local.description import Description
 from tests.browser.conftest import Enter, Window
 from tests.browser.fitting import beyond_the_edge
+from tests.browser.maps import look
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PHONE = {"width": 390, "height": 844}
@@ -93,6 +95,44 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     expect(firm.page.locator("main")).to_contain_text("Vedlegg")
     expect(firm.page.locator("main")).not_to_contain_text("fdv oljeutskiller")
     assert beyond_the_edge(firm.page) == 0
+
+
+def test_archivist_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
+    enter: Enter, bed: Description
+) -> None:
+    firm = enter()
+    firm.log_in(*FIRM_ADMIN)
+    case_id = received(bed, "RORM", sketch=[SKETCH])
+    desk = enter("operator", viewport={"width": 1280, "height": 900})
+    desk.log_in(*STAFF["archivist"])
+    page = desk.page
+    desk.open(f"/saker/{case_id}")
+    about(desk, case_id, "fdv oljeutskiller")
+    shield(desk, "FORRETNINGSHEMMELIGHETER")
+    desk.press("Sladd dokumentet")
+
+    picture = page.locator(".redaction-page[data-drawable] img").first
+    until(lambda: picture.evaluate("image => image.naturalWidth"), what="the first page")
+    frame = picture.bounding_box()
+    page.mouse.move(frame["x"] + 40, frame["y"] + 40)
+    page.mouse.down()
+    page.mouse.move(frame["x"] + 300, frame["y"] + 120)
+    page.mouse.up()
+    page.fill("[name=phrases]", "finnes ikke i filen")
+    page.fill("[name=title]", "Driftsinstruks uten priser")
+    desk.press("Lagre og vis for foretakene")
+    expect(page.locator(".summary")).to_contain_text("Teksten på linje 1 finnes ikke")
+    expect(page.get_by_label("Område 1")).to_be_checked()
+    look(page, "sladding")
+
+    page.fill("[name=phrases]", "")
+    with page.context.expect_event("response", lambda each: each.url.endswith("/sladd")) as draft:
+        page.get_by_role("button", name="Last ned utkast").click()
+    assert draft.value.headers["content-type"] == "application/pdf"
+    desk.press("Lagre og vis for foretakene")
+    expect(page.locator("main")).to_contain_text("Foretakene ser i stedet")
+    firm.open(f"/saker/{case_id}")
+    expect(firm.page.locator("#dokumenter")).to_contain_text("uten priser", timeout=30_000)
 
 
 def shield(desk: Window, basis: str) -> None:

@@ -21,6 +21,7 @@ from services.documents.contract.operations import (
     SettleFollowUp,
     ShieldDocument,
 )
+from services.documents.contract.redaction import RedactDocument
 from services.documents.contract.types import DocumentView, LegalBases
 
 router = resource("operator: journal", *WRITES)
@@ -77,5 +78,12 @@ async def lift_shielding(
 )
 async def settle_follow_up(
     caller: Handler, request: Annotated[SettleFollowUp, from_body(SettleFollowUp, "document_id")]
+) -> DocumentView:
+    return await caller.call(request)
+
+
+@router.post("/operator/documents/{document_id}/redact", summary="Add a redacted copy of a PDF")
+async def redact_document(
+    caller: Shielder, request: Annotated[RedactDocument, from_body(RedactDocument, "document_id")]
 ) -> DocumentView:
     return await caller.call(request)

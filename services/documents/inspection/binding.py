@@ -72,7 +72,7 @@ def bind(file: BinaryIO, parts: Iterable[Part], out: BinaryIO) -> None:
                 whole.pages.append(page)
             structure.add(source, list(whole.pages)[begun:], part.title)
         else:
-            structure.describe(_add_picture(whole, _Window(file, part).read()), part.title)
+            structure.describe(_add_preview(whole, _Window(file, part).read()), part.title)
         if part.mark:
             for page in whole.pages[begun:]:
                 add_banner(whole, page, part.mark)
@@ -80,12 +80,18 @@ def bind(file: BinaryIO, parts: Iterable[Part], out: BinaryIO) -> None:
     whole.save(out)
 
 
-def _add_picture(whole: pikepdf.Pdf, content: bytes) -> pikepdf.Page:
+def _add_preview(whole: pikepdf.Pdf, content: bytes) -> pikepdf.Page:
     picture = Image.open(io.BytesIO(content), formats=["WEBP"]).convert("RGB")
+    scale = LONGEST_SIDE / max(picture.size)
+    return add_picture(whole, picture, picture.width * scale, picture.height * scale)
+
+
+def add_picture(
+    whole: pikepdf.Pdf, picture: Image.Image, width: float, height: float
+) -> pikepdf.Page:
+    """Append a page of the given size in points, filled by an RGB image."""
     jpeg = io.BytesIO()
     picture.save(jpeg, "JPEG", quality=QUALITY)
-    scale = LONGEST_SIDE / max(picture.size)
-    width, height = (side * scale for side in picture.size)
     page = whole.add_blank_page(page_size=(width, height))
     image = pikepdf.Stream(
         whole,

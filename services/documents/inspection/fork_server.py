@@ -19,7 +19,7 @@ from typing import Any, BinaryIO
 import magic
 from PIL import Image
 
-from services.documents.inspection import as_pdf, binding, office, page_pictures
+from services.documents.inspection import as_pdf, binding, office, page_pictures, redaction
 from services.documents.inspection.inspect import inspect
 from services.documents.inspection.private_memory import keep_memory_private
 from services.documents.inspection.subject import Rejected, Subject
@@ -37,6 +37,7 @@ The largest legitimate photo (progressive, 80 megapixels, 30 MB) takes two secon
 """
 CPU_SECONDS_TO_DRAW = {"heic": 15, "tiff": 15}
 """Higher CPU limits for rendering. A 48-megapixel HEIC or an A0 scan takes about five seconds."""
+CPU_SECONDS_TO_REDACT = 40
 SURVEY_BYTES_PER_SECOND = 2 * 1024 * 1024
 """A survey gets one extra CPU second per this many bytes. Parsing is about twice that fast."""
 NICENESS = 10
@@ -86,6 +87,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
                 _write(reply, _draw(opened, **about))
             elif "parts" in about:
                 _bind(opened, reply, **about)
+            elif "redaction" in about:
+                _redact(opened, reply, about["redaction"])
             else:
                 _inspect(Subject(opened, **about), reply)
         finally:
@@ -96,6 +99,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
 
 
 def _cpu_seconds(about: dict[str, Any]) -> int:
+    if "redaction" in about:
+        return CPU_SECONDS_TO_REDACT
     if "page" in about:
         return CPU_SECONDS_TO_DRAW.get(about["format"], CPU_SECONDS)
     survey_bytes: int = about["size"] if about.get("expected") else 0
@@ -138,6 +143,12 @@ def _bind(
         return
     with os.fdopen(reply, "wb", closefd=False) as out:
         binding.bind(file, wanted, out)
+        out.write(END_MARKER)
+
+
+def _redact(file: BinaryIO, reply: int, job: dict[str, Any]) -> None:
+    with os.fdopen(reply, "wb", closefd=False) as out:
+        redaction.redact(file, out, **job)
         out.write(END_MARKER)
 
 

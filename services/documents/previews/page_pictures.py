@@ -80,7 +80,7 @@ def source_of(work: Work, row: Document) -> Source:
 
 
 def _make_pdf(work: Work, sha256: str, format: str) -> str:
-    with _copied(content_key(sha256)) as file, staging_file() as pdf:
+    with local_copy(content_key(sha256)) as file, staging_file() as pdf:
         copy_isolated({"pdf_of": format}, file, pdf, as_pdf.MAX_BYTES)
         size = cut_to_content(pdf)
         lock_content(work.session, sha256)
@@ -95,7 +95,8 @@ def _make_pdf(work: Work, sha256: str, format: str) -> str:
 
 
 @contextmanager
-def _copied(key: str) -> Iterator[BinaryIO]:
+def local_copy(key: str) -> Iterator[BinaryIO]:
+    """Yield a temporary file with an object's content."""
     with staging_file() as file:
         for chunk in objects().get(key):
             file.write(chunk)
@@ -140,7 +141,7 @@ def _draw(
     if not source.key:
         return None, []
     about = {"format": source.format, "page": page, "sizes": RENDERED_TOGETHER[size]}
-    with _copied(source.key) as file:
+    with local_copy(source.key) as file:
         said, _, painted = read_isolated(about, file).partition(b"\n")
     try:
         drawn = RenderHeader.model_validate_json(said)

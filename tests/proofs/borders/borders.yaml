@@ -262,6 +262,9 @@
     POST /saker/{case_id}/dokumenter/{document_id}/skjerm:
       form: {basis: PERSONLIGE_FORHOLD, reason: Grenseprøve, sure: "yes"}
       with: {document_id: letter_id}
+    POST /api/v1/operator/documents/{document_id}/redact: {body: {title: Grenseprøve}, with: {document_id: letter_id}}
+    GET /saker/{case_id}/dokumenter/{document_id}/sladd: {with: {document_id: letter_id}}
+    POST /saker/{case_id}/dokumenter/{document_id}/sladd: {form: {title: Grenseprøve}, with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/sladdet: {form: {}, with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/vis: {form: {reason: Grenseprøve}, with: {document_id: letter_id}}
 

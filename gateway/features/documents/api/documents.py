@@ -5,12 +5,11 @@ from __future__ import annotations
 import asyncio
 from typing import Annotated
 
-from anyio import to_thread
 from fastapi import Query, Request, Response
-from starlette.background import BackgroundTask
 from starlette.responses import StreamingResponse
 
 from gateway.features.documents.case_archive import archive
+from gateway.features.documents.generated_pdf import serve_once
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import SANDBOX, disposition, download, page_preview_response
 from gateway.platform.api.router import SESSION, resource
@@ -111,18 +110,7 @@ async def read_as_one_pdf(
             case_id=case_id, names=names, for_appeal=for_appeal, without_shielded=without_shielded
         )
     )
-    objects = gateway_of(http).objects
-    return StreamingResponse(
-        await to_thread.run_sync(objects.get, bound.key),
-        media_type="application/pdf",
-        headers={
-            "Content-Disposition": disposition(f"{case.number or case.title or 'sak'}.pdf"),
-            "Content-Length": str(bound.size),
-            "Cache-Control": "private, no-store",
-            "Content-Security-Policy": SANDBOX,
-        },
-        background=BackgroundTask(objects.delete, bound.key),
-    )
+    return await serve_once(http, bound, f"{case.number or case.title or 'sak'}.pdf")
 
 
 @router.get("/documents/{document_id}", summary="Get a document's metadata and status")

@@ -185,6 +185,7 @@ operator:
   /plikter: kontrollere#hvem-skylder-oss-noe
   /saker/{case_id}: saksbehandling#gangen-i-en-sak
   /saker/{case_id}/dokumenter/nytt: dokumenter#legg-til-et-dokument
+  /saker/{case_id}/dokumenter/{document_id}/sladd: dokumenter#skjerm-et-dokument
   /saker/{case_id}/dokumenter/{document_id}: dokumenter#skjerm-et-dokument
   /saker/{case_id}/kart: saksbehandling
   /saker/{case_id}/rett-foretak: saksbehandling#rett-eller-bytt-foretak

@@ -43,9 +43,10 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
     case = cases.find(work.session, work.actor, request.case_id)
     if not is_case(case.case_id):
         raise RoleMissing
-    case_rules.ensure_may_upload(
-        work.actor, case.status, case.waiting_on, duties_open=case.duties_open
-    )
+    if not (request.entry and request.entry.redacts):  # access is also requested in closed cases
+        case_rules.ensure_may_upload(
+            work.actor, case.status, case.waiting_on, duties_open=case.duties_open
+        )
     case_rules.ensure_may_contribute(work.actor, case.firm_id, case.parties)
     entry = _validate_entry(work, case.case_id, request.entry) if request.entry else None
     return _start(

@@ -168,6 +168,7 @@ firm_decision:
     suspended: You can still log in, track your cases and write drafts. We will continue to process the cases we have already received.
     lifted: You can now submit your drafts.
 contents:
+  redacted_page: Redacted page, shown as an image
   title: Documents in case {number}
   number: "No."
   name: "Document"

@@ -168,6 +168,7 @@ firm_decision:
     suspended: "Dere kan fortsatt logge inn, følge sakene deres og skrive utkast. Saker vi har mottatt, behandler vi som før."
     lifted: "Utkast dere har liggende, kan dere sende inn nå."
 contents:
+  redacted_page: Sladdet side, vist som bilde
   title: "Dokumenter i sak {number}"
   number: "Nr."
   name: "Dokument"

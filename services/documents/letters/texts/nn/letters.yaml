@@ -168,6 +168,7 @@ firm_decision:
     suspended: "De kan framleis logge inn, følgje sakene dykkar og skrive utkast. Saker vi har teke imot, behandlar vi som før."
     lifted: "Utkast de har liggjande, kan de sende inn no."
 contents:
+  redacted_page: Sladda side, vist som bilete
   title: "Dokument i sak {number}"
   number: "Nr."
   name: "Dokument"

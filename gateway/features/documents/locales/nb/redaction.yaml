@@ -1,0 +1,18 @@
+redaction:
+  title: Sladd dokumentet
+  lead: Foretakene får en ny PDF med bilder av sidene. Det du sladder, finnes ikke i den. Originalen endres ikke.
+  phrases: Tekst som skal fjernes
+  phrases_help: Ett navn, nummer eller uttrykk på hver linje. Tekst i bilder og skannede sider blir ikke funnet, så les utkastet før du lagrer.
+  drag: Dra med musen over det som skal fjernes. Fjern avkrysningen for å angre.
+  page: Side {number}
+  whole_page: Fjern hele siden
+  area: Område
+  preview: Last ned utkast
+  save: Lagre og vis for foretakene
+refusal:
+  NotRedactable: Bare PDF-er på inntil 100 sider som portalen kan vise, kan sladdes her. Sladd filen i et annet program, og last den opp.
+field:
+  nothing_to_redact: Skriv en tekst eller merk et område som skal fjernes.
+  phrase_not_found: En av tekstene finnes ikke i dokumentet. Sjekk stavemåten, eller merk området.
+field_detail:
+  phrase_not_found: Teksten på linje {line} finnes ikke i dokumentet. Sjekk stavemåten, eller merk området.

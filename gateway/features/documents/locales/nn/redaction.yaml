@@ -1,0 +1,18 @@
+redaction:
+  title: Sladd dokumentet
+  lead: Føretaka får ein ny PDF med bilete av sidene. Det du sladdar, finst ikkje i han. Originalen blir ikkje endra.
+  phrases: Tekst som skal fjernast
+  phrases_help: Eitt namn, nummer eller uttrykk på kvar linje. Tekst i bilete og skanna sider blir ikkje funnen, så les utkastet før du lagrar.
+  drag: Dra med musa over det som skal fjernast. Fjern avkryssinga for å angre.
+  page: Side {number}
+  whole_page: Fjern heile sida
+  area: Område
+  preview: Last ned utkast
+  save: Lagre og vis for føretaka
+refusal:
+  NotRedactable: Berre PDF-ar på inntil 100 sider som portalen kan vise, kan sladdast her. Sladd fila i eit anna program, og last henne opp.
+field:
+  nothing_to_redact: Skriv ein tekst eller merk eit område som skal fjernast.
+  phrase_not_found: Ein av tekstane finst ikkje i dokumentet. Sjekk stavemåten, eller merk området.
+field_detail:
+  phrase_not_found: Teksten på linje {line} finst ikkje i dokumentet. Sjekk stavemåten, eller merk området.

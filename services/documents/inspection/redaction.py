@@ -1,0 +1,157 @@
+"""Redaction of a PDF. Runs in the sandboxed process.
+
+The result is a new file of page images, blacked out before they are encoded. Nothing else is copied
+from the original: no text, metadata, attachments, hidden layers or earlier revisions.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import Any, BinaryIO
+
+import pikepdf
+import pypdfium2
+from PIL import Image, ImageDraw
+
+from services.documents.inspection.binding import add_picture
+from services.documents.inspection.structure import Structure
+
+PIXELS_PER_POINT = 150 / 72
+MAX_SIDE = 4800
+MARGIN = 2
+"""Pixels added around a blacked-out character, for its antialiased edge."""
+_HYPHENATION = r"(?:[-\u00ad\u0002\ufffe]\s*)?"
+"""An optional break within a word. PDFium reports a hyphen at a line end as U+0002 or U+FFFE."""
+Box = tuple[float, float, float, float]
+
+
+def redact(
+    file: BinaryIO,
+    out: BinaryIO,
+    *,
+    phrases: Sequence[str],
+    areas: Sequence[Mapping[str, Any]],
+    description: str,
+    max_pages: int,
+) -> None:
+    """Write a JSON line with the page count and each phrase's number of matches, then the PDF.
+
+    `description` is each page's alternative text. Parser errors propagate.
+    """
+    source = pypdfium2.PdfDocument(file)
+    if len(source) > max_pages:
+        raise ValueError("too many pages")
+    source.init_forms()
+    patterns, matches = [_pattern(phrase) for phrase in phrases], [0] * len(phrases)
+    result = pikepdf.new()
+    structure = Structure(result)
+    for index in range(len(source)):
+        page = _flattened(source, index)
+        scale = min(PIXELS_PER_POINT, MAX_SIDE / max(*page.get_size(), 1))
+        bitmap = page.render(scale, draw_annots=False, may_draw_forms=False, rev_byteorder=True)
+        picture, text = bitmap.to_pil().convert("RGB"), _PageText(page, bitmap)
+        boxes = [_in_pixels(area, picture) for area in areas if area["page"] == index + 1]
+        for number, pattern in enumerate(patterns):
+            found = list(text.find(pattern))
+            matches[number] += len(found)
+            boxes += [box for match in found for box in match]
+        _black_out(picture, boxes)
+        structure.describe(add_picture(result, picture, *page.get_size()), description)
+    structure.finish()
+    out.write(json.dumps({"pages": len(source), "matches": matches}).encode() + b"\n")
+    result.save(out)
+
+
+def _flattened(source: pypdfium2.PdfDocument, index: int) -> pypdfium2.PdfPage:
+    """Load a page with its form fields and comments as page content, so that they are searched."""
+    page = source[index]
+    if not pypdfium2.raw.FPDFPage_Flatten(page, pypdfium2.raw.FLAT_NORMALDISPLAY):
+        raise pypdfium2.PdfiumError("the page cannot be flattened")
+    page.close()
+    return source[index]
+
+
+def _fold(text: str) -> str:
+    """Make case, ligatures and the two encodings of å compare as equal."""
+    return unicodedata.normalize("NFKD", text).casefold()
+
+
+def _pattern(phrase: str) -> re.Pattern[str]:
+    """Match a phrase across line breaks and hyphenation, and a number however it is grouped."""
+    characters = re.sub(r"(?<=\d)[\s.](?=\d)", "", " ".join(_fold(phrase).split()))
+    parts = []
+    for character, following in pairwise(f"{characters.strip(' -')}\0"):
+        if character in " -":
+            parts.append(r"[-\s\u00ad\u0002\ufffe]*")
+            continue
+        parts.append(re.escape(character))
+        if character.isdigit() and following.isdigit():
+            parts.append(r"[\s.]*")
+        elif following not in " -\0":
+            parts.append(_HYPHENATION)
+    return re.compile("".join(parts))
+
+
+class _PageText:
+    """A page's folded text, and where each of its characters is in the rendered image."""
+
+    def __init__(self, page: pypdfium2.PdfPage, bitmap: pypdfium2.PdfBitmap) -> None:
+        self._characters, self._position = page.get_textpage(), bitmap.get_posconv(page)
+        codes = (
+            pypdfium2.raw.FPDFText_GetUnicode(self._characters, index)
+            for index in range(self._characters.count_chars())
+        )
+        folded = [_fold(chr(code)) if code < 0x110000 else " " for code in codes]
+        self._text = "".join(folded)
+        self._indexes = [index for index, each in enumerate(folded) for _ in each]
+
+    def find(self, pattern: re.Pattern[str]) -> Iterator[list[Box]]:
+        """Yield the boxes that cover each match, extended to whole words."""
+        for match in pattern.finditer(self._text):
+            start, end = match.span()
+            if start == end:
+                continue
+            while start and _is_in_word(self._text[start - 1]):
+                start -= 1
+            while end < len(self._text) and _is_in_word(self._text[end]):
+                end += 1
+            visible = (at for at in range(start, end) if not self._text[at].isspace())
+            yield _joined([self._box(self._indexes[at]) for at in visible])
+
+    def _box(self, index: int) -> Box:
+        """Return the union of the font's box, which hides the outline, and the glyph's own."""
+        boxes = (self._characters.get_charbox(index, loose=loose) for loose in (True, False))
+        corners = [self._position.to_bitmap(*xy) for box in boxes for xy in (box[:2], box[2:])]
+        xs, ys = zip(*corners, strict=True)
+        return min(xs) - MARGIN, min(ys) - MARGIN, max(xs) + MARGIN, max(ys) + MARGIN
+
+
+def _is_in_word(character: str) -> bool:
+    return character.isalnum() or bool(unicodedata.combining(character))
+
+
+def _joined(boxes: list[Box]) -> list[Box]:
+    """Add a box over each gap between neighbours, which would reveal the lengths of the words."""
+    bridges = []
+    for a, b in pairwise(boxes):
+        union = (min(a[0], b[0]), min(a[1], b[1]), max(a[2], b[2]), max(a[3], b[3]))
+        reach = 3 * max(a[2] - a[0], a[3] - a[1])
+        if max(union[2] - union[0], union[3] - union[1]) <= reach:
+            bridges.append(union)
+    return boxes + bridges
+
+
+def _in_pixels(area: Mapping[str, Any], picture: Image.Image) -> Box:
+    left, right = sorted(area[side] * picture.width for side in ("left", "right"))
+    top, bottom = sorted(area[side] * picture.height for side in ("top", "bottom"))
+    return left, top, right, bottom
+
+
+def _black_out(picture: Image.Image, boxes: Sequence[Box]) -> None:
+    canvas = ImageDraw.Draw(picture)
+    for box in boxes:
+        canvas.rectangle(box, fill="black")

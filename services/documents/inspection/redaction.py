@@ -123,7 +123,7 @@ class _PageText:
             yield _joined([self._box(self._indexes[at]) for at in visible])
 
     def _box(self, index: int) -> Box:
-        """Return the union of the font's box, which hides the outline, and the glyph's own."""
+        """Return the union of the font's box and the glyph's own, which can exceed it."""
         boxes = (self._characters.get_charbox(index, loose=loose) for loose in (True, False))
         corners = [self._position.to_bitmap(*xy) for box in boxes for xy in (box[:2], box[2:])]
         xs, ys = zip(*corners, strict=True)
@@ -135,14 +135,22 @@ def _is_in_word(character: str) -> bool:
 
 
 def _joined(boxes: list[Box]) -> list[Box]:
-    """Add a box over each gap between neighbours, which would reveal the lengths of the words."""
-    bridges = []
-    for a, b in pairwise(boxes):
-        union = (min(a[0], b[0]), min(a[1], b[1]), max(a[2], b[2]), max(a[3], b[3]))
-        reach = 3 * max(a[2] - a[0], a[3] - a[1])
-        if max(union[2] - union[0], union[3] - union[1]) <= reach:
-            bridges.append(union)
-    return boxes + bridges
+    """Merge neighbours into one box, as gaps and an uneven edge would hint at the words."""
+    runs = boxes[:1]
+    for previous, box in pairwise(boxes):
+        if _longest_side(_union(previous, box)) <= 3 * _longest_side(previous):
+            runs[-1] = _union(runs[-1], box)
+        else:
+            runs.append(box)
+    return runs
+
+
+def _union(a: Box, b: Box) -> Box:
+    return min(a[0], b[0]), min(a[1], b[1]), max(a[2], b[2]), max(a[3], b[3])
+
+
+def _longest_side(box: Box) -> float:
+    return max(box[2] - box[0], box[3] - box[1])
 
 
 def _in_pixels(area: Mapping[str, Any], picture: Image.Image) -> Box:

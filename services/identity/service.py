@@ -43,7 +43,6 @@ from services.identity.login.operations import (
 from services.identity.practice import operations as practice
 from services.identity.practice import sweeps as practice_sweeps
 from services.identity.secret_links.operations import calendars, screens
-from services.identity.utilities import legal_notices
 from services.identity.utilities import operations as utilities
 
 
@@ -69,8 +68,8 @@ class IdentityService:
     set_inactivity_times = expose(utilities.set_inactivity_times, open_to="staff")
     get_remember_policy = expose(utilities.get_remember_policy, open_to="staff")
     set_remember_policy = expose(utilities.set_remember_policy, open_to="staff")
-    get_legal_notices = expose(legal_notices.get_legal_notices, open_to=("public", "firm", "staff"))
-    set_legal_notices = expose(legal_notices.set_legal_notices, open_to="staff")
+    get_legal_notices = expose(utilities.get_legal_notices, open_to=("public", "firm", "staff"))
+    set_legal_notices = expose(utilities.set_legal_notices, open_to="staff")
 
     find_firms = expose(firms.find_firms, open_to="public")
     name_firm = expose(firms.name_firm, open_to="public")

@@ -49,7 +49,11 @@ def test_change_before_the_stream_opens_is_replayed(enter: Enter, bed: Descripti
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     held: list[Route] = []
-    firm.page.route("**/api/v1/events*", lambda route: held.append(route), times=1)  # noqa: PLW0108
+
+    def hold(route: Route) -> None:
+        held.append(route)
+
+    firm.page.route("**/api/v1/events*", hold, times=1)
     firm.open(f"/saker/{case_id}")
     until(lambda: firm.page.evaluate("1") and held, what="the stream's request")
     caseworker.press("Ta saken")

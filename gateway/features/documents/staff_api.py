@@ -18,10 +18,10 @@ from services.documents.contract.operations import (
     LiftShielding,
     ListJournal,
     ListLegalBases,
+    RedactDocument,
     SettleFollowUp,
     ShieldDocument,
 )
-from services.documents.contract.redaction import RedactDocument
 from services.documents.contract.types import DocumentView, LegalBases
 
 router = resource("operator: journal", *WRITES)

@@ -71,3 +71,7 @@ class NotShielded(Refusal):
 
 class NothingToFollowUp(Refusal):
     """The document is not an internal document awaiting follow-up."""
+
+
+class NotRedactable(Refusal):
+    """The document is not a PDF of at most 100 pages that the portal can render."""

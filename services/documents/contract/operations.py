@@ -6,7 +6,7 @@ from typing import Annotated, Any, ClassVar, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Lines, Query
+from services.chassis.messages import Command, Lines, OneLine, Query
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -19,6 +19,7 @@ from services.chassis.norway import Day
 from services.documents.contract.journals import JournalPage, JournalView
 from services.documents.contract.manual import PictureName, PrintedManual, PrintedPart
 from services.documents.contract.pages import MOST_PAGES, OpenedPage, PageSize
+from services.documents.contract.redaction import Redaction
 from services.documents.contract.stored_files import StoredFiles
 from services.documents.contract.surveys import SurveyCase, SurveyMap, SurveyView
 from services.documents.contract.types import (
@@ -342,6 +343,27 @@ class LiftShielding(Command[DocumentView]):
 
     document_id: str
     reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
+
+
+class PreviewRedaction(Query[BoundFiles], Redaction):
+    """Return the PDF that `RedactDocument` would add, without adding it."""
+
+    heavy: ClassVar[bool] = True
+    seconds: ClassVar[float] = 60.0
+
+
+class RedactDocument(Command[DocumentView], Redaction):
+    """Add a redacted copy of a shielded PDF, which firms see instead once it is inspected.
+
+    Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded, NotRedactable, Busy, and
+    InvalidRequest if nothing is to be removed, a phrase does not occur or a page does not exist.
+    """
+
+    heavy: ClassVar[bool] = True
+    seconds: ClassVar[float] = 60.0
+
+    title: Annotated[str, Field(min_length=3, max_length=190), OneLine]
+    """The title and file name that firms see."""
 
 
 class SettleFollowUp(Command[DocumentView]):

@@ -1,13 +1,12 @@
-"""Requests and errors for making a redacted copy of a shielded PDF."""
+"""Types that describe what to remove from a shielded PDF."""
 
 from __future__ import annotations
 
-from typing import Annotated, ClassVar
+from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Message, OneLine, Query, Refusal
-from services.documents.contract.types import BoundFiles, DocumentView
+from services.chassis.messages import Message, OneLine
 
 MAX_PAGES = 100
 Fraction = Annotated[float, Field(ge=0, le=1)]
@@ -38,28 +37,3 @@ class Redaction(Message):
     Text inside a picture or a scan is not found.
     """
     areas: list[Area] = Field(default=[], max_length=500)
-
-
-class PreviewRedaction(Query[BoundFiles], Redaction):
-    """Return the PDF that `RedactDocument` would add, without adding it."""
-
-    heavy: ClassVar[bool] = True
-    seconds: ClassVar[float] = 60.0
-
-
-class RedactDocument(Command[DocumentView], Redaction):
-    """Add a redacted copy of a shielded PDF, which firms see instead once it is inspected.
-
-    Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded, NotRedactable, Busy, and
-    InvalidRequest if nothing is to be removed, a phrase does not occur or a page does not exist.
-    """
-
-    heavy: ClassVar[bool] = True
-    seconds: ClassVar[float] = 60.0
-
-    title: Annotated[str, Field(min_length=3, max_length=190), OneLine]
-    """The title and file name that firms see."""
-
-
-class NotRedactable(Refusal):
-    """The document is not a PDF of at most 100 pages that the portal can render."""

@@ -2,18 +2,33 @@
 
 from __future__ import annotations
 
+import re
+
 from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
+from services.chassis.messages import Actor
+from services.chassis.messages.photos import Taken
 from services.documents.catalogue import kinds
 from services.documents.contract.errors import FileEmpty, FileTooLarge, FileTypeNotAllowed
 from services.documents.contract.folders import is_firm_folder
-from services.documents.contract.types import Entry
+from services.documents.contract.operations import (
+    StartFirmUpload,
+    StartPhoto,
+    StartPublicFile,
+    StartUpload,
+)
+from services.documents.contract.parts import PART_SIZE
+from services.documents.contract.surveys import SurveyCase
+from services.documents.contract.types import Entry, JournalType, UploadView
 from services.documents.domain import filenames
+from services.documents.files.store import uploads
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.model import Document, Upload
 from services.documents.store import cases, documents
 from services.documents.store.inspector_calls import wake_inspector
+
+_KIND = re.compile(r"[A-Z][A-Z0-9_]{1,39}")
 
 
 def ensure_allowed(filename: str, size: int, kind: str) -> None:
@@ -25,6 +40,57 @@ def ensure_allowed(filename: str, size: int, kind: str) -> None:
         raise FileEmpty
     if size > kinds.max_size(format):
         raise FileTooLarge(limit=kinds.max_size(format))
+
+
+def create_upload(
+    work: Work,
+    case_id: str,
+    file: StartUpload | StartFirmUpload | StartPhoto | StartPublicFile,
+    *,
+    sender: Actor | None = None,
+    sha256: str | None = None,
+    kind: str = kinds.ANY_KIND,
+    answers: str | None = None,
+    entry: Entry | None = None,
+    survey_case: SurveyCase | None = None,
+    taken: Taken | None = None,
+) -> UploadView:
+    """Validate the file and create its upload row. `sender` defaults to the caller.
+
+    Raises FileTypeNotAllowed, FileEmpty, FileTooLarge.
+    """
+    sender = sender or work.actor
+    kind = kind if _KIND.fullmatch(kind) else kinds.ANY_KIND
+    filename = filenames.clean(file.filename)
+    ensure_allowed(filename, file.size, kind)
+    upload = Upload(
+        id=new_id(),
+        utility=sender.utility,
+        case_id=case_id,
+        journal_type=_journal_type(sender, entry),
+        firm_id=sender.firm_id if sender.audience == "contractor" else None,
+        uploader_id=sender.user_id,
+        uploader_name=sender.name,
+        filename=filename,
+        kind=kind,
+        size=file.size,
+        sha256=sha256,
+        answers=answers,
+        entry=entry.model_dump(mode="json") if entry else None,
+        survey_case=survey_case.model_dump(mode="json") if survey_case else None,
+        taken=taken.model_dump(mode="json") if taken else None,
+        part_size=PART_SIZE,
+        created_at=work.now,
+        expires_at=work.now + uploads.LIFETIME,
+    )
+    work.session.add(upload)
+    return upload.view(arrived=[])
+
+
+def _journal_type(actor: Actor, entry: Entry | None) -> JournalType:
+    if actor.audience == "contractor":
+        return "I"
+    return entry.journal_type if entry else "U"
 
 
 def quarantine(

@@ -13,26 +13,24 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Busy, FieldError, InvalidRequest, Message
 from services.chassis.objects import content_key
-from services.documents.contract.errors import NotAccepted
-from services.documents.contract.operations import CompleteUpload, StartUpload
-from services.documents.contract.parts import part_key
-from services.documents.contract.redaction import (
-    MAX_PAGES,
-    NotRedactable,
+from services.documents.contract.errors import NotAccepted, NotRedactable
+from services.documents.contract.operations import (
     PreviewRedaction,
     RedactDocument,
-    Redaction,
+    StartUpload,
 )
+from services.documents.contract.parts import part_key
+from services.documents.contract.redaction import MAX_PAGES, Redaction
 from services.documents.contract.types import BoundFiles, DocumentView, Entry
 from services.documents.domain.shielding import ensure_may_shield
-from services.documents.files.operations.uploads import complete_upload, start_upload
+from services.documents.files.intake import create_upload, quarantine
 from services.documents.inspection.concurrency import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed, copy_isolated
 from services.documents.inspection.whole import cut_to_content
 from services.documents.journal.locked_document import record_read
 from services.documents.letters.issuing import typeset_receipt
 from services.documents.letters.letter import catalogue
-from services.documents.model import Document
+from services.documents.model import Document, Upload
 from services.documents.previews.page_pictures import CHUNK, local_copy
 from services.documents.store import documents
 from services.documents.store.files import MERGED_PDF_PREFIX, objects, staging_file
@@ -59,18 +57,17 @@ def preview_redaction(request: PreviewRedaction, work: Work) -> BoundFiles:
 def redact_document(request: RedactDocument, work: Work) -> DocumentView:
     """Add the redacted PDF as an upload, so that it is inspected like any untrusted file."""
     original = _original(work, request)
+    case_id, name = original.case_id, f"{request.title.replace('/', '-')}.pdf"
     entry = Entry(journal_type=original.journal_type, title=request.title, redacts=original.id)
-    name = f"{request.title.replace('/', '-')}.pdf"
+    entry = entry.model_copy(update={"dated_on": original.dated_on})
     with _redacted(work, original, request) as (pdf, size):
-        start = StartUpload(
-            case_id=original.case_id, filename=name, size=size, kind="", entry=entry
-        )
-        upload = start_upload(start, work)
+        file = StartUpload(case_id=case_id, filename=name, size=size, kind="")
+        upload = create_upload(work, case_id, file, entry=entry)
         for number in range(1, upload.parts + 1):
             part = pdf.read(upload.part_size)
             objects().put(part_key(upload.upload_id, number), [part], len(part))
     work.session.flush()
-    return complete_upload(CompleteUpload(upload_id=upload.upload_id), work)
+    return quarantine(work, work.session.get_one(Upload, upload.upload_id), entry, None).view()
 
 
 def _original(work: Work, request: Redaction) -> Document:

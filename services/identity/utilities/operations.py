@@ -12,14 +12,17 @@ from services.identity.contract.operations.utilities import (
     ConfigureUtility,
     DescribeUtility,
     GetInactivityTimes,
+    GetLegalNotices,
     GetLogo,
     GetRememberPolicy,
     ListUtilities,
     SetInactivityTimes,
+    SetLegalNotices,
     SetLogo,
     SetRememberPolicy,
     SetTwoFactorPolicy,
 )
+from services.identity.contract.types.legal_notices import LegalNoticesView
 from services.identity.contract.types.utilities import (
     InactivityView,
     Logo,
@@ -172,6 +175,25 @@ def set_remember_policy(request: SetRememberPolicy, work: Work) -> RememberPolic
         facts={"before": {"days": before.days}, "now": {"days": request.days}},
     )
     return RememberPolicyView(days=request.days)
+
+
+def get_legal_notices(request: GetLegalNotices, work: Work) -> LegalNoticesView:
+    """Return a utility's legal notices, which are empty for an unknown utility."""
+    return _legal_notices_view(utilities.find(work.session, request.utility))
+
+
+def set_legal_notices(request: SetLegalNotices, work: Work) -> LegalNoticesView:
+    """Replace the utility's legal notices. Raises RoleMissing, Overtaken."""
+    ensure_administrator(work.actor)
+    utility = utilities.get(work.session, work.actor.utility, lock=True)
+    request.ensure_newest(_legal_notices_view(utility).version)
+    utility.legal_notices = request.model_dump(mode="json", exclude={"seen"})
+    work.record("legal_notices_set", chain=f"utility:{utility.utility}", facts={})
+    return _legal_notices_view(utility)
+
+
+def _legal_notices_view(utility: Utility | None) -> LegalNoticesView:
+    return LegalNoticesView.model_validate((utility and utility.legal_notices) or {})
 
 
 def _inactivity_view(utility: Utility) -> InactivityView:

@@ -13,15 +13,9 @@ from gateway.platform.session import Caller, operator
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
-from services.documents.contract.errors import NotShielded
-from services.documents.contract.operations import GetDocument
-from services.documents.contract.redaction import (
-    MAX_PAGES,
-    Area,
-    NotRedactable,
-    PreviewRedaction,
-    RedactDocument,
-)
+from services.documents.contract.errors import NotRedactable, NotShielded
+from services.documents.contract.operations import GetDocument, PreviewRedaction, RedactDocument
+from services.documents.contract.redaction import MAX_PAGES, Area
 
 router = operator_pages()
 Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]

@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-import re
-
 from services.chassis.db.work import Work
-from services.chassis.ids import new_id
 from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
-from services.chassis.messages.photos import Taken
 from services.documents.catalogue import kinds, legal_bases
 from services.documents.contract.errors import (
     FileTooLarge,
@@ -22,17 +18,14 @@ from services.documents.contract.operations import (
     StartPublicFile,
     StartUpload,
 )
-from services.documents.contract.parts import MOST_PHOTO_BYTES, PART_SIZE, part_count
-from services.documents.contract.surveys import SurveyCase
-from services.documents.contract.types import DocumentView, Entry, JournalType, UploadView
-from services.documents.domain import anonymous_quota, case_rules, filenames
+from services.documents.contract.parts import MOST_PHOTO_BYTES, part_count
+from services.documents.contract.types import DocumentView, Entry, UploadView
+from services.documents.domain import anonymous_quota, case_rules
 from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
-from services.documents.files.intake import ensure_allowed, quarantine
+from services.documents.files.intake import create_upload, quarantine
 from services.documents.files.store import uploads
 from services.documents.model import Document, Upload
 from services.documents.store import cases, documents
-
-_KIND = re.compile(r"[A-Z][A-Z0-9_]{1,39}")
 
 
 def start_upload(request: StartUpload, work: Work) -> UploadView:
@@ -49,7 +42,7 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
         )
     case_rules.ensure_may_contribute(work.actor, case.firm_id, case.parties)
     entry = _validate_entry(work, case.case_id, request.entry) if request.entry else None
-    return _start(
+    return create_upload(
         work,
         case.case_id,
         request,
@@ -66,7 +59,7 @@ def start_firm_upload(request: StartFirmUpload, work: Work) -> UploadView:
     if not work.actor.has("firm_admin") or not work.actor.firm_id:
         raise RoleMissing
     folder = cases.lock_folder(work.session, work.actor.firm_id, work.actor.utility)
-    return _start(work, folder.case_id, request, sha256=request.sha256)
+    return create_upload(work, folder.case_id, request, sha256=request.sha256)
 
 
 def start_photo(request: StartPhoto, work: Work) -> UploadView:
@@ -89,7 +82,7 @@ def start_photo(request: StartPhoto, work: Work) -> UploadView:
             work.session, sender.utility, report.case_id, sender.user_id, since
         )
         anonymous_quota.ensure_within_quota(sent, request.size)
-    return _start(
+    return create_upload(
         work,
         report.case_id,
         request,
@@ -108,7 +101,7 @@ def start_public_file(request: StartPublicFile, work: Work) -> UploadView:
     if work.actor.audience != "operator" or not work.actor.has("editor"):
         raise RoleMissing(needs="editor")
     folder = cases.lock_public_folder(work.session, work.actor.utility)
-    return _start(
+    return create_upload(
         work,
         folder.case_id,
         request,
@@ -142,51 +135,6 @@ def complete_upload(request: CompleteUpload, work: Work) -> DocumentView:
     return quarantine(work, upload, entry, _declared_sha256(upload, request.sha256)).view()
 
 
-def _start(
-    work: Work,
-    case_id: str,
-    file: StartUpload | StartFirmUpload | StartPhoto | StartPublicFile,
-    *,
-    sender: Actor | None = None,
-    sha256: str | None = None,
-    kind: str = kinds.ANY_KIND,
-    answers: str | None = None,
-    entry: Entry | None = None,
-    survey_case: SurveyCase | None = None,
-    taken: Taken | None = None,
-) -> UploadView:
-    """Validate the file and create its upload row. `sender` defaults to the caller.
-
-    Raises FileTypeNotAllowed, FileEmpty, FileTooLarge.
-    """
-    sender = sender or work.actor
-    kind = kind if _KIND.fullmatch(kind) else kinds.ANY_KIND
-    filename = filenames.clean(file.filename)
-    ensure_allowed(filename, file.size, kind)
-    upload = Upload(
-        id=new_id(),
-        utility=sender.utility,
-        case_id=case_id,
-        journal_type=_journal_type(sender, entry),
-        firm_id=sender.firm_id if sender.audience == "contractor" else None,
-        uploader_id=sender.user_id,
-        uploader_name=sender.name,
-        filename=filename,
-        kind=kind,
-        size=file.size,
-        sha256=sha256,
-        answers=answers,
-        entry=entry.model_dump(mode="json") if entry else None,
-        survey_case=survey_case.model_dump(mode="json") if survey_case else None,
-        taken=taken.model_dump(mode="json") if taken else None,
-        part_size=PART_SIZE,
-        created_at=work.now,
-        expires_at=work.now + uploads.LIFETIME,
-    )
-    work.session.add(upload)
-    return upload.view(arrived=[])
-
-
 def _validate_entry(work: Work, case_id: str, entry: Entry) -> Entry:
     """Validate a journal entry. A redacted copy takes its original's type and date.
 
@@ -204,12 +152,6 @@ def _validate_entry(work: Work, case_id: str, entry: Entry) -> Entry:
     original = documents.find_shielded(work.session, work.actor, case_id, entry.redacts)
     own = {"journal_type": original.journal_type, "dated_on": original.dated_on}
     return entry.model_copy(update=own)
-
-
-def _journal_type(actor: Actor, entry: Entry | None) -> JournalType:
-    if actor.audience == "contractor":
-        return "I"
-    return entry.journal_type if entry else "U"
 
 
 def _ensure_all_arrived(upload: Upload) -> None:

@@ -14,9 +14,8 @@ from PIL import Image, ImageChops
 from services.cases.contract.events.endings import CaseClosed
 from services.chassis.messages import InvalidRequest, RoleMissing
 from services.chassis.objects import ObjectStore
-from services.documents.contract.errors import NotShielded
-from services.documents.contract.operations import OpenContent
-from services.documents.contract.redaction import NotRedactable, PreviewRedaction, RedactDocument
+from services.documents.contract.errors import NotRedactable, NotShielded
+from services.documents.contract.operations import OpenContent, PreviewRedaction, RedactDocument
 from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.documents.entries import ARCHIVIST, AUDITOR, lift, seen, shield
 from tests.storage.documents.stories import (

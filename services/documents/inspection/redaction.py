@@ -7,8 +7,7 @@ from the original: no text, metadata, attachments, hidden layers or earlier revi
 from __future__ import annotations
 
 import json
-import re
-import unicodedata
+import sys
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any, BinaryIO
@@ -18,14 +17,13 @@ import pypdfium2
 from PIL import Image, ImageDraw
 
 from services.documents.inspection.binding import add_picture
+from services.documents.inspection.search_text import SearchText
 from services.documents.inspection.structure import Structure
 
 PIXELS_PER_POINT = 150 / 72
 MAX_SIDE = 4800
 MARGIN = 2
 """Pixels added around a blacked-out character, for its antialiased edge."""
-_HYPHENATION = r"(?:[-\u00ad\u0002\ufffe]\s*)?"
-"""An optional break within a word. PDFium reports a hyphen at a line end as U+0002 or U+FFFE."""
 Box = tuple[float, float, float, float]
 
 
@@ -46,7 +44,7 @@ def redact(
     if len(source) > max_pages:
         raise ValueError("too many pages")
     source.init_forms()
-    patterns, matches = [_pattern(phrase) for phrase in phrases], [0] * len(phrases)
+    wanted, matches = [SearchText(phrase) for phrase in phrases], [0] * len(phrases)
     result = pikepdf.new()
     structure = Structure(result)
     for index in range(len(source)):
@@ -55,8 +53,8 @@ def redact(
         bitmap = page.render(scale, draw_annots=False, may_draw_forms=False, rev_byteorder=True)
         picture, text = bitmap.to_pil().convert("RGB"), _PageText(page, bitmap)
         boxes = [_in_pixels(area, picture) for area in areas if area["page"] == index + 1]
-        for number, pattern in enumerate(patterns):
-            found = list(text.find(pattern))
+        for number, phrase in enumerate(wanted):
+            found = list(text.find(phrase))
             matches[number] += len(found)
             boxes += [box for match in found for box in match]
         _black_out(picture, boxes)
@@ -75,29 +73,8 @@ def _flattened(source: pypdfium2.PdfDocument, index: int) -> pypdfium2.PdfPage:
     return source[index]
 
 
-def _fold(text: str) -> str:
-    """Make case, ligatures and the two encodings of å compare as equal."""
-    return unicodedata.normalize("NFKD", text).casefold()
-
-
-def _pattern(phrase: str) -> re.Pattern[str]:
-    """Match a phrase across line breaks and hyphenation, and a number however it is grouped."""
-    characters = re.sub(r"(?<=\d)[\s.](?=\d)", "", " ".join(_fold(phrase).split()))
-    parts = []
-    for character, following in pairwise(f"{characters.strip(' -')}\0"):
-        if character in " -":
-            parts.append(r"[-\s\u00ad\u0002\ufffe]*")
-            continue
-        parts.append(re.escape(character))
-        if character.isdigit() and following.isdigit():
-            parts.append(r"[\s.]*")
-        elif following not in " -\0":
-            parts.append(_HYPHENATION)
-    return re.compile("".join(parts))
-
-
 class _PageText:
-    """A page's folded text, and where each of its characters is in the rendered image."""
+    """A page's text, and where each of its characters is in the rendered image."""
 
     def __init__(self, page: pypdfium2.PdfPage, bitmap: pypdfium2.PdfBitmap) -> None:
         self._characters, self._position = page.get_textpage(), bitmap.get_posconv(page)
@@ -105,22 +82,12 @@ class _PageText:
             pypdfium2.raw.FPDFText_GetUnicode(self._characters, index)
             for index in range(self._characters.count_chars())
         )
-        folded = [_fold(chr(code)) if code < 0x110000 else " " for code in codes]
-        self._text = "".join(folded)
-        self._indexes = [index for index, each in enumerate(folded) for _ in each]
+        self._text = SearchText(chr(code) if code <= sys.maxunicode else " " for code in codes)
 
-    def find(self, pattern: re.Pattern[str]) -> Iterator[list[Box]]:
-        """Yield the boxes that cover each match, extended to whole words."""
-        for match in pattern.finditer(self._text):
-            start, end = match.span()
-            if start == end:
-                continue
-            while start and _is_in_word(self._text[start - 1]):
-                start -= 1
-            while end < len(self._text) and _is_in_word(self._text[end]):
-                end += 1
-            visible = (at for at in range(start, end) if not self._text[at].isspace())
-            yield _joined([self._box(self._indexes[at]) for at in visible])
+    def find(self, phrase: SearchText) -> Iterator[list[Box]]:
+        """Yield the boxes that cover each match."""
+        for indexes in self._text.find(phrase):
+            yield _joined([self._box(index) for index in indexes])
 
     def _box(self, index: int) -> Box:
         """Return the union of the font's box and the glyph's own, which can exceed it."""
@@ -128,10 +95,6 @@ class _PageText:
         corners = [self._position.to_bitmap(*xy) for box in boxes for xy in (box[:2], box[2:])]
         xs, ys = zip(*corners, strict=True)
         return min(xs) - MARGIN, min(ys) - MARGIN, max(xs) + MARGIN, max(ys) + MARGIN
-
-
-def _is_in_word(character: str) -> bool:
-    return character.isalnum() or bool(unicodedata.combining(character))
 
 
 def _joined(boxes: list[Box]) -> list[Box]:

@@ -1,0 +1,24 @@
+"""Which characters of a page a phrase covers."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.documents.inspection.search_text import SearchText
+
+
+@pytest.mark.parametrize(
+    ("phrase", "text", "covered"),
+    [
+        ("Eva", "Hilsen E v a i dag", ["Eva"]),
+        ("Eva", "hele vannet", []),
+        ("hansen", "(HANSENS), Johansen.", ["HANSENS", "Johansen"]),
+        ("Åse Fiske", "A\u030ase\r\n\ufb01s\u0002ke kom", ["A\u030ase\ufb01\ufb01ske"]),
+        ("Nord-Hansen", "til Nord Hansen", ["NordHansen"]),
+        ("1234 56 78903", "konto 1234.56.78903.", ["12345678903"]),
+        ("--", "a -- b", []),
+    ],
+)
+def test_a_phrase_covers_whole_words(phrase: str, text: str, covered: list[str]) -> None:
+    matches = SearchText(text).find(SearchText(phrase))
+    assert ["".join(text[index] for index in match) for match in matches] == covered

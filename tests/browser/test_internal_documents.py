@@ -97,14 +97,14 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     assert beyond_the_edge(firm.page) == 0
 
 
-def test_archivist_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
+def test_caseworker_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
     enter: Enter, bed: Description
 ) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM", sketch=[SKETCH])
     desk = enter("operator", viewport={"width": 1280, "height": 900})
-    desk.log_in(*STAFF["archivist"])
+    desk.log_in(*STAFF["caseworker"])
     page = desk.page
     desk.open(f"/saker/{case_id}")
     about(desk, case_id, "fdv oljeutskiller")

@@ -26,7 +26,7 @@ async def show_accessibility(request: Request, caller: Public) -> Response:
 @router.get("/personvern")
 async def show_privacy(request: Request, caller: Public) -> Response:
     """Show the privacy statement."""
-    return await _text(request, caller, "personvern", "shared/privacy.html")
+    return await _text(request, caller, "personvern", "shared/privacy_statement.html")
 
 
 @router.get("/kontakt")

@@ -16,6 +16,7 @@ NOT_PAGES = {
     "/papirer": "a firm's letter or proof, looked at in test_firms.py",
     "/papirer/vist": "a page of it, seen within that",
     "/saker/{case_id}/del": "a part of the case's page, which is walked",
+    "/saker/{case_id}/dokumenter/{document_id}/sladd": "checked in test_internal_documents.py",
     "/saker/{case_id}/filer/{name}": "a part of forms with files, which are walked",
     "/saker/{case_id}/meldinger": "a part of the case's page, which is walked",
     "/saker/{case_id}/vist": "a page of a document, seen within the case's page",

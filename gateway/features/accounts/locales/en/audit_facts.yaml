@@ -94,6 +94,7 @@ audit:
     into_orgnr: New organisation number
     inviter: Invited by
     invoice: Invoice
+    issued_at: Letter sent
     issuer: Identity provider
     item: Item
     items: Items

@@ -94,6 +94,7 @@ audit:
     into_orgnr: Nytt organisasjonsnummer
     inviter: Invitert av
     invoice: Faktura
+    issued_at: Brevet ble sendt
     issuer: Innloggingstjeneste
     item: Punkt
     items: Punkter

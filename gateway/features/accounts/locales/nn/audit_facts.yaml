@@ -94,6 +94,7 @@ audit:
     into_orgnr: Nytt organisasjonsnummer
     inviter: Invitert av
     invoice: Faktura
+    issued_at: Brevet vart sendt
     issuer: Innloggingsteneste
     item: Punkt
     items: Punkt

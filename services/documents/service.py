@@ -187,5 +187,6 @@ class DocumentsService:
     erase_removed = sweep(files_sweeps.erase_removed, every=30)
     remove_unused_public_files = sweep(files_sweeps.remove_unused_public_files, every=3600)
     forget_virus_checks = sweep(files_sweeps.forget_virus_checks, every=3600)
+    register_entries = sweep(journal_sweeps.register_entries, every=3)
     lift_ended_shieldings = sweep(journal_sweeps.lift_ended_shieldings, every=30)
     remind_of_unopened_decisions = sweep(opening.remind_of_unopened_decisions, every=600)

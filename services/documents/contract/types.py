@@ -48,8 +48,9 @@ LetterKind = Literal[
     "firm_decision",
     "completion",
 ]
-
-
+RecordKind = Literal["application", "answer", "message", "appeal", "outcome"]
+"""What a generated journal entry records. Outcomes that have a letter are entered as letters."""
+CorrectedField = Literal["title", "correspondent", "dated_on"]
 FirmDecision = Literal["approved", "rejected", "suspended", "lifted"]
 
 
@@ -124,6 +125,8 @@ class Entry(Message):
     """The document's date. Defaults to today."""
     shield: Shield | None = None
     """A shielding that hides the document from firms from the start."""
+    correspondent: Annotated[str, Field(max_length=200), OneLine] = ""
+    """The sender or recipient. Defaults to the applicant firm."""
     redacts: str | None = Field(default=None, max_length=100)
     """The id of the shielded document that this is a redacted copy of.
 
@@ -146,6 +149,17 @@ class Opening(Message):
     """When a second notification was requested, because the letter was unopened after a week."""
 
 
+class Correction(Message):
+    """A correction of one field of a journal entry."""
+
+    field: CorrectedField
+    old: str
+    new: str
+    reason: str
+    at: datetime
+    by: str
+
+
 class DocumentView(Message):
     """A document of a case."""
 
@@ -156,7 +170,7 @@ class DocumentView(Message):
     state: DocumentState
     reason: RejectionReason | None = None
     size: int
-    """The size in bytes. 0, with an empty `sha256`, for a receipt that is not rendered yet."""
+    """The size in bytes. 0, with an empty `sha256`, for a PDF that is not rendered yet."""
     sha256: str
     media_type: str | None = None
     direction: Direction
@@ -165,6 +179,15 @@ class DocumentView(Message):
     dated_on: date
     journal_number: int | None = None
     """Running number within the case, given when the case has been received."""
+    journal_year: int | None = None
+    journal_sequence: int | None = None
+    """Running number in the utility's `journal_year`, given seconds after acceptance."""
+    correspondent: str = ""
+    """The sender of an incoming entry or the recipient of an outgoing one."""
+    record: RecordKind | None = None
+    """Set if the PDF is generated from something written in the portal, such as a message."""
+    corrections: list[Correction] = []
+    """Earlier values of the entry's fields, oldest first. Set only by `GetDocument`, for staff."""
     replaced_by: str | None = None
     """The id of the next version, submitted after the utility asked for a correction."""
     redacts: str | None = None

@@ -117,6 +117,7 @@ def quarantine(
         firm_id=upload.firm_id,
         filename=upload.filename,
         title=entry.title if entry else filenames.stem(upload.filename),
+        correspondent=entry.correspondent if entry else "",
         dated_on=(entry.dated_on if entry else None) or work.now.astimezone(OSLO).date(),
         kind=upload.kind,
         answers=upload.answers,

@@ -188,6 +188,7 @@ class LockedDocument:
         basis = self.shielding.basis
         self._close_shielding(by, reason or why)
         self.row.shielding_revision += 1
+        self.row.amended_at = self.work.now
         if self.is_hidden:
             self._emit_to_staff(why, by=by, basis=basis, reason=reason)
             return
@@ -228,6 +229,7 @@ class LockedDocument:
         )
         work.session.add(self.shielding)
         self.row.shielding_revision += 1
+        self.row.amended_at = self.work.now
 
     def _close_shielding(self, by: Actor, because: str) -> None:
         if self.shielding is None:

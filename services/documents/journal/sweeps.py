@@ -5,7 +5,16 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.documents.journal.locked_document import LockedDocument
+from services.documents.journal.store import registration
 from services.documents.store import documents
+
+
+def register_entries(work: Work) -> int:
+    """Give accepted entries their running number for the year, and their correspondent.
+
+    Numbering here keeps concurrent submissions from waiting for one counter.
+    """
+    return registration.register_next(work.session)
 
 
 def lift_ended_shieldings(work: Work) -> int:

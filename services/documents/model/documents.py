@@ -1,4 +1,4 @@
-"""Models of documents, uploads, shieldings and case access."""
+"""Models of documents, uploads and shieldings."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from sqlalchemy import BigInteger, Index, UniqueConstraint, text
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
-from services.cases.contract.types.enums import Status, WaitingOn
 from services.chassis.db.base import SortedId
 from services.documents.catalogue import legal_bases
 from services.documents.contract.parts import part_count
@@ -22,41 +21,12 @@ from services.documents.contract.types import (
     JournalType,
     LetterKind,
     Opening,
+    RecordKind,
     RejectionReason,
     ShieldingView,
     UploadView,
 )
 from services.documents.model.base import Base
-
-
-class CaseAccess(Base):
-    """Read model of a case or folder: its owner, parties and status.
-
-    It reflects the newest event received, whose revision is `revision`.
-    """
-
-    __tablename__ = "case_access"
-
-    case_id: Mapped[str] = mapped_column(primary_key=True)
-    utility: Mapped[str]
-    firm_id: Mapped[str]
-    parties: Mapped[dict[str, Any]] = mapped_column(default=dict)
-    """The other firms on the case, each mapped to `read` or `contribute`."""
-    previous_firms: Mapped[list[Any]] = mapped_column("formers", default=list)
-    """Firms that were replaced on the case. Each still sees the files that it submitted."""
-    revision: Mapped[int]
-    number: Mapped[str | None]
-    status: Mapped[Status]
-    waiting_on: Mapped[WaitingOn] = mapped_column("ball")
-    duties_open: Mapped[bool] = mapped_column(default=False)
-    """Whether the firm has open permit obligations, for which it may upload files."""
-    received: Mapped[bool]
-    """Whether the utility has received the case, so that its documents get journal numbers."""
-    journal_length: Mapped[int]
-    """The last journal number assigned."""
-    contact: Mapped[dict[str, Any] | None]
-    """The handling zone's contact details (`ZoneView`) for letters, as of `contact_revision`."""
-    contact_revision: Mapped[int]
 
 
 class Upload(Base):
@@ -163,6 +133,30 @@ class Document(Base):
                 " AND replaced_by IS NULL"
             ),
         ),
+        Index(
+            "uq_document_case_id_source",
+            "case_id",
+            "source",
+            unique=True,
+            postgresql_where=text("source IS NOT NULL"),
+        ),
+        Index(
+            "uq_document_running_number",
+            "utility",
+            "journal_year",
+            "journal_sequence",
+            unique=True,
+            postgresql_where=text("journal_sequence IS NOT NULL"),
+        ),
+        Index(
+            "ix_document_unregistered",
+            "sent_at",
+            postgresql_where=text(
+                "journal_number IS NOT NULL AND journal_sequence IS NULL"
+                " AND state = 'accepted' AND redacts IS NULL"
+            ),
+        ),
+        Index("ix_document_amended", "amended_at", postgresql_where=text("amended_at IS NOT NULL")),
         UniqueConstraint("upload_id"),
     )
 
@@ -187,6 +181,17 @@ class Document(Base):
     removed_at: Mapped[datetime | None]
     """When the document was soft-deleted. A periodic task then erases it."""
     journal_number: Mapped[int | None]
+    journal_year: Mapped[int | None]
+    journal_sequence: Mapped[int | None]
+    """The running number in the utility's `journal_year`, assigned seconds after acceptance."""
+    correspondent: Mapped[str] = mapped_column(server_default="")
+    """The sender of an incoming entry or the recipient of an outgoing one."""
+    amended_at: Mapped[datetime | None]
+    """When the entry was last corrected, shielded or unshielded."""
+    record: Mapped[RecordKind | None]
+    """What the entry records, if its PDF is generated from something written in the portal."""
+    source: Mapped[str | None]
+    """A generated entry's key within its case, which keeps it from being entered twice."""
     replaced_by: Mapped[str | None]
     """The id of the document's next version."""
     redacts: Mapped[str | None]
@@ -197,7 +202,7 @@ class Document(Base):
     sha256: Mapped[str | None]
     """The declared hash while quarantined, and the measured hash afterwards.
 
-    None, with size 0, for a receipt whose PDF has not been rendered yet.
+    None, with size 0, for a receipt or generated entry whose PDF has not been rendered yet.
     """
     media_type: Mapped[str | None]
     inspected_at: Mapped[datetime | None]
@@ -255,6 +260,10 @@ class Document(Base):
             title=self.title,
             dated_on=self.dated_on,
             journal_number=self.journal_number,
+            journal_year=self.journal_year,
+            journal_sequence=self.journal_sequence,
+            correspondent=self.correspondent,
+            record=self.record,
             replaced_by=self.replaced_by,
             redacts=self.redacts,
             letter=self.letter,

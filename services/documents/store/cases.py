@@ -22,24 +22,26 @@ from services.documents.domain.case_rules import is_in_journal
 from services.documents.model import CaseAccess
 from services.documents.store.access import FOLDER, PUBLISHED, previously_had_by, visible_to
 
+NAMES = ("type", "type_title", "title", "place", "firm_name", "firm_orgnr", "caseworker")
+"""The columns that describe a case in the journal."""
 _UPSERT = """
 SELECT FROM case_access WHERE case_id = %(case_id)s FOR NO KEY UPDATE;
 INSERT INTO case_access AS known (
     case_id, utility, firm_id, parties, formers, revision, number, status, ball,
-    duties_open, contact, contact_revision, received, journal_length)
+    duties_open, contact, contact_revision, received, journal_length,
+    type, type_title, title, place, firm_name, firm_orgnr, caseworker)
 VALUES (
     %(case_id)s, %(utility)s, %(firm_id)s, %(parties)s::jsonb, %(formers)s::jsonb, %(revision)s,
     %(number)s, %(status)s, %(ball)s, %(duties_open)s, %(contact)s::jsonb, %(contact_revision)s,
-    %(received)s, 0)
+    %(received)s, 0,
+    %(type)s, %(type_title)s, %(title)s, %(place)s, %(firm_name)s, %(firm_orgnr)s, %(caseworker)s)
 ON CONFLICT (case_id) DO UPDATE SET
-    (firm_id, parties, formers, status, ball, duties_open) = (
-        SELECT firm_id, parties, formers, status, ball, duties_open FROM (VALUES
-            (0, known.firm_id, known.parties, known.formers, known.status, known.ball,
-                known.duties_open),
-            (1, excluded.firm_id, excluded.parties, excluded.formers, excluded.status,
-                excluded.ball, excluded.duties_open))
-            AS state (newer, firm_id, parties, formers, status, ball, duties_open)
-        WHERE newer = (excluded.revision > known.revision)::int),
+    (firm_id, parties, formers, status, ball, duties_open,
+        type, type_title, title, place, firm_name, firm_orgnr, caseworker) = (
+        SELECT firm_id, parties, formers, status, ball, duties_open,
+            type, type_title, title, place, firm_name, firm_orgnr, caseworker
+        FROM (SELECT known.* WHERE excluded.revision <= known.revision
+            UNION ALL SELECT excluded.* WHERE excluded.revision > known.revision) AS newest),
     revision = greatest(known.revision, excluded.revision),
     number = coalesce(known.number, excluded.number),
     contact = CASE WHEN excluded.contact_revision > known.contact_revision
@@ -147,6 +149,13 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
         contact=contact.model_dump_json() if contact else None,
         contact_revision=contact_revision,
         received=is_in_journal(event.status),
+        type=event.type,
+        type_title=event.type_title["nb"],
+        title=event.title,
+        place=event.place,
+        firm_name=event.firm.name,
+        firm_orgnr=event.firm.orgnr,
+        caseworker=event.caseworker.name if event.caseworker else "",
     )
     if case.has_waiting_files:
         number_sent(session, event.case_id)
@@ -218,6 +227,7 @@ def _lock_without_case(
         contact=None,
         contact_revision=0,
         received=False,
+        **dict.fromkeys(NAMES, ""),
     )
 
 

@@ -1,0 +1,54 @@
+"""The read model of cases and folders."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy.orm import Mapped, mapped_column
+
+from services.cases.contract.types.enums import Status, WaitingOn
+from services.documents.model.base import Base
+
+
+class CaseAccess(Base):
+    """Read model of a case or folder: its owner, parties and status.
+
+    It reflects the newest event received, whose revision is `revision`.
+    """
+
+    __tablename__ = "case_access"
+
+    case_id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    firm_id: Mapped[str]
+    parties: Mapped[dict[str, Any]] = mapped_column(default=dict)
+    """The other firms on the case, each mapped to `read` or `contribute`."""
+    previous_firms: Mapped[list[Any]] = mapped_column("formers", default=list)
+    """Firms that were replaced on the case. Each still sees the files that it submitted."""
+    revision: Mapped[int]
+    number: Mapped[str | None]
+    status: Mapped[Status]
+    waiting_on: Mapped[WaitingOn] = mapped_column("ball")
+    duties_open: Mapped[bool] = mapped_column(default=False)
+    """Whether the firm has open permit obligations, for which it may upload files."""
+    received: Mapped[bool]
+    """Whether the utility has received the case, so that its documents get journal numbers."""
+    journal_length: Mapped[int]
+    """The last journal number assigned."""
+    contact: Mapped[dict[str, Any] | None]
+    """The handling zone's contact details (`ZoneView`) for letters, as of `contact_revision`."""
+    contact_revision: Mapped[int]
+    type: Mapped[str] = mapped_column(server_default="")
+    """The case type's code. This and the names below are empty for folders."""
+    type_title: Mapped[str] = mapped_column(server_default="")
+    """The case type's title in bokmål, the journal's language."""
+    title: Mapped[str] = mapped_column(server_default="")
+    place: Mapped[str] = mapped_column(server_default="")
+    firm_name: Mapped[str] = mapped_column(server_default="")
+    firm_orgnr: Mapped[str] = mapped_column(server_default="")
+    caseworker: Mapped[str] = mapped_column(server_default="")
+
+    @property
+    def journal_title(self) -> str:
+        """The case's title in the journal and the archive: its type and place."""
+        return " – ".join(filter(None, (self.type_title, self.place))) or self.number or ""

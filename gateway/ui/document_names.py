@@ -19,14 +19,17 @@ _NOT_IN_NAMES = re.compile(r'[\\/:*?"<>|\x00-\x1f]+')
 
 
 def name_of(document: DocumentView, language: Language) -> str:
-    """Return a document's display name: its kind («Situasjonsplan»), else its title or file
-    name.
+    """Return a document's display name: its title, translated if the portal chose it.
+
+    Titles are stored in bokmål.
     """
+    if document.record and language == "en":
+        return texts().text(f"document_record.{document.record}", language)
     key = f"document_kind.{document.kind}"
-    has_own_title = document.letter is not None or document.direction != "incoming"
-    if has_own_title or not texts().has(key):
+    if document.letter or document.direction != "incoming" or not texts().has(key):
         return document.title or document.filename
-    return texts().text(key, language)
+    default_titles = ("", texts().text(key, "nb"), PurePath(document.filename).stem)
+    return texts().text(key, language) if document.title in default_titles else document.title
 
 
 def file_name_of(document: DocumentView, number: int, language: Language) -> str:
@@ -36,7 +39,9 @@ def file_name_of(document: DocumentView, number: int, language: Language) -> str
     names, and the shielding mark comes before the title so that it is never truncated.
     """
     name, file = name_of(document, language), PurePath(document.filename)
-    title = name if file.stem in name or document.letter else f"{name} ({file.stem})"
+    title = (
+        name if file.stem in name or document.letter or document.record else f"{name} ({file.stem})"
+    )
     mark = texts().text("bundle.mark", language) if document.shielding else ""
     stem = _legal(f"{number:03d} {document.dated_on} {mark} {title}")[:LONGEST_NAME]
     stem = stem.encode()[:MAX_STEM_BYTES].decode(errors="ignore").strip()

@@ -28,6 +28,7 @@ from services.cases.firm_requests import sweeps as firm_requests_sweeps
 from services.cases.firm_requests.operations import more_time, own_requests, takeovers
 from services.cases.freezes import sweeps as freezes_sweeps
 from services.cases.freezes.operations import exemptions, freezes
+from services.cases.journal import sweeps as journal_sweeps
 from services.cases.legacy_import import operations as legacy_import
 from services.cases.legacy_import import sweeps as legacy_import_sweeps
 from services.cases.messages import operations as messages
@@ -325,6 +326,7 @@ class CasesService:
     publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)
     repair_handling_rounds = sweep(reports_sweeps.repair_handling_rounds, every=600, pace=60)
     update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
+    restate_journals = sweep(journal_sweeps.restate_journals, every=60, pace=0.2, yields=2)
     bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(
         legacy_import_sweeps.find_firms_of_legacy_cases, every=60, pace=0.05

@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.cases.contract.events.appeals import AppealHandled, AppealPrepared, CaseAppealed
 from services.cases.contract.events.completion import (
     CompletionLetterOrdered,
+    CompletionReported,
     DocumentationApproved,
     DocumentationReturned,
     ItemDelivered,
@@ -132,6 +133,7 @@ class DocumentsService:
         CaseReopened,
         CaseRouted,
         CaseWithdrawn,
+        CompletionReported,
         DecisionProposed,
         DocumentationApproved,
         DocumentationReturned,
@@ -149,6 +151,7 @@ class DocumentsService:
     on_files_sent = listen(
         cases.on_files_sent, CaseAppealed, DutyAnswered, ItemDelivered, MessageSent, SupplementSent
     )
+    on_journal_restated = listen(cases.on_journal_restated)
     on_files_removed = listen(cases.on_files_removed)
     on_case_received = listen(cases.on_case_received)
     order_letter = listen(

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from services.cases.case import records
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.appeals import AppealHandled, AppealPrepared, CaseAppealed
 from services.cases.contract.types.appeals import AppealView
@@ -60,6 +61,7 @@ def start_appeal(
         appeal_until=appeal_until,
         late=late,
         body=row.appeal.body,
+        record=records.of_step(case.last_step, text),
     )
 
 
@@ -118,7 +120,8 @@ def handle_appeal(
     if row.status == "in_progress":
         case.set_decision_aside()
     body = row.appeal.body if row.appeal else None
-    case.emit(AppealHandled, step=step, reason=reason, body=body)
+    record = records.of_step(case.last_step, reason)
+    case.emit(AppealHandled, step=step, reason=reason, body=body, record=record)
     if row.status == "in_progress":
         LockedOrder.end_all(case, reason)
     handle_on_appealed_case(case, action, step, reason, **changes)

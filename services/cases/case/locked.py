@@ -43,6 +43,9 @@ _SETTLES_QUESTION_TO_FIRM = frozenset({"supplemented", "statement_given", *DECID
 class LockedCase(VisibleCase):
     """A case locked until the transaction ends; every change of a case goes through here."""
 
+    last_step: CaseHistory
+    """The history entry of the last `apply`."""
+
     @classmethod
     def load(cls, work: Work, case_id: str) -> Self:
         """Lock a case for changing.
@@ -110,7 +113,9 @@ class LockedCase(VisibleCase):
         elif transition.target and self.row.appeal:  # under appeal: restored afterwards
             changes = {"status_before": transition.target}
             self.row.appeal = self.row.appeal.model_copy(update=changes)
-        self._write_history(action, facts or {}, context.actor, internal=transition.internal)
+        self.last_step = self._write_history(
+            action, facts or {}, context.actor, internal=transition.internal
+        )
         change = handling_rounds.StatusChange(
             self.row.moves, self.work.now, before, self.row.status, self.row.expected_by
         )
@@ -299,23 +304,23 @@ class LockedCase(VisibleCase):
 
     def _write_history(
         self, action: str, facts: dict[str, Any], by: Actor, *, internal: bool = False
-    ) -> None:
+    ) -> CaseHistory:
         row = self.row
         row.moves += 1
         row.version += 1
         row.updated_at = self.work.now
         self.mark_unread_change(by)
-        self.work.append(
-            CaseHistory(
-                case_id=row.id,
-                sequence=row.moves,
-                at=self.work.now,
-                action=action,
-                status=row.status,
-                by_audience=by.audience,
-                by_id=by.user_id,
-                by_name=by.name,
-                internal=internal,
-                facts=facts,
-            )
+        entry = CaseHistory(
+            case_id=row.id,
+            sequence=row.moves,
+            at=self.work.now,
+            action=action,
+            status=row.status,
+            by_audience=by.audience,
+            by_id=by.user_id,
+            by_name=by.name,
+            internal=internal,
+            facts=facts,
         )
+        self.work.append(entry)
+        return entry

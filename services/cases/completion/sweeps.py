@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.case import records
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.events.completion import DocumentationReminded
 from services.cases.contract.events.duties import DutyReminded
@@ -63,7 +64,7 @@ def lapse_approvals(work: Work) -> int:
             case, lapsed_at = lock_as_system(work, row), row.lapses_at
             case.apply("lapse")
             row.lapses_at = None
-            case.emit(CaseLapsed, lapsed_at=lapsed_at)
+            case.emit(CaseLapsed, lapsed_at=lapsed_at, record=records.of_step(case.last_step))
         else:
             continue
         handled += 1

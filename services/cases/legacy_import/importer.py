@@ -122,6 +122,12 @@ def _publish(work: Work, utility: str, rows: Sequence[Case]) -> None:
             waiting_on=row.waiting_on,
             firm_id=row.firm_id,
             parties=row.parties,
+            type=row.type,
+            type_title=row.type_title["nb"],
+            title=row.title,
+            place=row.place,
+            firm_name=row.firm_name,
+            firm_orgnr=row.firm_orgnr,
         )
         for row in rows
     ]

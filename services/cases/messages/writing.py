@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from services.cases.case import records
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.dialogue import ColleaguesMentioned, MessageSent, NoteWritten
@@ -139,4 +140,5 @@ def _notify_other_side(case: LockedCase, message: CaseMessage) -> None:
         side=own,
         by=message.by,
         document_ids=message.document_ids,
+        record=records.of_message(message),
     )

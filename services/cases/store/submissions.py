@@ -25,27 +25,27 @@ def add(
     text: str = "",
     beside: Sequence[str] = (),
     answered: Mapping[str, Any] | None = None,
-) -> None:
+) -> Submission:
     """Append a version with the case's current form.
 
     `beside` are files that belong to no field. `answered` are the values sent with this version;
     they are stored even if the form hides their fields.
     """
     last = work.session.scalar(_LAST_VERSION, {"case_id": case.id}) if case.received_at else None
-    work.append(
-        Submission(
-            case_id=case.id,
-            version=(last or 0) + 1,
-            at=work.now,
-            by_id=work.actor.user_id,
-            by_name=work.actor.name,
-            letter=letter,
-            items=list(items),
-            text=text,
-            form={**(answered or {}), **case.form},
-            beside=list(beside),
-        )
+    sent = Submission(
+        case_id=case.id,
+        version=(last or 0) + 1,
+        at=work.now,
+        by_id=work.actor.user_id,
+        by_name=work.actor.name,
+        letter=letter,
+        items=list(items),
+        text=text,
+        form={**(answered or {}), **case.form},
+        beside=list(beside),
     )
+    work.append(sent)
+    return sent
 
 
 def list_versions(session: Session, case_id: str) -> Sequence[Submission]:

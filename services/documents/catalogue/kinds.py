@@ -43,6 +43,7 @@ class Kinds(BaseModel):
     formats: dict[str, Format]
     groups: dict[str, list[str]]
     kinds: dict[str, list[str]]
+    titles: dict[str, str] = {}
 
     @model_validator(mode="after")
     def _is_consistent(self) -> Kinds:
@@ -61,6 +62,11 @@ def table() -> Kinds:
     """Load and cache `kinds.yaml`."""
     source = Path(__file__).with_name("kinds.yaml").read_text(encoding="utf-8")
     return Kinds.model_validate(yaml.safe_load(source))
+
+
+def title_of(kind: str) -> str | None:
+    """Return the journal title of an upload of this kind, if the kind has a name."""
+    return table().titles.get(kind)
 
 
 def extension_of(filename: str) -> str:

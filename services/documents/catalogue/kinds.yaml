@@ -72,3 +72,35 @@ kinds:
   BANKGARANTI: [paper]
   FERDIGATTEST: [paper]
   FULLMAKT: [paper, photo]
+
+# The title that a firm's upload gets in the journal. Other kinds are named after the file.
+titles:
+  SITUASJONSPLAN: Situasjonsplan
+  LEDNINGSKART: Ledningskart
+  MALSATT_SKISSE: Målsatt skisse
+  BUNNLEDNINGSPLAN: Bunnledningsplan
+  OVERVANNSPLAN: Overvannsplan
+  ARBEIDSVARSLINGSPLAN: Arbeidsvarslingsplan
+  KUMKORT: Kumkort
+  INNMALING: Innmåling
+  FOTO: Bilde
+  RORINSPEKSJON: Rørinspeksjon
+  BEREGNING: Beregning
+  FDV: FDV-dokumentasjon
+  DATABLAD: Datablad
+  TOMMEAVTALE: Tømmeavtale
+  PROVETAKINGSAVTALE: Prøvetakingsavtale
+  ANSVARSRETT: Erklæring om ansvarsrett
+  GJENNOMFORINGSPLAN: Gjennomføringsplan
+  ERKLARING_GRUNN: Erklæring om rett over annen grunn
+  ERKLARING_FELLES: Erklæring om felles ledning
+  IG_VEDTAK: Igangsettingstillatelse
+  TRYKKPROVE: Trykkprøve
+  TETTHETSPROVE: Tetthetsprøve
+  DESINFEKSJON: Dokumentasjon av desinfeksjon
+  VANNPROVE: Vannprøve
+  KS_HMS: KS- og HMS-dokumentasjon
+  AVVIK: Avviksmelding
+  BANKGARANTI: Bankgaranti
+  FERDIGATTEST: Ferdigattest
+  FULLMAKT: Fullmakt

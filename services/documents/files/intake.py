@@ -93,6 +93,11 @@ def _journal_type(actor: Actor, entry: Entry | None) -> JournalType:
     return entry.journal_type if entry else "U"
 
 
+def _title(upload: Upload) -> str:
+    named = kinds.title_of(upload.kind) if upload.firm_id else None
+    return named or filenames.stem(upload.filename)
+
+
 def quarantine(
     work: Work,
     upload: Upload,
@@ -116,7 +121,7 @@ def quarantine(
         journal_type=upload.journal_type,
         firm_id=upload.firm_id,
         filename=upload.filename,
-        title=entry.title if entry else filenames.stem(upload.filename),
+        title=entry.title if entry else _title(upload),
         correspondent=entry.correspondent if entry else "",
         dated_on=(entry.dated_on if entry else None) or work.now.astimezone(OSLO).date(),
         kind=upload.kind,

@@ -105,7 +105,7 @@ def enter(
 
 
 def typeset_receipt(work: Work, document: Document) -> None:
-    """Render and store a receipt's PDF, unless another transaction has already done so.
+    """Render and store the PDF of a receipt or generated entry, unless it has one by now.
 
     Concurrent readers wait on the row lock. Rendering is deterministic, so a retry after a crash
     produces the same bytes.

@@ -36,19 +36,22 @@ VALUES (
     %(received)s, 0,
     %(type)s, %(type_title)s, %(title)s, %(place)s, %(firm_name)s, %(firm_orgnr)s, %(caseworker)s)
 ON CONFLICT (case_id) DO UPDATE SET
-    (firm_id, parties, formers, status, ball, duties_open,
-        type, type_title, title, place, firm_name, firm_orgnr, caseworker) = (
-        SELECT firm_id, parties, formers, status, ball, duties_open,
-            type, type_title, title, place, firm_name, firm_orgnr, caseworker
+    (firm_id, parties, formers, status, ball, duties_open) = (
+        SELECT firm_id, parties, formers, status, ball, duties_open
         FROM (SELECT known.* WHERE excluded.revision <= known.revision
             UNION ALL SELECT excluded.* WHERE excluded.revision > known.revision) AS newest),
+    (type, type_title, title, place, firm_name, firm_orgnr, caseworker) = (
+        SELECT type, type_title, title, place, firm_name, firm_orgnr, caseworker
+        FROM (SELECT known.* WHERE excluded.revision <= known.revision AND known.type <> ''
+            UNION ALL SELECT excluded.* WHERE excluded.revision > known.revision OR known.type = ''
+        ) AS newest),
     revision = greatest(known.revision, excluded.revision),
     number = coalesce(known.number, excluded.number),
     contact = CASE WHEN excluded.contact_revision > known.contact_revision
         THEN excluded.contact ELSE known.contact END,
     contact_revision = greatest(known.contact_revision, excluded.contact_revision),
     received = known.received OR excluded.received
-RETURNING case_id, utility, firm_id, received, journal_length = 0, contact,
+RETURNING case_id, utility, firm_id, received, contact,
     (SELECT name FROM utility WHERE utility_id = known.utility) AS sender,
     coalesce((SELECT language FROM firm WHERE firm.firm_id = known.firm_id), 'nb') AS language,
     received AND journal_length = 0 AND EXISTS (SELECT FROM document
@@ -59,25 +62,30 @@ _UPSERT_IMPORTED = text(
     """
     INSERT INTO case_access AS known (
         case_id, utility, firm_id, parties, formers, revision, number, status, ball,
-        duties_open, contact_revision, received, journal_length)
+        duties_open, contact_revision, received, journal_length,
+        type, type_title, title, place, firm_name, firm_orgnr)
     SELECT case_id, :utility, firm_id, parties, '[]'::jsonb, revision, number, status, waiting_on,
-        false, 0, true, 0
+        false, 0, true, 0, type, type_title, title, place, firm_name, firm_orgnr
     FROM jsonb_to_recordset(cast(:cases AS jsonb)) AS brought (
         case_id text, firm_id text, parties jsonb, revision int, number text, status text,
-        waiting_on text)
-    ON CONFLICT (case_id) DO UPDATE SET (firm_id, parties, status, ball, revision) =
-        (excluded.firm_id, excluded.parties, excluded.status, excluded.ball, excluded.revision)
+        waiting_on text, type text, type_title text, title text, place text, firm_name text,
+        firm_orgnr text)
+    ON CONFLICT (case_id) DO UPDATE SET (firm_id, parties, status, ball, revision,
+            type, type_title, title, place, firm_name, firm_orgnr) =
+        (excluded.firm_id, excluded.parties, excluded.status, excluded.ball, excluded.revision,
+            excluded.type, excluded.type_title, excluded.title, excluded.place,
+            excluded.firm_name, excluded.firm_orgnr)
     WHERE known.revision < excluded.revision
     """
 )
 _NUMBER_WAITING = """
 WITH waiting AS MATERIALIZED (
-    SELECT id, created_at FROM document
+    SELECT id, created_at, sent_at, record FROM document
     WHERE case_id = %(case_id)s AND journal_number IS NULL AND state <> 'rejected'
         AND sent_at IS NOT NULL AND redacts IS NULL FOR UPDATE
 ), numbered AS (
     UPDATE document SET journal_number = journal_length + entry.number
-    FROM (SELECT id, row_number() OVER (ORDER BY created_at, id) AS number
+    FROM (SELECT id, row_number() OVER (ORDER BY sent_at, record IS NULL, created_at, id) AS number
           FROM waiting) AS entry, case_access
     WHERE document.id = entry.id AND case_access.case_id = %(case_id)s RETURNING 1
 )
@@ -101,7 +109,6 @@ class LockedCase(NamedTuple):
     firm_id: str
     is_received: bool
     """Whether the utility has received the case, so that its documents get journal numbers."""
-    has_empty_journal: bool
     contact: dict[str, Any] | None
     sender: str | None
     """The utility's name, or None until the identity service has published it."""
@@ -126,15 +133,11 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
 
 
 def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> LockedCase:
-    """Update and lock the case's read model from an event, unless a newer revision is stored.
-
-    Events may arrive in any order. The first that shows the case as received opens the journal:
-    files already submitted and not rejected are numbered from 1, oldest first.
-    """
+    """Update and lock the case's read model from an event, unless a newer revision is stored."""
     contact, contact_revision = None, 0
     if isinstance(event, CaseReceived | CaseRouted):
         contact, contact_revision = event.zone, event.revision
-    case = _upsert(
+    return _upsert(
         session,
         case_id=event.case_id,
         utility=utility,
@@ -157,9 +160,6 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
         firm_orgnr=event.firm.orgnr,
         caseworker=event.caseworker.name if event.caseworker else "",
     )
-    if case.has_waiting_files:
-        number_sent(session, event.case_id)
-    return case
 
 
 def upsert_imported(session: Session, utility: str, brought: Sequence[BroughtCase]) -> None:
@@ -179,7 +179,10 @@ def list_numbers(session: Session, utility: str) -> dict[str, str]:
 
 
 def number_sent(session: Session, case_id: str) -> None:
-    """Assign journal numbers to a received, locked case's submitted files, except rejected ones."""
+    """Assign journal numbers to a received, locked case's submitted files, except rejected ones.
+
+    The oldest comes first, and a record before the files sent with it.
+    """
     session.flush()
     run_planned(session, _NUMBER_WAITING, {"case_id": case_id})
 

@@ -45,7 +45,7 @@ def list_for_case(session: Session, actor: Actor, case_id: str) -> Sequence[Docu
         select(Document)
         .join(CaseAccess, CaseAccess.case_id == Document.case_id)
         .where(Document.case_id == case_id, readable_by(actor))
-        .order_by(Document.sent_at, Document.created_at, Document.id)
+        .order_by(Document.sent_at, Document.journal_number, Document.created_at, Document.id)
     ).all()
 
 
@@ -247,7 +247,7 @@ def lock_next_to_inspect(session: Session, now: datetime, max_per_sender: int) -
 
 
 def lock_next_to_typeset(session: Session) -> Document | None:
-    """Lock the oldest receipt that has no PDF yet."""
+    """Lock the oldest receipt or generated entry that has no PDF yet."""
     return session.scalars(
         select(Document)
         .where(Document.state == "accepted", Document.sha256.is_(None))

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from services.chassis.db.planned import run_planned
 from services.chassis.i18n import Language, as_language
 from services.documents.contract.types import LetterKind
-from services.documents.model import Document, Firm, LetterJob, Utility
+from services.documents.model import Document, Firm, LetterJob, RecordSheet, Utility
 
 UTM_32 = 25832
 _ORDER = """
@@ -111,7 +111,9 @@ def language_and_sender(session: Session, firm_id: str, utility_id: str) -> tupl
 
 
 def get_content(session: Session, document_id: str) -> dict[str, Any]:
-    """Return the stored job content of a journalled letter."""
+    """Return the layout input of a journalled receipt or generated entry."""
+    if record := session.get(RecordSheet, document_id):
+        return record.sheet
     job = session.scalars(select(LetterJob).where(LetterJob.document_id == document_id)).one()
     return job.content
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from pathlib import PurePath
 
 from gateway.ui.document_names import name_of
 from services.cases.contract.types.case import CaseView
@@ -58,7 +59,7 @@ def document_names(
         if not item.condition:  # a condition's label is its full text
             names.update(dict.fromkeys(item.document_ids, item.label[language]))
     for each in documents:
-        is_named = names[each.document_id] not in (each.title, each.filename)
+        is_named = names[each.document_id] not in (PurePath(each.filename).stem, each.filename)
         if each.replaced_by and each.direction == "incoming" and is_named:
             names[each.replaced_by] = names[each.document_id]
     return names

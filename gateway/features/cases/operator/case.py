@@ -212,6 +212,6 @@ def targets_of(
         files=[
             (each.document_id, each.filename, each.journal_number)
             for each in documents
-            if each.direction == "incoming"
+            if each.direction == "incoming" and not each.record
         ],
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import completion_letter
+from services.cases.case import completion_letter, records
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
 from services.cases.contract.completion_errors import (
@@ -238,7 +238,13 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     owed, row.due_at = case.after_approval.checklist().owed, None
     if owed and terms:
         _set_deadline(case, documentation_due(completed_on, today, terms))
-    case.emit(CompletionReported, completed_on=completed_on, missing=len(owed), due_at=row.due_at)
+    case.emit(
+        CompletionReported,
+        completed_on=completed_on,
+        missing=len(owed),
+        due_at=row.due_at,
+        record=records.of_step(case.last_step),
+    )
     return case.view()
 
 
@@ -278,7 +284,8 @@ def return_documentation(request: ReturnDocumentation, work: Work) -> CaseView:
     case.apply("return_documentation", facts={"items": [each.label for each in returned]})
     _set_deadline(case, answer_within(work.now, case.type.definition.answer_weeks))
     parts = [ReturnedPart(label=each.label, reason=each.reason) for each in returned]
-    case.emit(DocumentationReturned, parts=parts, due_at=case.row.due_at)
+    record = records.of_step(case.last_step, rows=[records.row(p.label, p.reason) for p in parts])
+    case.emit(DocumentationReturned, parts=parts, due_at=case.row.due_at, record=record)
     return case.view()
 
 
@@ -300,7 +307,7 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():
         _approve_delivered(row, work)
-    case.emit(DocumentationApproved, reason=request.reason)
+    case.emit(DocumentationApproved, reason=request.reason, record=records.of_step(case.last_step))
     completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)
     return case.view()

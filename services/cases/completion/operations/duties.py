@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import obligations
+from services.cases.case import obligations, records
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.duties import DutyAnswered
 from services.cases.contract.operations.duties import AnswerDuty, ListDuties
@@ -42,5 +42,6 @@ def answer_duty(request: AnswerDuty, work: Work) -> CaseView:
         label=duty.terms.label,
         next_due_at=following.due_at if following else None,
         document_ids=request.document_ids,
+        record=records.of_step(case.last_step, records.answer_of(duty)),
     )
     return case.view()

@@ -8,6 +8,7 @@ from pydantic import AliasChoices, Field, computed_field
 
 from services.cases.contract.types.enums import Status, Texts, WaitingOn
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
+from services.cases.contract.types.records import CaseRecord
 from services.chassis.messages import Event
 
 
@@ -46,12 +47,14 @@ class CaseEvent(Event):
         default=[], validation_alias=AliasChoices("previous_firms", "formers")
     )
     """Ids of the firms that owned the case before a transfer."""
+    record: CaseRecord | None = None
+    """What was written in this step, if it enters the journal without a letter or file."""
 
     @classmethod
     def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
-        """Omit the customer and the reference from the audit log, which cannot be erased."""
+        """Omit personal details and written text from the audit log, which cannot be erased."""
         super().__pydantic_init_subclass__(**kwargs)
-        cls.unaudited |= {"customer", "own_reference"}
+        cls.unaudited |= {"customer", "own_reference", "record"}
 
     @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
     @property

@@ -1,4 +1,4 @@
-"""Events about case messages. They omit the message text, which authorised readers fetch."""
+"""Events about case messages. Only `MessageSent.record` has the text, for the journal."""
 
 from __future__ import annotations
 

@@ -20,6 +20,13 @@ class BroughtCase(Message):
     firm_id: str
     """Id of the owning firm; empty until that firm is registered in the portal."""
     parties: dict[str, PartyRight]
+    type: str = ""
+    """The case type. This and the names below are empty in events of earlier releases."""
+    type_title: str = ""
+    title: str = ""
+    place: str = ""
+    firm_name: str = ""
+    firm_orgnr: str = ""
 
 
 class LegacyCasesBrought(Event):

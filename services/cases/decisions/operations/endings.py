@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import completion_letter
+from services.cases.case import completion_letter, records
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import BadExtension
@@ -44,7 +44,12 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         take_if_unassigned(case)
     case.apply("close", facts={"reason": request.reason})
     case.row.interim_due_at = None
-    case.emit(CaseClosed, reason=request.reason, completed=case.row.is_completed)
+    case.emit(
+        CaseClosed,
+        reason=request.reason,
+        completed=case.row.is_completed,
+        record=records.of_step(case.last_step),
+    )
     completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)
     return case.view()
@@ -98,7 +103,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     case.apply("reopen", outcome=outcome, facts={"reason": request.reason})
     if not outcome:
         case.set_decision_aside()
-    case.emit(CaseReopened, reason=request.reason)
+    case.emit(CaseReopened, reason=request.reason, record=records.of_step(case.last_step))
     return case.view()
 
 

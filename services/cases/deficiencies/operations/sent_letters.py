@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from services.cases.case import records
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import UnknownItem
 from services.cases.contract.events.deficiencies import (
@@ -121,6 +122,7 @@ def _waive(
         items=[item.view() for item in waived],
         reason=reason,
         due_at=letter.due_at,
+        record=records.of_step(case.last_step, rows=[records.of_item(each) for each in waived]),
     )
 
 

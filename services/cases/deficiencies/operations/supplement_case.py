@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from services.cases.case import records
 from services.cases.case.locked import LockedCase
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.errors import AlreadyAnswered, EmptyAnswer, InvalidForm, UnknownItem
@@ -45,7 +46,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
     if outcome == "complete":
         case.row.due_at = None
     in_form = case.type.attachments(case.row.form)
-    submissions.add(
+    sent = submissions.add(
         work,
         case.row,
         letter=letter or None,
@@ -60,6 +61,7 @@ def supplement_case(request: SupplementCase, work: Work) -> CaseView:
         complete=outcome == "complete",
         document_ids=files,
         replaced=replaced,
+        record=records.of_supplement(sent, case.type, answered, files),
     )
     return case.view()
 

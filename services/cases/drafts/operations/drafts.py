@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.appeals.steps import handle_on_appealed_case
-from services.cases.case import answer_warnings
+from services.cases.case import answer_warnings, records
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.visible import VisibleCase
@@ -201,7 +201,8 @@ def withdraw_case(request: WithdrawCase, work: Work) -> CaseView:
     case.row.due_at = case.row.proposal = case.row.interim_due_at = None
     if case.row.submitted_at is None:
         case.erase_draft()
-    case.emit(CaseWithdrawn)
+    record = records.of_step(case.last_step) if case.row.submitted_at else None
+    case.emit(CaseWithdrawn, record=record)
     handle_on_appealed_case(
         case,
         "withdraw_appeal",

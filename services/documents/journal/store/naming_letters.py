@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, exists, select
+from sqlalchemy import ColumnElement, Row, exists, func, select
 from sqlalchemy.orm import Session
 
 from services.documents.domain.shielding import names_file
-from services.documents.model import Document, LetterJob, Shielding
+from services.documents.model import Document, LetterJob, RecordSheet, Shielding
 from services.documents.store.access import shown_to_firms
 
 
@@ -29,7 +29,7 @@ def list_mentioning(session: Session, document: Document) -> list[Document]:
 
 def list_safe_to_show(session: Session, case_id: str) -> list[Document]:
     """List the letters hidden along with a document that no longer mention any hidden file."""
-    kept = _names(session, case_id, Document.letter.is_(None), _shielded())
+    kept = _names(session, case_id, Document.upload_id.is_not(None), _shielded())
     secret = kept - _names(session, case_id, shown_to_firms())
     return [
         letter
@@ -41,11 +41,13 @@ def list_safe_to_show(session: Session, case_id: str) -> list[Document]:
 def _letters(
     session: Session, case_id: str, which: ColumnElement[bool]
 ) -> list[Row[Document, dict[str, Any]]]:
-    """Return the case's matching letters, each with its content."""
+    """Return the case's matching letters and generated entries, each with its content."""
+    content = func.coalesce(LetterJob.content, RecordSheet.sheet)
     query = (
-        select(Document, LetterJob.content)
-        .join(LetterJob, LetterJob.document_id == Document.id)
-        .where(Document.case_id == case_id, which)
+        select(Document, content)
+        .outerjoin(LetterJob, LetterJob.document_id == Document.id)
+        .outerjoin(RecordSheet, RecordSheet.document_id == Document.id)
+        .where(Document.case_id == case_id, content.is_not(None), which)
         .order_by(Document.created_at, Document.id)
     )
     return list(session.execute(query))

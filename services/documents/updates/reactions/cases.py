@@ -1,21 +1,37 @@
-"""Handlers for the cases service's events: update case state and queue letters."""
+"""Handlers for the cases service's events: update case state, fill the journal, queue letters."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from services.cases.contract.events.case_event import CaseEvent, SentWithFiles
 from services.cases.contract.events.drafts import FilesRemoved
+from services.cases.contract.events.journal import JournalRestated
 from services.cases.contract.events.legacy_cases import LegacyCasesBrought
 from services.cases.contract.events.life import CaseReceived
+from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
 from services.documents.domain.letters_of_cases import letter_of, receipt_of
+from services.documents.journal import corrections
+from services.documents.journal.records import add_records
 from services.documents.letters import issuing
+from services.documents.letters.records import application_of
 from services.documents.store import cases, documents
+from services.documents.store.cases import LockedCase
 
 
 def follow_case(event: CaseEvent, work: Work) -> None:
-    """Update the case's read model: owner, parties and status."""
-    cases.upsert_from_event(work.session, event, work.actor.utility)
+    """Update the case's read model, and enter the event's record in the journal."""
+    case = cases.upsert_from_event(work.session, event, work.actor.utility)
+    _enter(work, case, event, [event.record] if event.record else [])
+
+
+def on_journal_restated(event: JournalRestated, work: Work) -> None:
+    """Add the entries that an earlier release did not make, after the existing numbers."""
+    case = cases.upsert_from_event(work.session, event, work.actor.utility)
+    corrections.retitle_uploads(work, event.case_id)
+    _enter(work, case, event, event.records)
 
 
 def on_legacy_cases_brought(event: LegacyCasesBrought, work: Work) -> None:
@@ -26,28 +42,27 @@ def on_legacy_cases_brought(event: LegacyCasesBrought, work: Work) -> None:
 
 
 def on_files_sent(event: SentWithFiles, work: Work) -> None:
-    """Mark the event's files as submitted and assign their journal numbers."""
+    """Mark the event's files as submitted, and enter them in the journal after its record."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
     sent_at = work.cause.at if work.cause else work.now
     is_new = documents.mark_sent(work.session, event.case_id, event.document_ids, sent_at)
     documents.mark_replaced(work.session, event.case_id, event.replaced)
-    if is_new and case.is_received:
-        cases.number_sent(work.session, event.case_id)
-        work.emit(DocumentsEntered(case_id=event.case_id, document_ids=event.document_ids))
+    files = event.document_ids if is_new else []
+    _enter(work, case, event, [event.record] if event.record else [], files)
 
 
 def on_files_removed(event: FilesRemoved, work: Work) -> None:
     """Soft-delete the event's unsubmitted files, for a periodic task to erase."""
-    cases.upsert_from_event(work.session, event, work.actor.utility)
+    follow_case(event, work)
     documents.mark_removed(work.session, event.case_id, event.document_ids, work.now)
 
 
 def on_case_received(event: CaseReceived, work: Work) -> None:
-    """Open the case's journal with the form's files and issue a receipt to the firm."""
+    """Open the case's journal with the application and its files, and issue a receipt."""
     documents.mark_sent(work.session, event.case_id, event.document_ids, event.received_at)
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    if not case.has_empty_journal:  # an earlier event already opened the journal
-        cases.number_sent(work.session, event.case_id)
+    add_records(work, case, event, [application_of(event)])
+    cases.number_sent(work.session, event.case_id)
     issuing.issue_receipt(work, case, receipt_of(event, case.contact), event.revision)
 
 
@@ -59,6 +74,25 @@ def order_letter(event: CaseEvent, work: Work) -> None:
     if isinstance(event, SentWithFiles) and event.document_ids:
         on_files_sent(event, work)
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
+    _enter(work, case, event, [])
     published_at = work.cause.at if work.cause else work.now
     files = documents.list_numbers(work.session, event.case_id)
     issuing.order(work, case, letter_of(event, published_at, case.contact, files), event.revision)
+
+
+def _enter(
+    work: Work,
+    case: LockedCase,
+    event: CaseEvent,
+    records: Sequence[CaseRecord],
+    files: Sequence[str] = (),
+) -> None:
+    """Add the records, and number them with all submitted files once the case is received.
+
+    Events may arrive in any order. The first that shows the case as received opens the journal.
+    """
+    entered = [*add_records(work, case, event, records), *files]
+    if case.is_received and (entered or case.has_waiting_files):
+        cases.number_sent(work.session, case.case_id)
+    if case.is_received and entered:
+        work.emit(DocumentsEntered(case_id=case.case_id, document_ids=entered))

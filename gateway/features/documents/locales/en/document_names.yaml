@@ -37,3 +37,9 @@ documents:
   all: "Download all {count} (ZIP)"
   replaced_by: "Replaced by doc. {number}"
   replaces: "New version of doc. {number}"
+document_record:
+  application: Submitted form
+  answer: Answer
+  message: Message
+  appeal: Appeal
+  outcome: Outcome

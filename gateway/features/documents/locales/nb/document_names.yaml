@@ -37,3 +37,9 @@ documents:
   all: "Last ned alle {count} (ZIP)"
   replaced_by: "Erstattet av dok. {number}"
   replaces: "Ny versjon av dok. {number}"
+document_record:
+  application: Innsendt skjema
+  answer: Svar
+  message: Melding
+  appeal: Klage
+  outcome: Utfall

@@ -1,0 +1,120 @@
+"""Conversion of submissions, messages and history entries to journal records."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from typing import cast, get_args
+
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.receipt import format_answer
+from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.records import CaseRecord, RecordSubject
+from services.cases.model import CaseHistory, CaseMessage, Duty, LetterItem, Submission
+from services.chassis.i18n import LANGUAGES, show_date, show_number
+
+Row = tuple[Texts, Texts]
+RECORDED_ACTIONS = frozenset(get_args(RecordSubject)) - {"supplement"}
+"""Lifecycle actions whose history entry is a record. A supplement is built from its submission."""
+COMPLETED_ON: Texts = {"nb": "Ferdig", "nn": "Ferdig", "en": "Completed"}
+
+
+def row(label: Texts, value: str) -> Row:
+    """Return a row whose value is the same in all languages."""
+    return label, dict.fromkeys(LANGUAGES, value)
+
+
+def of_application(sent: Submission, case_type: CaseType, files: Mapping[str, str]) -> CaseRecord:
+    """Return the first submission with its original answers. `files` maps ids to file names."""
+    shown = case_type.visible(sent.form)
+    return CaseRecord(
+        source="application",
+        subject="application",
+        incoming=True,
+        at=sent.at,
+        by=sent.by_name,
+        rows=[
+            (
+                field.label,
+                {each: format_answer(field, shown[name], files, each) for each in LANGUAGES},
+            )
+            for name, field in case_type.fields.items()
+            if name in shown
+        ],
+        document_ids=list(files),
+    )
+
+
+def of_supplement(
+    sent: Submission, case_type: CaseType, items: Iterable[LetterItem], files: Sequence[str]
+) -> CaseRecord:
+    """Return a later submission with the deficiency items that it answers."""
+    return CaseRecord(
+        source=f"submission:{sent.version}",
+        subject="answer" if sent.letter else "supplement",
+        incoming=True,
+        at=sent.at,
+        by=sent.by_name,
+        letter=sent.letter,
+        text=sent.text,
+        rows=[of_item(item, case_type) for item in items],
+        document_ids=list(files),
+    )
+
+
+def of_item(item: LetterItem, case_type: CaseType | None = None) -> Row:
+    """Return a deficiency item and its answer, with any corrected value if the type is given."""
+    field = case_type.fields.get(item.target) if case_type and item.value is not None else None
+    answer: Texts = {}
+    for language in LANGUAGES:
+        corrected = ""
+        if field is not None:
+            corrected = f"{field.label[language]}: {format_answer(field, item.value, {}, language)}"
+        answer[language] = "\n".join(filter(None, (item.answer, corrected)))
+    return dict.fromkeys(LANGUAGES, f"{item.number}. {item.text}"), answer
+
+
+def of_message(message: CaseMessage) -> CaseRecord:
+    """Return a message to or from a firm."""
+    return CaseRecord(
+        source=f"message:{message.id}",
+        subject="message",
+        incoming=message.side == "firm",
+        at=message.at,
+        by=message.by_name,
+        firm_id=message.firm_id or "",
+        firm_name=message.firm_name if message.firm_id else "",
+        text=message.text,
+        document_ids=message.document_ids,
+    )
+
+
+def of_step(step: CaseHistory, text: str = "", rows: Sequence[Row] = ()) -> CaseRecord:
+    """Return a history entry of `RECORDED_ACTIONS`, with details that the entry does not store."""
+    facts = step.facts
+    if not rows and "label" in facts:
+        rows = [row(facts["label"], "")]
+    if not rows and step.action == "return_documentation":
+        rows = [row(label, "") for label in facts.get("items", ())]
+    if "completed_on" in facts:
+        day = date.fromisoformat(facts["completed_on"])
+        rows = [*rows, (COMPLETED_ON, {each: show_date(day, each) for each in LANGUAGES})]
+    return CaseRecord(
+        source=f"step:{step.sequence}",
+        subject=cast(RecordSubject, step.action),
+        incoming=step.by_audience == "contractor",
+        at=step.at,
+        by="" if step.by_audience == "system" else step.by_name,
+        letter=facts.get("letter"),
+        text=text or facts.get("reason") or "",
+        rows=list(rows),
+        document_ids=facts.get("document_ids", []),
+    )
+
+
+def answer_of(duty: Duty) -> str:
+    """Return the text and any number with which the firm fulfilled an obligation."""
+    if duty.number is None:
+        return duty.text
+    label = f"{duty.terms.number['nb']}: " if duty.terms.number else ""
+    return f"{label}{show_number(duty.number, 'nb')}\n{duty.text}"

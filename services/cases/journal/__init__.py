@@ -1,0 +1,1 @@
+"""Completion of the journals of cases that earlier releases stored."""

@@ -1,0 +1,43 @@
+"""Queries for the backlog of journals and for what was written on a case."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from services.cases.model import Case, CaseMessage, JournalBacklog, LetterItem
+
+BATCH_SIZE = 20
+
+
+def take_backlog(session: Session) -> Sequence[Case]:
+    """Lock a batch of queued cases and remove them from the backlog."""
+    rows = session.scalars(
+        select(Case)
+        .join(JournalBacklog, JournalBacklog.case_id == Case.id)
+        .order_by(JournalBacklog.case_id)
+        .limit(BATCH_SIZE)
+        .with_for_update(of=Case, skip_locked=True)
+    ).all()
+    if rows:
+        taken = JournalBacklog.case_id.in_([row.id for row in rows])
+        session.execute(delete(JournalBacklog).where(taken))
+    return rows
+
+
+def list_messages(session: Session, case_id: str) -> Sequence[CaseMessage]:
+    """List the messages between firms and the utility, without internal notes."""
+    return session.scalars(
+        select(CaseMessage)
+        .where(CaseMessage.case_id == case_id, CaseMessage.kind != "internal_note")
+        .order_by(CaseMessage.number)
+    ).all()
+
+
+def list_items(session: Session, case_id: str) -> Sequence[LetterItem]:
+    """List the items of all the case's deficiency letters."""
+    return session.scalars(
+        select(LetterItem).where(LetterItem.case_id == case_id).order_by(LetterItem.number)
+    ).all()

@@ -1,0 +1,47 @@
+"""Requests that correct journal entries, and that configure and read the public journal."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.chassis.messages import Command, OneLine, Query
+from services.chassis.norway import Day
+from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
+from services.documents.contract.types import DocumentView
+
+
+class CorrectEntry(Command[DocumentView]):
+    """Correct a journal entry. Omitted fields are unchanged; old values are retained."""
+
+    document_id: str
+    title: Annotated[str, Field(min_length=3, max_length=200), OneLine] | None = None
+    correspondent: Annotated[str, Field(min_length=1, max_length=200), OneLine] | None = None
+    dated_on: Day | None = None
+    reason: Annotated[str, Field(min_length=3, max_length=500), OneLine]
+
+
+class GetPublicJournalSettings(Query[PublicJournalSettings]):
+    """Get which entries the utility publishes."""
+
+
+class SetPublicJournal(Command[PublicJournalSettings]):
+    """Switch the public journal on or off. For archivists and administrators."""
+
+    since: Day | None
+    """The first day whose entries are published. None switches the public journal off."""
+    delay_days: int = Field(default=3, ge=0, le=30)
+    """Days that staff have to shield an entry before it is published."""
+
+
+class ListPublicJournal(Query[PublicJournalPage]):
+    """List a utility's published entries, newest first, with shielded text masked."""
+
+    utility: str = Field(max_length=100)
+    since: Day | None = None
+    until: Day | None = None
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
+    """Words to find in the published text, or a case number."""
+    cursor: str = ""
+    limit: int = Field(default=50, ge=1, le=500)

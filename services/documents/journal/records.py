@@ -1,0 +1,62 @@
+"""Entry of applications, answers, messages and outcomes in a case's journal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.types.records import CaseRecord
+from services.chassis.clock import OSLO
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.documents.contract.types import RecordKind
+from services.documents.journal.store import records
+from services.documents.letters.records import compose
+from services.documents.store.cases import LockedCase
+
+DOCUMENT_KINDS: dict[RecordKind, str] = {
+    "application": "SOKNAD",
+    "answer": "SVAR",
+    "message": "MELDING",
+    "appeal": "KLAGE",
+    "outcome": "UTFALL",
+}
+
+
+def add_records(
+    work: Work, case: LockedCase, event: CaseEvent, written: Iterable[CaseRecord]
+) -> list[str]:
+    """Add the records that the case lacks, and return their ids for the caller to number.
+
+    Like a receipt, each has its text fixed now and its PDF rendered on first access.
+    """
+    added = []
+    for record in written:
+        # Only earlier releases accepted a notice without a letter.
+        if record.subject == "accept_notice" and records.has_letter(
+            work.session, case.case_id, "acceptance"
+        ):
+            continue
+        composed = compose(record, event, case.language, case.sender or case.utility)
+        document_id = new_id()
+        is_new = records.add(
+            work.session,
+            id=document_id,
+            utility=case.utility,
+            case_id=case.case_id,
+            journal_type="I" if record.incoming else "U",
+            firm_id=(record.firm_id or event.firm.firm_id) if record.incoming else None,
+            filename=composed.filename,
+            title=composed.title,
+            dated_on=record.at.astimezone(OSLO).date(),
+            kind=DOCUMENT_KINDS[composed.kind],
+            record=composed.kind,
+            source=record.source,
+            correspondent=composed.correspondent,
+            by=record.by or composed.sheet["sender"],
+            at=record.at,
+            sheet=composed.sheet,
+        )
+        if is_new:
+            added.append(document_id)
+    return added

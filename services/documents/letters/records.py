@@ -1,0 +1,117 @@
+"""Composition of applications, answers, messages and outcomes as journal documents."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.events.life import CaseReceived
+from services.cases.contract.types.enums import Texts
+from services.cases.contract.types.records import CaseRecord, RecordSubject
+from services.chassis.clock import OSLO
+from services.chassis.i18n import LANGUAGES, BoundTexts, Language, show_datetime
+from services.documents.contract.types import RecordKind
+from services.documents.letters import bodies
+from services.documents.letters.letter import catalogue
+from services.documents.letters.typesetting import LAYOUT
+
+JOURNAL_LANGUAGE: Language = "nb"
+"""The language of titles in the journal. The PDF is in the firm's language."""
+_KINDS: dict[RecordSubject, RecordKind] = {
+    "application": "application",
+    "answer": "answer",
+    "supplement": "answer",
+    "deliver_completion": "answer",
+    "answer_duty": "answer",
+    "message": "message",
+    "appeal": "appeal",
+}
+
+
+@dataclass(frozen=True)
+class ComposedRecord:
+    """A record, ready to be entered in the journal."""
+
+    kind: RecordKind
+    title: str
+    filename: str
+    correspondent: str
+    sheet: dict[str, Any]
+    """The layout's input, which fully determines the PDF."""
+
+
+def application_of(event: CaseReceived) -> CaseRecord:
+    """Return the application of a case that has just been received."""
+    return CaseRecord(
+        source="application",
+        subject="application",
+        incoming=True,
+        at=event.received_at,
+        by=event.contact.name if event.contact else "",
+        rows=[
+            (label, event.translations.get(at) or dict.fromkeys(LANGUAGES, value))
+            for at, (label, value) in enumerate(event.summary)
+        ],
+        document_ids=event.document_ids or [],
+    )
+
+
+def compose(
+    record: CaseRecord, case: CaseEvent, language: Language, utility: str
+) -> ComposedRecord:
+    """Compose a record deterministically. `utility` is the utility's name."""
+    texts = catalogue().bound(language)
+    firm = record.firm_name or case.firm.name
+    sender, recipient = (firm, utility) if record.incoming else (utility, firm)
+    title, local = _title(record, case, texts), record.at.astimezone(OSLO)
+    references = {
+        "common.number": case.number,
+        "common.date": show_datetime(record.at, language),
+        "common.type": _say(case.type_title, language),
+        "common.place": "; ".join(case.properties) or case.place,
+    }
+    sheet = {
+        "layout": LAYOUT,
+        "timestamp": int(record.at.timestamp()),
+        "language": language,
+        "title": title,
+        "sender": sender,
+        "date": [local.year, local.month, local.day],
+        "recipient": [recipient],
+        "references": [[texts(label), value] for label, value in references.items() if value],
+        "body": _body(record, texts),
+        "greeting": [texts("record.sent_by"), record.by, sender],
+        "unsigned": texts("record.generated"),
+        "footer": " · ".join(filter(None, (utility, case.number))),
+        "questions": [],
+        "page": texts("common.page"),
+        "of": texts("common.of"),
+    }
+    kind = _KINDS.get(record.subject, "outcome")
+    name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
+    journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))
+    return ComposedRecord(kind, journal_title, f"{name}.pdf", firm, sheet)
+
+
+def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
+    """Return a title without names or user-written text, since the journal can be public."""
+    subject: str = record.subject
+    if subject == "message":
+        subject = "message_in" if record.incoming else "message_out"
+    case_type = _say(case.type_title, texts.language)
+    return texts(f"record.title.{subject}", type=case_type, letter=record.letter or "").strip()
+
+
+def _body(record: CaseRecord, texts: BoundTexts) -> list[bodies.Block]:
+    body = bodies.paragraphs(record.text)
+    if record.rows:
+        rows = [[_say(cell, texts.language) for cell in row] for row in record.rows]
+        body.append(bodies.table((texts("receipt.field"), texts("receipt.value")), rows))
+    if record.document_ids:
+        body.append(bodies.note(texts("record.enclosures", count=len(record.document_ids))))
+    return body
+
+
+def _say(texts: Texts, language: Language) -> str:
+    return texts.get(language) or texts.get(JOURNAL_LANGUAGE, "")

@@ -1,0 +1,35 @@
+record:
+  sent_by: Sendt av
+  generated: Dokumentet gjengir det som ble sendt i Entreprenørportalen.
+  enclosures.one: Én fil fulgte med. Den er et eget dokument i saken.
+  enclosures.other: '{count} filer fulgte med. De er egne dokumenter i saken.'
+  filename:
+    application: Innsendt skjema
+    answer: Svar
+    message: Melding
+    appeal: Klage
+    outcome: Utfall
+  title:
+    application: 'Innsendt skjema: {type}'
+    answer: Svar på mangelbrev {letter}
+    supplement: Ettersending
+    message_in: Melding fra foretaket
+    message_out: Melding til foretaket
+    accept_notice: Meldingen er tatt til etterretning
+    waive_items: Punkter i mangelbrev {letter} er frafalt
+    withdraw_letter: Mangelbrev {letter} er trukket
+    deliver_completion: Ferdigmelding
+    return_documentation: Sluttdokumentasjonen må rettes
+    approve_documentation: Sluttdokumentasjonen er godkjent
+    answer_duty: Melding om oppfylt plikt
+    withdraw: Saken er trukket
+    close: Saken er avsluttet
+    reopen: Saken er gjenåpnet
+    lapse: Tillatelsen har falt bort
+    appeal: Klage på vedtak
+    withdraw_appeal: Klagen er trukket
+    admit_appeal: Klagen tas til behandling
+    reject_appeal: Klagen er avvist
+    send_on_appeal: Klagen er sendt til klageinstansen
+    overturn_decision: Vedtaket er opphevet etter klage
+    uphold_decision: Vedtaket er opprettholdt etter klage

@@ -1,5 +1,12 @@
 """ORM models of the documents service."""
 
+from services.documents.model.archive import (
+    ArchiveCase,
+    ArchiveEntry,
+    ArchiveReference,
+    ArchiveReply,
+    ArchiveSettings,
+)
 from services.documents.model.base import Base
 from services.documents.model.cases import CaseAccess
 from services.documents.model.contents import PagePicture, StoreCheck, StoreFault, VirusCheck
@@ -13,6 +20,11 @@ from services.documents.model.journal import (
 from services.documents.model.letters import Firm, LetterJob, Utility
 
 __all__ = [
+    "ArchiveCase",
+    "ArchiveEntry",
+    "ArchiveReference",
+    "ArchiveReply",
+    "ArchiveSettings",
     "Base",
     "CaseAccess",
     "Document",

@@ -1,0 +1,102 @@
+"""Types of the hand-over of journal entries to the utility's archive."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Literal
+
+from services.chassis.messages import Message
+
+ARCHIVE_ROLES = ("archivist", "administrator")
+"""The roles that configure the hand-over and resolve its failures."""
+ARCHIVE_READERS = (*ARCHIVE_ROLES, "auditor")
+
+HandoverState = Literal["waiting", "sent", "refused", "filed"]
+"""`sent` awaits the archive's receipt. `refused` awaits a person."""
+HandoverCause = Literal[
+    "unavailable",
+    "credentials",
+    "recipient",
+    "too_large",
+    "rejected",
+    "invalid",
+    "not_found",
+    "server_error",
+    "folder_failed",
+    "entry_failed",
+    "unreadable_reply",
+    "file_missing",
+    "withdrawn",
+    "end_date_removed",
+    "changed_after_manual",
+]
+MANUAL_CAUSES: tuple[HandoverCause, ...] = ("end_date_removed", "changed_after_manual")
+"""Changes that no message can express. A person must make them in the archive."""
+
+
+class ArchiveSettingsView(Message):
+    """Whether and where a utility's journal entries are filed."""
+
+    since: date | None
+    """Entries journalled from this day on are handed over. Null: the hand-over is off."""
+    recipient: str
+    archive_part: str
+    unit: str
+    classification_system: str
+    class_id: str
+    transport: Literal["folder", "fiks-io"]
+    """Chosen by the server's administrator."""
+    version: str
+
+
+class Handover(Message):
+    """The state of one journal entry's hand-over."""
+
+    document_id: str
+    case_id: str
+    case_number: str
+    journal_number: int
+    title: str
+    state: HandoverState
+    is_update: bool
+    """Whether the archive has the entry, and `state` concerns a later change to it."""
+    cause: HandoverCause | None
+    detail: str
+    """The archive's or the transport's own error text."""
+    queued_at: datetime
+    archive_number: str
+    """The entry's number in the archive, such as `2026/4711-3`. Empty until it is known."""
+    filed_at: datetime | None
+    filed_by: str
+    """The person who filed the entry by hand, if any."""
+
+
+class HandoverCounts(Message):
+    """The number of a utility's entries in each state."""
+
+    waiting: int = 0
+    sent: int = 0
+    refused: int = 0
+    filed: int = 0
+
+
+class HandoverPage(Message):
+    """Entries that were refused or have had no receipt for a day, oldest first."""
+
+    counts: HandoverCounts
+    items: list[Handover]
+    next: str | None = None
+
+
+class CaseArchive(Message):
+    """A case's number in the archive, and the hand-over of each queued entry."""
+
+    archive_number: str
+    """Such as `2026/4711`. Empty until it is known."""
+    items: list[Handover]
+
+
+class Requeued(Message):
+    """How many entries were queued to be sent again."""
+
+    count: int

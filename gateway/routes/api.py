@@ -46,9 +46,11 @@ from gateway.features.problem_reports import api as problem_reports_api
 from gateway.features.problem_reports import staff_api as problem_reports_staff_api
 from gateway.features.public_files import api as public_files_api
 from gateway.features.public_files import staff_api as public_files_staff_api
+from gateway.features.public_journal import staff_api as public_journal_staff_api
 from gateway.features.public_notices import api as public_notices_api
 from gateway.features.public_notices import staff_api as public_notices_staff_api
 from gateway.features.reports import staff_api as reports_staff_api
+from gateway.features.retention import staff_api as retention_staff_api
 from gateway.features.seminars import api as seminars_api
 from gateway.features.seminars import staff_api as seminars_staff_api
 from gateway.features.standard_texts import staff_api as standard_texts_staff_api
@@ -130,6 +132,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     incidents.router,
     on_call_staff_api.router,
     documents_staff_api.router,
+    public_journal_staff_api.router,
+    retention_staff_api.router,
     letters.router,
     case_context.router,
     reports_staff_api.router,

@@ -40,8 +40,10 @@ from gateway.features.orders.operator import day, order_rules, orders, urgent_or
 from gateway.features.practice import operator as practice_operator
 from gateway.features.problem_reports import operator as problem_reports_operator
 from gateway.features.public_files import operator as public_files_operator
+from gateway.features.public_journal import operator as public_journal_operator
 from gateway.features.public_notices import operator as public_notices_operator
 from gateway.features.reports import operator as reports_operator
+from gateway.features.retention import operator as retention_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.today import operator as today_operator
@@ -63,6 +65,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     duties.router,
     documentation.router,
     journal.router,
+    public_journal_operator.router,
+    retention_operator.router,
     board.router,
     opinions.router,
     case.router,

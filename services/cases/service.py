@@ -22,6 +22,7 @@ from services.cases.decisions import sweeps as decisions_sweeps
 from services.cases.decisions.operations import absences, corrected_decisions, decisions, endings
 from services.cases.deficiencies import sweeps as deficiencies_sweeps
 from services.cases.deficiencies.operations import deficiencies, sent_letters, supplement_case
+from services.cases.disposal import reactions as disposal
 from services.cases.drafts import sweeps as drafts_sweeps
 from services.cases.drafts.operations import create_case, drafts, files, submit_case
 from services.cases.firm_requests import sweeps as firm_requests_sweeps
@@ -305,6 +306,7 @@ class CasesService:
     on_person_erased = listen(identity.on_person_erased)
     on_session_ended = listen(identity.on_session_ended, ahead=True)
     on_utility_configured = listen(identity.on_utility_configured)
+    on_disposal_ordered = listen(disposal.on_disposal_ordered)
     on_practice_erased = listen(identity.on_practice_erased)
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)

@@ -64,12 +64,16 @@ from services.documents.files import sweeps as files_sweeps
 from services.documents.files.operations import stored_files, uploads
 from services.documents.journal import opening
 from services.documents.journal import sweeps as journal_sweeps
-from services.documents.journal.operations import journal, shielding
+from services.documents.journal.operations import corrections, journal, shielding
 from services.documents.letters.operations import drafts, manual
 from services.documents.previews import sweeps as previews_sweeps
 from services.documents.previews.operations import case_pdf, surveys
 from services.documents.previews.operations import pages as operations_pages
+from services.documents.public_journal import operations as public_journal
 from services.documents.redaction import operations as redaction
+from services.documents.retention import operations as retention
+from services.documents.retention import reactions as retention_reactions
+from services.documents.retention import sweeps as retention_sweeps
 from services.documents.store.privacy import RECORDS
 from services.documents.updates.reactions import cases, identity, notify
 
@@ -96,7 +100,22 @@ class DocumentsService:
     bind_case_files = expose(case_pdf.bind_case_files, open_to=("firm", "staff"))
     open_page = expose(operations_pages.open_page, open_to=("public", "firm", "staff"))
     draw_page = expose(operations_pages.draw_page, open_to=("public", "firm", "staff"))
+    correct_entry = expose(corrections.correct_entry, open_to="staff")
     settle_follow_up = expose(journal.settle_follow_up, open_to="staff")
+
+    get_public_journal_settings = expose(
+        public_journal.get_public_journal_settings, open_to="staff"
+    )
+    set_public_journal = expose(public_journal.set_public_journal, open_to="staff")
+    list_public_journal = expose(
+        public_journal.list_public_journal, open_to=("public", "firm", "staff")
+    )
+
+    list_retention_rules = expose(retention.list_retention_rules, open_to="staff")
+    propose_retention_rule = expose(retention.propose_retention_rule, open_to="staff")
+    approve_retention_rule = expose(retention.approve_retention_rule, open_to="staff")
+    end_retention_rule = expose(retention.end_retention_rule, open_to="staff")
+    list_disposals = expose(retention.list_disposals, open_to="staff")
 
     preview_letter = expose(drafts.preview_letter, open_to="staff")
     preview_letter_text = expose(drafts.preview_letter_text, open_to="staff")
@@ -152,6 +171,7 @@ class DocumentsService:
         cases.on_files_sent, CaseAppealed, DutyAnswered, ItemDelivered, MessageSent, SupplementSent
     )
     on_journal_restated = listen(cases.on_journal_restated)
+    on_case_disposed = listen(retention_reactions.on_case_disposed)
     on_files_removed = listen(cases.on_files_removed)
     on_case_received = listen(cases.on_case_received)
     order_letter = listen(
@@ -191,5 +211,6 @@ class DocumentsService:
     remove_unused_public_files = sweep(files_sweeps.remove_unused_public_files, every=3600)
     forget_virus_checks = sweep(files_sweeps.forget_virus_checks, every=3600)
     register_entries = sweep(journal_sweeps.register_entries, every=3)
+    order_disposals = sweep(retention_sweeps.order_disposals, every=3600, pace=5)
     lift_ended_shieldings = sweep(journal_sweeps.lift_ended_shieldings, every=30)
     remind_of_unopened_decisions = sweep(opening.remind_of_unopened_decisions, every=600)

@@ -30,6 +30,10 @@
 - why: Nobody sits at a screen on a wall; the secret in the address is the proof, and opens the board alone
   routes:
     - GET /tavle/{secret}
+- why: The journal is public by law, once the utility has switched it on; shielded text is masked
+  routes:
+    - GET /offentlig-journal
+    - GET /public-journal.xml
 - why: An emergency never depends on a login
   routes:
     - POST /api/v1/emergencies

@@ -18,6 +18,7 @@ from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.types.orders import Crew
 from services.chassis import clock
 from services.chassis.messages import Request
+from services.documents.contract.operations.journal import SetPublicJournal
 from services.identity.contract.operations.firms import ImportFirm
 from services.identity.contract.operations.people import ImportPerson
 from services.identity.contract.operations.utilities import ConfigureUtility
@@ -119,8 +120,9 @@ def import_person(item: dict[str, Any], password: str, utility: str) -> ImportPe
 
 
 def staff_steps(world: dict[str, Any]) -> Iterator[Step]:
-    """Yield the requests that are sent as staff: crews and news articles."""
+    """Yield the requests that are sent as staff: crews, the public journal and news articles."""
     yield "crews", SetOrderRules(crews=[Crew(**item) for item in world["crews"]])
+    yield "public-journal", SetPublicJournal(since=date(2020, 1, 1), delay_days=0)
     yield from news_steps(world)
 
 

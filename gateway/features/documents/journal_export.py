@@ -15,6 +15,7 @@ from services.documents.contract.operations import ListJournal, ListLegalBases
 COLUMNS = (
     *("case", "number", "type", "title", "file", "dated", "entered"),
     *("by", "shielded", "until", "followed_up"),
+    *("running_number", "correspondent", "case_title"),
 )
 
 
@@ -49,4 +50,7 @@ def _cells(entry: JournalEntry, caller: Caller, cited: Mapping[str, str]) -> lis
         cited.get(held.basis, held.basis) if held else "",
         until,
         local(document.followed_up_at),
+        f"{document.journal_sequence}/{document.journal_year}" if document.journal_sequence else "",
+        document.correspondent,
+        entry.case_title,
     ]

@@ -22,6 +22,7 @@ from services.documents.contract.operations import (
     SettleFollowUp,
     ShieldDocument,
 )
+from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.types import DocumentView, LegalBases
 
 router = resource("operator: journal", *WRITES)
@@ -61,6 +62,13 @@ async def list_legal_bases(caller: Staff) -> LegalBases:
 @router.post("/operator/documents/{document_id}/shield", summary="Shield a document from firms")
 async def shield_document(
     caller: Shielder, request: Annotated[ShieldDocument, from_body(ShieldDocument, "document_id")]
+) -> DocumentView:
+    return await caller.call(request)
+
+
+@router.post("/operator/documents/{document_id}/correct", summary="Correct a journal entry")
+async def correct_entry(
+    caller: Shielder, request: Annotated[CorrectEntry, from_body(CorrectEntry, "document_id")]
 ) -> DocumentView:
     return await caller.call(request)
 

@@ -16,7 +16,7 @@ from services.cases.model.exemptions import FreezeExemption, FreezeReminder
 from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
-from services.cases.model.journal import JournalBacklog
+from services.cases.model.journal import DisposedCase, JournalBacklog
 from services.cases.model.legacy_cases import (
     AwaitedParty,
     LegacyImportJob,
@@ -59,6 +59,7 @@ __all__ = [
     "CatalogueSetting",
     "ClockInterval",
     "DeliveredItem",
+    "DisposedCase",
     "DraftChange",
     "Duty",
     "FirmRequest",

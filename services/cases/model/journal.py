@@ -1,6 +1,8 @@
-"""Table of the cases whose journals an upgrade has yet to complete."""
+"""Tables of the journals that an upgrade has yet to complete, and of disposed cases."""
 
 from __future__ import annotations
+
+from datetime import datetime
 
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
@@ -14,3 +16,14 @@ class JournalBacklog(Base):
     __tablename__ = "journal_backlog"
 
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"), primary_key=True)
+
+
+class DisposedCase(Base):
+    """An immutable record that a case was deleted. The database deletes no history without it."""
+
+    __tablename__ = "disposed_case"
+
+    id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    number: Mapped[str]
+    at: Mapped[datetime]

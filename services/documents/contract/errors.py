@@ -75,3 +75,7 @@ class NothingToFollowUp(Refusal):
 
 class NotRedactable(Refusal):
     """The document is not a PDF of at most 100 pages that the portal can render."""
+
+
+class NotAnEntry(Refusal):
+    """The document is unsubmitted or a redacted copy, so it has no journal entry to correct."""

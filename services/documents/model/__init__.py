@@ -18,6 +18,7 @@ from services.documents.model.journal import (
     RecordSheet,
 )
 from services.documents.model.letters import Firm, LetterJob, Utility
+from services.documents.model.retention import Disposal, RetentionRule
 
 __all__ = [
     "ArchiveCase",
@@ -27,6 +28,7 @@ __all__ = [
     "ArchiveSettings",
     "Base",
     "CaseAccess",
+    "Disposal",
     "Document",
     "EntryCorrection",
     "Firm",
@@ -35,6 +37,7 @@ __all__ = [
     "PagePicture",
     "PublicJournal",
     "RecordSheet",
+    "RetentionRule",
     "Shielding",
     "StoreCheck",
     "StoreFault",

@@ -4,10 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
+from sqlalchemy import Index, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.documents.model.base import Base
+
+CASE_WORDS = (
+    "to_tsvector('simple', "
+    r"regexp_replace(type_title || ' ' || title || ' ' || place, '\W', ' ', 'g'))"
+)
+"""SQL for the searchable words of a case, as they are indexed."""
 
 
 class CaseAccess(Base):
@@ -17,6 +24,15 @@ class CaseAccess(Base):
     """
 
     __tablename__ = "case_access"
+    __table_args__ = (
+        Index("ix_case_access_number", "utility", "number"),
+        Index(
+            "ix_case_access_words",
+            text(CASE_WORDS),
+            postgresql_using="gin",
+            postgresql_where=text("received AND type <> ''"),
+        ),
+    )
 
     case_id: Mapped[str] = mapped_column(primary_key=True)
     utility: Mapped[str]

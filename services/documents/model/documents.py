@@ -28,6 +28,12 @@ from services.documents.contract.types import (
 )
 from services.documents.model.base import Base
 
+ENTRY_WORDS = (
+    "to_tsvector('simple', "
+    r"regexp_replace(title || ' ' || correspondent || ' ' || filename, '\W', ' ', 'g'))"
+)
+"""SQL for the searchable words of a journal entry, as they are indexed."""
+
 
 class Upload(Base):
     """A multipart upload, whose parts are stored under the keys defined in `contract/parts.py`."""
@@ -157,6 +163,12 @@ class Document(Base):
             ),
         ),
         Index("ix_document_amended", "amended_at", postgresql_where=text("amended_at IS NOT NULL")),
+        Index(
+            "ix_document_words",
+            text(ENTRY_WORDS),
+            postgresql_using="gin",
+            postgresql_where=text("journal_sequence IS NOT NULL"),
+        ),
         UniqueConstraint("upload_id"),
     )
 

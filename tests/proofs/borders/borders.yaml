@@ -265,6 +265,8 @@
     POST /api/v1/operator/documents/{document_id}/redact: {body: {title: Grenseprøve}, with: {document_id: letter_id}}
     GET /saker/{case_id}/dokumenter/{document_id}/sladd: {with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/sladd: {form: {title: Grenseprøve}, with: {document_id: letter_id}}
+    POST /api/v1/operator/documents/{document_id}/correct: {body: {reason: Grenseprøve}, with: {document_id: letter_id}}
+    POST /saker/{case_id}/dokumenter/{document_id}/rett: {form: {}, with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/sladdet: {form: {}, with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/vis: {form: {reason: Grenseprøve}, with: {document_id: letter_id}}
 
@@ -671,6 +673,38 @@
     GET /api/v1/operator/standard-texts:
     GET /api/v1/operator/standard-texts/{text_id}:
     POST /ubesvarte: {form: {}}
+
+- rule: Archivists and administrators publish the journal and propose retention rules
+  of: operator
+  in: [archivist, administrator, neighbour]
+  else: 403
+  routes:
+    GET /journal/offentlig:
+    POST /journal/offentlig: {form: {}}
+    GET /api/v1/operator/public-journal:
+    PUT /api/v1/operator/public-journal: {body: {delay_days: -1}}
+    POST /kassasjon: {form: {}}
+    POST /api/v1/operator/retention-rules: {body: {years: 0}}
+
+- rule: They also approve and end their own utility's retention rules
+  of: operator
+  in: [archivist, administrator]
+  404: [neighbour]
+  else: 403
+  routes:
+    POST /kassasjon/{rule_id}/godkjenn: {form: {}, with: {rule_id: retention_id}}
+    POST /api/v1/operator/retention-rules/{rule_id}/approve: {with: {rule_id: retention_id}}
+    POST /kassasjon/{rule_id}/avslutt: {form: {}, last: true, with: {rule_id: retention_id}}
+    DELETE /api/v1/operator/retention-rules/{rule_id}: {last: true, with: {rule_id: retention_id}}
+
+- rule: Auditors too read the retention rules and the log of disposals
+  of: operator
+  in: [archivist, administrator, auditor, neighbour]
+  else: 403
+  routes:
+    GET /kassasjon:
+    GET /api/v1/operator/retention-rules:
+    GET /api/v1/operator/disposals:
 
 - rule: Unanswered cases are closed by an approver
   of: operator

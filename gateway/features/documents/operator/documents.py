@@ -32,6 +32,7 @@ from services.documents.contract.operations import (
     SettleFollowUp,
     ShieldDocument,
 )
+from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.types import Entry
 
 router = operator_pages()
@@ -75,6 +76,7 @@ async def add_document(request: Request, caller: Handler, case_id: str) -> Respo
         "journal_type": form.text("entry.journal_type") or None,
         "title": form.text("entry.title"),
         "dated_on": form.text("entry.dated_on") or None,
+        "correspondent": form.text("entry.correspondent"),
         "shield": shield if shield["basis"] else None,
     }
     new = validate(NewDocument, {"entry": entry, "file": files[0].filename if files else ""})
@@ -110,6 +112,24 @@ async def show_document(
         bases=bases.items,
         today=clock.today().isoformat(),
     )
+
+
+@router.post("/saker/{case_id}/dokumenter/{document_id}/rett")
+@on_refusal(show_document, reason="correction_reason")
+async def correct(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
+    """Correct the entry's title, correspondent or date."""
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        CorrectEntry,
+        document_id=document_id,
+        title=form.text("title"),
+        correspondent=form.text("correspondent") or None,
+        dated_on=form.text("dated_on") or None,
+        reason=form.text("correction_reason"),
+    )
+    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
 
 
 @router.post("/saker/{case_id}/dokumenter/{document_id}/sladdet")

@@ -28,11 +28,12 @@ VIEWS: dict[str, JournalView] = {
 
 
 class Asked(BaseModel):
-    """The query of the journal page: tab, date range and pagination cursor."""
+    """The query of the journal page: tab, date range, search words and pagination cursor."""
 
     vis: str = ""
     fra: str = Field(default="", max_length=10)
     til: str = Field(default="", max_length=10)
+    q: str = ""
     cursor: str = ""
 
 
@@ -42,10 +43,10 @@ async def show_journal(
     caller: Annotated[Caller, operator(*STAFF_READERS)],
     asked: Annotated[Asked, Query()],
 ) -> Response:
-    """Show one tab of the journal, by default today's entries."""
-    view = VIEWS.get(asked.vis, "today")
+    """Show one tab of the journal, by default today's entries. A search covers all days."""
+    view = VIEWS.get(asked.vis, "period" if asked.q else "today")
     days = {"since": asked.fra or None, "until": asked.til or None}
-    wanted = validate(ListJournal, {"view": view, "cursor": asked.cursor, **days})
+    wanted = validate(ListJournal, {"view": view, "q": asked.q, "cursor": asked.cursor, **days})
     found = await caller.call(wanted)
     return await page(
         request,
@@ -56,6 +57,8 @@ async def show_journal(
         views=VIEWS,
         since=asked.fra,
         until=asked.til,
+        q=asked.q,
+        query=urlencode(asked.model_dump(exclude={"cursor"}, exclude_defaults=True)),
         file=_csv_url(wanted),
     )
 

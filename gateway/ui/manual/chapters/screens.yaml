@@ -138,6 +138,8 @@ operator:
   /invitasjon/{token}: ansatt#logg-inn
   /invitasjon/{token}/kode: ansatt#logg-inn
   /journal: dokumenter#journalen-pa-tvers-av-saker
+  /journal/offentlig: dokumenter#offentlig-journal
+  /kassasjon: dokumenter#kassasjon
   /katalog: sakstyper
   /katalog/{code}/ny: sakstyper#endre-et-skjema
   /kompetanse: foretak#kontroller-kompetanse

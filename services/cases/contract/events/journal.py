@@ -1,4 +1,4 @@
-"""Events that complete the journals of cases from earlier releases."""
+"""Events about a case as an archive record: its journal and its disposal."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from typing import ClassVar
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.records import CaseRecord
+from services.chassis.messages import Event
 
 
 class JournalRestated(CaseEvent):
@@ -13,3 +14,14 @@ class JournalRestated(CaseEvent):
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"records"})
     records: list[CaseRecord]
+
+
+class CaseDisposed(Event):
+    """An ended case was deleted under a retention rule. Other services delete their part."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    number: str
+    rule_id: str

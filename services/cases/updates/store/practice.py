@@ -9,9 +9,8 @@ from services.cases.model import Case, CaseMessage
 from services.cases.model.base import Base
 from services.chassis.db.erasing import erase_practice
 
-SPARED = ("case_type_version",)
-"""Tables that are not erased: published case type versions are permanent, and a practice utility
-publishes none.
+SPARED = ("case_type_version", "disposed_case")
+"""Tables that are not erased: their rows are permanent, and a practice utility has none.
 """
 
 

@@ -105,6 +105,11 @@ class ListJournal(Query[JournalPage]):
     """The first day of the `period` view, or None for no lower bound."""
     until: Day | None = None
     """The last day of the `period` view, or None for no upper bound."""
+    q: Annotated[str, Field(max_length=100), OneLine] = ""
+    """Words, a case or document number, or a running number such as `815/2026`.
+
+    Use the `period` view without bounds to search the whole journal.
+    """
     cursor: str = ""
     limit: int = Field(default=50, ge=1, le=100)
 

@@ -28,6 +28,7 @@ from services.documents.contract.types import (
 )
 from services.documents.domain.case_rules import STAFF_ROLES
 from services.documents.domain.shielding import SHIELDING_ROLES
+from services.documents.journal.corrections import list_corrections
 from services.documents.journal.locked_document import LockedDocument, record_read
 from services.documents.journal.store import journals, naming_letters
 from services.documents.letters.issuing import typeset_receipt
@@ -55,8 +56,12 @@ def list_journal(request: ListJournal, work: Work) -> JournalPage:
     """
     rows, following = journals.page_entries(work, request)
     items = [
-        JournalEntry(case_number=number or "", document=document.view(shielding))
-        for document, shielding, number in rows
+        JournalEntry(
+            case_number=case.number or "",
+            case_title=case.journal_title,
+            document=document.view(shielding),
+        )
+        for document, shielding, case in rows
     ]
     return JournalPage(items=items, next=following)
 
@@ -75,6 +80,9 @@ def get_document(request: GetDocument, work: Work) -> DocumentView:
     """
     row = documents.find(work.session, work.actor, request.document_id)
     view = row.view(documents.find_shielding(work.session, row.id))
+    if row.amended_at and work.actor.audience == "operator":
+        corrections = [each.view() for each in list_corrections(work, row.id)]
+        view = view.model_copy(update={"corrections": corrections})
     if not work.actor.has(*SHIELDING_ROLES):
         return view
     mentioning = naming_letters.list_mentioning(work.session, row)

@@ -13,12 +13,13 @@ from services.chassis.db.work import Work
 from services.chassis.norway import end_of_day, start_of_day
 from services.documents.contract.journals import JournalView
 from services.documents.contract.operations import ListJournal
+from services.documents.journal.store.search import matching
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import visible_to
 
 ENDING_WINDOW = timedelta(days=30)
-Entry = tuple[Document, Shielding | None, str | None]
-"""A document with its active shielding and its case number."""
+Entry = tuple[Document, Shielding | None, CaseAccess]
+"""A document with its active shielding and its case."""
 
 
 def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str | None]:
@@ -26,7 +27,7 @@ def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str 
     at = Shielding.ends_at if wanted.view == "ending" else Document.sent_at
     holds = and_(Shielding.document_id == Document.id, Shielding.lifted_at.is_(None))
     entries = (
-        select(Document, Shielding, CaseAccess.number)
+        select(Document, Shielding, CaseAccess)
         .join(CaseAccess, CaseAccess.case_id == Document.case_id)
         .outerjoin(Shielding, holds)
         .where(
@@ -37,6 +38,8 @@ def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str 
             *_view_filters(wanted, work.now),
         )
     )
+    if wanted.q:
+        entries = entries.where(matching(wanted.q, work.actor.utility))
     place, last_read = tuple_(at, Document.id), cursors.read_time(wanted.cursor)
     if wanted.view in {"today", "week", "period"}:
         entries = entries.order_by(at.desc(), Document.id.desc())

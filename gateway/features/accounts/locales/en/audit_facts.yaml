@@ -53,6 +53,10 @@ audit:
     crews: Crews
     day: Day
     days: Days
+    delay_days: Days before publication
+    fields: Fields
+    unchanged_since: Unchanged since
+    years: Years
     decided_at: Decided
     decided_by: Decided by
     declined_by: Returned by

@@ -87,6 +87,14 @@ trail:
     document_uploaded: File uploaded
     document_withdrawn: Virus found in accepted file
     documents_entered: Files entered in the journal
+    journal_restated: Journal completed after an upgrade
+    entry_corrected: Journal entry corrected
+    public_journal_set: Public journal changed
+    retention_rule_proposed: Retention rule proposed
+    retention_rule_approved: Retention rule approved
+    retention_rule_ended: Retention rule ended
+    disposal_ordered: Case due for disposal
+    case_disposed: Case disposed of
     file_missing: File missing from storage
     file_damaged: File damaged in storage
     file_whole_again: File in storage intact again

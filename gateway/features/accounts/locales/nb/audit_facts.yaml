@@ -53,6 +53,10 @@ audit:
     crews: Lag
     day: Dag
     days: Dager
+    delay_days: Dager før publisering
+    fields: Felt
+    unchanged_since: Uendret siden
+    years: År
     decided_at: Vedtatt
     decided_by: Vedtatt av
     declined_by: Sendt tilbake av

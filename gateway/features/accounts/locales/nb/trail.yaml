@@ -87,6 +87,14 @@ trail:
     document_uploaded: Fil lastet opp
     document_withdrawn: Virus funnet i godtatt fil
     documents_entered: Filer ført i journalen
+    journal_restated: Journalen fylt ut etter oppgradering
+    entry_corrected: Journalpost rettet
+    public_journal_set: Offentlig journal endret
+    retention_rule_proposed: Kassasjonsregel foreslått
+    retention_rule_approved: Kassasjonsregel godkjent
+    retention_rule_ended: Kassasjonsregel avsluttet
+    disposal_ordered: Sak klar for kassasjon
+    case_disposed: Sak kassert
     file_missing: Fil borte fra lageret
     file_damaged: Fil skadet i lageret
     file_whole_again: Fil i lageret hel igjen

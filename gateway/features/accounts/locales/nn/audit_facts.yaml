@@ -53,6 +53,10 @@ audit:
     crews: Lag
     day: Dag
     days: Dagar
+    delay_days: Dagar før publisering
+    fields: Felt
+    unchanged_since: Uendra sidan
+    years: År
     decided_at: Vedteke
     decided_by: Vedteke av
     declined_by: Sendt tilbake av

@@ -87,6 +87,14 @@ trail:
     document_uploaded: Fil lasta opp
     document_withdrawn: Virus funne i godteken fil
     documents_entered: Filer førte i journalen
+    journal_restated: Journalen fylt ut etter oppgradering
+    entry_corrected: Journalpost retta
+    public_journal_set: Offentleg journal endra
+    retention_rule_proposed: Kassasjonsregel føreslått
+    retention_rule_approved: Kassasjonsregel godkjend
+    retention_rule_ended: Kassasjonsregel avslutta
+    disposal_ordered: Sak klar for kassasjon
+    case_disposed: Sak kassert
     file_missing: Fil borte frå lageret
     file_damaged: Fil skadd i lageret
     file_whole_again: Fil i lageret heil igjen

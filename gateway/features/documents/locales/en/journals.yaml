@@ -28,3 +28,6 @@ journals:
     shielded: Restricted under
     until: Last day of restriction
     followed_up: Followed up
+    running_number: Running number
+    correspondent: Sender or recipient
+    case_title: Case title

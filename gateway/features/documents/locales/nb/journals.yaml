@@ -28,3 +28,6 @@ journals:
     shielded: Skjermet etter
     until: Skjermet til og med
     followed_up: Fulgt opp
+    running_number: Løpenummer
+    correspondent: Avsender eller mottaker
+    case_title: Sakstittel

@@ -28,3 +28,6 @@ journals:
     shielded: Skjerma etter
     until: Skjerma til og med
     followed_up: Følgt opp
+    running_number: Løpenummer
+    correspondent: Avsendar eller mottakar
+    case_title: Sakstittel

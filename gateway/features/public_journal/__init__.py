@@ -1,0 +1,1 @@
+"""The public journal (offentlig journal), as a page and as Noark 5 XML."""

@@ -1,0 +1,40 @@
+"""The operator portal's form that switches the public journal on and off."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Request, Response
+
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.chassis import clock
+from services.documents.contract.operations.journal import (
+    GetPublicJournalSettings,
+    SetPublicJournal,
+)
+
+router = operator_pages()
+Archivist = Annotated[Caller, operator("archivist", "administrator")]
+
+
+@router.get("/journal/offentlig")
+async def show_settings(request: Request, caller: Archivist) -> Response:
+    """Show whether the journal is published, from which day and with what delay."""
+    settings = await caller.call(GetPublicJournalSettings())
+    today = clock.today().isoformat()
+    return await page(
+        request, caller, "operator/public_journal_settings.html", published=settings, today=today
+    )
+
+
+@router.post("/journal/offentlig")
+@on_refusal(show_settings)
+async def set_public_journal(request: Request, caller: Archivist) -> Response:
+    """Publish the journal from a day, or stop publishing it."""
+    form = await read_form(request)
+    since = None if form.text("go") == "off" else form.text("since")
+    await submit(request, caller, SetPublicJournal, since=since, delay_days=form.text("delay_days"))
+    return redirect("/journal/offentlig")

@@ -1,0 +1,26 @@
+"""Staff API routes that switch the public journal on and off."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.documents.contract.journals import PublicJournalSettings
+from services.documents.contract.operations.journal import (
+    GetPublicJournalSettings,
+    SetPublicJournal,
+)
+
+router = resource("operator: journal", *WRITES)
+Archivist = Annotated[Caller, operator("archivist", "administrator")]
+
+
+@router.get("/operator/public-journal", summary="Get which journal entries are published")
+async def get_public_journal_settings(caller: Archivist) -> PublicJournalSettings:
+    return await caller.call(GetPublicJournalSettings())
+
+
+@router.put("/operator/public-journal", summary="Switch the public journal on or off")
+async def set_public_journal(caller: Archivist, request: SetPublicJournal) -> PublicJournalSettings:
+    return await caller.call(request)

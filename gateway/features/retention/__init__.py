@@ -1,0 +1,1 @@
+"""Retention rules and the log of disposals."""

@@ -1,0 +1,1 @@
+"""Deletion of ended cases whose retention period has passed."""

@@ -1,0 +1,1 @@
+"""The public journal: published entries, with shielded titles and names masked."""

@@ -1,0 +1,101 @@
+"""Operations that configure and read the public journal."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from sqlalchemy import Row
+
+from services.chassis.clock import OSLO
+from services.chassis.db import cursors
+from services.chassis.db.work import Work
+from services.chassis.messages import FieldError, InvalidRequest, RoleMissing, is_practice
+from services.documents.catalogue import legal_bases
+from services.documents.contract.journals import (
+    PublicEntry,
+    PublicJournalOff,
+    PublicJournalPage,
+    PublicJournalSettings,
+)
+from services.documents.contract.operations.journal import (
+    GetPublicJournalSettings,
+    ListPublicJournal,
+    SetPublicJournal,
+)
+from services.documents.model import PublicJournal, Utility
+from services.documents.public_journal import store
+
+DEFAULT_PERIOD = timedelta(days=30)
+LONGEST_PERIOD = timedelta(days=366)
+
+
+def get_public_journal_settings(
+    request: GetPublicJournalSettings, work: Work
+) -> PublicJournalSettings:
+    """Return which entries the caller's utility publishes."""
+    del request
+    row = work.session.get(PublicJournal, work.actor.utility)
+    if row is None:
+        return PublicJournalSettings()
+    return PublicJournalSettings(since=row.since, delay_days=row.delay_days)
+
+
+def set_public_journal(request: SetPublicJournal, work: Work) -> PublicJournalSettings:
+    """Switch the public journal on or off. Raises RoleMissing."""
+    if not work.actor.has("archivist", "administrator"):
+        raise RoleMissing
+    settings = PublicJournalSettings(since=request.since, delay_days=request.delay_days)
+    work.session.merge(PublicJournal(utility=work.actor.utility, **settings.model_dump()))
+    facts = settings.model_dump(mode="json")
+    work.record("public_journal_set", chain=f"utility:{work.actor.utility}", facts=facts)
+    return settings
+
+
+def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournalPage:
+    """List the published entries of a period, by default the last 30 published days.
+
+    Raises PublicJournalOff, and InvalidRequest for a reversed period, one longer than a year, or
+    an invalid cursor.
+    """
+    settings = work.session.get(PublicJournal, request.utility)
+    if settings is None or settings.since is None or is_practice(request.utility):
+        raise PublicJournalOff
+    if request.since and request.until and request.until < request.since:
+        raise InvalidRequest(errors=[FieldError(field="until", code="before_start")])
+    newest = work.now.astimezone(OSLO).date() - timedelta(days=settings.delay_days)
+    last = min(request.until or newest, newest)
+    first = max(request.since or last - DEFAULT_PERIOD, settings.since)
+    if last - first > LONGEST_PERIOD:
+        raise InvalidRequest(errors=[FieldError(field="until", code="period_over_a_year")])
+    rows = store.list_entries(work.session, request, first, last)
+    shown = rows[: request.limit]
+    utility = work.session.get(Utility, request.utility)
+    return PublicJournalPage(
+        utility=request.utility,
+        utility_name=utility.name if utility else request.utility,
+        since=first,
+        until=last,
+        delay_days=settings.delay_days,
+        items=[_entry(row) for row in shown],
+        next=cursors.write(shown[-1].sent_at, shown[-1].id) if len(rows) > len(shown) else None,
+    )
+
+
+def _entry(row: Row[*tuple[Any, ...]]) -> PublicEntry:
+    restriction = legal_bases.restriction(row.basis) if row.basis else None
+    return PublicEntry(
+        entry_id=row.id,
+        journal_year=row.journal_year,
+        journal_sequence=row.journal_sequence,
+        journal_number=row.journal_number,
+        journal_type=row.journal_type,
+        journalled_on=row.sent_at.astimezone(OSLO).date(),
+        dated_on=row.dated_on,
+        case_number=row.number,
+        case_title=" – ".join(filter(None, (row.type_title, row.place))),
+        title=row.title or None,
+        correspondent=row.correspondent or None,
+        legal_basis=legal_bases.reference(row.basis) if row.basis else None,
+        restriction=legal_bases.table().restrictions[restriction]["nb"] if restriction else None,
+    )

@@ -1,0 +1,89 @@
+"""The query for published entries.
+
+Text is masked in the query, before it is searched, so that a search cannot reveal a shielded word.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, Row, and_, case, exists, func, literal, select, tuple_
+from sqlalchemy.orm import Session, aliased
+
+from services.cases.contract.case_numbers import full_number
+from services.chassis.db import cursors
+from services.chassis.norway import end_of_day, start_of_day
+from services.documents.contract.operations.journal import ListPublicJournal
+from services.documents.model import CaseAccess, Document, Shielding
+
+_other, _its_shielding = aliased(Document), aliased(Shielding)
+
+
+def _case_has_shielded(*which: ColumnElement[bool]) -> ColumnElement[bool]:
+    return exists().where(
+        _other.case_id == Document.case_id,
+        _its_shielding.document_id == _other.id,
+        _its_shielding.lifted_at.is_(None),
+        *which,
+    )
+
+
+_TITLE = case((Shielding.id.is_(None), Document.title), else_=Shielding.public_title)
+_CORRESPONDENT = case(
+    (_case_has_shielded(_other.correspondent == Document.correspondent), ""),
+    else_=Document.correspondent,
+)
+"""A name that is shielded in one entry is masked in all the entries of the case."""
+_PLACE = case((_case_has_shielded(), ""), else_=CaseAccess.place)
+"""An address identifies the people who live there, so any shielding in the case masks it."""
+
+
+def list_entries(
+    session: Session, wanted: ListPublicJournal, first: date, last: date
+) -> Sequence[Row[*tuple[Any, ...]]]:
+    """List up to `limit` + 1 incoming and outgoing entries, newest first. Raises InvalidRequest."""
+    entries = (
+        select(
+            Document.id,
+            Document.journal_year,
+            Document.journal_sequence,
+            Document.journal_number,
+            Document.journal_type,
+            Document.sent_at,
+            Document.dated_on,
+            CaseAccess.number,
+            CaseAccess.type_title,
+            Shielding.basis,
+            _TITLE.label("title"),
+            _CORRESPONDENT.label("correspondent"),
+            _PLACE.label("place"),
+        )
+        .join(CaseAccess, CaseAccess.case_id == Document.case_id)
+        .outerjoin(
+            Shielding, and_(Shielding.document_id == Document.id, Shielding.lifted_at.is_(None))
+        )
+        .where(
+            Document.utility == wanted.utility,
+            Document.journal_number.is_not(None),
+            Document.journal_sequence.is_not(None),
+            Document.journal_type.in_(("I", "U")),
+            Document.sent_at >= start_of_day(first),
+            Document.sent_at < end_of_day(last),
+            *_matching(wanted.q),
+        )
+        .order_by(Document.sent_at.desc(), Document.id.desc())
+    )
+    if before := cursors.read_time(wanted.cursor):
+        entries = entries.where(tuple_(Document.sent_at, Document.id) < before)
+    return session.execute(entries.limit(wanted.limit + 1)).all()
+
+
+def _matching(q: str) -> list[ColumnElement[bool]]:
+    if number := full_number(q):
+        return [CaseAccess.number == number]
+    published = func.concat_ws(
+        literal(" "), CaseAccess.number, CaseAccess.type_title, _PLACE, _TITLE, _CORRESPONDENT
+    )
+    return [published.icontains(word, autoescape=True) for word in q.split()[:8]]

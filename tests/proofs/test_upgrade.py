@@ -11,6 +11,7 @@ import os
 import shutil
 import subprocess
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -25,6 +26,7 @@ from tests.proofs import upgrade_data as data
 from tests.proofs.test_backup import make
 from tests.releases.snapshot import Snapshot, recorded
 from tests.releases.source import RELEASES, runnable
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
 FULL_PROOF = "UPGRADE" in os.environ
@@ -61,6 +63,7 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
         assert_opens_whole(bed.here, before)
         with data.users(bed.here) as clients:
             assert data.letter(clients["firm"], later, "deficiency").startswith(b"%PDF-")
+            assert_journals_are_complete(clients["caseworker"], before.stored)
             assert_work_continues(clients, before.stored)
         bed.stop()
 
@@ -113,6 +116,17 @@ def assert_opens_whole(system: Description, before: Before) -> None:
     with Visitor(system, compares=False) as program:
         headers = {"Authorization": f"Bearer {before.stored.api_key}"}
         assert program.get(f"/cases/{before.stored.cases['decided']}", headers=headers)["decision"]
+
+
+def assert_journals_are_complete(caseworker: Visitor, stored: data.Stored) -> None:
+    """Assert that the application, a message and an answer have become entries with PDFs."""
+    decided, deficient = (
+        until(partial(data.generated_entries, caseworker, stored.cases[name]), within=90, what=name)
+        for name in ("decided", "deficient")
+    )
+    assert "Innsendt skjema" in decided["application"]
+    assert "Når kan vi starte?" in decided["message"]
+    assert "Hvor dypt? Grøften blir 1,8 m dyp." in deficient["answer"]
 
 
 def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:

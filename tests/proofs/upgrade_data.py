@@ -19,6 +19,7 @@ from tests.journeys.test_main_job_api import accepted, approve, read, register, 
 from tests.journeys.test_parties_api import BOTH_SAID
 from tests.journeys.visitor import Visitor
 from tests.releases.snapshot import Snapshot
+from tests.storage.documents.letters.test_letters import words_of
 from tests.support.surveys import EAST, NORTH, kof
 from tests.support.waiting import until
 
@@ -175,7 +176,18 @@ def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
                     found[f"{role} file {document['document_id']}"] = read(client, document)
             for part in ("",) if left_the_case else ("", "/timeline", "/messages", "/documents"):
                 found[f"{role} {name}{part}"] = client.get(f"/cases/{case_id}{part}")
+            if listed := found.get(f"{role} {name}/documents"):  # the upgrade adds entries
+                listed["items"] = {each["document_id"]: each for each in listed["items"]}
     return found
+
+
+def generated_entries(client: Visitor, case_id: str) -> dict[str, str]:
+    """The text of each kind of generated journal entry, once all entries have running numbers."""
+    listed = client.get(f"/cases/{case_id}/documents")["items"]
+    if not all(each["journal_sequence"] and each["correspondent"] for each in listed):
+        return {}
+    assert sorted(each["journal_number"] for each in listed) == list(range(1, len(listed) + 1))
+    return {each["record"]: words_of(read(client, each)) for each in listed if each["record"]}
 
 
 def audit_log(administrator: Visitor) -> dict[str, Any]:

@@ -9,13 +9,8 @@ from sqlalchemy import select
 
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.documents.catalogue import kinds
 from services.documents.contract.types import CorrectedField
-from services.documents.domain import filenames
 from services.documents.model import Document, EntryCorrection
-
-RETITLED = "Tittel etter dokumenttype"
-"""The reason stored when an upgrade replaces a file name used as a title."""
 
 
 def correct(work: Work, row: Document, field: CorrectedField, new: str | date, reason: str) -> bool:
@@ -35,7 +30,7 @@ def correct(work: Work, row: Document, field: CorrectedField, new: str | date, r
         reason=reason,
         at=work.now,
         by_id=work.actor.user_id,
-        by_name=work.actor.name if work.actor.audience == "operator" else "",
+        by_name=work.actor.name,
     )
     work.session.add(correction)
     return True
@@ -48,11 +43,3 @@ def list_corrections(work: Work, document_id: str) -> Sequence[EntryCorrection]:
         .where(EntryCorrection.document_id == document_id)
         .order_by(EntryCorrection.at, EntryCorrection.field)
     ).all()
-
-
-def retitle_uploads(work: Work, case_id: str) -> None:
-    """Name a case's uploads after their kinds, where an earlier release used the file name."""
-    uploads = select(Document).where(Document.case_id == case_id, Document.firm_id.is_not(None))
-    for row in work.session.scalars(uploads.order_by(Document.id).with_for_update()):
-        if row.title == filenames.stem(row.filename) and (title := kinds.title_of(row.kind)):
-            correct(work, row, "title", title, RETITLED)

@@ -27,12 +27,14 @@ def upgrade() -> None:
             archive_number text NOT NULL, documents integer NOT NULL,
             CONSTRAINT pk_disposal PRIMARY KEY (case_id));
         CREATE INDEX ix_disposal_done ON disposal (utility, disposed_at);
-        CREATE INDEX ix_document_words ON document USING gin (to_tsvector('simple',
-            regexp_replace(title || ' ' || correspondent || ' ' || filename, '\\W', ' ', 'g')))
+        CREATE FUNCTION journal_words(text, text, text) RETURNS tsvector
+            LANGUAGE sql IMMUTABLE PARALLEL SAFE RETURN to_tsvector(
+                'simple', regexp_replace($1 || ' ' || $2 || ' ' || $3, '[[:punct:]]', ' ', 'g'));
+        CREATE INDEX ix_document_words ON document
+            USING gin (journal_words(title, correspondent, filename))
             WHERE journal_sequence IS NOT NULL;
-        CREATE INDEX ix_case_access_words ON case_access USING gin (to_tsvector('simple',
-            regexp_replace(type_title || ' ' || title || ' ' || place, '\\W', ' ', 'g')))
-            WHERE received AND type <> '';
+        CREATE INDEX ix_case_access_words ON case_access
+            USING gin (journal_words(type_title, title, place)) WHERE received AND type <> '';
         CREATE INDEX ix_case_access_number ON case_access (utility, number);
         """
     )

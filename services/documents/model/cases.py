@@ -10,10 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from services.cases.contract.types.enums import Status, WaitingOn
 from services.documents.model.base import Base
 
-CASE_WORDS = (
-    "to_tsvector('simple', "
-    r"regexp_replace(type_title || ' ' || title || ' ' || place, '\W', ' ', 'g'))"
-)
+CASE_WORDS = "journal_words(type_title, title, place)"
 """SQL for the searchable words of a case, as they are indexed."""
 
 

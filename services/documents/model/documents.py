@@ -28,10 +28,7 @@ from services.documents.contract.types import (
 )
 from services.documents.model.base import Base
 
-ENTRY_WORDS = (
-    "to_tsvector('simple', "
-    r"regexp_replace(title || ' ' || correspondent || ' ' || filename, '\W', ' ', 'g'))"
-)
+ENTRY_WORDS = "journal_words(title, correspondent, filename)"
 """SQL for the searchable words of a journal entry, as they are indexed."""
 
 

@@ -71,6 +71,7 @@ from tests.storage.cases.careful_desk import (
     nothing_or_all,
 )
 from tests.storage.cases.desk import Desk
+from tests.storage.cases.journal.test_records import steps_without_record
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
 
 
@@ -80,6 +81,7 @@ def careful(desk: Desk, request: pytest.FixtureRequest) -> Iterator[CarefulDesk]
     careful = CarefulDesk(desk.monkeypatch)
     yield careful
     assert careful.broken == BROKEN[request.node.name]
+    assert steps_without_record(desk) == []
 
 
 REASON = "Begrunnelse"

@@ -218,8 +218,13 @@ def send_in(*documents: DocumentView) -> None:
     hear(MessageSent(**about(0, "submitted"), **facts, document_ids=ids))
 
 
-def journal(actor: Actor = KARI) -> list[DocumentView]:
+def whole_journal(actor: Actor = KARI) -> list[DocumentView]:
     return ask(ListDocuments(case_id=CASE), actor).items
+
+
+def journal(actor: Actor = KARI) -> list[DocumentView]:
+    """Return the case's files and letters, without the generated entries."""
+    return [each for each in whole_journal(actor) if each.record is None]
 
 
 def told() -> list[str]:

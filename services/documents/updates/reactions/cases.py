@@ -13,7 +13,6 @@ from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
 from services.documents.domain.letters_of_cases import letter_of, receipt_of
-from services.documents.journal import corrections
 from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.records import application_of
@@ -30,7 +29,6 @@ def follow_case(event: CaseEvent, work: Work) -> None:
 def on_journal_restated(event: JournalRestated, work: Work) -> None:
     """Add the entries that an earlier release did not make, after the existing numbers."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    corrections.retitle_uploads(work, event.case_id)
     _enter(work, case, event, event.records)
 
 

@@ -79,7 +79,7 @@ def test_file_not_in_the_submitted_form_is_not_a_case_document(store: ObjectStor
     hear(received().model_copy(update={"document_ids": [kept]}))
 
     numbers = {each.document_id: each.journal_number for each in journal(SIRI)}
-    assert numbers.get(kept) == 1
+    assert numbers.get(kept) == 2
     assert removed not in numbers
 
 
@@ -89,7 +89,7 @@ def test_file_gets_its_journal_number_once_when_it_is_sent(store: ObjectStore) -
     hear(answered(second), answered(second), answered(second, first))
 
     numbers = {each.document_id: each.journal_number for each in journal(SIRI)}
-    assert (numbers[second], numbers[first]) == (1, 2)
+    assert (numbers[second], numbers[first]) == (2, 3)
     assert ask(GetDocument(document_id=second), COLLEAGUE).case_id == CASE
     entered = sent_events("documents_entered.v1")
     assert [each["document_ids"] for each in entered] == [[second], [second, first]]
@@ -117,9 +117,9 @@ def erased() -> int:
 
 
 def rows() -> tuple[int, int]:
-    """Count the documents and the uploads."""
+    """Count the uploaded documents and the uploads."""
     with begin(SYSTEM) as work:
-        counted = [select(func.count()).select_from(table) for table in (Document, Upload)]
+        counted = [select(func.count(column)) for column in (Document.upload_id, Upload.id)]
         documents, uploads = (work.session.scalars(each).one() for each in counted)
         return documents, uploads
 

@@ -63,7 +63,7 @@ def test_a_file_arrives_in_parts_and_is_put_in_quarantine(store: ObjectStore) ->
     document = complete(upload, sha256=sha256(TWO_AND_A_HALF_PARTS))
 
     assert document.state == "quarantined"
-    assert (document.title, document.kind) == ("Situasjonsplan å", "SITUASJONSPLAN")
+    assert (document.title, document.kind) == ("Situasjonsplan", "SITUASJONSPLAN")
     assert (document.direction, document.uploaded_by) == ("incoming", "Kari Nordmann")
     assert journal() == [document]
     assert told() == ["document_uploaded.v1"]
@@ -228,7 +228,7 @@ def test_journal_numbers_files_sent_before_and_after_the_receipt(store: ObjectSt
     send_in(third)
 
     numbered = {d.document_id: d.journal_number for d in journal()}
-    assert [numbered[each.document_id] for each in (first, second, third)] == [1, 2, 3]
+    assert [numbered[each.document_id] for each in (first, second, third)] == [2, 3, 4]
 
 
 def test_the_file_of_an_answer_names_its_item(store: ObjectStore) -> None:

@@ -125,8 +125,8 @@ def test_visibility_rule_holds_after_a_transfer(store: ObjectStore) -> None:
 
 def test_journal_numbers_are_stable_and_firms_see_the_gaps(store: ObjectStore) -> None:
     of_every_kind(store)
-    assert [each.journal_number for each in journal(SIRI)] == [1, 2, 3, 4, 5, 6, 7]
-    assert [each.journal_number for each in journal(KARI)] == [1, 3]
+    assert [each.journal_number for each in journal(SIRI)] == [2, 3, 4, 5, 6, 7, 8]
+    assert [each.journal_number for each in journal(KARI)] == [2, 4]
 
 
 def hidden(store: ObjectStore) -> list[str]:
@@ -181,7 +181,7 @@ def test_added_document_has_title_date_and_number(store: ObjectStore) -> None:
     [document] = journal(KARI)
     assert (document.title, document.dated_on) == ("Befaringsrapport", written)
     assert (document.journal_type, document.direction) == ("U", "outgoing")
-    assert (document.journal_number, document.uploaded_by) == (1, "Siri Saksbehandler")
+    assert (document.journal_number, document.uploaded_by) == (2, "Siri Saksbehandler")
     assert document.filename == f"{SECRET}.pdf"
 
 
@@ -189,7 +189,7 @@ def test_paper_document_is_incoming_and_visible_to_its_firm(store: ObjectStore) 
     opened_case()
     entered(store, "I", "Nabovarsel", ARCHIVIST)
     [document] = journal(KARI)
-    assert (document.direction, document.journal_number) == ("incoming", 1)
+    assert (document.direction, document.journal_number) == ("incoming", 2)
     uploaded(store, exe_named_pdf(), actor=SIRI, entry=Entry(journal_type="I", title="Brev"))
     inspect_next_file()
     with begin(SYSTEM) as work:

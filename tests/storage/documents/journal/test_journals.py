@@ -43,9 +43,10 @@ def test_each_journal_view_lists_the_right_entries(
     assert listed("today") == listed("week") == everything
     today = clock.today()
     tomorrow = today + timedelta(days=1)
-    assert listed("period", since=today, until=today) == listed("period") == everything
+    assert listed("period", since=today, until=today) == everything
+    assert listed("period") == [*everything, "Innsendt skjema: Rørleggermelding"]
     assert listed("period", since=tomorrow) == []
-    assert listed("period", until=today - timedelta(days=1)) == []
+    assert listed("period", until=today - timedelta(days=1)) == [listed("period")[-1]]
     assert listed("ending") == ["Åpnes snart"]
     assert listed("follow_up") == ["Ring naboen"]
     [entry] = ask(ListJournal(view="follow_up"), ARCHIVIST).items
@@ -84,4 +85,8 @@ def test_redacted_editions_and_unnumbered_documents_are_not_entries(store: Objec
     hear(received())
     shield(plan)
     redacted(store, plan)
-    assert listed("period") == ["Kvittering på mottatt sak", "plan"]
+    assert listed("period") == [
+        "Kvittering på mottatt sak",
+        "plan",
+        "Innsendt skjema: Rørleggermelding",
+    ]

@@ -23,6 +23,7 @@ from tests.storage.documents.stories import (
     submitted,
     told,
     uploaded,
+    whole_journal,
 )
 from tests.support.inputs import oversized
 
@@ -52,12 +53,12 @@ def receipt_naming_again(filename: str) -> str:
 
 def test_letters_naming_a_file_are_shielded_and_unshielded_with_it(file_id: str) -> None:
     letter_id = receipt_naming("tørr grøft æøå.pdf")
-    [named_in] = ask(GetDocument(document_id=file_id), SIRI).named_in
-    assert named_in.document_id == letter_id
+    application, receipt = ask(GetDocument(document_id=file_id), SIRI).named_in
+    assert (application.title[:15], receipt.document_id) == ("Innsendt skjema", letter_id)
     assert ask(GetDocument(document_id=file_id), KARI).named_in == []
     shield(file_id)
-    assert seen() == []
-    assert told().count("document_shielded.v1") == 2
+    assert whole_journal() == []
+    assert told().count("document_shielded.v1") == 3
     lift(file_id)
     assert seen() == [file_id, letter_id]
 
@@ -106,7 +107,7 @@ def test_files_and_letters_of_another_case_are_unaffected(store: ObjectStore, fi
     uploaded(store, oversized(2048), name, actor=SIRI, case_id="case-2", entry=entry)
     inspect_next_file()
     named_in = ask(GetDocument(document_id=file_id), SIRI).named_in
-    assert [each.document_id for each in named_in] == [letter_id]
+    assert [each.document_id for each in named_in] == [whole_journal()[0].document_id, letter_id]
 
 
 def test_directly_shielded_letter_is_not_unshielded_with_a_file(file_id: str) -> None:

@@ -102,7 +102,7 @@ def test_receipt_is_entered_in_the_journal(store: ObjectStore) -> None:
     paper, letter = journal()
     assert letter.filename == "Kvittering VA-2023-000123.pdf"
     assert (letter.state, letter.direction, letter.letter) == ("accepted", "outgoing", "receipt")
-    assert (paper.journal_number, letter.journal_number) == (1, 2)
+    assert (paper.journal_number, letter.journal_number) == (2, 3)
     assert letter.uploaded_by == "Eksempel kommune"
     assert told()[-1] == "receipt_issued.v1"
     assert journal(SIRI) == [paper, letter]

@@ -65,7 +65,7 @@ def test_receiving_a_case_uses_a_bounded_number_of_sql_statements() -> None:
     with counted() as receiving:
         hear(another)
     assert told() == ["receipt_issued.v1"] * 2
-    assert len(receiving) <= 6, receiving
+    assert len(receiving) <= 8, receiving
 
 
 def test_pdf_is_rendered_on_first_open(store: ObjectStore, receipt: DocumentView) -> None:
@@ -143,7 +143,7 @@ def test_unopened_receipts_are_rendered_when_the_machine_is_idle(
     monkeypatch.setattr(os, "getloadavg", lambda: (99.0, 99.0, 99.0))
     assert typeset_receipts_when_idle() == 0
     monkeypatch.setattr(os, "getloadavg", lambda: (0.0, 0.0, 0.0))
-    assert [typeset_receipts_when_idle() for _ in range(2)] == [1, 0]
+    assert [typeset_receipts_when_idle() for _ in range(3)] == [1, 1, 0], "with the application"
     made = ask(GetDocument(document_id=receipt.document_id))
     assert made.size > 0
     assert opened(receipt).sha256 == made.sha256
@@ -155,5 +155,7 @@ def test_receipt_can_be_shielded(receipt: DocumentView) -> None:
     with pytest.raises(DocumentNotFound):
         opened(receipt)
     with begin(SYSTEM) as work:
-        assert work.session.scalars(select(Document.sha256)).one() is None, "nothing was made"
+        assert work.session.scalars(select(Document.sha256)).all() == [None, None], (
+            "nothing was made"
+        )
     assert ask(OpenContent(document_id=receipt.document_id), SIRI).size > 0

@@ -79,7 +79,7 @@ def test_any_order_and_repetition_ends_the_same(
     assert outcome() == in_order
     assert in_order["letters"] == [("receipt", 3), ("deficiency", 5), ("decision", 9)]
     assert (in_order["status"], in_order["received"]) == ("approved_with_conditions", True)
-    assert in_order["journal_length"] == 1, "the receipt"
+    assert in_order["journal_length"] == 2, "the application and the receipt"
 
 
 @pytest.mark.parametrize(

@@ -28,6 +28,6 @@ def test_files_and_letters_are_erased_with_the_practice_tenant(store: ObjectStor
     hear(received(file), utility=PRACTICE)
     assert len(journal(PLAYER)) == 2, "the file, and a receipt"
     hear(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
-    assert erased() == 2
+    assert erased() == 3
     assert rows() == (0, 0)
     assert not [each for each in store.walk("") if CASE in each.key or file.document_id in each.key]

@@ -1,0 +1,69 @@
+"""An ordered disposal deletes an ended case whole, and spares one that is in use."""
+
+from __future__ import annotations
+
+import pytest
+from sqlalchemy import delete, text
+from sqlalchemy.exc import DBAPIError
+
+from services.cases.contract.errors import CaseNotFound
+from services.cases.contract.operations.dialogue import SendMessage
+from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.types.case import CaseView
+from services.cases.model import Base, CaseHistory, DisposedCase
+from services.chassis import clock
+from services.chassis.db.transaction import begin
+from services.documents.contract.retention import DisposalOrdered
+from tests.storage.cases.desk import Desk
+from tests.storage.cases.people import CASEWORKER, FIRM, SYSTEM
+
+
+def order(case: CaseView) -> DisposalOrdered:
+    return DisposalOrdered(case_id=case.case_id, rule_id="rule", unchanged_since=clock.now())
+
+
+def tables_naming(case: CaseView) -> set[str]:
+    with begin(SYSTEM) as work:
+        return {
+            name
+            for name in Base.metadata.tables
+            if work.session.scalar(
+                text(f'SELECT true FROM "{name}" AS row WHERE strpos(row::text, :id) > 0'),
+                {"id": case.case_id},
+            )
+        }
+
+
+def test_every_row_of_the_case_is_deleted_and_no_other(desk: Desk) -> None:
+    case, other = desk.asked(), desk.decided()
+    desk.ask(SendMessage(case_id=case.case_id, text="Hei"), FIRM)
+    desk.ask(SendMessage(case_id=case.case_id, text="Hei igjen"), CASEWORKER)
+    desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
+    before = tables_naming(other)
+    assert tables_naming(case) >= {"case", "case_history", "case_message", "submission", "letter"}
+
+    desk.hear(order(case))
+    desk.hear(order(case))
+    assert tables_naming(case) == {"disposed_case"}
+    assert tables_naming(other) == before
+    assert [each["number"] for each in desk.told("case_disposed")] == [case.number]
+    assert isinstance(desk.refused(GetCase(case_id=case.case_id), FIRM), CaseNotFound)
+
+
+def test_a_running_case_and_a_case_that_changed_meanwhile_are_retained(desk: Desk) -> None:
+    running, ended = desk.assigned(), desk.decided()
+    stale = order(ended)
+    desk.ask(SendMessage(case_id=ended.case_id, text="Vi vil klage"), FIRM)
+    desk.hear(order(running))
+    desk.hear(stale)
+    assert desk.told("case_disposed") == []
+    assert desk.look(ended).status == "refused"
+
+
+def test_the_database_deletes_no_history_of_a_running_case(desk: Desk) -> None:
+    case = desk.assigned()
+    with begin(SYSTEM) as work:
+        work.session.add(DisposedCase(id=case.case_id, utility="x", number="x", at=work.now))
+    with pytest.raises(DBAPIError, match="disposed case"), begin(SYSTEM) as work:
+        work.session.execute(delete(CaseHistory).where(CaseHistory.case_id == case.case_id))

@@ -1,0 +1,185 @@
+"""Applications, answers, messages and outcomes are numbered, searchable journal entries."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, timedelta
+from io import BytesIO
+from typing import Any
+
+import pikepdf
+import pytest
+
+from services.cases.contract.events.completion import NoticeAccepted
+from services.cases.contract.events.dialogue import MessageSent
+from services.cases.contract.events.journal import JournalRestated
+from services.cases.contract.types.records import CaseRecord
+from services.chassis import clock
+from services.chassis.db.transaction import begin
+from services.chassis.messages import InvalidRequest, RoleMissing
+from services.chassis.objects import ObjectStore
+from services.documents.contract.errors import DocumentNotFound
+from services.documents.contract.operations import GetDocument, ListJournal, OpenContent
+from services.documents.contract.operations.journal import CorrectEntry
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.journal.sweeps import register_entries
+from services.documents.letters.records import application_of
+from tests.storage.documents.entries import ARCHIVIST, AUDITOR, entered, sent
+from tests.storage.documents.letters.test_letters import text_of, utility
+from tests.storage.documents.stories import (
+    KARI,
+    NOON,
+    NUMBER,
+    OTHER_UTILITY,
+    SIRI,
+    SYSTEM,
+    about,
+    ask,
+    created,
+    hear,
+    received,
+    submitted,
+    trail,
+    uploaded,
+    whole_journal,
+)
+from tests.support.inputs import oversized
+
+
+def register() -> int:
+    with begin(SYSTEM) as work:
+        return register_entries(work)
+
+
+def record(source: str, subject: str = "message", **more: Any) -> CaseRecord:
+    given = {"incoming": False, "at": clock.now(), "by": "Siri Saksbehandler", **more}
+    return CaseRecord.model_validate({"source": source, "subject": subject, **given})
+
+
+def message(text: str, *files: str, **more: Any) -> MessageSent:
+    written = record(f"message:{text}", text=text, document_ids=files, **more)
+    by = {"person_id": "siri", "name": "Siri Saksbehandler"}
+    facts = {"message_id": text, "kind": "notice", "side": "utility", "by": by}
+    return MessageSent(**about(4, "in_progress"), **facts, document_ids=files, record=written)
+
+
+def found(q: str, actor=ARCHIVIST) -> list[int | None]:
+    page = ask(ListJournal(view="period", q=q), actor)
+    return sorted(each.document.journal_number for each in page.items)
+
+
+def test_the_application_is_the_first_entry_and_a_pdf_a(store: ObjectStore) -> None:
+    hear(utility(), created())
+    plan = uploaded(store, oversized(2048), "IMG_1.pdf", kind="SITUASJONSPLAN")
+    inspect_next_file()
+    hear(received(plan), received(plan))
+    assert [register(), register()] == [3, 0]
+    assert [
+        (each.journal_number, each.journal_type, each.title, each.correspondent)
+        for each in whole_journal()
+    ] == [
+        (1, "I", "Innsendt skjema: Rørleggermelding", "Fjell Rør AS"),
+        (2, "I", "Situasjonsplan", "Fjell Rør AS"),
+        (3, "U", "Kvittering på mottatt sak", "Fjell Rør AS"),
+    ]
+    application = whole_journal()[0].document_id
+    assert "Dimensjon 32 mm" in text_of(store, application)
+    pdf = b"".join(store.get(ask(OpenContent(document_id=application)).key))
+    with pikepdf.open(BytesIO(pdf)) as opened:
+        assert opened.open_metadata().pdfa_status == "2A"
+
+
+def test_a_message_precedes_its_files_and_is_entered_once(store: ObjectStore) -> None:
+    hear(utility(), created(), received())
+    file = uploaded(store, oversized(2048))
+    inspect_next_file()
+    event = message("Vi godtar #panic[PE 32] her", file.document_id)
+    hear(event, event)
+    numbered = {each.journal_number: each for each in whole_journal()}
+    assert (len(numbered), numbered[3].title) == (4, "Melding til foretaket")
+    assert numbered[4].document_id == file.document_id
+    assert "Vi godtar #panic[PE 32] her" in text_of(store, numbered[3].document_id)
+
+
+def test_running_numbers_are_per_year_in_oslo_and_skip_uninspected_files(
+    store: ObjectStore,
+) -> None:
+    new_year = datetime(2023, 12, 31, 23, 30, tzinfo=UTC)
+    hear(utility(), created(), received())
+    hear(message("før", at=new_year - timedelta(hours=1)), message("etter", at=new_year))
+    waiting = uploaded(store, oversized(2048))
+    hear(message("med fil", waiting.document_id))
+    register()
+    year = clock.today().year
+    assert [(each.journal_year, each.journal_sequence) for each in whole_journal()] == [
+        *((2023, 1), (2023, 2), (2024, 1), (year, 1), (year, 2), (None, None)),
+    ]
+    inspect_next_file()
+    assert (register(), whole_journal()[-1].journal_sequence) == (1, 3)
+
+
+def test_restating_adds_what_is_missing_and_changes_no_number(store: ObjectStore) -> None:
+    hear(utility(), created(), submitted())
+    file = sent(store)
+    hear(message("ny"))
+    before = {each.document_id: each.journal_number for each in whole_journal()}
+    assert before[file] == 1
+    old = [application_of(received()), record("step:5", "accept_notice", at=NOON + timedelta(1))]
+    event = JournalRestated(**about(4, "in_progress"), records=[*old, message("ny").record])
+    hear(event, event)
+    after = {each.document_id: (each.journal_number, each.record) for each in whole_journal()}
+    assert {key: after.pop(key)[0] for key in before} == before
+    assert sorted(after.values()) == [(3, "application"), (4, "outcome")]
+
+
+def test_an_acceptance_with_a_letter_is_not_restated(store: ObjectStore) -> None:
+    hear(utility(), NoticeAccepted(**about(4, "approved")))
+    hear(JournalRestated(**about(4, "approved"), records=[record("step:4", "accept_notice")]))
+    assert whole_journal() == []
+
+
+@pytest.mark.parametrize(
+    ("q", "numbers"),
+    [
+        ("statsforv", [3]),
+        ("UTTALELSE grøft", [3]),
+        ("uttalelse eksempelveien", [3]),
+        ("fjell rør", [1, 2]),
+        ("Eksempelveien 14", [1, 2, 3]),
+        ("va 2023 123", [1, 2, 3]),
+        (f"{NUMBER}-2", [2]),
+        ("1/2023", [1]),
+        ("uttalelse fjell", []),
+        ("'); DROP TABLE document; --", []),
+        ("&|!:*%_\\", []),
+    ],
+)
+def test_search(store: ObjectStore, q: str, numbers: list[int]) -> None:
+    hear(utility(), created(), received())
+    entered(store, "I", "Uttalelse om vei/grøft", correspondent="Statsforvalteren")
+    register()
+    assert found(q) == numbers
+    assert found(q, OTHER_UTILITY) == []
+
+
+def test_a_correction_retains_the_old_value(store: ObjectStore) -> None:
+    hear(utility(), created(), received())
+    entry = entered(store, "I", "Brev fra Ola", dated_on=date(2023, 3, 1)).document_id
+    register()
+    correction = CorrectEntry(
+        document_id=entry, title="Nabomerknad", dated_on=date(2023, 3, 1), reason="Navn i tittel"
+    )
+    assert ask(correction, ARCHIVIST).title == "Nabomerknad"
+    [kept] = ask(GetDocument(document_id=entry), SIRI).corrections
+    assert (kept.field, kept.old, kept.new) == ("title", "Brev fra Ola", "Nabomerknad")
+    assert ask(GetDocument(document_id=entry), KARI).corrections == []
+    assert (found("nabomerknad"), found("ola")) == ([3], [])
+    [logged] = trail("entry_corrected")
+    assert "Ola" not in str(logged.facts)
+
+    with pytest.raises(InvalidRequest) as unchanged:
+        ask(correction, ARCHIVIST)
+    assert unchanged.value.errors[0].code == "nothing_corrected"
+    with pytest.raises(RoleMissing):
+        ask(correction, AUDITOR)
+    with pytest.raises(DocumentNotFound):
+        ask(correction, OTHER_UTILITY)

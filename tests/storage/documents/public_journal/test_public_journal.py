@@ -1,0 +1,114 @@
+"""The public journal lists incoming and outgoing entries, and never a shielded word."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import Any
+
+import pytest
+from lxml import etree
+
+from gateway.features.public_journal.noark import MASK, journal_xml
+from services.chassis import clock
+from services.chassis.messages import InvalidRequest, RoleMissing
+from services.chassis.objects import ObjectStore
+from services.documents.contract.journals import PublicJournalOff, PublicJournalPage
+from services.documents.contract.operations import ShieldDocument
+from services.documents.contract.operations.journal import ListPublicJournal, SetPublicJournal
+from tests.storage.documents.entries import ARCHIVIST, BASIS, SECRET, entered, lift, shield
+from tests.storage.documents.journal.test_records import register
+from tests.storage.documents.letters.test_letters import utility
+from tests.storage.documents.stories import NOBODY, SIRI, UTILITY, ask, created, hear, received
+from tests.support.official_schemas import schema
+
+
+def publish(since: date | None = date(2020, 1, 1), delay_days: int = 0) -> None:
+    ask(SetPublicJournal(since=since, delay_days=delay_days), ARCHIVIST)
+
+
+def public(**asked: Any) -> PublicJournalPage:
+    register()
+    return ask(ListPublicJournal(utility=UTILITY, **asked), NOBODY)
+
+
+@pytest.fixture
+def case(store: ObjectStore) -> None:
+    hear(utility(), created(), received().model_copy(update={"place": f"{SECRET}veien 1"}))
+
+
+def test_it_is_off_until_an_archivist_switches_it_on(case: None) -> None:
+    with pytest.raises(PublicJournalOff):
+        public()
+    with pytest.raises(RoleMissing):
+        ask(SetPublicJournal(since=clock.today()), SIRI)
+    publish()
+    assert [each.title for each in public().items] == ["Kvittering på mottatt sak"]
+    publish(None)
+    with pytest.raises(PublicJournalOff):
+        public()
+
+
+def test_the_first_day_and_the_delay_cannot_be_bypassed(case: None) -> None:
+    in_2023 = {"since": date(2023, 1, 1), "until": date(2023, 12, 31)}
+    publish(delay_days=1)
+    assert public(until=clock.today() + timedelta(days=5)).items == []
+    assert len(public(**in_2023).items) == 1
+    publish(date(2023, 3, 14))
+    assert public(**in_2023).items == []
+
+
+def test_a_shielded_title_name_and_address_are_neither_shown_nor_found(
+    case: None, store: ObjectStore
+) -> None:
+    publish()
+    named = {"correspondent": f"Ola {SECRET}"}
+    letter = entered(store, "I", f"Klage fra {SECRET}", **named).document_id
+    entered(store, "U", "Svar på henvendelse", **named)
+    entered(store, "N", f"Notat om {SECRET}")
+    assert len(public(q=SECRET).items) == 3
+
+    shield(letter)
+    page = public()
+    assert [(each.title, each.correspondent) for each in page.items] == [
+        ("Svar på henvendelse", None),
+        (None, None),
+        ("Kvittering på mottatt sak", "Fjell Rør AS"),
+    ]
+    assert page.items[1].legal_basis
+    assert SECRET not in page.model_dump_json() + journal_xml(page, page.items).decode()
+    assert public(q=SECRET[:5]).items == []
+
+    lift(letter)
+    assert len(public(q=SECRET).items) == 3
+
+
+def test_the_xml_is_valid_noark_5(case: None, store: ObjectStore) -> None:
+    publish()
+    letter = entered(store, "I", correspondent="Ola").document_id
+    said = {"basis": BASIS, "reason": "Helse", "public_title": "Brev fra <b> & *****"}
+    ask(ShieldDocument(document_id=letter, **said), SIRI)
+    page = public()
+    root = etree.fromstring(journal_xml(page, page.items))
+    assert root.findall(".//{*}journalpost/{*}offentligTittel")[1].text == said["public_title"]
+    assert root.findall(".//{*}korrespondansepartNavn")[1].text == MASK
+    schema("noark5-v5.0/offentligJournal.xsd").assertValid(root)
+
+
+def test_pages_follow_each_other(case: None, store: ObjectStore) -> None:
+    publish()
+    entered(store, "U", "Første")
+    first = public(limit=1)
+    second = public(limit=1, cursor=first.next)
+    assert [page.items[0].journal_number for page in (first, second)] == [3, 2]
+    assert second.next is None
+
+
+@pytest.mark.parametrize(
+    ("until", "code"),
+    [(date(2022, 1, 1), "before_start"), (date(2025, 1, 1), "period_over_a_year")],
+)
+def test_an_impossible_period_is_refused(case: None, until: date, code: str) -> None:
+    publish()
+    with pytest.raises(InvalidRequest) as refused:
+        public(since=date(2023, 1, 1), until=until)
+    assert refused.value.errors[0].code == code

@@ -50,6 +50,7 @@ from services.cases.contract.events.waiting import CaseLapsed, InterimAnswerGive
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, sweep
 from services.chassis.transport.batches import expose_batch
+from services.documents.archive import operations as archive
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
@@ -110,6 +111,14 @@ class DocumentsService:
     lift_shielding = expose(shielding.lift_shielding, open_to="staff")
     preview_redaction = expose(redaction.preview_redaction, open_to="staff")
     redact_document = expose(redaction.redact_document, open_to="staff")
+
+    get_archive_settings = expose(archive.get_archive_settings, open_to="staff")
+    set_archive_settings = expose(archive.set_archive_settings, open_to="staff")
+    list_handovers = expose(archive.list_handovers, open_to="staff")
+    get_case_archive = expose(archive.get_case_archive, open_to="staff", autocommit=True)
+    resend_handover = expose(archive.resend_handover, open_to="staff")
+    resend_handovers = expose(archive.resend_handovers, open_to="staff")
+    confirm_handover = expose(archive.confirm_handover, open_to="staff")
 
     get_stored_files = expose(stored_files.get_stored_files, open_to="staff")
 

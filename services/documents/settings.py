@@ -31,6 +31,10 @@ class DocumentsSettings(BaseSettings):
     """
     nights_to_read_all: int = Field(default=30, ge=1)
     """Number of nights over which the integrity check reads and hashes every stored file."""
+    archive: str = Field(default="folder:/data/archive", pattern="^(folder:/.+|fiks-io)$")
+    """How journal entries reach the archive: `folder:/path` or `fiks-io`. All inspectors must share
+    the folder. Nothing is sent until a utility sets a first day on its archive page.
+    """
 
 
 @lru_cache(maxsize=1)

@@ -64,7 +64,7 @@ def test_every_operation_is_in_a_test(service: str) -> None:
 @pytest.mark.parametrize("service", SERVICES)
 def test_the_root_holds_only_the_service_its_settings_and_entry_points(service: str) -> None:
     modules = {file.stem for file in (ROOT / "services" / service).glob("*.py")}
-    assert modules <= {"__init__", "service", "settings", "set_up", "bring_files"}
+    assert modules <= {"__init__", "service", "settings", "set_up", "bring_files", "export_archive"}
 
 
 def test_mismatches_are_found() -> None:

@@ -81,7 +81,7 @@ class HandoverCounts(Message):
 
 
 class HandoverPage(Message):
-    """Entries that were refused or have had no receipt for a day, oldest first."""
+    """Entries that were refused, cannot be sent or have had no receipt for a day, oldest first."""
 
     counts: HandoverCounts
     items: list[Handover]

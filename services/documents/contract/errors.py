@@ -75,3 +75,11 @@ class NothingToFollowUp(Refusal):
 
 class NotRedactable(Refusal):
     """The document is not a PDF of at most 100 pages that the portal can render."""
+
+
+class AlreadyFiled(Refusal):
+    """The archive has confirmed the entry, or a person has filed it."""
+
+
+class NotSendable(Refusal):
+    """No message can express the change. A person must make it in the archive."""

@@ -12,6 +12,7 @@ from services.chassis.settings import settings
 from services.documents.inspection.isolation import protect_process_memory, start_idle_server
 from services.documents.inspector.check_store import check_next_files
 from services.documents.inspector.draw_pages import draw_pages_when_idle
+from services.documents.inspector.hand_over import archive_loops, open_archive
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.loop import Loop, wake_up
 from services.documents.inspector.move_files import Mover
@@ -61,6 +62,8 @@ def main() -> None:
     loops.append(Loop("store", IDLE_SECONDS, check_next_files, low_priority=True))
     if isinstance(store := objects(), MovingStore):
         loops.append(Loop("move", IDLE_SECONDS, Mover(store).move_next, low_priority=True))
+    archive = open_archive()
+    loops += archive_loops(archive)
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stopping.set())
@@ -77,6 +80,7 @@ def main() -> None:
         loop.stop()
     for loop in loops:
         loop.join()
+    archive.close()
     log.info("inspector_stopped")
 
 

@@ -26,3 +26,7 @@ STORE_FAULTS = Gauge(
 )
 LAST_BACKUP = Gauge("last_backup_timestamp_seconds", "Time of the latest backup; 0 if none")
 FILES_TO_MOVE = Gauge("documents_files_to_move", "Files left to migrate from the old store")
+HANDOVERS = Gauge("archive_handovers", "Journal entries that the archive has not filed", ["state"])
+HANDOVER_AGE = Gauge(
+    "archive_handover_oldest_seconds", "Time since the oldest unfiled entry was queued", ["state"]
+)

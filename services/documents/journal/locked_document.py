@@ -146,6 +146,7 @@ class LockedDocument:
         )
         self.work.emit(withdrawn, utility=row.utility)
         self.reject("infected")
+        row.amended_at = self.work.now
 
     def restore(self) -> None:
         """Restore a document that was withdrawn because of a false virus alarm."""

@@ -187,7 +187,7 @@ class Document(Base):
     correspondent: Mapped[str] = mapped_column(server_default="")
     """The sender of an incoming entry or the recipient of an outgoing one."""
     amended_at: Mapped[datetime | None]
-    """When the entry was last corrected, shielded or unshielded."""
+    """When the entry was last corrected, shielded, unshielded or withdrawn."""
     record: Mapped[RecordKind | None]
     """What the entry records, if its PDF is generated from something written in the portal."""
     source: Mapped[str | None]

@@ -1,0 +1,187 @@
+"""Operations of the archivist's desk, and a case's numbers in the archive."""
+
+from __future__ import annotations
+
+import uuid
+
+from services.chassis.db import cursors
+from services.chassis.db.work import Work
+from services.chassis.messages import (
+    FieldError,
+    InvalidRequest,
+    RoleMissing,
+    is_practice,
+    version_of,
+)
+from services.chassis.norway import start_of_day
+from services.documents.archive import rules
+from services.documents.archive.store import cases as archive_cases
+from services.documents.archive.store import desk, queue
+from services.documents.archive.transitions import confirm
+from services.documents.contract.archive import (
+    ARCHIVE_READERS,
+    ARCHIVE_ROLES,
+    MANUAL_CAUSES,
+    ArchiveSettingsView,
+    CaseArchive,
+    Handover,
+    HandoverPage,
+    Requeued,
+)
+from services.documents.contract.errors import AlreadyFiled, DocumentNotFound, NotSendable
+from services.documents.contract.operations.archive import (
+    ConfirmHandover,
+    GetArchiveSettings,
+    GetCaseArchive,
+    ListHandovers,
+    ResendHandover,
+    ResendHandovers,
+    SetArchiveSettings,
+)
+from services.documents.model import ArchiveEntry, ArchiveSettings, Document
+from services.documents.settings import documents_settings
+from services.documents.store import cases
+
+
+def get_archive_settings(request: GetArchiveSettings, work: Work) -> ArchiveSettingsView:
+    """Return the utility's hand-over settings. Raises RoleMissing."""
+    del request
+    _ensure_role(work, ARCHIVE_READERS)
+    return _settings_view(work.session.get(ArchiveSettings, work.actor.utility))
+
+
+def set_archive_settings(request: SetArchiveSettings, work: Work) -> ArchiveSettingsView:
+    """Replace the settings. Raises RoleMissing, Overtaken, InvalidRequest.
+
+    An earlier first day queues the older entries. A later one removes those not yet sent.
+    """
+    _ensure_role(work, ARCHIVE_ROLES)
+    utility = work.actor.utility
+    row = desk.lock_settings(work.session, utility)
+    request.ensure_newest(_settings_view(row).version)
+    if errors := _settings_errors(request, utility):
+        raise InvalidRequest(errors=errors)
+    if request.since != row.since:
+        row.since, row.queued = request.since, {}
+        if request.since:
+            queue.drop_unsent_before(work.session, utility, start_of_day(request.since))
+    for name in desk.TEXT_SETTINGS:
+        setattr(row, name, getattr(request, name))
+    row.recipient = row.recipient.lower()
+    facts = request.model_dump(mode="json", exclude={"seen"})
+    work.record("archive_configured", chain=f"archive:{utility}", facts=facts)
+    return _settings_view(row)
+
+
+def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
+    """List the hand-overs that need attention. Raises RoleMissing, InvalidRequest."""
+    _ensure_role(work, ARCHIVE_READERS)
+    utility, after = work.actor.utility, (cursors.read(request.cursor, 1) or [""])[0]
+    found = desk.list_needing_attention(work.session, utility, work.now, after, request.limit + 1)
+    items = list(found[: request.limit])
+    following = cursors.write(items[-1].document_id) if len(found) > len(items) else None
+    return HandoverPage(counts=desk.count(work.session, utility), items=items, next=following)
+
+
+def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
+    """Return a case's and its entries' numbers in the archive. Raises CaseUnknown."""
+    cases.find(work.session, work.actor, request.case_id)
+    known = archive_cases.find_number(work.session, request.case_id)
+    items = desk.list_for_case(work.session, request.case_id)
+    return CaseArchive(archive_number=known.number if known else "", items=list(items))
+
+
+def resend_handover(request: ResendHandover, work: Work) -> Handover:
+    """Send an entry again now. Raises RoleMissing, DocumentNotFound, AlreadyFiled, NotSendable."""
+    row = _lock_unfiled(work, request.document_id)
+    if row.cause in MANUAL_CAUSES:
+        raise NotSendable
+    _record(work, "archive_resent", row)
+    for name, value in queue.requeued(work.now).items():
+        setattr(row, name, value)
+    return desk.view(work.session, row.document_id)
+
+
+def resend_handovers(request: ResendHandovers, work: Work) -> Requeued:
+    """Send every refused or long-unanswered entry again. Raises RoleMissing."""
+    del request
+    _ensure_role(work, ARCHIVE_ROLES)
+    count = desk.requeue_all(work.session, work.actor.utility, work.now)
+    work.record("archive_all_resent", chain=f"archive:{work.actor.utility}", facts={"count": count})
+    return Requeued(count=count)
+
+
+def confirm_handover(request: ConfirmHandover, work: Work) -> Handover:
+    """Record that a person has filed the entry, or made its change, in the archive.
+
+    Raises RoleMissing, DocumentNotFound, AlreadyFiled, InvalidRequest.
+    """
+    row = _lock_unfiled(work, request.document_id)
+    number = rules.parse_number(request.archive_number)
+    is_optional = row.filed_at is not None or row.cause == "withdrawn"
+    if number is None and (request.archive_number or not is_optional):
+        code = "not_an_archive_number" if request.archive_number else "missing"
+        raise InvalidRequest(errors=[FieldError(field="archive_number", code=code)])
+    if number:
+        row.number = str(number)
+        archive_cases.set_number(work.session, row, number.year, number.sequence, is_manual=True)
+    if row.filed_at is None:
+        row.filed_by = work.actor.name or work.actor.user_id
+    if row.cause == "end_date_removed":
+        row.has_end_date = False  # the person fixed only the date, so later changes are still sent
+    else:
+        row.amended_at = work.session.get_one(Document, row.document_id).amended_at
+    _record(work, "archive_filed_by_hand", row)
+    confirm(row, work.now)
+    return desk.view(work.session, row.document_id)
+
+
+def _ensure_role(work: Work, roles: tuple[str, ...]) -> None:
+    if not work.actor.has(*roles):
+        raise RoleMissing
+
+
+def _lock_unfiled(work: Work, document_id: str) -> ArchiveEntry:
+    _ensure_role(work, ARCHIVE_ROLES)
+    row = queue.lock(work.session, document_id)
+    if row is None or row.utility != work.actor.utility:
+        raise DocumentNotFound
+    if row.state == "filed":
+        raise AlreadyFiled
+    return row
+
+
+def _record(work: Work, tag: str, row: ArchiveEntry) -> None:
+    facts = {"case_id": row.case_id, "document_id": row.document_id, "archive_number": row.number}
+    work.record(tag, chain=f"case:{row.case_id}", facts=facts)
+
+
+def _settings_view(row: ArchiveSettings | None) -> ArchiveSettingsView:
+    values = {
+        "since": row.since if row else None,
+        **{name: getattr(row, name, "") for name in desk.TEXT_SETTINGS},
+    }
+    transport = "fiks-io" if documents_settings().archive == "fiks-io" else "folder"
+    return ArchiveSettingsView.model_validate(
+        {**values, "transport": transport, "version": version_of(values)}
+    )
+
+
+def _settings_errors(request: SetArchiveSettings, utility: str) -> list[FieldError]:
+    codes = {}
+    if request.since and is_practice(utility):
+        codes["since"] = "not_in_practice"
+    if request.recipient and not _is_uuid(request.recipient):
+        codes["recipient"] = "not_an_account_id"
+    if request.since and not request.recipient and documents_settings().archive == "fiks-io":
+        codes["recipient"] = "missing"
+    if request.classification_system and not request.class_id:
+        codes["class_id"] = "missing"
+    return [FieldError(field=field, code=code) for field, code in codes.items()]
+
+
+def _is_uuid(text: str) -> bool:
+    try:
+        return str(uuid.UUID(text)) == text.lower()
+    except ValueError:
+        return False

@@ -1,0 +1,89 @@
+"""Queries for the content of messages, and for a case's number in the archive."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.orm import Session
+
+from services.chassis.clock import OSLO
+from services.documents.archive.messages import Entry, Folder
+from services.documents.model import (
+    ArchiveCase,
+    ArchiveEntry,
+    ArchiveSettings,
+    CaseAccess,
+    Document,
+    EntryCorrection,
+)
+from services.documents.store import documents
+
+
+def load_folder(session: Session, case: CaseAccess) -> Folder:
+    """Return the case with its utility's settings and its number in the archive."""
+    first = session.scalar(
+        select(func.min(Document.sent_at)).where(
+            Document.case_id == case.case_id, Document.journal_number.is_not(None)
+        )
+    )
+    return Folder(
+        case=case,
+        opened_on=first.astimezone(OSLO).date() if first else None,
+        settings=session.get(ArchiveSettings, case.utility),
+        known=session.get(ArchiveCase, case.case_id),
+    )
+
+
+def load_entry(session: Session, document: Document) -> Entry:
+    """Return the document with its active shielding."""
+    corrected = exists().where(
+        EntryCorrection.document_id == document.id, EntryCorrection.field == "correspondent"
+    )
+    shielding = documents.find_shielding(session, document.id)
+    return Entry(document, shielding, bool(session.scalar(select(corrected))))
+
+
+def list_entries(session: Session, case_id: str) -> Sequence[Entry]:
+    """Return the case's accepted journal entries in order."""
+    rows = session.scalars(
+        select(Document)
+        .where(
+            Document.case_id == case_id,
+            Document.journal_number.is_not(None),
+            Document.redacts.is_(None),
+            Document.removed_at.is_(None),
+            documents.is_accepted(),
+        )
+        .order_by(Document.journal_number)
+    ).all()
+    shieldings = documents.find_shieldings(session, [row.id for row in rows])
+    return [Entry(row, shieldings.get(row.id)) for row in rows]
+
+
+def list_received(session: Session, utility: str, after: str, limit: int) -> Sequence[str]:
+    """Return a page of the ids of the utility's received cases, in order."""
+    return session.scalars(
+        select(CaseAccess.case_id)
+        .where(CaseAccess.utility == utility, CaseAccess.received, CaseAccess.case_id > after)
+        .order_by(CaseAccess.case_id)
+        .limit(limit)
+    ).all()
+
+
+def set_number(
+    session: Session, row: ArchiveEntry, year: int, sequence: int, *, is_manual: bool
+) -> None:
+    """Store the archive's number for the entry's case, unless the case already has one."""
+    values = {"year": year, "sequence": sequence, "is_manual": is_manual}
+    session.execute(
+        insert(ArchiveCase)
+        .values(case_id=row.case_id, utility=row.utility, **values)
+        .on_conflict_do_nothing()
+    )
+
+
+def find_number(session: Session, case_id: str) -> ArchiveCase | None:
+    """Return the case's number in the archive, if it is known."""
+    return session.get(ArchiveCase, case_id)

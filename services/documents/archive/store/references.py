@@ -1,0 +1,53 @@
+"""Queries that match the archive's replies to the messages that they answer."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import delete, select
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.orm import Session
+
+from services.documents.model import ArchiveEntry, ArchiveReference, ArchiveReply
+
+
+def add(
+    session: Session, reference: str, row: ArchiveEntry, message_id: str, *, is_update: bool
+) -> None:
+    """Store an id by which replies may name the message. Idempotent."""
+    session.execute(
+        insert(ArchiveReference)
+        .values(
+            reference=reference,
+            utility=row.utility,
+            case_id=row.case_id,
+            document_id=row.document_id,
+            message_id=message_id,
+            is_update=is_update,
+        )
+        .on_conflict_do_nothing()
+    )
+
+
+def find(session: Session, references: Sequence[str]) -> ArchiveReference | None:
+    """Return the message named by the first known id."""
+    found = (session.get(ArchiveReference, reference) for reference in references)
+    return next(filter(None, found), None)
+
+
+def lock_matched_reply(session: Session) -> tuple[ArchiveReply, ArchiveReference] | None:
+    """Lock the oldest early reply whose message is now known."""
+    found = session.execute(
+        select(ArchiveReply, ArchiveReference)
+        .join(ArchiveReference, ArchiveReference.reference == ArchiveReply.reference)
+        .order_by(ArchiveReply.id)
+        .limit(1)
+        .with_for_update(of=ArchiveReply, skip_locked=True)
+    ).first()
+    return (found[0], found[1]) if found else None
+
+
+def purge_replies(session: Session, before: datetime) -> None:
+    """Delete replies that have not matched any message."""
+    session.execute(delete(ArchiveReply).where(ArchiveReply.received_at < before))

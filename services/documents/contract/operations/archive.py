@@ -1,0 +1,76 @@
+"""Requests about the hand-over of journal entries to the utility's archive."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.chassis.messages import Command, Edit, OneLine, Query
+from services.chassis.norway import Day
+from services.documents.contract.archive import (
+    ArchiveSettingsView,
+    CaseArchive,
+    Handover,
+    HandoverPage,
+    Requeued,
+)
+
+Name = Annotated[str, Field(max_length=200), OneLine]
+
+
+class GetArchiveSettings(Query[ArchiveSettingsView]):
+    """Return the utility's hand-over settings. Raises RoleMissing."""
+
+
+class SetArchiveSettings(Edit[ArchiveSettingsView]):
+    """Replace the utility's hand-over settings. Raises RoleMissing, Overtaken, InvalidRequest."""
+
+    since: Day | None = None
+    """The first day whose entries are handed over. Null stops the hand-over."""
+    recipient: Name = ""
+    """The archive's Fiks IO account, a UUID. Required with Fiks IO."""
+    archive_part: Name = ""
+    """The code of the series (arkivdel) for new case folders."""
+    unit: Name = ""
+    """The name of the responsible administrative unit."""
+    classification_system: Name = ""
+    class_id: Name = ""
+    """The class of new case folders within `classification_system`."""
+
+
+class ListHandovers(Query[HandoverPage]):
+    """List the hand-overs that need attention. Raises RoleMissing, InvalidRequest."""
+
+    cursor: str = Field(default="", max_length=400)
+    limit: int = Field(default=25, ge=1, le=100)
+
+
+class GetCaseArchive(Query[CaseArchive]):
+    """Return a case's and its entries' numbers in the archive. Raises CaseUnknown."""
+
+    case_id: str
+
+
+class ResendHandover(Command[Handover]):
+    """Send an entry again now. Raises RoleMissing, DocumentNotFound, AlreadyFiled, NotSendable."""
+
+    document_id: str
+
+
+class ResendHandovers(Command[Requeued]):
+    """Send every refused or long-unanswered entry again. Raises RoleMissing."""
+
+
+class ConfirmHandover(Command[Handover]):
+    """Record that a person has filed the entry, or made its change, in the archive.
+
+    Raises RoleMissing, DocumentNotFound, AlreadyFiled, InvalidRequest.
+    """
+
+    document_id: str
+    archive_number: Annotated[str, Field(max_length=40), OneLine] = ""
+    """The archive's case number, optionally with the entry's number: `2026/4711-3`.
+
+    Required unless the entry is already in the archive or its file was withdrawn.
+    """

@@ -276,6 +276,7 @@ services:
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
       - files:/data/objects
       - staging:/data/staging
+      - archive:/data/archive
     networks: [inside, outside, scanning, storage]
     depends_on:
       migrate-documents: { condition: service_completed_successfully }
@@ -368,6 +369,7 @@ services:
     networks: [inside, outside]
 
 volumes:
+  archive:
   certificates:
   databases:
   files:

@@ -23,6 +23,7 @@ SITE_SETTINGS = (
     "UTILITY",
     "TRUSTED_PROXIES",
     "OBJECT_STORE",
+    "ARCHIVE",
     "TWILIO_ACCOUNT_SID",
     "TWILIO_AUTH_TOKEN",
     "TWILIO_FROM",
@@ -68,6 +69,7 @@ FIRST_RELEASE_DEFAULTS = {
 
 # Any `site.env` may lack these, which were added after the second release.
 OPTIONAL = {
+    "ARCHIVE": "folder:/data/archive",
     "SMTP_TLS": "auto",
     "SMTP_CONNECTIONS": "3",
     "MAIL_OAUTH": "{}",

@@ -34,7 +34,7 @@ from deploy.local.testbed import Testbed
 SERVERS = ("postgres", "rabbitmq", "clamav", "sandbox")
 USER = 10001
 """The user id under which the portal runs in its containers."""
-WRITTEN_TO = ("objects", "staging", "spool", "lifeline", "backups")
+WRITTEN_TO = ("objects", "staging", "archive", "spool", "lifeline", "backups")
 READY_WITHIN = 120.0
 MAIN_JOB = ("-m", "pytest", "-q", "tests/journeys/test_main_job_api.py")
 SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_documented_commands.py")

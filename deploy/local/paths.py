@@ -92,7 +92,8 @@ class DataFolder:
         """
         self.root.mkdir(mode=TRAVERSABLE_MODE, parents=True, exist_ok=True)
         self.root.chmod(TRAVERSABLE_MODE)
-        for inner in ("logs", "keys", "objects", "staging", "spool", "lifeline", "sandbox"):
+        shared = ("objects", "staging", "archive", "spool", "lifeline")
+        for inner in ("logs", "keys", "sandbox", *shared):
             (self.root / inner).mkdir(mode=PRIVATE_MODE, exist_ok=True)
 
 

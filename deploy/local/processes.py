@@ -125,7 +125,7 @@ OWN_SETTINGS: dict[str, tuple[str, ...]] = {
         *SEND_LIMITS,
     ),
     "cases": (),
-    "documents": (*FILES, "VIRUS_SCANNER"),
+    "documents": (*FILES, "VIRUS_SCANNER", "ARCHIVE"),
     "notify": (
         "SEAL_PRIVATE_KEY",
         *TELEPHONE,

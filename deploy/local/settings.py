@@ -63,6 +63,7 @@ VALUES = {
     "UPLOAD_KEY": "{upload}",
     "OBJECT_STORE": "folder:{data}/objects",
     "STAGING_DIR": "{data}/staging",
+    "ARCHIVE": "folder:{data}/archive",
     "VIRUS_SCANNER": "127.0.0.1:{scanner_port}",
     "SPOOL_DIR": "{data}/spool",
     "LIFELINE_DIR": "{data}/lifeline",

@@ -10,6 +10,7 @@ from gateway.features.accounts.staff_api import users as staff_users
 from gateway.features.addresses import api as addresses_api
 from gateway.features.administration.staff_api import contacts, monitoring, utility
 from gateway.features.api_keys import api as api_keys_api
+from gateway.features.archive import staff_api as archive_staff_api
 from gateway.features.calendar import api as calendar_api
 from gateway.features.case_rules import staff_api as case_rules_staff_api
 from gateway.features.case_types import api as case_types_api
@@ -105,6 +106,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     staff_users.router,
     staff.router,
     freezes_staff_api.router,
+    archive_staff_api.router,
     staff_api_rules.router,
     orders_staff_api.router,
     absences.router,

@@ -12,6 +12,7 @@ from gateway.features.administration.operator import (
     readiness,
     setup,
 )
+from gateway.features.archive import operator as archive_operator
 from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
 from gateway.features.cases.operator import (
@@ -71,6 +72,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     user_import.router,  # first, so that `/foretak/import` is not read as a firm ID
     firms_operator.router,
     freezes_operator.router,
+    archive_operator.router,
     news_operator.router,
     manual_operator.router,
     phoned_report.router,

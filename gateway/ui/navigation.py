@@ -82,6 +82,7 @@ ENTRIES = (
         count="journal",
         counted_for=("archivist",),
     ),
+    Entry("/arkiv", "archive.title", ("archivist",), ("administrator", "auditor")),
     Entry("/sporing", "trail.title", ("auditor",), ("administrator",)),
     Entry(
         "/foretak",

@@ -89,6 +89,9 @@ processes:
       limits: { memory: 4Gi }
     env: {}
     staging: 12Gi
+    # An existing ReadWriteMany claim for ARCHIVE=folder:/data/archive, which the archive's import also mounts. Without
+    # one the folder is read-only, and entries stay queued. Fiks IO needs none.
+    archiveClaim: ""
   # Applies to each of the four relays. One replica publishes, and the others are standbys.
   relay:
     replicas: 2

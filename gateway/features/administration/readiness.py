@@ -20,6 +20,7 @@ from services.chassis.messages import Message
 from services.chassis.messages.diagnosis import Diagnosis
 from services.chassis.objects import LAST_BACKUP, LAST_DIAGNOSIS, NoSuchObject, ObjectStore
 from services.documents.contract.operations import GetStoredFiles
+from services.documents.contract.operations.archive import GetArchiveSettings, ListHandovers
 from services.identity.contract.operations.staff import ListStaff
 from services.identity.contract.operations.utilities import GetLegalNotices
 from services.identity.contract.types.enums import StaffRole
@@ -42,6 +43,7 @@ PointName = Literal[
     "zones",
     "contacts",
     "on_call",
+    "archive",
     "privacy",
     "accessibility",
     "opening",
@@ -91,6 +93,7 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
         "zones": _has_zones(caller),
         "contacts": _has_contacts(caller),
         "on_call": _has_on_call_staff(caller),
+        "archive": _is_archiving(caller),
         "opening": _has_opening(caller),
         **{name: _has_staff(caller, *needed) for name, needed in REQUIRED_STAFF.items()},
     }
@@ -205,6 +208,16 @@ async def _has_contacts(caller: Caller) -> bool | None:
 async def _has_on_call_staff(caller: Caller) -> bool | None:
     found = await or_none(caller.call(GetOnCall()))
     return None if found is None else bool(found.now)
+
+
+async def _is_archiving(caller: Caller) -> bool | None:
+    """Return whether the hand-over is on, with nothing refused or overdue."""
+    settings, troubled = await asyncio.gather(
+        or_none(caller.call(GetArchiveSettings())), or_none(caller.call(ListHandovers(limit=1)))
+    )
+    if settings is None or troubled is None:
+        return None
+    return settings.since is not None and not troubled.items
 
 
 async def _has_opening(caller: Caller) -> bool | None:

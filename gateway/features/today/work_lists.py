@@ -20,6 +20,7 @@ from services.cases.contract.types.enums import Texts
 from services.chassis import clock
 from services.documents.contract.journals import JournalView
 from services.documents.contract.operations import ListJournal
+from services.documents.contract.operations.archive import ListHandovers
 from services.identity.contract.operations.firms import ListFirms
 from services.identity.contract.operations.qualifications import ListQualifications
 from services.notify.contract.operations.deliveries import ListDeliveries
@@ -106,6 +107,11 @@ async def _journal(view: JournalView, caller: Caller) -> list[Item]:
     ]
 
 
+async def _unfiled_entries(caller: Caller) -> list[Item]:
+    found = await caller.call(ListHandovers(limit=PAGE))
+    return [Item("/arkiv", each.title, each.case_number, each.queued_at) for each in found.items]
+
+
 async def _waiting_firms(caller: Caller) -> list[Item]:
     found = await caller.call(ListFirms(status="waiting", limit=PAGE))
     return [
@@ -189,6 +195,7 @@ WORK_LISTS = (
     WorkList(
         "today.follow_up", "archivist", "/journal?vis=oppfolging", partial(_journal, "follow_up")
     ),
+    WorkList("archive.to_resolve", "archivist", "/arkiv", _unfiled_entries),
     WorkList("today.shielding", "archivist", "/journal?vis=skjerming", partial(_journal, "ending")),
     WorkList("today.journal", "archivist", "/journal", partial(_journal, "today")),
     WorkList("today.remarks", "editor", "/fagdager", _open_remarks),

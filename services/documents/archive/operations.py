@@ -28,7 +28,7 @@ from services.documents.contract.archive import (
     HandoverPage,
     Requeued,
 )
-from services.documents.contract.errors import AlreadyFiled, DocumentNotFound, NotSendable
+from services.documents.contract.errors import AlreadyFiled, NotQueued, NotSendable
 from services.documents.contract.operations.archive import (
     ConfirmHandover,
     GetArchiveSettings,
@@ -40,7 +40,7 @@ from services.documents.contract.operations.archive import (
 )
 from services.documents.model import ArchiveEntry, ArchiveSettings, Document
 from services.documents.settings import documents_settings
-from services.documents.store import cases
+from services.documents.store import cases, documents
 
 
 def get_archive_settings(request: GetArchiveSettings, work: Work) -> ArchiveSettingsView:
@@ -68,7 +68,8 @@ def set_archive_settings(request: SetArchiveSettings, work: Work) -> ArchiveSett
     for name in desk.TEXT_SETTINGS:
         setattr(row, name, getattr(request, name))
     row.recipient = row.recipient.lower()
-    facts = request.model_dump(mode="json", exclude={"seen"})
+    facts = request.model_dump(mode="json", exclude={"seen", "recipient", "unit"})
+    facts |= {"archive_account": row.recipient, "archive_unit": row.unit}
     work.record("archive_configured", chain=f"archive:{utility}", facts=facts)
     return _settings_view(row)
 
@@ -92,7 +93,10 @@ def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
 
 
 def resend_handover(request: ResendHandover, work: Work) -> Handover:
-    """Send an entry again now. Raises RoleMissing, DocumentNotFound, AlreadyFiled, NotSendable."""
+    """Send an entry again now.
+
+    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
+    """
     row = _lock_unfiled(work, request.document_id)
     if row.cause in MANUAL_CAUSES:
         raise NotSendable
@@ -114,7 +118,7 @@ def resend_handovers(request: ResendHandovers, work: Work) -> Requeued:
 def confirm_handover(request: ConfirmHandover, work: Work) -> Handover:
     """Record that a person has filed the entry, or made its change, in the archive.
 
-    Raises RoleMissing, DocumentNotFound, AlreadyFiled, InvalidRequest.
+    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
     """
     row = _lock_unfiled(work, request.document_id)
     number = rules.parse_number(request.archive_number)
@@ -143,9 +147,9 @@ def _ensure_role(work: Work, roles: tuple[str, ...]) -> None:
 
 def _lock_unfiled(work: Work, document_id: str) -> ArchiveEntry:
     _ensure_role(work, ARCHIVE_ROLES)
-    row = queue.lock(work.session, document_id)
-    if row is None or row.utility != work.actor.utility:
-        raise DocumentNotFound
+    row = queue.lock(work.session, documents.find(work.session, work.actor, document_id).id)
+    if row is None:
+        raise NotQueued
     if row.state == "filed":
         raise AlreadyFiled
     return row

@@ -77,6 +77,10 @@ class NotRedactable(Refusal):
     """The document is not a PDF of at most 100 pages that the portal can render."""
 
 
+class NotQueued(Refusal):
+    """The document has not been queued for the archive."""
+
+
 class AlreadyFiled(Refusal):
     """The archive has confirmed the entry, or a person has filed it."""
 

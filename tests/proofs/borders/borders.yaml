@@ -243,6 +243,7 @@
     GET /saker/{case_id}:
     GET /saker/{case_id}/versjoner:
     GET /saker/{case_id}/del:
+    GET /api/v1/operator/cases/{case_id}/archive:
     GET /saker/{case_id}/dokumenter/{document_id}: {with: {document_id: letter_id}}
     GET /api/v1/cases/{case_id}/same-property:
     POST /api/v1/cases/{case_id}/presence: {body: {}}
@@ -647,6 +648,38 @@
     GET /api/v1/operator/messages:
     GET /api/v1/operator/messages/{key}: {with: {key: message}}
     GET /api/v1/cases/{case_id}/failed-deliveries:
+
+- rule: Archivists, administrators and auditors see the hand-over to the archive
+  of: operator
+  in: [archivist, administrator, auditor, neighbour]
+  else: 403
+  routes:
+    GET /arkiv:
+    GET /api/v1/operator/archive/settings:
+    GET /api/v1/operator/archive/entries:
+
+- rule: Archivists and administrators configure the hand-over to the archive
+  of: operator
+  in: [archivist, administrator, neighbour]
+  else: 403
+  routes:
+    GET /arkiv/oppsett:
+    POST /arkiv/oppsett: {form: {recipient: none}}
+    POST /arkiv/send: {form: {}}
+    PUT /api/v1/operator/archive/settings: {body: {recipient: none}}
+    POST /api/v1/operator/archive/resend:
+
+- rule: Archivists and administrators resolve their own utility's hand-overs
+  of: operator
+  in: [archivist, administrator]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /arkiv/poster/{document_id}: {with: {document_id: letter_id}}
+    POST /arkiv/poster/{document_id}: {form: {}, with: {document_id: letter_id}}
+    POST /arkiv/poster/{document_id}/send: {form: {}, with: {document_id: letter_id}}
+    POST /api/v1/operator/archive/entries/{document_id}/resend: {with: {document_id: letter_id}}
+    POST /api/v1/operator/archive/entries/{document_id}/confirm: {body: {}, with: {document_id: letter_id}}
 
 - rule: Numbers and lists of cases are for those with an errand in cases
   of: operator

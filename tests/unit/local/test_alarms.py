@@ -125,6 +125,12 @@ CASES = {
         {"virus_signatures_timestamp_seconds": "0 60x10200"}, 7 * 1440 + 11, 7 * 1440 + 12
     ),
     "FilesWait": Case({"documents_in_quarantine": "50 51x20"}, 15, 16),
+    "ArchiveBehind": Case(
+        {'archive_handover_oldest_seconds{state="refused"}': "86400 86401x20"},
+        15,
+        16,
+        {"state": "refused"},
+    ),
     "ObjectStoreFails": Case(
         {
             'object_store_failures_total{reason="unavailable"}': "0x4 2x20",
@@ -168,6 +174,7 @@ SHARED_STATE = (
     "AccountRejected",
     "MailSetAside",
     "FilesWait",
+    "ArchiveBehind",
     "BackupMissing",
 )
 REPLICA_CASES = [

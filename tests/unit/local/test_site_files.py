@@ -145,7 +145,9 @@ def test_container_command_and_dependencies_match_the_process_table(process: Pro
 def test_a_container_sees_only_the_keys_and_folders_of_its_settings(process: Process) -> None:
     volumes = COMPOSE["services"][process.name].get("volumes", [])
     seen = {volume.removesuffix(":ro").rpartition("/")[2] for volume in volumes}
-    assert seen == {MOUNTED[name] for name in process.settings if name in MOUNTED}
+    # The documents service reads ARCHIVE too, but only the inspector opens the folder.
+    archive = {"archive"} if process.name == "documents-inspector" else set()
+    assert seen == {MOUNTED[name] for name in process.settings if name in MOUNTED} | archive
 
 
 @every_process

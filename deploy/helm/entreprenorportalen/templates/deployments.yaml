@@ -5,6 +5,7 @@
 {{- $mounts := dict }}
 {{- if $process.keys }}{{ $_ := set $mounts "keys" "/data/keys" }}{{ end }}
 {{- if $process.staging }}{{ $_ := set $mounts "staging" "/data/staging" }}{{ end }}
+{{- if $values.archiveClaim }}{{ $_ := set $mounts "archive" "/data/archive" }}{{ end }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -54,6 +55,10 @@ spec:
         {{- if $process.staging }}
         - name: staging
           emptyDir: { sizeLimit: {{ $values.staging | quote }} }
+        {{- end }}
+        {{- with $values.archiveClaim }}
+        - name: archive
+          persistentVolumeClaim: { claimName: {{ . | quote }} }
         {{- end }}
 {{- end }}
 {{- end }}

@@ -34,6 +34,7 @@ FIX_PAGES = {
     "zones": "/soner",
     "contacts": "/kontaktpunkter",
     "on_call": "/vaktplan",
+    "archive": "/arkiv",
     "privacy": "/oppsett/personvern",
     "accessibility": "/oppsett/personvern",
     "opening": "/oppsett",

@@ -35,6 +35,7 @@ from services.chassis import clock
 from services.chassis.i18n import last_day
 from services.chassis.messages import Actor
 from services.chassis.norway import add_weeks, push_to_working_day
+from services.documents.contract.operations.archive import GetCaseArchive
 from services.documents.contract.types import DocumentView
 from services.identity.contract.operations.firms import GetContact
 from services.notify.contract.operations.deliveries import ListFailedDeliveries, ResendDelivery
@@ -95,8 +96,9 @@ async def resend(request: Request, caller: Staff, case_id: str, delivery_id: str
 
 async def case_page(request: Request, caller: Caller, case_id: str, **more: Any) -> Response:
     """Render the case page, preserving the deficiency letter rows of a rejected form."""
-    data, seen, zones, people = await asyncio.gather(
+    data, filing, seen, zones, people = await asyncio.gather(
         case_page_data(caller, case_id),
+        or_none(caller.call(GetCaseArchive(case_id=case_id))),
         viewed_document(request, caller, case_id),
         or_none(caller.call(ListZones(outlines=False))),
         or_none(caller.call(ListCaseworkers())),
@@ -117,6 +119,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         caller,
         "operator/case.html",
         seen=seen,
+        archive_number=filing.archive_number if filing else "",
         contact=contact,
         undelivered=undelivered.items if undelivered else [],
         sent_words=delivery_labels,

@@ -32,6 +32,7 @@ from services.documents.contract.operations import (
     SettleFollowUp,
     ShieldDocument,
 )
+from services.documents.contract.operations.archive import GetCaseArchive
 from services.documents.contract.types import Entry
 
 router = operator_pages()
@@ -96,12 +97,14 @@ async def show_document(
     )
     if document.case_id != case_id:
         raise PageNotFound
+    handovers = (await caller.call(GetCaseArchive(case_id=case_id))).items
     return await page(
         request,
         caller,
         "operator/document.html",
         case=case,
         document=document,
+        handover=next((each for each in handovers if each.document_id == document_id), None),
         editions=[
             each
             for each in listed or []

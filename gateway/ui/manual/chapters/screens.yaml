@@ -137,6 +137,9 @@ operator:
   /import/rader: ta-i-bruk#ta-med-saker-fra-det-gamle-systemet
   /invitasjon/{token}: ansatt#logg-inn
   /invitasjon/{token}/kode: ansatt#logg-inn
+  /arkiv: dokumenter#arkivet
+  /arkiv/oppsett: dokumenter#arkivet
+  /arkiv/poster/{document_id}: dokumenter#arkivet
   /journal: dokumenter#journalen-pa-tvers-av-saker
   /katalog: sakstyper
   /katalog/{code}/ny: sakstyper#endre-et-skjema

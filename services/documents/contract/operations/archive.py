@@ -53,7 +53,10 @@ class GetCaseArchive(Query[CaseArchive]):
 
 
 class ResendHandover(Command[Handover]):
-    """Send an entry again now. Raises RoleMissing, DocumentNotFound, AlreadyFiled, NotSendable."""
+    """Send an entry again now.
+
+    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
+    """
 
     document_id: str
 
@@ -65,7 +68,7 @@ class ResendHandovers(Command[Requeued]):
 class ConfirmHandover(Command[Handover]):
     """Record that a person has filed the entry, or made its change, in the archive.
 
-    Raises RoleMissing, DocumentNotFound, AlreadyFiled, InvalidRequest.
+    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
     """
 
     document_id: str

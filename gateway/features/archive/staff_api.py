@@ -1,0 +1,79 @@
+"""Staff API routes for the hand-over of journal entries to the archive."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+
+from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.session import Caller, operator
+from services.documents.contract.archive import (
+    ARCHIVE_READERS,
+    ARCHIVE_ROLES,
+    ArchiveSettingsView,
+    CaseArchive,
+    Handover,
+    HandoverPage,
+    Requeued,
+)
+from services.documents.contract.operations.archive import (
+    ConfirmHandover,
+    GetArchiveSettings,
+    GetCaseArchive,
+    ListHandovers,
+    ResendHandover,
+    ResendHandovers,
+    SetArchiveSettings,
+)
+
+router = resource("operator: archive", *WRITES)
+Staff = Annotated[Caller, operator()]
+Reader = Annotated[Caller, operator(*ARCHIVE_READERS)]
+Archivist = Annotated[Caller, operator(*ARCHIVE_ROLES)]
+
+
+@router.get("/operator/archive/settings", summary="Get the settings of the archive hand-over")
+async def get_archive_settings(caller: Reader) -> ArchiveSettingsView:
+    return await caller.call(GetArchiveSettings())
+
+
+@router.put("/operator/archive/settings", summary="Replace the settings of the archive hand-over")
+async def set_archive_settings(
+    caller: Archivist, request: Annotated[SetArchiveSettings, from_body(SetArchiveSettings)]
+) -> ArchiveSettingsView:
+    return await caller.call(request)
+
+
+@router.get("/operator/archive/entries", summary="List refused and unanswered hand-overs")
+async def list_archive_entries(
+    caller: Reader, request: Annotated[ListHandovers, Query()]
+) -> HandoverPage:
+    return await caller.call(request)
+
+
+@router.post("/operator/archive/resend", summary="Send all refused and unanswered entries again")
+async def resend_archive_entries(caller: Archivist) -> Requeued:
+    return await caller.call(ResendHandovers())
+
+
+@router.post("/operator/archive/entries/{document_id}/resend", summary="Send an entry again")
+async def resend_archive_entry(caller: Archivist, document_id: PathId) -> Handover:
+    return await caller.call(ResendHandover(document_id=document_id))
+
+
+@router.post(
+    "/operator/archive/entries/{document_id}/confirm",
+    summary="Record that an entry was filed by hand",
+)
+async def confirm_archive_entry(
+    caller: Archivist,
+    request: Annotated[ConfirmHandover, from_body(ConfirmHandover, "document_id")],
+) -> Handover:
+    return await caller.call(request)
+
+
+@router.get("/operator/cases/{case_id}/archive", summary="Get a case's numbers in the archive")
+async def get_case_archive(caller: Staff, case_id: PathId) -> CaseArchive:
+    return await caller.call(GetCaseArchive(case_id=case_id))

@@ -87,3 +87,7 @@ class AlreadyFiled(Refusal):
 
 class NotSendable(Refusal):
     """No message can express the change. A person must make it in the archive."""
+
+
+class NotAnEntry(Refusal):
+    """The document is unsubmitted or a redacted copy, so it has no journal entry to correct."""

@@ -141,6 +141,8 @@ operator:
   /arkiv/oppsett: dokumenter#arkivet
   /arkiv/poster/{document_id}: dokumenter#arkivet
   /journal: dokumenter#journalen-pa-tvers-av-saker
+  /journal/offentlig: dokumenter#offentlig-journal
+  /kassasjon: dokumenter#kassasjon
   /katalog: sakstyper
   /katalog/{code}/ny: sakstyper#endre-et-skjema
   /kompetanse: foretak#kontroller-kompetanse

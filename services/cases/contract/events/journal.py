@@ -1,0 +1,27 @@
+"""Events about a case as an archive record: its journal and its disposal."""
+
+from __future__ import annotations
+
+from typing import ClassVar
+
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.types.records import CaseRecord
+from services.chassis.messages import Event
+
+
+class JournalRestated(CaseEvent):
+    """Everything written on a case so far, oldest first. The journal adds what it lacks."""
+
+    unaudited: ClassVar[frozenset[str]] = frozenset({"records"})
+    records: list[CaseRecord]
+
+
+class CaseDisposed(Event):
+    """An ended case was deleted under a retention rule. Other services delete their part."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    number: str
+    rule_id: str

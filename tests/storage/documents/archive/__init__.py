@@ -1,0 +1,1 @@
+"""Tests of the hand-over to the archive, and of the export."""

@@ -1,0 +1,84 @@
+"""The export of a whole utility."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from services.cases.contract.events.life import CaseAssigned
+from services.chassis.objects import content_key
+from services.documents.export_archive import main
+from tests.storage.documents.archive.desk import Desk
+from tests.storage.documents.entries import shield
+from tests.storage.documents.stories import SIRI, UTILITY, about, hear, journal, received, trail
+from tests.support.arkivmelding import checked_folder
+
+
+def export(folder: Path, utility: str = UTILITY) -> int:
+    return main([str(folder), "--utility", utility])
+
+
+def verified(folder: Path) -> Any:
+    """Check that `sha256sum` accepts the export and covers every file; return the manifest."""
+    command = ["sha256sum", "--strict", "-c", "SHA256SUMS"]
+    output = subprocess.run(command, cwd=folder, check=True, capture_output=True, text=True).stdout
+    files = {str(each.relative_to(folder)) for each in folder.rglob("*") if each.is_file()}
+    assert {line.removesuffix(": OK") for line in output.splitlines()} == files - {
+        "SHA256SUMS",
+        ".utility",
+    }
+    return json.loads((folder / "manifest.json").read_text())
+
+
+def test_every_entry_is_exported_with_its_file(desk: Desk, tmp_path: Path) -> None:
+    shield(desk.file_new())
+    hear(received())
+    hear(CaseAssigned(**about(4, "in_progress", case_id="other")), utility="utility-2")
+    folder = tmp_path / "export"
+    assert export(folder) == 0
+    manifest = verified(folder)
+    [case] = manifest["cases"]
+    assert case["archive_number"] == "2026/4711"
+    assert checked_folder((folder / case["message"]).parent)["registrering"] is None
+    xmls = [checked_folder((folder / each["file"]).parent) for each in case["entries"]]
+    assert {xml["sjekksum"] for xml in xmls} == {each.sha256 for each in journal(SIRI)}
+    assert xmls[0]["offentligTittel"] == "Avskjermet"
+    assert manifest["totals"] == {"cases": 1, "entries": len(journal(SIRI)), "missing": 0}
+    assert len(trail("archive_exported")) == 1
+
+
+def test_a_rerun_completes_an_interrupted_export(desk: Desk, tmp_path: Path) -> None:
+    desk.add()
+    desk.add()
+    folder = tmp_path / "export"
+    export(folder)
+    whole, cut = (folder / each["file"] for each in verified(folder)["cases"][0]["entries"])
+    cut.write_bytes(b"%PDF")
+    written = whole.stat().st_mtime_ns
+    assert export(folder) == 0
+    assert verified(folder)["totals"]["entries"] == 2
+    assert whole.stat().st_mtime_ns == written
+
+
+def test_a_missing_file_is_reported(
+    desk: Desk, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    desk.add()
+    desk.store.delete(content_key(journal(SIRI)[0].sha256))
+    assert export(tmp_path / "export") == 1
+    assert "VA-2023-000123-1: file missing or damaged" in capsys.readouterr().out
+    assert verified(tmp_path / "export")["cases"][0]["entries"][0]["file"] is None
+
+
+@pytest.mark.usefixtures("desk")
+def test_a_wrong_folder_or_utility_is_refused(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert (export(tmp_path), export(tmp_path / "export", "nowhere")) == (1, 1)
+    first, second = capsys.readouterr().err.splitlines()
+    assert "neither empty nor an earlier export" in first
+    assert second == "There is no utility named nowhere."

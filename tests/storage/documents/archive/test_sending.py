@@ -1,0 +1,246 @@
+"""Entries are sent once they are journalled, and until the archive confirms them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from prometheus_client import REGISTRY
+from sqlalchemy import func, select
+
+from services.chassis.db.transaction import begin
+from services.chassis.objects import content_key
+from services.documents.archive import receiving
+from services.documents.archive.folder import FolderArchive
+from services.documents.archive.port import (
+    ArchiveRefusedError,
+    ArchiveUnavailableError,
+    OutgoingMessage,
+    Reply,
+)
+from services.documents.archive.store import queue
+from services.documents.contract.operations.archive import (
+    GetCaseArchive,
+    ResendHandover,
+    SetArchiveSettings,
+)
+from services.documents.inspector.hand_over import measure_backlog
+from services.documents.model import ArchiveReply
+from tests.storage.documents.archive.desk import Desk, case_is_confirmed, handover, listed
+from tests.storage.documents.entries import ARCHIVIST
+from tests.storage.documents.stories import CASE, SIRI, SYSTEM, ask, hear, journal, received
+from tests.support.arkivmelding import error, receipt
+
+UNKNOWN = "00000000-0000-4000-8000-000000000000"
+
+
+class Hooked(FolderArchive):
+    """A folder that runs a hook after each delivery, and has ids of its own like Fiks IO."""
+
+    def __init__(self, root: Path, hook: Callable[[OutgoingMessage], None]) -> None:
+        super().__init__(root)
+        self._hook = hook
+
+    def send(self, message: OutgoingMessage) -> str:
+        super().send(message)
+        self._hook(message)
+        return "transport-1"
+
+
+def raising(problem: BaseException) -> Callable[[OutgoingMessage], None]:
+    def hook(_: OutgoingMessage) -> None:
+        raise problem
+
+    return hook
+
+
+def stored_replies() -> int | None:
+    with begin(SYSTEM) as work:
+        return work.session.scalar(select(func.count()).select_from(ArchiveReply))
+
+
+def test_an_entry_is_filed_and_the_case_gets_the_archives_number(desk: Desk) -> None:
+    desk.switch_on(archive_part="VA", unit="Vann", classification_system="K", class_id="M30")
+    document_id = desk.add()
+    assert not case_is_confirmed(), "the entry has no running number yet"
+    id, xml = desk.take_one()
+    assert xml["mappe/referanseEksternNoekkel/noekkel"] == CASE
+    assert xml["registrering/referanseEksternNoekkel/noekkel"] == document_id
+    placement = xml["arkivdel/kode"], xml["administrativEnhet/navn"], xml["klasseID"]
+    assert placement == ("VA", "Vann", "M30")
+    assert (xml["korrespondansepartNavn"], xml["organisasjonid"]) == ("Fjell Rør AS", "310529915")
+    desk.reply(id, "mottatt")
+    assert not case_is_confirmed()
+    desk.reply(id, xml=receipt(3))
+    assert ask(GetCaseArchive(case_id=CASE), SIRI).archive_number == "2026/4711"
+    assert (handover().state, handover().archive_number) == ("filed", "2026/4711-3")
+    assert case_is_confirmed()
+    desk.wait(days=30)
+    assert desk.take() == {}
+
+
+def test_entries_without_a_pdf_are_rendered_first(desk: Desk) -> None:
+    desk.switch_on()
+    hear(received())
+    assert not all(each.sha256 for each in journal(SIRI))
+    sent = {xml["sjekksum"] for xml in desk.take().values()}
+    assert sent == {each.sha256 for each in journal(SIRI)}
+
+
+def test_only_entries_from_the_first_day_are_sent(desk: Desk) -> None:
+    desk.add("Gammelt brev")
+    assert desk.take() == {}
+    desk.wait(days=2)
+    desk.file_new(title="Nytt brev")
+    assert not case_is_confirmed(), "the older entry is not in the archive"
+    desk.switch_on(days_ago=2)
+    assert desk.take_one()[1]["registrering/tittel"] == "Gammelt brev"
+
+
+def test_a_later_first_day_takes_back_what_is_unsent(desk: Desk) -> None:
+    desk.add()
+    desk.work()
+    desk.wait(days=2)
+    desk.switch_on(days_ago=2)
+    with begin(SYSTEM) as work:
+        assert queue.add_entries(work.session, work.now) == 1
+    desk.switch_on()
+    assert desk.take() == {}
+
+
+def test_the_queue_is_filled_in_batches(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(queue, "BATCH_SIZE", 2)
+    ids = {desk.add() for _ in range(3)}
+    desk.switch_on()
+    assert {
+        xml["registrering/referanseEksternNoekkel/noekkel"] for xml in desk.take().values()
+    } == ids
+
+
+def test_switching_off_pauses_resending(desk: Desk) -> None:
+    desk.send_new()
+    ask(SetArchiveSettings(), ARCHIVIST)
+    desk.wait(days=2)
+    assert desk.take() == {}
+
+
+def test_an_unanswered_message_is_resent_under_its_id_and_then_listed(desk: Desk) -> None:
+    _, id = desk.send_new()
+    desk.wait(minutes=59)
+    assert desk.take() == {}
+    desk.wait(minutes=2)
+    assert (desk.take_one()[0], listed()) == (id, [])
+    desk.wait(hours=24)
+    assert listed() == [("sent", None)]
+    measure_backlog()
+    age = REGISTRY.get_sample_value("archive_handover_oldest_seconds", {"state": "sent"})
+    assert age == pytest.approx(25 * 3600, abs=300)
+
+
+@pytest.mark.parametrize(("kind", "is_resent"), [("mottatt", False), ("tidsavbrudd", True)])
+def test_a_notice_changes_when_to_resend(desk: Desk, kind: str, is_resent: bool) -> None:
+    _, id = desk.send_new()
+    desk.reply(id, kind)
+    desk.wait(minutes=1 if is_resent else 120)
+    assert list(desk.take()) == [id] * is_resent
+
+
+def test_a_killed_worker_is_replaced_when_its_lease_ends(desk: Desk) -> None:
+    folder, desk.archive = desk.archive, Hooked(desk.root, raising(SystemExit()))
+    with pytest.raises(SystemExit):
+        desk.send_new()
+    desk.archive = folder
+    id, _ = desk.take_one()
+    assert desk.take() == {}
+    desk.wait(seconds=61)
+    assert desk.take_one()[0] == id
+
+
+def test_an_outage_is_listed_and_retried(desk: Desk) -> None:
+    folder, desk.archive = desk.archive, Hooked(desk.root, raising(ArchiveUnavailableError("503")))
+    _, id = desk.send_new()
+    assert (listed(), handover().detail) == ([("waiting", "unavailable")], "503")
+    desk.archive = folder
+    desk.wait(seconds=11)
+    assert (desk.take_one()[0], listed()) == (id, [])
+
+
+def test_a_refusal_by_the_transport_waits_for_a_person(desk: Desk) -> None:
+    desk.archive = Hooked(desk.root, raising(ArchiveRefusedError("credentials", "401\x00")))
+    desk.send_new()
+    desk.wait(days=3)
+    assert (desk.take(), listed(), handover().detail) == ({}, [("refused", "credentials")], "401")
+
+
+@pytest.mark.parametrize("content", [None, b"damaged"])
+def test_a_missing_or_damaged_file_is_not_sent(desk: Desk, content: bytes | None) -> None:
+    desk.add()
+    key = content_key(journal(SIRI)[0].sha256)
+    desk.store.delete(key)
+    if content:
+        desk.store.put(key, [content], len(content))
+    desk.switch_on()
+    assert (desk.take(), listed()) == ({}, [("refused", "file_missing")])
+
+
+@pytest.mark.parametrize("names_message", [True, False])
+def test_a_reply_may_overtake_the_senders_record(desk: Desk, names_message: bool) -> None:
+    def answer(message: OutgoingMessage) -> None:
+        id = message.id if names_message else None
+        receiving.handle_reply(Reply("opprett.kvittering", "transport-1", id, receipt()))
+
+    desk.archive = Hooked(desk.root, answer)
+    desk.send_new()
+    assert (handover().state, stored_replies()) == ("filed", 0)
+
+
+def test_repeated_late_and_unknown_replies_change_nothing(desk: Desk) -> None:
+    _, id = desk.send_new()
+    desk.reply(id, xml=receipt(1))
+    filed = handover()
+    desk.reply(id, xml=receipt(2))
+    desk.reply(id, "mottatt")
+    desk.reply(id, "ugyldigforespoersel", error("ugyldigforespoersel"))
+    desk.reply(id, "noe.annet")
+    desk.reply(UNKNOWN, xml=receipt(9))
+    assert (handover(), stored_replies()) == (filed, 1)
+    desk.wait(days=2)
+    assert (desk.take(), stored_replies()) == ({}, 0)
+
+
+@pytest.mark.parametrize(
+    ("kind", "xml", "cause", "detail"),
+    [
+        ("ugyldigforespoersel", error("ugyldigforespoersel"), "invalid", "Ukjent arkivdel (17)"),
+        ("ikkefunnet", b"", "not_found", ""),
+        ("kvittering", receipt(failed="mappeFeilet"), "folder_failed", "Saken er avsluttet (17)"),
+        ("kvittering", receipt(1, "registreringFeilet"), "entry_failed", "Saken er avsluttet (17)"),
+        ("kvittering", b"<html>", "unreadable_reply", ""),
+    ],
+    ids=range(5),
+)
+def test_a_refusal_names_its_cause(
+    desk: Desk, kind: str, xml: bytes, cause: str, detail: str
+) -> None:
+    document_id, id = desk.send_new()
+    desk.reply(id, kind, xml)
+    assert (listed(), handover().detail) == ([("refused", cause)], detail)
+    assert not case_is_confirmed()
+    ask(ResendHandover(document_id=document_id), ARCHIVIST)
+    again, _ = desk.take_one()
+    desk.reply(id, kind, xml)
+    assert listed() == [], "a repeat of the old refusal does not answer the new message"
+    desk.reply(again, xml=receipt())
+    assert case_is_confirmed()
+
+
+def test_server_errors_are_retried_before_they_are_listed(desk: Desk) -> None:
+    _, id = desk.send_new()
+    for _ in range(4):
+        desk.reply(id, "serverfeil", error("serverfeil"))
+        assert (desk.take(), listed()) == ({}, [])
+        desk.wait(minutes=3)
+        id, _xml = desk.take_one()
+    desk.reply(id, "serverfeil", error("serverfeil"))
+    assert listed() == [("refused", "server_error")]

@@ -44,6 +44,7 @@ nav:
       - Mail: providers/mail.md
       - Login providers and registers: providers/login.md
       - Telephone: providers/telephone.md
+      - Fiks IO: fiks-io.md
       - Case types: case-types.md
   - Administer:
       - Reliability: reliability.md

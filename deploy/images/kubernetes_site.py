@@ -21,6 +21,7 @@ WEB_SETTINGS = (
 )
 """Settings that contain URLs which the portal's processes request."""
 TRACING_SETTINGS = ("OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT")
+AMQPS_PORT = 5671
 
 
 @dataclass(frozen=True)
@@ -84,6 +85,7 @@ def read_cluster(site: Mapping[str, str]) -> Cluster | None:
         ports={
             "web": sorted({HTTPS_PORT, *_url_ports(site, WEB_SETTINGS)}),
             "tracing": sorted(_url_ports(site, TRACING_SETTINGS)),
+            "fiksIo": _fiks_io_ports(site),
             "mail": _mail_ports(site),
             "objectStore": _store_ports(site["OBJECT_STORE"]),
         },
@@ -123,6 +125,13 @@ def _url_ports(site: Mapping[str, str], names: tuple[str, ...]) -> set[int]:
     urls = [url for name in names for url in _urls_in(site, name)]
     defaults = {"https": HTTPS_PORT, "http": HTTP_PORT}
     return {url.port or defaults[url.scheme] for url in urls}
+
+
+def _fiks_io_ports(site: Mapping[str, str]) -> list[int]:
+    ports = _url_ports(site, ("MASKINPORTEN_URL", "FIKS_IO_API_URL"))
+    if broker := site.get("FIKS_IO_AMQP_URL"):
+        ports.add(_split(broker, "FIKS_IO_AMQP_URL").port or AMQPS_PORT)
+    return sorted(ports)
 
 
 def _mail_ports(site: Mapping[str, str]) -> list[int]:

@@ -6,6 +6,7 @@ from pathlib import Path
 from deploy.local.failure import CannotStart
 from deploy.local.processes import (
     CALLER_LIMITS,
+    FIKS_IO,
     PROCESSES,
     SEND_LIMITS,
     TEXT_HOURS,
@@ -51,6 +52,7 @@ SITE_SETTINGS = (
     "HEARTBEAT",
     "NOTICE_LISTS",
     "TEST_ALARMS",
+    *FIKS_IO,
     *KUBERNETES,
 )
 
@@ -74,11 +76,12 @@ OPTIONAL = {
     "MAIL_CA": "",
     "ALARMS_SMTP": "{}",
     "ANSATTPORTEN": "[]",
+    **dict.fromkeys(FIKS_IO, ""),
     **dict.fromkeys(KUBERNETES, ""),
 }
 
 # These may be empty, for example if the mail server needs no login.
-MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA", *KUBERNETES)
+MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA", *FIKS_IO, *KUBERNETES)
 
 # Placeholders from `site.example`. A value that still contains one is rejected.
 EXAMPLES = (".example", "ACCESS:SECRET", "0000000")

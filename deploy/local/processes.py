@@ -45,6 +45,22 @@ MAIL = (
 FILES = ("OBJECT_STORE", "STAGING_DIR")
 LIFELINE = ("SPOOL_DIR", "LIFELINE_DIR", "LIFELINE_PHONES", "DUTY_PHONE_SHOWN")
 
+# Only the inspector gets these. They are empty unless the archive is reached over Fiks IO.
+FIKS_IO = (
+    "MASKINPORTEN_URL",
+    "MASKINPORTEN_CLIENT_ID",
+    "MASKINPORTEN_CERTIFICATE",
+    "MASKINPORTEN_PRIVATE_KEY",
+    "MASKINPORTEN_KEY_ID",
+    "FIKS_IO_API_URL",
+    "FIKS_IO_AMQP_URL",
+    "FIKS_IO_INTEGRATION_ID",
+    "FIKS_IO_INTEGRATION_PASSWORD",
+    "FIKS_IO_ACCOUNT_ID",
+    "FIKS_IO_PRIVATE_KEY",
+    "FIKS_IO_CA",
+)
+
 # Limits on the SMS and emails that identity triggers. The demo raises them but keeps them on.
 SEND_LIMITS = (
     "SENDS_PER_NUMBER_TEN_MINUTES",
@@ -219,7 +235,7 @@ PROCESSES: tuple[Process, ...] = (
         name="documents-inspector",
         module="services.documents.inspector",
         service="documents",
-        settings=(*PUBLIC_KEYS, "DATABASE_URL", "HASH_KEY", *OWN_SETTINGS["documents"]),
+        settings=(*PUBLIC_KEYS, "DATABASE_URL", "HASH_KEY", *OWN_SETTINGS["documents"], *FIKS_IO),
         broker="documents",
         needs=("migrate-documents", "topology", "clamav"),
     ),

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 
 from deploy.local.paths import DataFolder
 from deploy.local.postgres_server import database_url
-from deploy.local.processes import COMMON_SETTINGS, PROCESSES, SEED, TOOLS, Process
+from deploy.local.processes import COMMON_SETTINGS, FIKS_IO, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
-# The only environment variables that child processes inherit, besides those of tracing.
+# The only environment variables that child processes inherit, besides those of tracing and Fiks IO.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 
 INTERNAL_PORTS = (
@@ -130,6 +130,7 @@ VALUES = {
     "SUPERUSER_URL": "{superuser_url}",
     "BACKUPS": "{data}/backups",
     "AMQP_URI": "{amqp_uri}",
+    **dict.fromkeys(FIKS_IO, ""),
 }
 
 # Migrations receive the owner's URL under the usual name, DATABASE_URL.
@@ -198,6 +199,7 @@ def environment(
     passed_on = {name: os.environ[name] for name in inherited if name in os.environ}
     if inherited:
         passed_on |= tracing_settings(os.environ, process)
+        values |= {name: os.environ.get(name, "") for name in FIKS_IO if name in values}
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
 
 

@@ -160,6 +160,8 @@ networkPolicy:
     objectStore: { to: [], ports: [443] }
     # No ports unless site.env has OTEL_EXPORTER_OTLP_ENDPOINT.
     tracing: { to: [], ports: [] }
+    # The inspector's connections to Maskinporten and Fiks IO. No ports unless site.env has their URLs.
+    fiksIo: { to: [], ports: [] }
     # Used for existing servers only.
     postgres: { to: [], ports: [5432] }
     rabbitmq: { to: [], ports: [5672] }

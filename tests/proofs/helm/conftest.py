@@ -12,6 +12,8 @@ EXISTING_SERVERS = {
     "OBJECT_STORE": "s3://a:b@s3.vann.test:9000/portal",
     "INBOX": '{"host": "imap.vann.test", "user": "portal", "password": "secret"}',
     "OTEL_EXPORTER_OTLP_ENDPOINT": "http://collector.vann.test:4318",
+    "FIKS_IO_API_URL": "https://api.fiks.test",
+    "FIKS_IO_AMQP_URL": "amqps://io.fiks.test",
 }
 AUTOSCALED = {"autoscaling": {"enabled": True}}
 OTHER_VALUES = {

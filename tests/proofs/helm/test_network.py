@@ -144,6 +144,15 @@ def test_pods_reach_the_outside_servers_in_their_settings(release: Release) -> N
     assert not network.allows(network.pods["cases"], OUTSIDE, 443)
 
 
+def test_only_the_inspector_reaches_fiks_io_and_only_if_it_is_set(release: Release) -> None:
+    network = Network(release)
+    is_set = bool(release.secrets[f"{NAME}-documents-inspector"]["FIKS_IO_AMQP_URL"])
+
+    reaching = [name for name, pod in network.pods.items() if network.allows(pod, OUTSIDE, 5671)]
+
+    assert reaching == (["documents-inspector"] if is_set else [])
+
+
 @pytest.mark.parametrize(
     ("namespace", "reached"),
     [

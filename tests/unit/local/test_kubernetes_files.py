@@ -100,6 +100,8 @@ def test_the_values_have_the_sites_hosts_and_ports(tmp_path: Path) -> None:
         INBOX='{"host":"imap.test"}',
         HEARTBEAT='{"url":"https://monitor.test:8443/ping"}',
         OTEL_EXPORTER_OTLP_ENDPOINT="http://collector.test:4318",
+        FIKS_IO_API_URL="https://api.fiks.test",
+        FIKS_IO_AMQP_URL="amqps://io.fiks.test",
     )
 
     hosts = ["entreprenor.vann.test", "operator.vann.test", "vestvik.test"]
@@ -109,6 +111,7 @@ def test_the_values_have_the_sites_hosts_and_ports(tmp_path: Path) -> None:
         "mail": [587, 993],
         "objectStore": [80, 9000],
         "tracing": [4318],
+        "fiksIo": [443, 5671],
         "postgres": [5432],
         "rabbitmq": [5672],
     }

@@ -16,6 +16,9 @@ HOLDERS = {
     "TWILIO_AUTH_TOKEN": {"gateway", "notify", "lifeline", "sandbox"},
     "VONAGE": {"gateway", "notify", "lifeline", "sandbox"},
     "HASH_KEY": {*SERVICES, "gateway", "documents-inspector"},
+    "MASKINPORTEN_PRIVATE_KEY": {"documents-inspector"},
+    "FIKS_IO_INTEGRATION_PASSWORD": {"documents-inspector"},
+    "FIKS_IO_PRIVATE_KEY": {"documents-inspector"},
 }
 
 
@@ -32,6 +35,16 @@ def test_tracing_variables_of_the_shell_are_passed_on(
     monkeypatch.setenv("OTEL_SERVICE_NAME", "portal")
     values = environment(BY_NAME["cases"], instance)
     assert (values["OTEL_TRACES_SAMPLER"], "OTEL_SERVICE_NAME" in values) == ("always_on", False)
+
+
+def test_fiks_io_settings_of_the_shell_reach_only_the_inspector(
+    instance: Instance, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("FIKS_IO_INTEGRATION_PASSWORD", "{fra-skallet}")
+    given = every_environment(instance)
+    assert [name for name in given if "{fra-skallet}" in given[name].values()] == [
+        "documents-inspector"
+    ]
 
 
 def test_only_migrations_know_an_owners_password(instance: Instance) -> None:

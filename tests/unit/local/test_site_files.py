@@ -74,6 +74,13 @@ def test_tracing_variables_reach_the_long_running_containers(
     assert given == {each for each in deployed() if not each.task}
 
 
+def test_a_fiks_io_key_reaches_the_inspector_unchanged(tmp_path: Path) -> None:
+    key, folder = r"-----BEGIN PRIVATE KEY-----\nAA==\n", DataFolder(tmp_path / "site")
+    write(site_file(tmp_path, FIKS_IO_PRIVATE_KEY=key), folder)
+    holders = [each.name for each in deployed() if key in settings(folder, each.name).values()]
+    assert holders == ["documents-inspector"]
+
+
 def test_one_service_name_for_all_containers_is_refused(filled_in: Path) -> None:
     filled_in.write_text(filled_in.read_text() + "OTEL_SERVICE_NAME=portal\n")
     with pytest.raises(CannotStart, match="unknown settings: OTEL_SERVICE_NAME"):

@@ -44,6 +44,8 @@
   {{- $pod := ternary "gateway" $name (eq $name "lifeline") }}
   {{- $all := concat (get $needs $pod | default list) $process.egress (list "rabbitmq" (ternary "gateway" "postgres" (empty $process.database))) }}
   {{- if $policy.egress.tracing.ports }}{{ $all = append $all "tracing" }}{{ end }}
+  {{- /* A rule without ports would allow every port. */}}
+  {{- if and (eq $name "documents-inspector") $policy.egress.fiksIo.ports }}{{ $all = append $all "fiksIo" }}{{ end }}
   {{- $_ := set $needs $pod (uniq $all) }}
   {{- $_ := set $scraped $pod (ternary (list 9090 9091) (list 9090) (eq $pod "gateway")) }}
 {{- end }}

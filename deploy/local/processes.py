@@ -199,6 +199,7 @@ PROCESSES: tuple[Process, ...] = (
             "SANDBOX_URL",
             "SANDBOX_DIR",
             "OIDC_SANDBOX_SECRET",
+            "ARCHIVE",
             *TELEPHONE,
             *MAIL,
         ),

@@ -10,7 +10,7 @@ from deploy.local.postgres_server import database_url
 from deploy.local.processes import COMMON_SETTINGS, FIKS_IO, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
-# The only environment variables that child processes inherit, besides those of tracing and Fiks IO.
+# The only environment variables that child processes inherit, besides those of tracing and archive.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 
 INTERNAL_PORTS = (
@@ -201,6 +201,8 @@ def environment(
     if inherited:
         passed_on |= tracing_settings(os.environ, process)
         values |= {name: os.environ.get(name, "") for name in FIKS_IO if name in values}
+        if "ARCHIVE" in values and os.environ.get("ARCHIVE"):
+            values["ARCHIVE"] = os.environ["ARCHIVE"]
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
 
 

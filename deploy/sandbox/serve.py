@@ -14,6 +14,7 @@ from fastapi import FastAPI, Response
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
 from .app import build, health
+from .archive_folder import keep_importing
 from .imap import serve_imap
 from .mailbox import Mailbox
 from .settings import Settings
@@ -75,6 +76,10 @@ async def running(settings: Settings) -> AsyncIterator[Running]:
     if metrics is not None:
         servers.append((_server(_metrics_app(world)), metrics))
     tasks = [asyncio.create_task(server.serve([sock])) for server, sock in servers]
+    importer = None
+    if settings.archive_folder and settings.folder:
+        filed = settings.folder / "archive"
+        importer = asyncio.create_task(keep_importing(settings.archive_folder, filed))
     try:
         while not all(server.started for server, _ in servers):
             await asyncio.sleep(0.01)
@@ -87,6 +92,8 @@ async def running(settings: Settings) -> AsyncIterator[Running]:
         smtp.close()
         if imap:
             imap.close()
+        if importer:
+            importer.cancel()
         await asyncio.gather(*tasks)
         await world.close()
 

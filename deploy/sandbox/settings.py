@@ -57,6 +57,8 @@ class Settings:
     oidc_secret: str = ""
     """The portal's OpenID Connect client secret."""
     folder: Path | None = None
+    archive_folder: Path | None = None
+    """The folder to which the portal writes archive messages. Importing also needs `folder`."""
     metrics_host: str = "127.0.0.1"
     metrics_port: int | None = None
 
@@ -66,6 +68,7 @@ def from_environment(env: Mapping[str, str]) -> Settings:
     url = urlsplit(env.get("SANDBOX_URL", ""))
     metrics_port = env.get("METRICS_PORT")
     folder = env.get("SANDBOX_DIR") or env.get("DATA_SANDBOX")
+    transport, _, archive = env.get("ARCHIVE", "").partition(":")
     return Settings(
         account_sid=_required(env, "TWILIO_ACCOUNT_SID"),
         auth_token=_required(env, "TWILIO_AUTH_TOKEN"),
@@ -82,6 +85,7 @@ def from_environment(env: Mapping[str, str]) -> Settings:
         operator_url=env.get("OPERATOR_URL", "http://operator.localhost:8000").rstrip("/"),
         oidc_secret=env.get("OIDC_SANDBOX_SECRET", ""),
         folder=Path(folder) if folder else None,
+        archive_folder=Path(archive) if transport == "folder" else None,
         metrics_host=env.get("METRICS_HOST", "127.0.0.1"),
         metrics_port=_port(env, "METRICS_PORT", 0) if metrics_port else None,
     )

@@ -87,6 +87,12 @@ PROOFS = (
         ("tests/storage/documents/inspector/test_viruses.py",),
     ),
     Proof(
+        "archive",
+        "1,000 cases are handed over while processes are killed at random; every message is valid "
+        "by KS's schemas and code lists, and each entry is filed once",
+        ("tests/proofs/test_archive.py",),
+    ),
+    Proof(
         "broker",
         "after each kill of the broker, calls, events and consumers recover within 15 s",
         ("tests/proofs/test_broker.py", "tests/wire/test_outages.py"),

@@ -23,6 +23,7 @@ from deploy.local.paths import DataFolder
 from deploy.local.processes import SERVICES
 from services.chassis import clock
 from services.chassis.messages import Actor
+from services.documents.contract.operations.archive import SetArchiveSettings
 from services.identity.contract.operations.utilities import ListUtilities
 
 REMINDERS = ("remind_of_letters", "remind_of_documentation", "give_interim_answers")
@@ -59,6 +60,7 @@ def end_of_history(file: Path) -> datetime:
 def create_history(cluster: Cluster, data: DataFolder) -> None:
     """Run all scenarios, then every periodic task, so that nothing is due at start-up."""
     timeline = Timeline(cluster, end_of_history(data.history_end))
+    last_day = end_of_history(data.history_end).astimezone(clock.OSLO).date()
     people = People(timeline)
     set_clock(timeline.at(FOUNDED, 5))
     cluster.start()
@@ -67,6 +69,8 @@ def create_history(cluster: Cluster, data: DataFolder) -> None:
     for story in (*stories, *cases.stories(timeline, people), *incidents.stories(timeline, people)):
         timeline.add(story)
     timeline.run()
+    archiving = SetArchiveSettings(since=last_day, archive_part="VA")
+    cluster.call(archiving, people.staff("archivist")[0], "archive")
     for service in SERVICES:
         cluster.settle()
         cluster.submit(service, "sweep")

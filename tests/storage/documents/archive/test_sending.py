@@ -29,7 +29,7 @@ from services.documents.inspector.hand_over import measure_backlog
 from services.documents.model import ArchiveReply
 from tests.storage.documents.archive.desk import Desk, case_is_confirmed, handover, listed
 from tests.storage.documents.entries import ARCHIVIST
-from tests.storage.documents.stories import CASE, SIRI, SYSTEM, ask, hear, journal, received
+from tests.storage.documents.stories import CASE, NOON, SIRI, SYSTEM, ask, hear, journal, received
 from tests.support.arkivmelding import error, receipt
 
 UNKNOWN = "00000000-0000-4000-8000-000000000000"
@@ -81,7 +81,7 @@ def test_an_entry_is_filed_and_the_case_gets_the_archives_number(desk: Desk) -> 
 
 
 def test_entries_without_a_pdf_are_rendered_first(desk: Desk) -> None:
-    desk.switch_on()
+    ask(SetArchiveSettings(since=NOON.date()), ARCHIVIST)
     hear(received())
     assert not all(each.sha256 for each in journal(SIRI))
     sent = {xml["sjekksum"] for xml in desk.take().values()}

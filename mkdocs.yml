@@ -44,6 +44,7 @@ nav:
       - Mail: providers/mail.md
       - Login providers and registers: providers/login.md
       - Telephone: providers/telephone.md
+      - Fiks IO: fiks-io.md
       - Case types: case-types.md
   - Administer:
       - Reliability: reliability.md
@@ -68,6 +69,7 @@ nav:
       - Standard texts: behaviour/standard-texts.md
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
+      - Archive: archive.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md
       - Reports: behaviour/reports.md

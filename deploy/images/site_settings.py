@@ -6,6 +6,7 @@ from pathlib import Path
 from deploy.local.failure import CannotStart
 from deploy.local.processes import (
     CALLER_LIMITS,
+    FIKS_IO,
     PROCESSES,
     SEND_LIMITS,
     TEXT_HOURS,
@@ -23,6 +24,7 @@ SITE_SETTINGS = (
     "UTILITY",
     "TRUSTED_PROXIES",
     "OBJECT_STORE",
+    "ARCHIVE",
     "TWILIO_ACCOUNT_SID",
     "TWILIO_AUTH_TOKEN",
     "TWILIO_FROM",
@@ -51,6 +53,7 @@ SITE_SETTINGS = (
     "HEARTBEAT",
     "NOTICE_LISTS",
     "TEST_ALARMS",
+    *FIKS_IO,
     *KUBERNETES,
 )
 
@@ -68,17 +71,19 @@ FIRST_RELEASE_DEFAULTS = {
 
 # Any `site.env` may lack these, which were added after the second release.
 OPTIONAL = {
+    "ARCHIVE": "folder:/data/archive",
     "SMTP_TLS": "auto",
     "SMTP_CONNECTIONS": "3",
     "MAIL_OAUTH": "{}",
     "MAIL_CA": "",
     "ALARMS_SMTP": "{}",
     "ANSATTPORTEN": "[]",
+    **dict.fromkeys(FIKS_IO, ""),
     **dict.fromkeys(KUBERNETES, ""),
 }
 
 # These may be empty, for example if the mail server needs no login.
-MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA", *KUBERNETES)
+MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA", *FIKS_IO, *KUBERNETES)
 
 # Placeholders from `site.example`. A value that still contains one is rejected.
 EXAMPLES = (".example", "ACCESS:SECRET", "0000000")

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 
 from deploy.local.paths import DataFolder
 from deploy.local.postgres_server import database_url
-from deploy.local.processes import COMMON_SETTINGS, PROCESSES, SEED, TOOLS, Process
+from deploy.local.processes import COMMON_SETTINGS, FIKS_IO, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
-# The only environment variables that child processes inherit, besides those of tracing.
+# The only environment variables that child processes inherit, besides those of tracing and archive.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 
 INTERNAL_PORTS = (
@@ -63,6 +63,7 @@ VALUES = {
     "UPLOAD_KEY": "{upload}",
     "OBJECT_STORE": "folder:{data}/objects",
     "STAGING_DIR": "{data}/staging",
+    "ARCHIVE": "folder:{data}/archive",
     "VIRUS_SCANNER": "127.0.0.1:{scanner_port}",
     "SPOOL_DIR": "{data}/spool",
     "LIFELINE_DIR": "{data}/lifeline",
@@ -130,6 +131,7 @@ VALUES = {
     "SUPERUSER_URL": "{superuser_url}",
     "BACKUPS": "{data}/backups",
     "AMQP_URI": "{amqp_uri}",
+    **dict.fromkeys(FIKS_IO, ""),
 }
 
 # Migrations receive the owner's URL under the usual name, DATABASE_URL.
@@ -198,6 +200,9 @@ def environment(
     passed_on = {name: os.environ[name] for name in inherited if name in os.environ}
     if inherited:
         passed_on |= tracing_settings(os.environ, process)
+        values |= {name: os.environ.get(name, "") for name in FIKS_IO if name in values}
+        if "ARCHIVE" in values and os.environ.get("ARCHIVE"):
+            values["ARCHIVE"] = os.environ["ARCHIVE"]
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
 
 

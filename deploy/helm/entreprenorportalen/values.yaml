@@ -89,6 +89,9 @@ processes:
       limits: { memory: 4Gi }
     env: {}
     staging: 12Gi
+    # An existing ReadWriteMany claim for ARCHIVE=folder:/data/archive, which the archive's import also mounts. Without
+    # one the folder is read-only, and entries stay queued. Fiks IO needs none.
+    archiveClaim: ""
   # Applies to each of the four relays. One replica publishes, and the others are standbys.
   relay:
     replicas: 2
@@ -160,6 +163,8 @@ networkPolicy:
     objectStore: { to: [], ports: [443] }
     # No ports unless site.env has OTEL_EXPORTER_OTLP_ENDPOINT.
     tracing: { to: [], ports: [] }
+    # The inspector's connections to Maskinporten and Fiks IO. No ports unless site.env has their URLs.
+    fiksIo: { to: [], ports: [] }
     # Used for existing servers only.
     postgres: { to: [], ports: [5432] }
     rabbitmq: { to: [], ports: [5672] }

@@ -77,5 +77,17 @@ class NotRedactable(Refusal):
     """The document is not a PDF of at most 100 pages that the portal can render."""
 
 
+class NotQueued(Refusal):
+    """The document has not been queued for the archive."""
+
+
+class AlreadyFiled(Refusal):
+    """The archive has confirmed the entry, or a person has filed it."""
+
+
+class NotSendable(Refusal):
+    """No message can express the change. A person must make it in the archive."""
+
+
 class NotAnEntry(Refusal):
     """The document is unsubmitted or a redacted copy, so it has no journal entry to correct."""

@@ -18,10 +18,10 @@ def upgrade() -> None:
             CONSTRAINT pk_disposed_case PRIMARY KEY (id));
         DO $$ BEGIN
             IF EXISTS (SELECT FROM pg_roles WHERE rolname = '{service}') THEN
-                REVOKE UPDATE, DELETE ON disposed_case FROM "{service}";
+                REVOKE UPDATE, DELETE, TRUNCATE ON disposed_case FROM "{service}";
             END IF;
         END $$
-        """
+        """  # noqa: S608 - the service's name is one of four constants
     )
     op.execute(
         """

@@ -24,12 +24,13 @@ def order(case: CaseView) -> DisposalOrdered:
 
 
 def tables_naming(case: CaseView) -> set[str]:
+    naming = 'SELECT true FROM "{}" AS row WHERE strpos(row::text, :id) > 0'
     with begin(SYSTEM) as work:
         return {
             name
             for name in Base.metadata.tables
             if work.session.scalar(
-                text(f'SELECT true FROM "{name}" AS row WHERE strpos(row::text, :id) > 0'),
+                text(naming.format(name)),
                 {"id": case.case_id},
             )
         }

@@ -19,7 +19,7 @@ from tests.storage.documents.entries import ARCHIVIST, BASIS, SECRET, entered, l
 from tests.storage.documents.journal.test_records import register
 from tests.storage.documents.letters.test_letters import utility
 from tests.storage.documents.stories import NOBODY, SIRI, UTILITY, ask, created, hear, received
-from tests.support.official_schemas import schema
+from tests.support.arkivmelding import SCHEMAS, needs_schemas
 
 
 def publish(since: date | None = date(2020, 1, 1), delay_days: int = 0) -> None:
@@ -82,6 +82,7 @@ def test_a_shielded_title_name_and_address_are_neither_shown_nor_found(
     assert len(public(q=SECRET).items) == 3
 
 
+@needs_schemas
 def test_the_xml_is_valid_noark_5(case: None, store: ObjectStore) -> None:
     publish()
     letter = entered(store, "I", correspondent="Ola").document_id
@@ -91,7 +92,7 @@ def test_the_xml_is_valid_noark_5(case: None, store: ObjectStore) -> None:
     root = etree.fromstring(journal_xml(page, page.items))
     assert root.findall(".//{*}journalpost/{*}offentligTittel")[1].text == said["public_title"]
     assert root.findall(".//{*}korrespondansepartNavn")[1].text == MASK
-    schema("noark5-v5.0/offentligJournal.xsd").assertValid(root)
+    etree.XMLSchema(file=str(SCHEMAS.parent / "noark5-v5.0/offentligJournal.xsd")).assertValid(root)
 
 
 def test_pages_follow_each_other(case: None, store: ObjectStore) -> None:

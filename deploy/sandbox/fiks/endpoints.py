@@ -77,7 +77,7 @@ class Endpoints:
         )
 
     async def _public_key(self, request: web.Request) -> web.Response:
-        valid = self._fault("catalogue") != "invalid-key"
+        valid = self._fault("key") != "invalid"
         self._ensure_archive(request.match_info["id"])
         keys = self._state.archive.keys
         return web.json_response(

@@ -8,7 +8,8 @@ from collections import defaultdict, deque
 STATUSES = ("400", "401", "403", "404", "413", "429", "500", "502", "503")
 MODES = {
     "token": STATUSES,
-    "catalogue": (*STATUSES, "inactive", "invalid-key"),
+    "catalogue": (*STATUSES, "inactive"),
+    "key": (*STATUSES, "invalid"),
     "send": (*STATUSES, "answer-lost"),
     "download": STATUSES,
     "login": ("dropped",),

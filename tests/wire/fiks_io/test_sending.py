@@ -103,7 +103,7 @@ def test_temporary_failures_can_be_retried(
     fiks: Fiks, archive: Archive, messages: Messages
 ) -> None:
     message = messages.create()
-    for target in ("token", "catalogue", "send"):
+    for target in ("token", "catalogue", "key", "send"):
         for status in ("429", "500", "503"):
             fiks.faults.add(target, status)
             with pytest.raises(ArchiveUnavailableError, match=status):
@@ -163,7 +163,7 @@ def test_an_unusable_recipient_is_refused(fiks: Fiks, archive: Archive, messages
     errors = [refusal(archive, replace(message, recipient=each)) for each in (OTHER_ID, "../x", "")]
     fiks.faults.add("catalogue", "inactive")
     errors.append(refusal(archive, message))
-    fiks.faults.add("catalogue", "invalid-key", 2)
+    fiks.faults.add("key", "invalid")
     errors.append(refusal(archive, message))
 
     assert [error.cause for error in errors] == ["recipient"] * 5

@@ -26,6 +26,7 @@ def fiks(bed: Description, tmp_path: Path) -> Iterator[Fiks]:
 @pytest.fixture
 def connect(fiks: Fiks, monkeypatch: pytest.MonkeyPatch) -> Iterator[Connect]:
     """Return a function that creates a transport. Its keyword arguments replace settings."""
+    monkeypatch.setenv("STAGING_DIR", str(fiks.folder / "staging"))
     with ExitStack() as stack:
 
         def create(**changed: str) -> Archive:

@@ -55,7 +55,9 @@ class FiksIo:
         try:
             _check_files(message)
             certificate = self._api.certificate_of(recipient)
-            with tempfile.TemporaryFile(dir=self._settings.staging_dir) as container:
+            if folder := self._settings.staging_dir:
+                folder.mkdir(parents=True, exist_ok=True)
+            with tempfile.TemporaryFile(dir=folder) as container:
                 asice.write(container, message.files, self._identity)
                 payload = cms.Envelope(container, container.tell(), certificate)
                 return self._api.send(self._metadata(message, recipient), payload)

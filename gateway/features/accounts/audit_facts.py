@@ -32,6 +32,7 @@ VOCABULARIES: Mapping[str, tuple[str, ...]] = {
     "right": ("parties.right_of.",),
     "role": ("parties.role.",),
     "roles": ("role.",),
+    "scope": ("journal.scope_of.",),
     "service": ("trail.services.",),
     "state": ("freeze.state.", "incident.state."),
     "status": ("status.", "orders.status.", "firm.status."),

@@ -58,7 +58,7 @@ async def list_legal_bases(caller: Staff) -> LegalBases:
     return await caller.call(ListLegalBases())
 
 
-@router.post("/operator/documents/{document_id}/shield", summary="Shield a document from firms")
+@router.post("/operator/documents/{document_id}/shield", summary="Shield a document")
 async def shield_document(
     caller: Shielder, request: Annotated[ShieldDocument, from_body(ShieldDocument, "document_id")]
 ) -> DocumentView:

@@ -1,4 +1,4 @@
-"""The legal bases for shielding a document (hiding it from firms), from `legal_bases.yaml`."""
+"""The legal bases for shielding a document, from `legal_bases.yaml`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-# Legal bases for hiding a document from the firms on a case. The firms are parties, so forvaltningsloven sections 18 to
+# Legal bases for hiding a document from firms or the public. The firms are parties, so forvaltningsloven sections 18 to
 # 19 govern what may be withheld from them; offentleglova governs what may be withheld from the public. A basis cites
 # both acts where both apply. Mark an obsolete basis `retired: true`. Never remove one, because existing shieldings
 # refer to it.

@@ -66,7 +66,7 @@ class UploadNotOpen(Refusal):
 
 
 class NotShielded(Refusal):
-    """The document is not shielded (hidden from firms)."""
+    """The document is not shielded."""
 
 
 class NothingToFollowUp(Refusal):

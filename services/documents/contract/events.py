@@ -12,6 +12,7 @@ from services.documents.contract.types import (
     JournalType,
     LetterKind,
     RejectionReason,
+    ShieldScope,
 )
 
 JournalAction = Literal[
@@ -152,7 +153,10 @@ class DocumentShielded(DocumentEvent):
 
 
 class ShieldingLifted(DocumentEvent):
-    """A shielded document is visible to firms again: staff lifted the shielding, or it expired."""
+    """A shielded document is visible to firms again.
+
+    Staff lifted the shielding or limited it to the public, or it expired.
+    """
 
     revision: int
     media_type: str | None
@@ -161,7 +165,7 @@ class ShieldingLifted(DocumentEvent):
 
 
 class JournalKept(Event):
-    """A journal entry that is hidden from firms changed.
+    """A journal entry changed in a way that firms may not see.
 
     This is separate from the other document events because those reach the case's firms.
     """
@@ -175,6 +179,8 @@ class JournalKept(Event):
     what: JournalAction
     basis: str = ""
     reason: str = ""
+    scope: ShieldScope | None = None
+    """Set if the entry was shielded."""
 
 
 class PhotoAccepted(Event):

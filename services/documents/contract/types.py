@@ -51,6 +51,8 @@ LetterKind = Literal[
 RecordKind = Literal["application", "answer", "message", "appeal", "outcome"]
 """What a generated journal entry records. Outcomes that have a letter are entered as letters."""
 CorrectedField = Literal["title", "correspondent", "dated_on"]
+ShieldScope = Literal["party", "public"]
+"""Who a shielding hides a document from: the case's firms and the public, or only the public."""
 FirmDecision = Literal["approved", "rejected", "suspended", "lifted"]
 
 
@@ -70,7 +72,7 @@ class UploadView(Message):
 
 
 class Shield(Message):
-    """Why a document is hidden from firms, and until when."""
+    """Why a document is shielded, from whom, and until when."""
 
     basis: str = Field(max_length=40)
     """The code of a legal basis (see `ListLegalBases`), which determines the access restriction."""
@@ -80,8 +82,12 @@ class Shield(Message):
     public_title: Annotated[str, Field(max_length=200), OneLine] = ""
     """The title with sensitive words masked (Noark: offentligTittel).
 
-    Only for the public journal.
+    Used in the public journal and in answers to access requests.
     """
+    scope: ShieldScope = "party"
+    """With `public`, the case's firms can still open the document and do not see the shielding."""
+    public_correspondent: bool = False
+    """Whether the public journal may show the sender or recipient."""
 
 
 class ShieldingView(Shield):
@@ -124,13 +130,14 @@ class Entry(Message):
     dated_on: Day | None = None
     """The document's date. Defaults to today."""
     shield: Shield | None = None
-    """A shielding that hides the document from firms from the start."""
+    """A shielding that applies from the start."""
     correspondent: Annotated[str, Field(max_length=200), OneLine] = ""
     """The sender or recipient. Defaults to the applicant firm."""
     redacts: str | None = Field(default=None, max_length=100)
     """The id of the shielded document that this is a redacted copy of.
 
-    The copy is visible to firms and inherits the original's type and date.
+    The copy inherits the original's type and date. Firms see it if the original is hidden from
+    them by its shielding.
     """
 
 
@@ -211,11 +218,11 @@ class DocumentView(Message):
     pages: int | None = None
     """The number of previewable pages: 0 if the file has no preview, None if not yet known."""
     shielding: ShieldingView | None = None
-    """The active shielding. Never set for firms, which cannot see shielded documents."""
+    """The active shielding. Never set for firms."""
     opening: Opening | None = None
     """Set for decision letters, except those that an earlier release issued."""
     named_in: list[NamingLetter] = []
-    """Letters that mention the document and would reveal it to firms if it were shielded.
+    """Letters that mention the document and would reveal it if it were shielded.
 
     Set only by `GetDocument`, for callers who may shield it.
     """

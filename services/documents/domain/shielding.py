@@ -1,4 +1,4 @@
-"""Rules for shielding (hiding a document from firms): who may do it, and when it ends."""
+"""Rules for shielding a document: who may do it, and when it ends."""
 
 from __future__ import annotations
 

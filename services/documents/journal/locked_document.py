@@ -61,6 +61,13 @@ class LockedDocument:
         return cls(work, row, documents.find_shielding(work.session, row.id))
 
     @classmethod
+    def lock(cls, work: Work, row: Document) -> LockedDocument:
+        """Lock a document without checking the actor's access."""
+        work.session.flush()
+        work.session.refresh(row, with_for_update=True)
+        return cls(work, row, documents.find_shielding(work.session, row.id))
+
+    @classmethod
     def load_quarantined(cls, work: Work, document_id: str) -> LockedDocument | None:
         """Lock a quarantined document, or return None if it has already been inspected."""
         row = documents.lock_quarantined(work.session, document_id)
@@ -70,8 +77,15 @@ class LockedDocument:
 
     @property
     def is_hidden(self) -> bool:
-        """Whether the document is hidden from firms, being internal or shielded."""
-        return self.row.direction == "internal" or self.shielding is not None
+        """Whether the document is hidden from firms.
+
+        It is if it is internal, shielded from them, or a redacted copy of one that they can see.
+        """
+        if self.row.direction == "internal" or _hides_from_firms(self.shielding):
+            return True
+        if self.row.redacts is None:
+            return False
+        return not _hides_from_firms(documents.find_shielding(self.work.session, self.row.redacts))
 
     @property
     def was_sent_to_firm(self) -> bool:
@@ -91,7 +105,7 @@ class LockedDocument:
         """Publish that the document was uploaded, first applying `shield` if given."""
         if shield:
             self._replace_shielding(shield)
-            self._emit_to_staff("shielded", basis=shield.basis, reason=shield.reason)
+            self._emit_shielded_to_staff(shield)
         row = self.row
         self._emit(
             "uploaded",
@@ -162,15 +176,18 @@ class LockedDocument:
         self._emit("accepted", accepted)
         self._emit_public_file_inspected(None)
 
-    def shield(self, shield: Shield, *, along: bool = False) -> None:
-        """Hide the document from firms. `along` marks a letter hidden with a file that it mentions.
+    def shield(self, shield: Shield, *, along: bool = False, widened: bool = False) -> None:
+        """Shield the document. `Shielding` explains `along` and `widened`.
 
-        Any previous shielding is closed and retained as history.
+        Any previous shielding is closed and retained as history. Firms get an event only if their
+        access changes.
         """
         was_hidden = self.is_hidden
-        self._replace_shielding(shield, along=along)
-        if was_hidden:
-            self._emit_to_staff("shielded", basis=shield.basis, reason=shield.reason)
+        self._replace_shielding(shield, along=along, widened=widened)
+        if was_hidden and not self.is_hidden:
+            self._show_to_firms("lifted", self.work.actor, "")
+        if was_hidden or not self.is_hidden:
+            self._emit_shielded_to_staff(shield)
             return
         shielded = DocumentShielded(
             **self._facts(),
@@ -185,13 +202,16 @@ class LockedDocument:
         """End the document's shielding. An internal document stays hidden. Raises NotShielded."""
         if self.shielding is None:
             raise NotShielded
-        basis = self.shielding.basis
+        basis, was_hidden = self.shielding.basis, self.is_hidden
         self._close_shielding(by, reason or why)
         self.row.shielding_revision += 1
         self.row.amended_at = self.work.now
-        if self.is_hidden:
+        if was_hidden and not self.is_hidden:
+            self._show_to_firms(why, by, reason)
+        else:
             self._emit_to_staff(why, by=by, basis=basis, reason=reason)
-            return
+
+    def _show_to_firms(self, why: Literal["lifted", "ended"], by: Actor, reason: str) -> None:
         lifted = ShieldingLifted(
             **self._facts(),
             revision=self.row.shielding_revision,
@@ -210,7 +230,9 @@ class LockedDocument:
         self.row.followed_up_by = self.work.actor.name
         self._emit_to_staff("followed_up")
 
-    def _replace_shielding(self, shield: Shield, *, along: bool = False) -> None:
+    def _replace_shielding(
+        self, shield: Shield, *, along: bool = False, widened: bool = False
+    ) -> None:
         work = self.work
         self._close_shielding(work.actor, "changed")
         self.shielding = Shielding(
@@ -222,7 +244,10 @@ class LockedDocument:
             public_title=shield.public_title,
             ends_on=shield.ends_on,
             ends_at=ends_at(shield.ends_on),
+            scope=shield.scope,
+            public_correspondent=shield.public_correspondent,
             along=along,
+            widened=widened,
             shielded_at=work.now,
             shielded_by_id=work.actor.user_id,
             shielded_by_name=work.actor.name,
@@ -283,18 +308,22 @@ class LockedDocument:
         else:
             self.work.emit(event, utility=self.row.utility)
 
-    def _emit_to_staff(
-        self, action: JournalAction, *, by: Actor | None = None, basis: str = "", reason: str = ""
-    ) -> None:
+    def _emit_shielded_to_staff(self, shield: Shield) -> None:
+        self._emit_to_staff("shielded", **shield.model_dump(include={"basis", "reason", "scope"}))
+
+    def _emit_to_staff(self, action: JournalAction, *, by: Actor | None = None, **why: Any) -> None:
         event = JournalKept(
             case_id=self.row.case_id,
             document_id=self.row.id,
             journal_type=self.row.journal_type,
             what=action,
-            basis=basis,
-            reason=reason,
+            **why,
         )
         self.work.emit(event, utility=self.row.utility, by=by)
+
+
+def _hides_from_firms(shielding: Shielding | None) -> bool:
+    return shielding is not None and shielding.scope == "party"
 
 
 def record_read(work: Work, row: Document) -> None:

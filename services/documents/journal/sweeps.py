@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
+from services.documents.journal import letter_shielding
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.journal.store import registration
 from services.documents.store import documents
@@ -22,5 +23,7 @@ def lift_ended_shieldings(work: Work) -> int:
     found = documents.lock_ended_shieldings(work.session, work.now)
     for shielding, row in found:
         system = Actor.system("documents", row.utility)
-        LockedDocument(work, row, shielding).lift_shielding("ended", by=system)
+        letter_shielding.expire(LockedDocument(work, row, shielding), system)
+    for case_id, utility in sorted({(row.case_id, row.utility) for _, row in found}):
+        letter_shielding.relax_letters(work, case_id, "ended", Actor.system("documents", utility))
     return len(found)

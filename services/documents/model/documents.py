@@ -23,7 +23,9 @@ from services.documents.contract.types import (
     Opening,
     RecordKind,
     RejectionReason,
+    Shield,
     ShieldingView,
+    ShieldScope,
     UploadView,
 )
 from services.documents.model.base import Base
@@ -282,7 +284,7 @@ class Document(Base):
 
 
 class Shielding(Base):
-    """A record of why a document is hidden from firms.
+    """A record of why a document is hidden from the public, and possibly from firms.
 
     Lifted shieldings are retained as history.
     """
@@ -311,6 +313,13 @@ class Shielding(Base):
     """Whether this letter was hidden because it mentions a shielded file, and reappears with that
     file.
     """
+    scope: Mapped[ShieldScope] = mapped_column(default="party", server_default="party")
+    public_correspondent: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether the public journal may show the sender or recipient."""
+    widened: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether this is a letter's own `public` shielding, which has the scope `party` only while
+    the letter mentions a file that is hidden from firms.
+    """
     shielded_at: Mapped[datetime]
     shielded_by_id: Mapped[str]
     shielded_by_name: Mapped[str]
@@ -319,6 +328,11 @@ class Shielding(Base):
     lifted_by_name: Mapped[str | None]
     lifted_because: Mapped[str | None]
 
+    def terms(self, **changes: Any) -> Shield:
+        """Return the shielding's terms with `changes`. Stored values are not validated again."""
+        stored = {name: getattr(self, name) for name in Shield.model_fields}
+        return Shield.model_construct(**{**stored, **changes})
+
     def view(self) -> ShieldingView:
         """Return the shielding's view for staff."""
         return ShieldingView(
@@ -326,6 +340,8 @@ class Shielding(Base):
             restriction=legal_bases.restriction(self.basis),
             reason=self.reason,
             public_title=self.public_title,
+            scope=self.scope,
+            public_correspondent=self.public_correspondent,
             ends_on=self.ends_on,
             ends_at=self.ends_at,
             shielded_at=self.shielded_at,

@@ -74,7 +74,8 @@ def readable_by(actor: Actor) -> ColumnElement[bool]:
     """Filter to the documents that the actor may read.
 
     These are the documents of visible cases, plus a replaced firm's own submissions. Firms never
-    see internal or shielded entries, even their own. Unsubmitted files are private to their author.
+    see internal entries or those shielded from them, even their own. Unsubmitted files are private
+    to their author.
     """
     own = and_(previously_had_by(actor), Document.firm_id == actor.firm_id)
     seen = or_(visible_to(actor), own)
@@ -110,21 +111,24 @@ def is_on_side_of(actor: Actor, firm_id: InstrumentedAttribute[str | None]) -> C
 
 
 def shown_to_firms() -> ColumnElement[bool]:
-    """Filter to unshielded documents that firms see: their own at once, the utility's once
-    accepted.
+    """Filter to documents that firms see: their own at once, the utility's once accepted.
+
+    A shielding with the scope `public` makes no difference to firms.
     """
     theirs = and_(Document.journal_type == "I", Document.firm_id.is_not(None))
     sent = and_(Document.journal_type.in_(("I", "U")), Document.state == "accepted")
-    return and_(or_(theirs, sent), ~_is_shielded(Document.id), _is_not_obsolete_redaction())
+    hidden = _is_shielded_from_firms(Document.id)
+    return and_(or_(theirs, sent), ~hidden, _is_not_obsolete_redaction())
 
 
-def _is_shielded(document_id: InstrumentedAttribute[Any]) -> ColumnElement[bool]:
-    return exists().where(Shielding.document_id == document_id, Shielding.lifted_at.is_(None))
+def _is_shielded_from_firms(document_id: InstrumentedAttribute[Any]) -> ColumnElement[bool]:
+    active = Shielding.document_id == document_id, Shielding.lifted_at.is_(None)
+    return exists().where(*active, Shielding.scope == "party")
 
 
 def _is_not_obsolete_redaction() -> ColumnElement[bool]:
-    """Filter out redacted copies that are superseded or whose original is no longer shielded."""
-    newest = and_(Document.replaced_by.is_(None), _is_shielded(Document.redacts))
+    """Filter out redacted copies that are superseded or whose original the firms can see."""
+    newest = and_(Document.replaced_by.is_(None), _is_shielded_from_firms(Document.redacts))
     return or_(Document.redacts.is_(None), newest)
 
 

@@ -27,7 +27,8 @@ def select_bundle(work: Work, request: OpenCaseFiles | BindCaseFiles) -> Bundle:
     rows = documents.list_accepted(
         work.session, work.actor, request.case_id, for_appeal=request.for_appeal
     )
-    shieldings = documents.find_shieldings(work.session, [row.id for row in rows])
+    ids = [row.id for row in rows]
+    shieldings = documents.find_visible_shieldings(work.session, work.actor, ids)
     for row in rows:
         # Treat a superseded redacted copy as shielded: it usually revealed too much.
         if row.replaced_by and row.redacts in shieldings:

@@ -212,6 +212,13 @@ def find_shieldings(session: Session, document_ids: Collection[str]) -> dict[str
     return {row.document_id: row for row in rows}
 
 
+def find_visible_shieldings(
+    session: Session, actor: Actor, document_ids: Collection[str]
+) -> dict[str, Shielding]:
+    """Return the active shieldings for staff, and none for anyone else."""
+    return find_shieldings(session, document_ids) if actor.audience == "operator" else {}
+
+
 def lock_quarantined(session: Session, document_id: str) -> Document | None:
     """Lock a quarantined document, or return None if it has already been inspected."""
     return session.scalars(

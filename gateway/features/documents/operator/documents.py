@@ -1,4 +1,4 @@
-"""Operator portal pages for adding documents to a case and shielding them from firms."""
+"""Operator portal pages for adding documents to a case and shielding them."""
 
 from __future__ import annotations
 
@@ -130,7 +130,7 @@ async def add_redacted(
 @router.post("/saker/{case_id}/dokumenter/{document_id}/skjerm")
 @on_refusal(show_document)
 async def shield(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
-    """Shield a document from firms, or change the shielding's legal basis or end date."""
+    """Shield a document, or change its shielding."""
     form = await read_form(request)
     await submit(
         request,
@@ -162,6 +162,12 @@ async def settle(request: Request, caller: Handler, case_id: str, document_id: s
 
 
 def _shield(form: PostedForm, prefix: str = "") -> dict[str, Any]:
-    """Read the shielding fields: legal basis, reason, end date and public title."""
+    """Read the shielding fields: scope, legal basis, reason, end date and what is public."""
     texts = form.texts("basis", "reason", "ends_on", "public_title", prefix=prefix)
-    return {**texts, "basis": texts["basis"] or None, "ends_on": texts["ends_on"] or None}
+    return {
+        **texts,
+        "basis": texts["basis"] or None,
+        "ends_on": texts["ends_on"] or None,
+        "scope": form.text(f"{prefix}scope") or "party",
+        "public_correspondent": form.text(f"{prefix}public_correspondent") == "yes",
+    }

@@ -311,12 +311,11 @@ class StartPublicFile(Command[UploadView]):
 
 
 class ListLegalBases(Query[LegalBases]):
-    """List the legal bases for shielding a document (hiding it from firms)."""
+    """List the legal bases for shielding a document."""
 
 
 class ShieldDocument(Command[DocumentView], Shield):
-    """Hide a document from firms on a legal basis, or change the basis and end date if already
-    hidden.
+    """Shield a document on a legal basis, or replace its shielding.
 
     Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis or an end date in
     the past.
@@ -329,7 +328,7 @@ class ShieldDocument(Command[DocumentView], Shield):
     None hides them all. They become visible again with the file.
     """
     sure: bool = False
-    """Confirms restricting (shielding) a document that the firm already has; it loses access."""
+    """Confirms hiding a document from a firm that already has it. Not needed for scope `public`."""
     with_letters: bool | None = Field(
         default=None,
         description="Deprecated: use `letters` and `sure`. False hides no letter, and either "
@@ -353,7 +352,7 @@ class PreviewRedaction(Query[BoundFiles], Redaction):
 
 
 class RedactDocument(Command[DocumentView], Redaction):
-    """Add a redacted copy of a shielded PDF, which firms see instead once it is inspected.
+    """Add a redacted copy of a shielded PDF, which replaces it once it is inspected.
 
     Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded, NotRedactable, Busy, and
     InvalidRequest if nothing is to be removed, a phrase does not occur or a page does not exist.

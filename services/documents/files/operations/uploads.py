@@ -129,7 +129,8 @@ def complete_upload(request: CompleteUpload, work: Work) -> DocumentView:
     upload = uploads.lock(work.session, work.actor, request.upload_id, work.now)
     if upload.document_id:
         row = work.session.get_one(Document, upload.document_id)
-        return row.view(documents.find_shielding(work.session, row.id))
+        shieldings = documents.find_visible_shieldings(work.session, work.actor, [row.id])
+        return row.view(shieldings.get(row.id))
     _ensure_all_arrived(upload)
     entry = Entry.model_validate(upload.entry) if upload.entry else None
     return quarantine(work, upload, entry, _declared_sha256(upload, request.sha256)).view()

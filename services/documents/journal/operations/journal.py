@@ -44,7 +44,8 @@ def list_documents(request: ListDocuments, work: Work) -> DocumentList:
     """
     cases.find(work.session, work.actor, request.case_id, or_previous=True)
     rows = documents.list_for_case(work.session, work.actor, request.case_id)
-    shieldings = documents.find_shieldings(work.session, [row.id for row in rows])
+    ids = [row.id for row in rows]
+    shieldings = documents.find_visible_shieldings(work.session, work.actor, ids)
     return DocumentList(items=[row.view(shieldings.get(row.id)) for row in rows])
 
 
@@ -74,10 +75,11 @@ def get_document(request: GetDocument, work: Work) -> DocumentView:
     Callers who may shield it also get the letters that mention it.
     """
     row = documents.find(work.session, work.actor, request.document_id)
-    view = row.view(documents.find_shielding(work.session, row.id))
+    shieldings = documents.find_visible_shieldings(work.session, work.actor, [row.id])
+    view = row.view(shieldings.get(row.id))
     if not work.actor.has(*SHIELDING_ROLES):
         return view
-    mentioning = naming_letters.list_mentioning(work.session, row)
+    mentioning = naming_letters.list_mentioning(work.session, row, "public")
     named_in = [NamingLetter(document_id=each.id, title=each.title) for each in mentioning]
     return view.model_copy(update={"named_in": named_in})
 

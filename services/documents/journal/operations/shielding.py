@@ -1,4 +1,4 @@
-"""Operations that shield documents (hide them from firms on a legal basis) and lift shieldings."""
+"""Operations that shield documents on a legal basis, and lift shieldings."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from services.documents.contract.operations import (
 )
 from services.documents.contract.types import DocumentView, LegalBases, LegalBasis, Shield
 from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
+from services.documents.journal import letter_shielding
 from services.documents.journal.locked_document import LockedDocument
-from services.documents.journal.store import naming_letters
 
 
 def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
@@ -36,7 +36,7 @@ def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
 
 
 def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
-    """Hide a document and the letters that mention it from firms, or update its shielding.
+    """Shield a document and the letters that mention it, or update its shielding.
 
     Raises DocumentNotFound, RoleMissing, NotAccepted, and InvalidRequest for an unknown basis, a
     past end date, or a document already sent to the firm unless `sure` is set.
@@ -46,20 +46,17 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
     document.ensure_accepted()
     legal_bases.ensure_offered(request.basis, "basis")
     ensure_not_past(request.ends_on, work.now, "ends_on")
-    if document.was_sent_to_firm and not request.sure and request.with_letters is None:
+    is_confirmed = request.sure or request.with_letters is not None
+    if request.scope == "party" and document.was_sent_to_firm and not is_confirmed:
         raise InvalidRequest(errors=[FieldError(field="sure", code="sent_to_firm")])
     shield = Shield(**request.model_dump(include=set(Shield.model_fields)))
-    mentioning = naming_letters.list_mentioning(work.session, document.row)
-    document.shield(shield)
     chosen = [] if request.letters is None and request.with_letters is False else request.letters
-    for letter in mentioning:
-        if chosen is None or letter.id in chosen:
-            LockedDocument.load(work, letter.id).shield(shield, along=True)
+    letter_shielding.shield_with_letters(document, shield, chosen)
     return document.view()
 
 
 def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
-    """Make a document visible to firms again, along with the letters hidden because of it.
+    """Lift a document's shielding, and that of the letters shielded because of it.
 
     Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded.
     """
@@ -67,8 +64,5 @@ def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
     ensure_may_shield(work.actor)
     document.ensure_accepted()
     document.lift_shielding("lifted", by=work.actor, reason=request.reason)
-    work.session.flush()
-    for letter in naming_letters.list_safe_to_show(work.session, document.row.case_id):
-        shown = LockedDocument.load(work, letter.id)
-        shown.lift_shielding("lifted", by=work.actor, reason=request.reason)
+    letter_shielding.relax_letters(work, document.row.case_id, "lifted", work.actor, request.reason)
     return document.view()

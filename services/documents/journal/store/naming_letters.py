@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, exists, select
+from sqlalchemy import ColumnElement, Row, exists, or_, select
 from sqlalchemy.orm import Session
 
+from services.documents.contract.types import Shield, ShieldScope
 from services.documents.domain.shielding import names_file
 from services.documents.model import Document, LetterJob, Shielding
 from services.documents.store.access import shown_to_firms
 
 
-def list_mentioning(session: Session, document: Document) -> list[Document]:
+def list_mentioning(session: Session, document: Document, scope: ShieldScope) -> list[Document]:
     """List the letters visible to firms that mention the document's file name.
 
-    The list is empty if firms can see another file with the same name.
+    The list is empty if another file with the same name is visible within the scope.
     """
-    others = _names(session, document.case_id, Document.id != document.id, shown_to_firms())
+    others = _names(session, document.case_id, Document.id != document.id, _shown(scope))
     if document.filename in others:
         return []
     return [
@@ -27,15 +29,42 @@ def list_mentioning(session: Session, document: Document) -> list[Document]:
     ]
 
 
-def list_safe_to_show(session: Session, case_id: str) -> list[Document]:
-    """List the letters hidden along with a document that no longer mention any hidden file."""
-    kept = _names(session, case_id, Document.letter.is_(None), _shielded())
-    secret = kept - _names(session, case_id, shown_to_firms())
-    return [
-        letter
-        for letter, content in _letters(session, case_id, _shielded(Shielding.along.is_(True)))
-        if not any(names_file(content, filename) for filename in secret)
-    ]
+def list_dependent(session: Session, case_id: str) -> list[Document]:
+    """List the letters whose shielding, or its scope, is due to a file that they mention."""
+    dependent = _shielded(or_(Shielding.along, Shielding.widened))
+    return [letter for letter, _ in _letters(session, case_id, dependent)]
+
+
+def find_cause(session: Session, letter: Document, now: datetime) -> Shield | None:
+    """Return the terms of the widest unexpired shielding of a file that the letter mentions."""
+    files = session.execute(
+        select(Document.filename, Shielding)
+        .join(Shielding, Shielding.document_id == Document.id)
+        .where(
+            Document.case_id == letter.case_id,
+            Document.id != letter.id,
+            Shielding.lifted_at.is_(None),
+            ~Shielding.along,
+            or_(Shielding.ends_at.is_(None), Shielding.ends_at > now),
+        )
+        .order_by(Shielding.shielded_at)
+    ).all()
+    if not files:
+        return None
+    contents = [each for _, each in _letters(session, letter.case_id, Document.id == letter.id)]
+    named = [(name, shielding) for name, shielding in files if names_file(contents, name)]
+    scopes: tuple[ShieldScope, ...] = ("party", "public")
+    for scope in scopes:
+        shown = _names(session, letter.case_id, _shown(scope))
+        for name, shielding in named:
+            if name not in shown and scope in {shielding.scope, "public"}:
+                return shielding.terms(scope=scope)
+    return None
+
+
+def _shown(scope: ShieldScope) -> ColumnElement[bool]:
+    """Filter to the documents that firms (`party`) or the public may see."""
+    return shown_to_firms() if scope == "party" else shown_to_firms() & ~_shielded()
 
 
 def _letters(

@@ -160,6 +160,7 @@ audit:
     right: Access
     role: Role
     roles: Roles
+    scope: Hidden from
     scopes: Scopes
     seen_at: Seen
     sent_to_firm: Sent to the firm

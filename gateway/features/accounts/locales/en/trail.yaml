@@ -50,7 +50,7 @@ trail:
     document_published: Document added to the case
     document_put_in: Document from the utility added to the case
     document_shielded: Document restricted
-    journal_kept: Internal document changed
+    journal_kept: Internal or restricted document changed
     shielding_lifted: Restriction lifted
     contact_point_changed: Contact point changed
     zone_contact_set: Zone contact changed

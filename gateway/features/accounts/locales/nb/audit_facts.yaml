@@ -160,6 +160,7 @@ audit:
     right: Tilgang
     role: Rolle
     roles: Roller
+    scope: Skjermet for
     scopes: Rettigheter
     seen_at: Sett
     sent_to_firm: Sendt til foretaket

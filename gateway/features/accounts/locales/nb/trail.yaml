@@ -50,7 +50,7 @@ trail:
     document_published: Dokument lagt i saken
     document_put_in: Dokument fra vannverket lagt i saken
     document_shielded: Dokument skjermet
-    journal_kept: Internt dokument endret
+    journal_kept: Internt eller skjermet dokument endret
     shielding_lifted: Skjerming opphevet
     contact_point_changed: Kontaktpunkt endret
     zone_contact_set: Sonens kontakt endret

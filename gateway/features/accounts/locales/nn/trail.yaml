@@ -50,7 +50,7 @@ trail:
     document_published: Dokument lagt i saka
     document_put_in: Dokument frå vassverket lagt i saka
     document_shielded: Dokument skjerma
-    journal_kept: Internt dokument endra
+    journal_kept: Internt eller skjerma dokument endra
     shielding_lifted: Skjerming oppheva
     contact_point_changed: Kontaktpunkt endra
     zone_contact_set: Kontakten til sona endra

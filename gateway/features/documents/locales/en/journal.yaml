@@ -5,13 +5,13 @@ journal:
   reminded: Not opened, second notice {when}
   redact: Show a redacted version instead
   redact_words: Firms see the redacted file in place of the restricted document, with the same document number. A new version replaces the previous one. If the restriction is lifted, they see the original document.
-  redact_title: Title shown to firms
-  redact_title_help: They see the file name too.
+  redact_title: Title of the redacted version
+  redact_title_help: Its recipient may see the file name too.
   shown_instead: 'The firms see instead:'
   text_left: View the text that remains in the file
   sure_yes: Yes, remove the firm's access
-  sure: Restrict it anyway?
-  firm_has_it: The firm has received this document. If you restrict it, they can no longer open it.
+  sure: If you hide it from firms
+  firm_has_it: The firm has received this document. If you hide it from firms, they can no longer open it.
   add: Add a document
   put: Add to case
   cancel: Cancel
@@ -42,10 +42,21 @@ journal:
   followed_up_by: Followed up by {name}, {when}
   settle: Mark as followed up
   shield: Restrict document
-  shield_lead: Firms on the case will not see the title or the file.
+  scope: Who should it be hidden from?
+  scope_of:
+    party: Firms and the public
+    public: Only the public
+  scope_help:
+    party: Firms on the case will not see the title or the file.
+    public: Firms see the document as before, and do not see that it is restricted.
+  public_correspondent: Show the sender or recipient publicly
+  public_correspondent_yes: Yes, the name may appear in the public journal
+  shielded_public: Not public
+  kept_public: Hidden from the public
+  redacted_copy: 'Redacted version:'
   letters: Letters that mention the file
-  letters_help: The letters you select are also hidden from the firm. They reappear when the restriction is lifted.
-  shield_at_once: Hide it from firms immediately
+  letters_help: The letters you select are restricted in the same way until the restriction is lifted.
+  shield_at_once: Restrict it immediately
   shielded: Restricted
   kept: Hidden from firms
   basis: Legal basis
@@ -58,12 +69,12 @@ journal:
   ends_on_help: Without a date, the restriction applies until someone lifts it.
   no_end: No end date
   public_title: Public title
-  public_title_help: The title with restricted words removed, for the public journal. Firms do not see it.
+  public_title_help: The title with restricted words removed, for the public journal and answers to access requests.
   change: Change restriction
   save: Save
   lift: Lift restriction
   lift_reason: Reason for lifting it
-  lift_help: Firms can immediately see the document and any letters that were restricted with it.
+  lift_help: The document is no longer restricted for anyone. Nor are the letters that were restricted with it.
   gaps: Gaps in the numbering are documents the firm cannot access, or files that are still being checked.
 timeline:
   publish_document: Document added to the case

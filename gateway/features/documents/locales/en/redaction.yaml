@@ -1,6 +1,9 @@
 redaction:
   title: Redact the document
-  lead: Firms get a new PDF with images of the pages. It does not contain what you redact. The original is unchanged.
+  lead: This makes a new PDF with images of the pages. What you redact is not in it. The original is not changed.
+  for_firms: Firms see the newest redacted version.
+  not_for_firms: Firms do not see the redacted version. It is used in answers to access requests.
+  save_copy: Save redacted version
   phrases: Text to remove
   phrases_help: One name, number or phrase on each line. Text in pictures and scans is not found, so read the draft before you save.
   drag: Drag the mouse over what should be removed. Untick an area to undo it.

@@ -5,13 +5,13 @@ journal:
   reminded: Ikke åpnet, nytt varsel {when}
   redact: Vis en sladdet utgave i stedet
   redact_words: Foretakene ser den sladdede filen der det skjermede dokumentet ville stått, med samme dokumentnummer. En ny utgave tar plassen til den forrige. Oppheves skjermingen, ser de dokumentet selv.
-  redact_title: Tittelen foretakene ser
-  redact_title_help: De ser også filnavnet.
+  redact_title: Tittel på den sladdede utgaven
+  redact_title_help: Den som får utgaven, kan også se filnavnet.
   shown_instead: 'Foretakene ser i stedet:'
   text_left: Se hvilken tekst som er igjen i filen
   sure_yes: Ja, ta det fra foretaket
-  sure: Skal det skjermes likevel?
-  firm_has_it: Foretaket har fått dette dokumentet. Skjermer du det, kan de ikke åpne det lenger.
+  sure: Hvis du skjermer for foretakene
+  firm_has_it: Foretaket har fått dette dokumentet. Skjermer du det for foretakene, kan de ikke åpne det lenger.
   add: Legg til dokument
   put: Legg i saken
   cancel: Avbryt
@@ -42,10 +42,21 @@ journal:
   followed_up_by: Fulgt opp av {name}, {when}
   settle: Merk som fulgt opp
   shield: Skjerm dokumentet
-  shield_lead: Foretakene i saken ser da verken tittel eller fil.
+  scope: Hvem skal det skjermes for?
+  scope_of:
+    party: Foretakene og offentligheten
+    public: Bare offentligheten
+  scope_help:
+    party: Foretakene i saken ser verken tittel eller fil.
+    public: Foretakene ser dokumentet som før, og ser ikke at det er skjermet.
+  public_correspondent: Vis avsender eller mottaker offentlig
+  public_correspondent_yes: Ja, navnet kan stå i offentlig journal
+  shielded_public: Unntatt offentlighet
+  kept_public: Skjermet for offentligheten
+  redacted_copy: 'Sladdet utgave:'
   letters: Brev som nevner filen
-  letters_help: Brevene du krysser av for, forsvinner også for foretaket. De vises igjen når skjermingen oppheves.
-  shield_at_once: Skjerm fra foretakene med en gang
+  letters_help: Brevene du krysser av for, skjermes på samme måte, fram til skjermingen oppheves.
+  shield_at_once: Skjerm med en gang
   shielded: Skjermet
   kept: Skjermet for foretakene
   basis: Hjemmel
@@ -58,12 +69,12 @@ journal:
   ends_on_help: Uten dato gjelder skjermingen til noen opphever den.
   no_end: Uten sluttdato
   public_title: Offentlig tittel
-  public_title_help: Tittelen med skjermede ord tatt ut, til offentlig journal. Foretakene ser den ikke.
+  public_title_help: Tittelen med skjermede ord tatt ut, til offentlig journal og svar på innsynskrav.
   change: Endre skjermingen
   save: Lagre
   lift: Opphev skjermingen
   lift_reason: Hvorfor oppheves den?
-  lift_help: Foretakene ser dokumentet med en gang, og brevene som ble skjermet sammen med det.
+  lift_help: Dokumentet er ikke lenger skjermet for noen. Det gjelder også brevene som ble skjermet sammen med det.
   gaps: Numre som mangler i rekken, er dokumenter foretaket ikke har innsyn i, eller filer som ikke er ferdig kontrollert.
 timeline:
   publish_document: Dokument lagt i saken

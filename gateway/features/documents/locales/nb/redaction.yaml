@@ -1,6 +1,9 @@
 redaction:
   title: Sladd dokumentet
-  lead: Foretakene får en ny PDF med bilder av sidene. Det du sladder, finnes ikke i den. Originalen endres ikke.
+  lead: Du lager en ny PDF med bilder av sidene. Det du sladder, finnes ikke i den. Originalen endres ikke.
+  for_firms: Foretakene ser den nyeste sladdede utgaven.
+  not_for_firms: Foretakene ser ikke den sladdede utgaven. Den brukes i svar på innsynskrav.
+  save_copy: Lagre sladdet utgave
   phrases: Tekst som skal fjernes
   phrases_help: Ett navn, nummer eller uttrykk på hver linje. Tekst i bilder og skannede sider blir ikke funnet, så les utkastet før du lagrer.
   drag: Dra med musen over det som skal fjernes. Fjern avkrysningen for å angre.

@@ -5,13 +5,13 @@ journal:
   reminded: Ikkje opna, nytt varsel {when}
   redact: Vis ei sladda utgåve i staden
   redact_words: Føretaka ser den sladda fila der det skjerma dokumentet ville stått, med same dokumentnummer. Ei ny utgåve tek plassen til den førre. Blir skjerminga oppheva, ser dei dokumentet sjølv.
-  redact_title: Tittelen føretaka ser
-  redact_title_help: Dei ser òg filnamnet.
+  redact_title: Tittel på den sladda utgåva
+  redact_title_help: Den som får utgåva, kan òg sjå filnamnet.
   shown_instead: 'Føretaka ser i staden:'
   text_left: Sjå kva tekst som er att i fila
   sure_yes: Ja, ta det frå føretaket
-  sure: Skal det skjermast likevel?
-  firm_has_it: Føretaket har fått dette dokumentet. Skjermar du det, kan dei ikkje opne det lenger.
+  sure: Dersom du skjermar for føretaka
+  firm_has_it: Føretaket har fått dette dokumentet. Skjermar du det for føretaka, kan dei ikkje opne det lenger.
   add: Legg til dokument
   put: Legg i saka
   cancel: Avbryt
@@ -42,10 +42,21 @@ journal:
   followed_up_by: Følgt opp av {name}, {when}
   settle: Merk som følgt opp
   shield: Skjerm dokumentet
-  shield_lead: Føretaka i saka ser då verken tittel eller fil.
+  scope: Kven skal det skjermast for?
+  scope_of:
+    party: Føretaka og offentlegheita
+    public: Berre offentlegheita
+  scope_help:
+    party: Føretaka i saka ser verken tittel eller fil.
+    public: Føretaka ser dokumentet som før, og ser ikkje at det er skjerma.
+  public_correspondent: Vis avsendar eller mottakar offentleg
+  public_correspondent_yes: Ja, namnet kan stå i offentleg journal
+  shielded_public: Unnateke offentlegheit
+  kept_public: Skjerma for offentlegheita
+  redacted_copy: 'Sladda utgåve:'
   letters: Brev som nemner fila
-  letters_help: Breva du kryssar av for, forsvinn òg for føretaket. Dei blir viste igjen når skjerminga blir oppheva.
-  shield_at_once: Skjerm frå føretaka med ein gong
+  letters_help: Breva du kryssar av for, blir skjerma på same måte, fram til skjerminga blir oppheva.
+  shield_at_once: Skjerm med ein gong
   shielded: Skjerma
   kept: Skjerma for føretaka
   basis: Heimel
@@ -58,12 +69,12 @@ journal:
   ends_on_help: Utan dato gjeld skjerminga til nokon opphevar ho.
   no_end: Utan sluttdato
   public_title: Offentleg tittel
-  public_title_help: Tittelen med skjerma ord tekne ut, til offentleg journal. Føretaka ser han ikkje.
+  public_title_help: Tittelen med skjerma ord tekne ut, til offentleg journal og svar på innsynskrav.
   change: Endre skjerminga
   save: Lagre
   lift: Opphev skjerminga
   lift_reason: Kvifor blir ho oppheva?
-  lift_help: Føretaka ser dokumentet med ein gong, og breva som vart skjerma saman med det.
+  lift_help: Dokumentet er ikkje lenger skjerma for nokon. Det gjeld òg breva som vart skjerma saman med det.
   gaps: Nummer som manglar i rekkja, er dokument føretaket ikkje har innsyn i, eller filer som ikkje er ferdig kontrollerte.
 timeline:
   publish_document: Dokument lagt i saka

@@ -1,6 +1,9 @@
 redaction:
   title: Sladd dokumentet
-  lead: Føretaka får ein ny PDF med bilete av sidene. Det du sladdar, finst ikkje i han. Originalen blir ikkje endra.
+  lead: Du lagar ein ny PDF med bilete av sidene. Det du sladdar, finst ikkje i han. Originalen blir ikkje endra.
+  for_firms: Føretaka ser den nyaste sladda utgåva.
+  not_for_firms: Føretaka ser ikkje den sladda utgåva. Ho blir brukt i svar på innsynskrav.
+  save_copy: Lagre sladda utgåve
   phrases: Tekst som skal fjernast
   phrases_help: Eitt namn, nummer eller uttrykk på kvar linje. Tekst i bilete og skanna sider blir ikkje funnen, så les utkastet før du lagrar.
   drag: Dra med musa over det som skal fjernast. Fjern avkryssinga for å angre.

@@ -1,0 +1,170 @@
+"""A shielding with the scope `public` changes nothing for the case's firms."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from services.chassis import clock
+from services.chassis.db.transaction import begin
+from services.chassis.messages import InvalidRequest
+from services.chassis.objects import ObjectStore
+from services.documents.contract.operations import (
+    GetDocument,
+    OpenCaseFiles,
+    OpenContent,
+    ShieldDocument,
+)
+from services.documents.contract.types import ShieldingView
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.journal.sweeps import lift_ended_shieldings
+from tests.storage.documents.entries import BASIS, at_once, entered, lift, redacted, seen, sent
+from tests.storage.documents.journal.test_shielded_letters import (
+    receipt_naming,
+    receipt_naming_again,
+)
+from tests.storage.documents.stories import (
+    CASE,
+    SIRI,
+    SYSTEM,
+    announce,
+    ask,
+    complete,
+    created,
+    hear,
+    journal,
+    later,
+    send,
+    send_in,
+    submitted,
+    told,
+)
+from tests.support.inputs import oversized
+
+NAME = "legeerklæring.pdf"
+
+
+@pytest.fixture
+def file_id(store: ObjectStore) -> str:
+    hear(created(), submitted())
+    return sent(store, NAME)
+
+
+def shield(document_id: str, scope: str, **more: Any) -> None:
+    terms = {"basis": BASIS, "reason": "Helseopplysninger.", "scope": scope, **more}
+    ask(ShieldDocument(document_id=document_id, **terms), SIRI)
+
+
+def shielding_of(document_id: str) -> ShieldingView | None:
+    return ask(GetDocument(document_id=document_id), SIRI).shielding
+
+
+def scope_of(document_id: str) -> str | None:
+    shielding = shielding_of(document_id)
+    return shielding.scope if shielding else None
+
+
+def expire() -> None:
+    with begin(SYSTEM) as work:
+        work.now = later(days=3)
+        lift_ended_shieldings(work)
+
+
+def tomorrow() -> Any:
+    return clock.today() + timedelta(days=1)
+
+
+def test_firm_sees_the_document_but_neither_its_shielding_nor_its_copy(store: ObjectStore) -> None:
+    hear(created(), submitted())
+    upload = announce(oversized(2048), NAME)
+    send(store, upload, oversized(2048))
+    file_id = complete(upload).document_id
+    inspect_next_file()
+    send_in(complete(upload))
+
+    def firm_views() -> list[Any]:
+        return [
+            journal(),
+            complete(upload),
+            ask(GetDocument(document_id=file_id)),
+            ask(OpenContent(document_id=file_id)),
+            ask(OpenCaseFiles(case_id=CASE, without_shielded=True)),
+        ]
+
+    before, events = firm_views(), len(told())
+    shield(file_id, "public", public_correspondent=True)
+    copy_id = redacted(store, file_id)
+
+    assert firm_views() == before
+    shielding = shielding_of(file_id)
+    assert shielding
+    assert (shielding.scope, shielding.public_correspondent) == ("public", True)
+    bundle = ask(OpenCaseFiles(case_id=CASE, without_shielded=True), SIRI)
+    assert ([each.document.document_id for each in bundle.items], len(bundle.omitted)) == (
+        [copy_id],
+        1,
+    )
+    lift(file_id)
+    assert set(told()[events:]) == {"journal_kept.v1"}
+
+
+def test_changing_the_scope_publishes_only_changes_of_access(store: ObjectStore) -> None:
+    hear(created(), submitted())
+    document_id = entered(store, shield=at_once()).document_id
+    copy_id = redacted(store, document_id)
+    events = len(told())
+
+    shield(document_id, "public")
+    assert seen() == [document_id]
+    assert told()[events:] == ["shielding_lifted.v1", "document_published.v1", "journal_kept.v1"]
+
+    with pytest.raises(InvalidRequest):
+        shield(document_id, "party")
+    shield(document_id, "party", sure=True)
+    assert (seen(), told()[-1]) == ([copy_id], "document_shielded.v1")
+
+
+def test_public_shielding_expires_without_an_event_for_firms(file_id: str) -> None:
+    events = len(told())
+    shield(file_id, "public", ends_on=tomorrow())
+    expire()
+    assert (scope_of(file_id), told()[events:]) == (None, ["journal_kept.v1"] * 2)
+
+
+def test_letters_follow_the_scope_of_the_file_that_they_name(file_id: str) -> None:
+    receipt = receipt_naming(NAME)
+    for scope in ("public", "party", "public"):
+        shield(file_id, scope)
+        assert (scope_of(receipt), receipt in seen()) == (scope, scope == "public")
+    issued_later = receipt_naming_again(NAME)
+    assert (scope_of(issued_later), issued_later in seen()) == ("public", True)
+    lift(file_id)
+    assert (scope_of(receipt), scope_of(issued_later)) == (None, None)
+
+
+@pytest.mark.parametrize("scope", ["party", "public"])
+@pytest.mark.parametrize("expires", [False, True])
+def test_letter_retains_its_own_public_shielding(file_id: str, scope: str, expires: bool) -> None:
+    receipt = receipt_naming(NAME)
+    shield(receipt, "public", basis="FODSELSNUMMER")
+    shield(file_id, scope, ends_on=tomorrow())
+    assert (receipt in seen()) == (scope == "public")
+    if expires:
+        expire()
+    else:
+        lift(file_id)
+    own = shielding_of(receipt)
+    assert own
+    assert (own.scope, own.basis, own.ends_on) == ("public", "FODSELSNUMMER", None)
+    assert receipt in seen()
+
+
+def test_letter_stays_shielded_while_any_file_requires_it(store: ObjectStore, file_id: str) -> None:
+    other = sent(store, "annet.pdf")
+    receipt = receipt_naming(NAME)
+    shield(file_id, "party", ends_on=tomorrow())
+    shield(other, "public")
+    expire()
+    assert (scope_of(file_id), scope_of(receipt)) == (None, "public")

@@ -68,6 +68,7 @@ nav:
       - Standard texts: behaviour/standard-texts.md
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
+      - Access requests: access-requests.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md
       - Reports: behaviour/reports.md

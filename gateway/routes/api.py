@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from fastapi import APIRouter
 
+from gateway.features.access_requests import staff_api as access_requests_staff_api
 from gateway.features.accounts.api import invitations, me, users
 from gateway.features.accounts.staff_api import audit_log, inactivity, staff
 from gateway.features.accounts.staff_api import users as staff_users
@@ -130,6 +131,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     incidents.router,
     on_call_staff_api.router,
     documents_staff_api.router,
+    access_requests_staff_api.router,
     letters.router,
     case_context.router,
     reports_staff_api.router,

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from fastapi import APIRouter
 
+from gateway.features.access_requests.operator import handling as access_handling
+from gateway.features.access_requests.operator import registration as access_registration
 from gateway.features.accounts.operator import audit_log, people
 from gateway.features.administration.operator import (
     contacts,
@@ -55,6 +57,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     absences.router,
     handovers.router,
     documents.router,
+    access_registration.router,
+    access_handling.router,
     redaction.router,
     order_rules.router,
     urgent_order.router,

@@ -34,6 +34,7 @@ STAFF_STYLES = (
     "queue",
     "workbench",
     "case-rules",
+    "access-requests",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
 _COMMENT = re.compile(rb"/\*.*?\*/", re.DOTALL)

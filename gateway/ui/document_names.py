@@ -38,9 +38,14 @@ def file_name_of(document: DocumentView, number: int, language: Language) -> str
     name, file = name_of(document, language), PurePath(document.filename)
     title = name if file.stem in name or document.letter else f"{name} ({file.stem})"
     mark = texts().text("bundle.mark", language) if document.shielding else ""
-    stem = _legal(f"{number:03d} {document.dated_on} {mark} {title}")[:LONGEST_NAME]
+    return portable_name(f"{number:03d} {document.dated_on} {mark} {title}", file.suffix)
+
+
+def portable_name(stem: str, suffix: str) -> str:
+    """Return a file name without forbidden characters, short enough for any file system."""
+    stem = _legal(stem)[:LONGEST_NAME]
     stem = stem.encode()[:MAX_STEM_BYTES].decode(errors="ignore").strip()
-    return (stem + _legal(file.suffix.lower())[:MAX_SUFFIX]).rstrip(". ")
+    return (stem + _legal(suffix.lower())[:MAX_SUFFIX]).rstrip(". ")
 
 
 def _legal(text: str) -> str:

@@ -82,6 +82,7 @@ ENTRIES = (
         count="journal",
         counted_for=("archivist",),
     ),
+    Entry("/innsyn", "access.title", ("archivist",), ("caseworker", "approver", "auditor")),
     Entry("/sporing", "trail.title", ("auditor",), ("administrator",)),
     Entry(
         "/foretak",

@@ -50,6 +50,7 @@ from services.cases.contract.events.waiting import CaseLapsed, InterimAnswerGive
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, sweep
 from services.chassis.transport.batches import expose_batch
+from services.documents.access_requests.operations import answer, decisions, registration
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
@@ -110,6 +111,17 @@ class DocumentsService:
     lift_shielding = expose(shielding.lift_shielding, open_to="staff")
     preview_redaction = expose(redaction.preview_redaction, open_to="staff")
     redact_document = expose(redaction.redact_document, open_to="staff")
+
+    register_access_request = expose(registration.register_access_request, open_to="staff")
+    update_access_request = expose(registration.update_access_request, open_to="staff")
+    list_access_requests = expose(registration.list_access_requests, open_to="staff")
+    get_access_request = expose(registration.get_access_request, open_to="staff")
+    list_requestable_documents = expose(decisions.list_requestable_documents, open_to="staff")
+    add_requested_documents = expose(decisions.add_requested_documents, open_to="staff")
+    decide_disclosures = expose(decisions.decide_disclosures, open_to="staff")
+    answer_access_request = expose(answer.answer_access_request, open_to="staff")
+    open_access_letter = expose(answer.open_access_letter, open_to="staff")
+    open_access_answer = expose(answer.open_access_answer, open_to="staff")
 
     get_stored_files = expose(stored_files.get_stored_files, open_to="staff")
 

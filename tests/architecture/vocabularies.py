@@ -58,6 +58,7 @@ from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
 from services.chassis.messages import Kind
 from services.chassis.messages.diagnosis import CheckState
 from services.documents.catalogue import kinds
+from services.documents.contract.access_requests import Disclosure, Obstacle
 from services.documents.contract.journals import JournalView
 from services.documents.contract.stored_files import FileFault
 from services.documents.contract.surveys import SurveyFaultCode, SurveyObject
@@ -155,6 +156,8 @@ def of_field(model: type[BaseModel], field: str) -> frozenset[str]:
 RECORDED = frozenset(key_of(tag) for tag in tags_of_the_trail())
 """The translation keys of audit log tags. A notification about one uses the same name."""
 CLOSED: dict[str, frozenset[str]] = {
+    "access.disclosure.": frozenset(get_args(Disclosure)),
+    "access.obstacle.": frozenset(get_args(Obstacle)),
     "action.": frozenset(move.action for move in MOVES if move.by != "system"),
     "unanswered.outcome.": of_field(ClosingOutcome, "outcome"),
     "appeals.state.": frozenset(get_args(AppealState)),

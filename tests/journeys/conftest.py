@@ -24,6 +24,7 @@ STAFF = {
     "zone": ("sone@vann.example", "+4790000014"),
     "duty": ("vakt@vann.example", "+4790000015"),
     "editor": ("redaktor@vann.example", "+4790000016"),
+    "archivist": ("arkiv@vann.example", "+4790000017"),
     "administrator": ("administrator@vann.example", "+4790000019"),
 }
 FIRM_ADMIN = ("admin@rorlegger.example", "+4790000001")

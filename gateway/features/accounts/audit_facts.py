@@ -20,6 +20,7 @@ VOCABULARIES: Mapping[str, tuple[str, ...]] = {
     "blocks": ("freeze.blocks.",),
     "channel": ("channel.",),
     "direction": ("documents.",),
+    "disclosure": ("access.disclosure.",),
     "journal_type": ("journal.type.",),
     "kind": ("dialogue.kind.", "document_kind.", "notice_desk.kind."),
     "letter": ("documents.letter.",),

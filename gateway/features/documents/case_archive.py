@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from datetime import datetime
 from itertools import chain, count
 from pathlib import PurePath
+from typing import NamedTuple
 from zipfile import ZipFile, ZipInfo
 
 from gateway.platform.texts import texts
@@ -39,28 +40,46 @@ class _ZipBuffer(io.RawIOBase):
         return taken
 
 
+class ZipEntry(NamedTuple):
+    """A file for `stream_zip`."""
+
+    name: str
+    at: datetime
+    chunks: Iterable[bytes]
+
+
 def archive(objects: ObjectStore, files: CaseFiles, language: Language) -> Iterator[bytes]:
-    """Stream the ZIP. Files are not compressed, because most already are.
+    """Stream a case's ZIP.
 
     Raises NoSuchObject when a file is missing. The archive is then truncated, which unzip programs
     report.
     """
+    return stream_zip(_entries(objects, files, language))
+
+
+def stream_zip(entries: Iterable[ZipEntry]) -> Iterator[bytes]:
+    """Stream a ZIP with unique names. Files are not compressed, because most already are."""
     outlet = _ZipBuffer()
     taken: set[str] = set()
     with ZipFile(outlet, "w") as packed:
-        if files.omitted:
-            name = f"000 {texts().text('bundle.omitted', language)}.txt"
-            packed.writestr(_entry(name, clock.now()), _omitted_list(files.omitted, language))
-        for position, file in enumerate(files.items, 1):
-            document = file.document
-            name = file_name_of(document, document.journal_number or position, language)
-            name = _unique(name, taken)
+        for wanted, at, chunks in entries:
+            name = _unique(wanted, taken)
             taken.add(name.casefold())
-            with packed.open(_entry(name, document.created_at), "w", force_zip64=True) as entry:
-                for chunk in objects.get(file.key, 0, document.size):
+            with packed.open(_entry(name, at), "w", force_zip64=True) as entry:
+                for chunk in chunks:
                     entry.write(chunk)
                     yield outlet.take()
     yield outlet.take()
+
+
+def _entries(objects: ObjectStore, files: CaseFiles, language: Language) -> Iterator[ZipEntry]:
+    if files.omitted:
+        name = f"000 {texts().text('bundle.omitted', language)}.txt"
+        yield ZipEntry(name, clock.now(), [_omitted_list(files.omitted, language)])
+    for position, file in enumerate(files.items, 1):
+        document = file.document
+        name = file_name_of(document, document.journal_number or position, language)
+        yield ZipEntry(name, document.created_at, objects.get(file.key, 0, document.size))
 
 
 def _entry(name: str, at: datetime) -> ZipInfo:

@@ -11,6 +11,7 @@ from typing import Literal
 
 from gateway.features.administration.housekeeping import HOUSEKEEPING
 from gateway.platform.session import Caller
+from gateway.platform.texts import texts
 from gateway.ui.audit_labels import tag_label
 from gateway.ui.delivery_labels import sent_message
 from gateway.ui.document_names import name_of
@@ -18,8 +19,10 @@ from services.cases.contract.operations.case_rules import ListCaseRules
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.enums import Texts
 from services.chassis import clock
+from services.chassis.i18n import show_date
 from services.documents.contract.journals import JournalView
 from services.documents.contract.operations import ListJournal
+from services.documents.contract.operations.access_requests import ListAccessRequests
 from services.identity.contract.operations.firms import ListFirms
 from services.identity.contract.operations.qualifications import ListQualifications
 from services.notify.contract.operations.deliveries import ListDeliveries
@@ -106,6 +109,19 @@ async def _journal(view: JournalView, caller: Caller) -> list[Item]:
     ]
 
 
+async def _access_requests(caller: Caller) -> list[Item]:
+    found = await caller.call(ListAccessRequests(limit=PAGE))
+    say = texts().bound(caller.language)
+    return [
+        Item(
+            f"/innsyn/{each.request_id}",
+            say("access.one", reference=each.reference),
+            f"{say('access.due_on')}: {show_date(each.due_on, caller.language)}",
+        )
+        for each in found.items
+    ]
+
+
 async def _waiting_firms(caller: Caller) -> list[Item]:
     found = await caller.call(ListFirms(status="waiting", limit=PAGE))
     return [
@@ -186,6 +202,7 @@ WORK_LISTS = (
     WorkList("today.firms", "firm_registrar", "/foretak", _waiting_firms),
     WorkList("today.qualifications", "firm_registrar", "/kompetanse", _qualifications),
     WorkList("today.warned_firms", "firm_registrar", "/foretak?warned=1", _firms_with_warnings),
+    WorkList("access.title", "archivist", "/innsyn", _access_requests),
     WorkList(
         "today.follow_up", "archivist", "/journal?vis=oppfolging", partial(_journal, "follow_up")
     ),

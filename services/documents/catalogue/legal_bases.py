@@ -70,6 +70,11 @@ def reference(code: str) -> str:
     return next(basis.reference for basis in table().bases if basis.code == code)
 
 
+def title(code: str, language: Literal["nb", "nn", "en"]) -> str:
+    """Return the title of a legal basis, including a retired one."""
+    return next(basis.title[language] for basis in table().bases if basis.code == code)
+
+
 def ensure_offered(code: str, field: str) -> None:
     """Raise InvalidRequest for `field` if the legal basis is unknown or retired."""
     if code not in {basis.code for basis in offered()}:

@@ -1,5 +1,6 @@
 """ORM models of the documents service."""
 
+from services.documents.model.access_requests import AccessRequest, RequestedDocument
 from services.documents.model.base import Base
 from services.documents.model.cases import CaseAccess
 from services.documents.model.contents import PagePicture, StoreCheck, StoreFault, VirusCheck
@@ -13,6 +14,7 @@ from services.documents.model.journal import (
 from services.documents.model.letters import Firm, LetterJob, Utility
 
 __all__ = [
+    "AccessRequest",
     "Base",
     "CaseAccess",
     "Document",
@@ -23,6 +25,7 @@ __all__ = [
     "PagePicture",
     "PublicJournal",
     "RecordSheet",
+    "RequestedDocument",
     "Shielding",
     "StoreCheck",
     "StoreFault",

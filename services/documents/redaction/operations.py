@@ -58,7 +58,8 @@ def redact_document(request: RedactDocument, work: Work) -> DocumentView:
     """Add the redacted PDF as an upload, so that it is inspected like any untrusted file."""
     original = _original(work, request)
     case_id, name = original.case_id, f"{request.title.replace('/', '-')}.pdf"
-    entry = Entry(journal_type=original.journal_type, title=request.title, redacts=original.id)
+    journal_type = documents.redacted_copy_type(original)
+    entry = Entry(journal_type=journal_type, title=request.title, redacts=original.id)
     entry = entry.model_copy(update={"dated_on": original.dated_on})
     with _redacted(work, original, request) as (pdf, size):
         file = StartUpload(case_id=case_id, filename=name, size=size, kind="")

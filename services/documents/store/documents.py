@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from services.chassis.clock import OSLO
 from services.chassis.messages import Actor
 from services.documents.contract.errors import DocumentNotFound, NotShielded
+from services.documents.contract.types import JournalType
 from services.documents.domain.anonymous_quota import ANONYMOUS_PREFIX
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import is_public, readable_by
@@ -94,14 +95,19 @@ def mark_replaced(session: Session, case_id: str, replaced: Mapping[str, str]) -
 def find_shielded(session: Session, actor: Actor, case_id: str, document_id: str) -> Document:
     """Return a shielded document of the case.
 
-    Raises DocumentNotFound, and NotShielded if the document is unshielded or internal.
+    Raises DocumentNotFound, and NotShielded if the document is unshielded.
     """
     found = find(session, actor, document_id)
     if found.case_id != case_id:
         raise DocumentNotFound
-    if found.direction == "internal" or find_shielding(session, document_id) is None:
+    if find_shielding(session, document_id) is None:
         raise NotShielded
     return found
+
+
+def redacted_copy_type(original: Document) -> JournalType:
+    """Return the journal type of a redacted copy: the original's, but never one to follow up."""
+    return "X" if original.journal_type == "N" else original.journal_type
 
 
 def link_redacted_copy(session: Session, edition: Document) -> None:

@@ -12,7 +12,7 @@ from services.chassis.db.tables import Audit
 from services.chassis.db.trail import ids_of
 from services.chassis.housekeeping import Records
 from services.chassis.messages import Actor
-from services.documents.model import CaseAccess, Document, Upload
+from services.documents.model import AccessRequest, CaseAccess, Document, Upload
 from services.documents.store.access import is_on_side_of, shown_to_firms
 
 NUMBER = func.coalesce(CaseAccess.number, "").label("about")
@@ -67,13 +67,18 @@ def sent_cases_only() -> ColumnElement[bool]:
 
 
 def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
-    """Map the ids of audit log hash chains for document changes and reads to their case numbers."""
+    """Map the ids of audit log hash chains to their case numbers or access request references."""
     ids = ids_of(chains, "case", "reads")
     known = select(CaseAccess.case_id, CaseAccess.number).where(
         CaseAccess.case_id.in_(ids.values()), CaseAccess.utility == utility
     )
     numbers = {case_id: number or "" for case_id, number in session.execute(known)}
-    return {chain: numbers[id] for chain, id in ids.items() if id in numbers}
+    if requests := ids_of(chains, "access_request"):
+        rows = select(AccessRequest).where(
+            AccessRequest.id.in_(requests.values()), AccessRequest.utility == utility
+        )
+        numbers |= {row.id: row.reference for row in session.scalars(rows)}
+    return {chain: numbers[id] for chain, id in {**ids, **requests}.items() if id in numbers}
 
 
 RECORDS = Records(

@@ -280,6 +280,53 @@
     POST /api/v1/operator/documents/{document_id}/follow-up: {with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/fulgt-opp: {form: {}, with: {document_id: letter_id}}
 
+- rule: Access requests are listed for those who handle or audit them
+  of: operator
+  in: [caseworker, approver, archivist, auditor, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/access-requests:
+    GET /innsyn:
+
+- rule: Archivists, caseworkers and approvers register access requests
+  of: operator
+  in: [caseworker, approver, archivist, neighbour]
+  else: 403
+  routes:
+    POST /api/v1/operator/access-requests: {body: {subject: Grenseprøve}}
+    GET /api/v1/operator/requestable-documents: {query: "case_number=none"}
+    GET /innsyn/nytt:
+    POST /innsyn/nytt: {form: {}}
+
+- rule: An access request is read by those who handle or audit it
+  of: operator
+  in: [caseworker, approver, archivist, auditor]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/access-requests/{request_id}: {with: {request_id: access_request}}
+    GET /api/v1/operator/access-requests/{request_id}/letter.pdf: {with: {request_id: access_request}}
+    GET /api/v1/operator/access-requests/{request_id}/answer.zip: {with: {request_id: access_request}}
+    GET /innsyn/{request_id}: {with: {request_id: access_request}}
+
+- rule: Archivists, caseworkers and approvers answer access requests
+  of: operator
+  in: [caseworker, approver, archivist]
+  404: [neighbour]
+  else: 403
+  routes:
+    PUT /api/v1/operator/access-requests/{request_id}: {body: {subject: Grenseprøve}, with: {request_id: access_request}}
+    POST /api/v1/operator/access-requests/{request_id}/documents: {body: {document_ids: ["{letter_id}"]}, with: {request_id: access_request}}
+    POST /api/v1/operator/access-requests/{request_id}/decisions: {body: {}, with: {request_id: access_request}}
+    POST /api/v1/operator/access-requests/{request_id}/answer: {body: {}, with: {request_id: access_request}}
+    POST /innsyn/{request_id}: {form: {}, with: {request_id: access_request}}
+    GET /innsyn/{request_id}/dokumenter: {with: {request_id: access_request}}
+    POST /innsyn/{request_id}/dokumenter: {form: {}, with: {request_id: access_request}}
+    GET /innsyn/{request_id}/endre: {with: {request_id: access_request}}
+    POST /innsyn/{request_id}/endre: {form: {}, with: {request_id: access_request}}
+    GET /innsyn/{request_id}/svar: {with: {request_id: access_request}}
+    POST /innsyn/{request_id}/svar: {form: {}, with: {request_id: access_request}}
+
 - rule: A draft is the firm's alone
   of: contractor
   in: [firm, key]

@@ -173,13 +173,15 @@ def _of_the_utility(town: Town) -> Objects:
 
 
 def _of_case_handling(town: Town) -> Objects:
-    """Create a routing rule, which stays switched off, and a unit."""
+    """Create a routing rule, which stays switched off, a unit and an access request."""
     administrator = town["administrator"]
     terms = {"kind": "routing", "name": "Grenseregel", "to_zone": "fordeling"}
     rule = administrator.post("/operator/case-rules", terms)
     member = administrator.get("/operator/units")["staff"][0]["person_id"]
     unit = administrator.post("/operator/units", {"name": rule["rule_id"], "member_ids": [member]})
+    asked = town["archivist"].post("/operator/access-requests", {"subject": "Grenseprøve"})
     return {
+        "access_request": str(asked["request_id"]),
         "rule_id": str(rule["rule_id"]),
         "unit_id": str(unit["unit_id"]),
         "opinion_id": "none",

@@ -9,6 +9,7 @@ from fastapi import Request, Response
 from pydantic import Field
 
 from gateway.features.cases.case_page_data import list_documents
+from gateway.features.documents.operator.way_back import access_request_of, page_after_redaction
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import (
@@ -102,6 +103,7 @@ async def show_document(
         "operator/document.html",
         case=case,
         document=document,
+        access_request=access_request_of(request),
         editions=[
             each
             for each in listed or []
@@ -117,14 +119,14 @@ async def show_document(
 async def add_redacted(
     request: Request, caller: Shielder, case_id: str, document_id: str
 ) -> Response:
-    """Upload a redacted edition, which firms see instead of the shielded document."""
+    """Upload a redacted copy of the shielded document."""
     form = await read_form(request)
     files = form.files("file")
     said = {"journal_type": "U", "title": form.text("redacted_title"), "redacts": document_id}
     new = validate(NewDocument, {"entry": said, "file": files[0].filename if files else ""})
     caller = with_idempotency_key(caller, form)
     await upload_file(request, caller, files[0], case_id=case_id, entry=new.entry)
-    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+    return redirect(page_after_redaction(request, case_id, document_id))
 
 
 @router.post("/saker/{case_id}/dokumenter/{document_id}/skjerm")

@@ -7,6 +7,7 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.features.documents.generated_pdf import serve_once
+from gateway.features.documents.operator.way_back import access_request_of, page_after_redaction
 from gateway.platform.page_previews import open_page
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
@@ -35,7 +36,14 @@ async def show_redaction(
     pages = document.pages or (await open_page(caller, document_id, 1, "page")).pages or 0
     if document.media_type != "application/pdf" or not 0 < pages <= MAX_PAGES:
         raise NotRedactable
-    return await page(request, caller, "operator/redaction.html", document=document, pages=pages)
+    return await page(
+        request,
+        caller,
+        "operator/redaction.html",
+        document=document,
+        pages=pages,
+        access_request=access_request_of(request),
+    )
 
 
 @router.post(PATH)
@@ -48,7 +56,7 @@ async def redact(request: Request, caller: Shielder, case_id: str, document_id: 
         draft = await caller.call(validate(PreviewRedaction, values))
         return await serve_once(request, draft, "utkast.pdf")
     await submit(request, caller, RedactDocument, title=form.text("title"), **values)
-    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+    return redirect(page_after_redaction(request, case_id, document_id))
 
 
 def _removals(form: PostedForm) -> dict[str, Any]:

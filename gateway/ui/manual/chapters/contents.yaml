@@ -39,7 +39,7 @@ operator:
   cases:
     title: {nb: Saker, nn: Saker, en: Cases}
     roles: [caseworker, approver, archivist]
-    chapters: [saksbehandling, finne-i-koen, dokumenter, uttalelser, mer-tid, klage-og-frister, kontrollere, rapporter]
+    chapters: [saksbehandling, finne-i-koen, dokumenter, innsyn, uttalelser, mer-tid, klage-og-frister, kontrollere, rapporter]
   zone:
     title: {nb: Arbeid ute, nn: Arbeid ute, en: Work in the field}
     roles: [zone_operator]

@@ -137,6 +137,12 @@ operator:
   /import/rader: ta-i-bruk#ta-med-saker-fra-det-gamle-systemet
   /invitasjon/{token}: ansatt#logg-inn
   /invitasjon/{token}/kode: ansatt#logg-inn
+  /innsyn: innsyn
+  /innsyn/nytt: innsyn
+  /innsyn/{request_id}: innsyn
+  /innsyn/{request_id}/dokumenter: innsyn
+  /innsyn/{request_id}/endre: innsyn
+  /innsyn/{request_id}/svar: innsyn
   /journal: dokumenter#journalen-pa-tvers-av-saker
   /katalog: sakstyper
   /katalog/{code}/ny: sakstyper#endre-et-skjema

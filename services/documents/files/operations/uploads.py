@@ -151,7 +151,7 @@ def _validate_entry(work: Work, case_id: str, entry: Entry) -> Entry:
         return entry
     ensure_may_shield(work.actor)
     original = documents.find_shielded(work.session, work.actor, case_id, entry.redacts)
-    own = {"journal_type": original.journal_type, "dated_on": original.dated_on}
+    own = {"journal_type": documents.redacted_copy_type(original), "dated_on": original.dated_on}
     return entry.model_copy(update=own)
 
 

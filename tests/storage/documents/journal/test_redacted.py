@@ -64,8 +64,7 @@ def test_only_staff_can_add_an_edition_and_only_to_a_shielded_document(store: Ob
         redacted(store, plan)
     shield(plan)
     shield(note)
-    with pytest.raises(NotShielded):
-        redacted(store, note)
+    assert redacted(store, note) not in seen()
     with pytest.raises(DocumentNotFound):
         redacted(store, "none")
     hear(*(each.model_copy(update={"case_id": "case-2"}) for each in (created(), submitted())))

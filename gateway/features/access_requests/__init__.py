@@ -1,0 +1,4 @@
+"""Requests for access to documents (innsyn), which staff register and answer.
+
+Imports the `documents` feature, for its ZIP writer.
+"""

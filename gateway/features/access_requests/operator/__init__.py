@@ -1,0 +1,1 @@
+"""Operator portal pages of the `access_requests` feature."""

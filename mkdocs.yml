@@ -44,6 +44,7 @@ nav:
       - Mail: providers/mail.md
       - Login providers and registers: providers/login.md
       - Telephone: providers/telephone.md
+      - Fiks IO: fiks-io.md
       - Case types: case-types.md
   - Administer:
       - Reliability: reliability.md
@@ -69,6 +70,7 @@ nav:
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
       - Access requests: access-requests.md
+      - Archive: archive.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md
       - Reports: behaviour/reports.md

@@ -11,6 +11,7 @@ from gateway.features.accounts.staff_api import users as staff_users
 from gateway.features.addresses import api as addresses_api
 from gateway.features.administration.staff_api import contacts, monitoring, utility
 from gateway.features.api_keys import api as api_keys_api
+from gateway.features.archive import staff_api as archive_staff_api
 from gateway.features.calendar import api as calendar_api
 from gateway.features.case_rules import staff_api as case_rules_staff_api
 from gateway.features.case_types import api as case_types_api
@@ -47,9 +48,11 @@ from gateway.features.problem_reports import api as problem_reports_api
 from gateway.features.problem_reports import staff_api as problem_reports_staff_api
 from gateway.features.public_files import api as public_files_api
 from gateway.features.public_files import staff_api as public_files_staff_api
+from gateway.features.public_journal import staff_api as public_journal_staff_api
 from gateway.features.public_notices import api as public_notices_api
 from gateway.features.public_notices import staff_api as public_notices_staff_api
 from gateway.features.reports import staff_api as reports_staff_api
+from gateway.features.retention import staff_api as retention_staff_api
 from gateway.features.seminars import api as seminars_api
 from gateway.features.seminars import staff_api as seminars_staff_api
 from gateway.features.standard_texts import staff_api as standard_texts_staff_api
@@ -106,6 +109,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     staff_users.router,
     staff.router,
     freezes_staff_api.router,
+    archive_staff_api.router,
     staff_api_rules.router,
     orders_staff_api.router,
     absences.router,
@@ -132,6 +136,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     on_call_staff_api.router,
     documents_staff_api.router,
     access_requests_staff_api.router,
+    public_journal_staff_api.router,
+    retention_staff_api.router,
     letters.router,
     case_context.router,
     reports_staff_api.router,

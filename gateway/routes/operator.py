@@ -14,6 +14,7 @@ from gateway.features.administration.operator import (
     readiness,
     setup,
 )
+from gateway.features.archive import operator as archive_operator
 from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
 from gateway.features.cases.operator import (
@@ -42,8 +43,10 @@ from gateway.features.orders.operator import day, order_rules, orders, urgent_or
 from gateway.features.practice import operator as practice_operator
 from gateway.features.problem_reports import operator as problem_reports_operator
 from gateway.features.public_files import operator as public_files_operator
+from gateway.features.public_journal import operator as public_journal_operator
 from gateway.features.public_notices import operator as public_notices_operator
 from gateway.features.reports import operator as reports_operator
+from gateway.features.retention import operator as retention_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.today import operator as today_operator
@@ -67,6 +70,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     duties.router,
     documentation.router,
     journal.router,
+    public_journal_operator.router,
+    retention_operator.router,
     board.router,
     opinions.router,
     case.router,
@@ -75,6 +80,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     user_import.router,  # first, so that `/foretak/import` is not read as a firm ID
     firms_operator.router,
     freezes_operator.router,
+    archive_operator.router,
     news_operator.router,
     manual_operator.router,
     phoned_report.router,

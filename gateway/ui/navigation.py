@@ -83,6 +83,7 @@ ENTRIES = (
         counted_for=("archivist",),
     ),
     Entry("/innsyn", "access.title", ("archivist",), ("caseworker", "approver", "auditor")),
+    Entry("/arkiv", "archive.title", ("archivist",), ("administrator", "auditor")),
     Entry("/sporing", "trail.title", ("auditor",), ("administrator",)),
     Entry(
         "/foretak",

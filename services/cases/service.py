@@ -22,12 +22,14 @@ from services.cases.decisions import sweeps as decisions_sweeps
 from services.cases.decisions.operations import absences, corrected_decisions, decisions, endings
 from services.cases.deficiencies import sweeps as deficiencies_sweeps
 from services.cases.deficiencies.operations import deficiencies, sent_letters, supplement_case
+from services.cases.disposal import reactions as disposal
 from services.cases.drafts import sweeps as drafts_sweeps
 from services.cases.drafts.operations import create_case, drafts, files, submit_case
 from services.cases.firm_requests import sweeps as firm_requests_sweeps
 from services.cases.firm_requests.operations import more_time, own_requests, takeovers
 from services.cases.freezes import sweeps as freezes_sweeps
 from services.cases.freezes.operations import exemptions, freezes
+from services.cases.journal import sweeps as journal_sweeps
 from services.cases.legacy_import import operations as legacy_import
 from services.cases.legacy_import import sweeps as legacy_import_sweeps
 from services.cases.messages import operations as messages
@@ -304,6 +306,7 @@ class CasesService:
     on_person_erased = listen(identity.on_person_erased)
     on_session_ended = listen(identity.on_session_ended, ahead=True)
     on_utility_configured = listen(identity.on_utility_configured)
+    on_disposal_ordered = listen(disposal.on_disposal_ordered)
     on_practice_erased = listen(identity.on_practice_erased)
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)
@@ -325,6 +328,7 @@ class CasesService:
     publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)
     repair_handling_rounds = sweep(reports_sweeps.repair_handling_rounds, every=600, pace=60)
     update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
+    restate_journals = sweep(journal_sweeps.restate_journals, every=60, pace=0.2, yields=2)
     bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(
         legacy_import_sweeps.find_firms_of_legacy_cases, every=60, pace=0.05

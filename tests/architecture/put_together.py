@@ -68,6 +68,10 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "survey.system.": "ends with a family of coordinate systems",
     },
     "services/documents": {
+        "access.appeal.": "ends with whether the requester is a party",
+        "access.heading.": "ends with the decision about the documents",
+        "access.law.": "ends with whether the requester is a party",
+        "access.outcome.": "ends with how much the requester gets",
         "completion.review.": "ends with what the utility did with a documentation item",
         "common.": "ends with the reference a letter shows",
         **{

@@ -17,6 +17,8 @@ TEXTS = (
 )
 TO_THE_FIRM = ("services/documents/letters/texts", "services/cases/catalogue")
 """Forms and letters address the firm in the plural (`dere`)."""
+TO_A_PERSON = "/access.yaml"
+"""The answer to an access request goes to a person."""
 
 
 def test_norwegian_texts_use_no_banned_synonyms() -> None:
@@ -27,6 +29,7 @@ def test_norwegian_texts_use_no_banned_synonyms() -> None:
 
 def test_forms_and_letters_address_the_firm_in_the_plural() -> None:
     sources = [each for home in TO_THE_FIRM for each in files(home, ".yaml")]
+    sources = [each for each in sources if not each.path.endswith(TO_A_PERSON)]
     none_of(unwanted(sources, ["du", "deg", "din", "ditt", "dine"]))
 
 

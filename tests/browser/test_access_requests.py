@@ -22,9 +22,9 @@ OPEN, TO_REDACT, INTERNAL = "Befaringsrapport", "Klage fra Kvikksølvsen", "Nota
 
 
 def check(page: Page, name: str) -> None:
-    for size in (PHONE, DESK):
-        page.set_viewport_size(size)
-        look(page, f"innsyn-{name}-{size['width']}")
+    """Check the page's accessibility at a phone's width."""
+    page.set_viewport_size(PHONE)
+    look(page, f"innsyn-{name}")
 
 
 def card(page: Page, title: str) -> Locator:

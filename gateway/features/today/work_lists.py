@@ -23,6 +23,7 @@ from services.chassis.i18n import show_date
 from services.documents.contract.journals import JournalView
 from services.documents.contract.operations import ListJournal
 from services.documents.contract.operations.access_requests import ListAccessRequests
+from services.documents.contract.operations.archive import ListHandovers
 from services.identity.contract.operations.firms import ListFirms
 from services.identity.contract.operations.qualifications import ListQualifications
 from services.notify.contract.operations.deliveries import ListDeliveries
@@ -115,11 +116,16 @@ async def _access_requests(caller: Caller) -> list[Item]:
     return [
         Item(
             f"/innsyn/{each.request_id}",
-            say("access.one", reference=each.reference),
+            say("access.heading", reference=each.reference),
             f"{say('access.due_on')}: {show_date(each.due_on, caller.language)}",
         )
         for each in found.items
     ]
+
+
+async def _unfiled_entries(caller: Caller) -> list[Item]:
+    found = await caller.call(ListHandovers(limit=PAGE))
+    return [Item("/arkiv", each.title, each.case_number, each.queued_at) for each in found.items]
 
 
 async def _waiting_firms(caller: Caller) -> list[Item]:
@@ -206,6 +212,7 @@ WORK_LISTS = (
     WorkList(
         "today.follow_up", "archivist", "/journal?vis=oppfolging", partial(_journal, "follow_up")
     ),
+    WorkList("archive.to_resolve", "archivist", "/arkiv", _unfiled_entries),
     WorkList("today.shielding", "archivist", "/journal?vis=skjerming", partial(_journal, "ending")),
     WorkList("today.journal", "archivist", "/journal", partial(_journal, "today")),
     WorkList("today.remarks", "editor", "/fagdager", _open_remarks),

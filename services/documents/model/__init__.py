@@ -1,6 +1,13 @@
 """ORM models of the documents service."""
 
 from services.documents.model.access_requests import AccessRequest, RequestedDocument
+from services.documents.model.archive import (
+    ArchiveCase,
+    ArchiveEntry,
+    ArchiveReference,
+    ArchiveReply,
+    ArchiveSettings,
+)
 from services.documents.model.base import Base
 from services.documents.model.cases import CaseAccess
 from services.documents.model.contents import PagePicture, StoreCheck, StoreFault, VirusCheck
@@ -12,11 +19,18 @@ from services.documents.model.journal import (
     RecordSheet,
 )
 from services.documents.model.letters import Firm, LetterJob, Utility
+from services.documents.model.retention import Disposal, RetentionRule
 
 __all__ = [
     "AccessRequest",
+    "ArchiveCase",
+    "ArchiveEntry",
+    "ArchiveReference",
+    "ArchiveReply",
+    "ArchiveSettings",
     "Base",
     "CaseAccess",
+    "Disposal",
     "Document",
     "EntryCorrection",
     "Firm",
@@ -26,6 +40,7 @@ __all__ = [
     "PublicJournal",
     "RecordSheet",
     "RequestedDocument",
+    "RetentionRule",
     "Shielding",
     "StoreCheck",
     "StoreFault",

@@ -30,6 +30,9 @@ from services.documents.contract.types import (
 )
 from services.documents.model.base import Base
 
+ENTRY_WORDS = "journal_words(title, correspondent, filename)"
+"""SQL for the searchable words of a journal entry, as they are indexed."""
+
 
 class Upload(Base):
     """A multipart upload, whose parts are stored under the keys defined in `contract/parts.py`."""
@@ -159,6 +162,12 @@ class Document(Base):
             ),
         ),
         Index("ix_document_amended", "amended_at", postgresql_where=text("amended_at IS NOT NULL")),
+        Index(
+            "ix_document_words",
+            text(ENTRY_WORDS),
+            postgresql_using="gin",
+            postgresql_where=text("journal_sequence IS NOT NULL"),
+        ),
         UniqueConstraint("upload_id"),
     )
 
@@ -189,7 +198,7 @@ class Document(Base):
     correspondent: Mapped[str] = mapped_column(server_default="")
     """The sender of an incoming entry or the recipient of an outgoing one."""
     amended_at: Mapped[datetime | None]
-    """When the entry was last corrected, shielded or unshielded."""
+    """When the entry was last corrected, shielded, unshielded or withdrawn."""
     record: Mapped[RecordKind | None]
     """What the entry records, if its PDF is generated from something written in the portal."""
     source: Mapped[str | None]

@@ -143,7 +143,12 @@ operator:
   /innsyn/{request_id}/dokumenter: innsyn
   /innsyn/{request_id}/endre: innsyn
   /innsyn/{request_id}/svar: innsyn
+  /arkiv: dokumenter#arkivet
+  /arkiv/oppsett: dokumenter#arkivet
+  /arkiv/poster/{document_id}: dokumenter#arkivet
   /journal: dokumenter#journalen-pa-tvers-av-saker
+  /journal/offentlig: dokumenter#offentlig-journal
+  /kassasjon: dokumenter#kassasjon
   /katalog: sakstyper
   /katalog/{code}/ny: sakstyper#endre-et-skjema
   /kompetanse: foretak#kontroller-kompetanse

@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, exists, or_, select
+from sqlalchemy import ColumnElement, Row, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from services.documents.contract.types import Shield, ShieldScope
 from services.documents.domain.shielding import names_file
-from services.documents.model import Document, LetterJob, Shielding
+from services.documents.model import Document, LetterJob, RecordSheet, Shielding
 from services.documents.store.access import shown_to_firms
 
 
@@ -70,11 +70,13 @@ def _shown(scope: ShieldScope) -> ColumnElement[bool]:
 def _letters(
     session: Session, case_id: str, which: ColumnElement[bool]
 ) -> list[Row[Document, dict[str, Any]]]:
-    """Return the case's matching letters, each with its content."""
+    """Return the case's matching letters and generated entries, each with its content."""
+    content = func.coalesce(LetterJob.content, RecordSheet.sheet)
     query = (
-        select(Document, LetterJob.content)
-        .join(LetterJob, LetterJob.document_id == Document.id)
-        .where(Document.case_id == case_id, which)
+        select(Document, content)
+        .outerjoin(LetterJob, LetterJob.document_id == Document.id)
+        .outerjoin(RecordSheet, RecordSheet.document_id == Document.id)
+        .where(Document.case_id == case_id, content.is_not(None), which)
         .order_by(Document.created_at, Document.id)
     )
     return list(session.execute(query))

@@ -1,6 +1,6 @@
 access:
   title: Access requests
-  one: Access request {reference}
+  heading: Access request {reference}
   new: New access request
   edit: Edit the request
   register: Register the request

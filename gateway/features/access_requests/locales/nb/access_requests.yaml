@@ -1,6 +1,6 @@
 access:
   title: Innsynskrav
-  one: Innsynskrav {reference}
+  heading: Innsynskrav {reference}
   new: Nytt innsynskrav
   edit: Endre kravet
   register: Registrer kravet

@@ -1,0 +1,29 @@
+"""Tables of the journals that an upgrade has yet to complete, and of disposed cases."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from sqlalchemy import ForeignKey
+from sqlalchemy.orm import Mapped, mapped_column
+
+from services.cases.model.base import Base
+
+
+class JournalBacklog(Base):
+    """A case that was received before applications, answers and messages were journalled."""
+
+    __tablename__ = "journal_backlog"
+
+    case_id: Mapped[str] = mapped_column(ForeignKey("case.id"), primary_key=True)
+
+
+class DisposedCase(Base):
+    """An immutable record that a case was deleted. The database deletes no history without it."""
+
+    __tablename__ = "disposed_case"
+
+    id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    number: Mapped[str]
+    at: Mapped[datetime]

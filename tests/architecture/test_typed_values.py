@@ -38,6 +38,8 @@ EXEMPT = {
     "FindOldForm.address": "part of a URL",
     "AssignCase.person_name": "a stored name",
     "BindCaseFiles.names": "stored names",
+    "DecideDisclosures.decisions": "keyed by document id",
+    "DecideDisclosures.removed": "document ids",
     "PreviewFirmLetter.name": "a stored name",
     "PreviewFirmLetter.orgnr": "a stored number",
     "PrintManual.title": "stored text",

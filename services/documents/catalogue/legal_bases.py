@@ -1,4 +1,4 @@
-"""The legal bases for shielding a document (hiding it from firms), from `legal_bases.yaml`."""
+"""The legal bases for shielding a document, from `legal_bases.yaml`."""
 
 from __future__ import annotations
 
@@ -68,6 +68,11 @@ def restriction(code: str) -> str:
 def reference(code: str) -> str:
     """Return the citation of a legal basis, including a retired one."""
     return next(basis.reference for basis in table().bases if basis.code == code)
+
+
+def title(code: str, language: Literal["nb", "nn", "en"]) -> str:
+    """Return the title of a legal basis, including a retired one."""
+    return next(basis.title[language] for basis in table().bases if basis.code == code)
 
 
 def ensure_offered(code: str, field: str) -> None:

@@ -3,7 +3,7 @@
 from alembic import op
 
 revision = "documents_0025"
-down_revision = "documents_0023"
+down_revision = "documents_0024"
 branch_labels = None
 depends_on = None
 

@@ -1,5 +1,6 @@
 """ORM models of the documents service."""
 
+from services.documents.model.access_requests import AccessRequest, RequestedDocument
 from services.documents.model.archive import (
     ArchiveCase,
     ArchiveEntry,
@@ -21,6 +22,7 @@ from services.documents.model.letters import Firm, LetterJob, Utility
 from services.documents.model.retention import Disposal, RetentionRule
 
 __all__ = [
+    "AccessRequest",
     "ArchiveCase",
     "ArchiveEntry",
     "ArchiveReference",
@@ -37,6 +39,7 @@ __all__ = [
     "PagePicture",
     "PublicJournal",
     "RecordSheet",
+    "RequestedDocument",
     "RetentionRule",
     "Shielding",
     "StoreCheck",

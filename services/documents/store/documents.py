@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from services.chassis.clock import OSLO
 from services.chassis.messages import Actor
 from services.documents.contract.errors import DocumentNotFound, NotShielded
+from services.documents.contract.types import JournalType
 from services.documents.domain.anonymous_quota import ANONYMOUS_PREFIX
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import is_public, readable_by
@@ -94,14 +95,19 @@ def mark_replaced(session: Session, case_id: str, replaced: Mapping[str, str]) -
 def find_shielded(session: Session, actor: Actor, case_id: str, document_id: str) -> Document:
     """Return a shielded document of the case.
 
-    Raises DocumentNotFound, and NotShielded if the document is unshielded or internal.
+    Raises DocumentNotFound, and NotShielded if the document is unshielded.
     """
     found = find(session, actor, document_id)
     if found.case_id != case_id:
         raise DocumentNotFound
-    if found.direction == "internal" or find_shielding(session, document_id) is None:
+    if find_shielding(session, document_id) is None:
         raise NotShielded
     return found
+
+
+def redacted_copy_type(original: Document) -> JournalType:
+    """Return the journal type of a redacted copy: the original's, but never one to follow up."""
+    return "X" if original.journal_type == "N" else original.journal_type
 
 
 def link_redacted_copy(session: Session, edition: Document) -> None:
@@ -210,6 +216,13 @@ def find_shieldings(session: Session, document_ids: Collection[str]) -> dict[str
         )
     )
     return {row.document_id: row for row in rows}
+
+
+def find_visible_shieldings(
+    session: Session, actor: Actor, document_ids: Collection[str]
+) -> dict[str, Shielding]:
+    """Return the active shieldings for staff, and none for anyone else."""
+    return find_shieldings(session, document_ids) if actor.audience == "operator" else {}
 
 
 def lock_quarantined(session: Session, document_id: str) -> Document | None:

@@ -1,4 +1,4 @@
-"""Operator portal pages for adding documents to a case and shielding them from firms."""
+"""Operator portal pages for adding documents to a case and shielding them."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from fastapi import Request, Response
 from pydantic import Field
 
 from gateway.features.cases.case_page_data import list_documents
+from gateway.features.documents.operator.way_back import access_request_of, page_after_redaction
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import (
@@ -106,6 +107,7 @@ async def show_document(
         "operator/document.html",
         case=case,
         document=document,
+        access_request=access_request_of(request),
         handover=next((each for each in handovers if each.document_id == document_id), None),
         editions=[
             each
@@ -140,20 +142,20 @@ async def correct(request: Request, caller: Shielder, case_id: str, document_id:
 async def add_redacted(
     request: Request, caller: Shielder, case_id: str, document_id: str
 ) -> Response:
-    """Upload a redacted edition, which firms see instead of the shielded document."""
+    """Upload a redacted copy of the shielded document."""
     form = await read_form(request)
     files = form.files("file")
     said = {"journal_type": "U", "title": form.text("redacted_title"), "redacts": document_id}
     new = validate(NewDocument, {"entry": said, "file": files[0].filename if files else ""})
     caller = with_idempotency_key(caller, form)
     await upload_file(request, caller, files[0], case_id=case_id, entry=new.entry)
-    return redirect(f"/saker/{case_id}/dokumenter/{document_id}")
+    return redirect(page_after_redaction(request, case_id, document_id))
 
 
 @router.post("/saker/{case_id}/dokumenter/{document_id}/skjerm")
 @on_refusal(show_document)
 async def shield(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
-    """Shield a document from firms, or change the shielding's legal basis or end date."""
+    """Shield a document, or change its shielding."""
     form = await read_form(request)
     await submit(
         request,
@@ -185,6 +187,12 @@ async def settle(request: Request, caller: Handler, case_id: str, document_id: s
 
 
 def _shield(form: PostedForm, prefix: str = "") -> dict[str, Any]:
-    """Read the shielding fields: legal basis, reason, end date and public title."""
+    """Read the shielding fields: scope, legal basis, reason, end date and what is public."""
     texts = form.texts("basis", "reason", "ends_on", "public_title", prefix=prefix)
-    return {**texts, "basis": texts["basis"] or None, "ends_on": texts["ends_on"] or None}
+    return {
+        **texts,
+        "basis": texts["basis"] or None,
+        "ends_on": texts["ends_on"] or None,
+        "scope": form.text(f"{prefix}scope") or "party",
+        "public_correspondent": form.text(f"{prefix}public_correspondent") == "yes",
+    }

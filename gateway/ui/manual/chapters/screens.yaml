@@ -137,6 +137,12 @@ operator:
   /import/rader: ta-i-bruk#ta-med-saker-fra-det-gamle-systemet
   /invitasjon/{token}: ansatt#logg-inn
   /invitasjon/{token}/kode: ansatt#logg-inn
+  /innsyn: innsyn
+  /innsyn/nytt: innsyn
+  /innsyn/{request_id}: innsyn
+  /innsyn/{request_id}/dokumenter: innsyn
+  /innsyn/{request_id}/endre: innsyn
+  /innsyn/{request_id}/svar: innsyn
   /arkiv: dokumenter#arkivet
   /arkiv/oppsett: dokumenter#arkivet
   /arkiv/poster/{document_id}: dokumenter#arkivet

@@ -71,6 +71,8 @@ nav:
       - Files and the journal: behaviour/journal.md
       - Access requests: access-requests.md
       - Archive: archive.md
+      - Public journal: public-journal.md
+      - Retention of cases: retention.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md
       - Reports: behaviour/reports.md

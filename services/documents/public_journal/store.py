@@ -32,7 +32,12 @@ def _case_has_shielded(*which: ColumnElement[bool]) -> ColumnElement[bool]:
 
 _TITLE = case((Shielding.id.is_(None), Document.title), else_=Shielding.public_title)
 _CORRESPONDENT = case(
-    (_case_has_shielded(_other.correspondent == Document.correspondent), ""),
+    (
+        _case_has_shielded(
+            _other.correspondent == Document.correspondent, ~_its_shielding.public_correspondent
+        ),
+        "",
+    ),
     else_=Document.correspondent,
 )
 """A name that is shielded in one entry is masked in all the entries of the case."""

@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, Row, and_, delete, exists, func, select, t
 from sqlalchemy.orm import Session
 
 from services.cases.contract.types.enums import Status
+from services.documents.access_requests.store import has_open_request
 from services.documents.archive.store import delete_for_case, is_confirmed
 from services.documents.contract.retention import RetentionRuleNotFound
 from services.documents.model import (
@@ -88,7 +89,7 @@ def _is_old_enough(rule: RetentionRule, now: datetime) -> ColumnElement[bool]:
 
 
 def _may_be_deleted() -> ColumnElement[bool]:
-    return is_confirmed()
+    return is_confirmed() & ~has_open_request()
 
 
 def count_reached(session: Session, rule: RetentionRule, now: datetime) -> tuple[int, int]:

@@ -113,3 +113,12 @@ def test_an_impossible_period_is_refused(case: None, until: date, code: str) -> 
     with pytest.raises(InvalidRequest) as refused:
         public(since=date(2023, 1, 1), until=until)
     assert refused.value.errors[0].code == code
+
+
+def test_a_shielding_can_allow_the_name(case: None, store: ObjectStore) -> None:
+    publish()
+    letter = entered(store, "I", correspondent="Statsforvalteren").document_id
+    said = {"basis": BASIS, "reason": "Helse", "scope": "public", "public_correspondent": True}
+    ask(ShieldDocument(document_id=letter, **said), SIRI)
+    newest = public().items[0]
+    assert (newest.title, newest.correspondent) == (None, "Statsforvalteren")

@@ -28,6 +28,7 @@ from services.documents.contract.retention import (
 from services.documents.files.sweeps import erase_removed
 from services.documents.model import Base
 from services.documents.retention.sweeps import order_disposals
+from tests.storage.documents.access_requests import steps
 from tests.storage.documents.archive.conftest import desk
 from tests.storage.documents.archive.desk import Desk
 from tests.storage.documents.entries import ARCHIVIST, AUDITOR, shield
@@ -102,6 +103,14 @@ def test_nothing_is_deleted_before_the_archive_has_confirmed(desk: Desk) -> None
     assert (swept(), reach()) == (0, (0, 1))
 
 
+def test_an_open_access_request_holds_the_case_back(desk: Desk) -> None:
+    steps.register(desk.file_new())
+    close()
+    approved()
+    desk.wait(days=800)
+    assert (swept(), reach()) == (0, (0, 1))
+
+
 @pytest.mark.parametrize(
     "state", [{"status": "approved"}, {"duties_open": True}, {"type": "VMAL"}], ids=str
 )
@@ -130,8 +139,8 @@ def test_a_rule_needs_a_second_person_and_then_waits_a_week(desk: Desk) -> None:
     assert swept() == 0
     desk.wait(days=2)
     assert swept() == 1
-    steps = trail("retention_rule_proposed") + trail("retention_rule_approved")
-    assert [each.actor["user_id"] for each in steps] == [ARCHIVIST.user_id, ADMINISTRATOR.user_id]
+    logged = trail("retention_rule_proposed") + trail("retention_rule_approved")
+    assert [each.actor["user_id"] for each in logged] == [ARCHIVIST.user_id, ADMINISTRATOR.user_id]
 
 
 def test_a_proposal_leaves_the_rule_in_force_until_it_is_approved(desk: Desk) -> None:

@@ -1,0 +1,86 @@
+"""An archivist searches, corrects and shields entries, and the public sees the masked journal."""
+
+from __future__ import annotations
+
+import re
+
+import httpx
+import pytest
+from playwright.sync_api import expect
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter
+from tests.browser.maps import look
+from tests.browser.test_archive import ARCHIVIST
+from tests.journeys.cases import received
+from tests.journeys.conftest import STAFF
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+MARKER = "Kvikksølvsen"
+
+
+def test_a_corrected_and_shielded_entry_in_the_public_journal(
+    enter: Enter, bed: Description
+) -> None:
+    case_id = received(bed, "RORM")
+    archivist = enter("operator", java_script_enabled=False)
+    archivist.log_in(*ARCHIVIST)
+    page = archivist.page
+    archivist.open(f"/saker/{case_id}")
+    number = re.findall(r"VA-\d{4}-\d{6}", page.title() + page.inner_text("main"))[0]
+    public = enter("contractor", viewport={"width": 390, "height": 844})
+
+    def published(words: str) -> str:
+        public.open(f"/offentlig-journal?q={words}")
+        return " ".join(public.page.locator("main .list").all_inner_texts())
+
+    until(lambda: "Kvittering" in published(number), what="the published entries")
+    archivist.open("/journal")
+    page.get_by_label("Søk i journalen").last.fill(f"{number}-1")
+    archivist.press("Søk")
+    page.get_by_role("link", name="Innsendt skjema").click()
+    page.get_by_text("Rett journalposten").click()
+    page.get_by_label("Tittel", exact=True).fill(f"Søknad for {MARKER}")
+    page.get_by_label("Avsender", exact=True).fill(f"Ola {MARKER}")
+    archivist.press("Lagre rettingen")
+    expect(page.get_by_label("Avsender", exact=True)).to_have_value(f"Ola {MARKER}")
+    page.get_by_label("Hvorfor rettes den?").fill("Sendt på vegne av eier")
+    archivist.press("Lagre rettingen")
+    expect(page.get_by_text(f"ble rettet til «Søknad for {MARKER}»")).to_be_visible()
+    assert f"Fra Ola {MARKER}" in published(MARKER)
+
+    page.get_by_label("Hjemmel").select_option("PERSONLIGE_FORHOLD")
+    page.get_by_label("Begrunnelse").fill("Helseopplysninger")
+    archivist.press("Skjerm dokumentet")
+    assert published(MARKER) == ""
+    assert "Avskjermet" in published(number)
+    assert MARKER not in public.page.content()
+    look(public.page, "public-journal-390")
+    xml = httpx.get(f"{bed.base_url}/public-journal.xml?q={number}").text
+    assert (f"{number}-1<" in xml, MARKER in xml) == (True, False)
+
+    public.open("/offentlig-journal?since=2026-02-30")
+    expect(public.page.locator(".wrong")).to_contain_text("dato")
+
+
+def test_two_people_put_a_retention_rule_in_force(enter: Enter) -> None:
+    archivist = enter("operator", java_script_enabled=False)
+    archivist.log_in(*ARCHIVIST)
+    archivist.open("/kassasjon")
+    archivist.page.get_by_label("Sakstype").select_option("VMAL")
+    archivist.page.get_by_label("Antall år").fill("25")
+    archivist.page.get_by_label("Grunnlag").fill("Kassasjonsplan 4.2")
+    archivist.press("Foreslå regelen")
+    own = archivist.page.locator(".item", has_text="Kassasjonsplan 4.2")
+    expect(own).to_contain_text("En annen må godkjenne")
+
+    administrator = enter("operator", viewport={"width": 390, "height": 844})
+    administrator.log_in(*STAFF["administrator"])
+    administrator.open("/kassasjon")
+    look(administrator.page, "retention-390")
+    rule = administrator.page.locator(".item", has_text="Kassasjonsplan 4.2")
+    rule.get_by_role("button", name="Godkjenn regelen").click()
+    expect(rule).to_contain_text("Godkjent av")
+    rule.get_by_role("button", name="Avslutt regelen").click()
+    expect(rule).to_have_count(0)

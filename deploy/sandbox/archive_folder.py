@@ -48,10 +48,7 @@ class FolderImport:
 
     def _file(self, message: Path) -> bytes:
         files = {file.name: file for file in message.iterdir()}
-        if (
-            MESSAGE_FILE in files
-            and b"<arkivmeldingOppdatering" in files[MESSAGE_FILE].read_bytes()
-        ):
+        if b"<arkivmeldingOppdatering" in (message / MESSAGE_FILE).read_bytes():
             self.records.update(self.records.read(UPDATE, files))
             return b""
         root = self.records.read(CREATE, files)

@@ -59,6 +59,7 @@ from services.chassis.messages import Kind
 from services.chassis.messages.diagnosis import CheckState
 from services.documents.catalogue import kinds
 from services.documents.contract.access_requests import Disclosure, Obstacle
+from services.documents.contract.archive import HandoverCause, HandoverState
 from services.documents.contract.journals import JournalView
 from services.documents.contract.stored_files import FileFault
 from services.documents.contract.surveys import SurveyFaultCode, SurveyObject
@@ -190,6 +191,8 @@ CLOSED: dict[str, frozenset[str]] = {
     "firm.status.": frozenset(get_args(FirmStatus)),
     "firms.alike.": frozenset(get_args(Likeness)),
     "freeze.blocks.": frozenset(get_args(Switch)),
+    "archive.cause.": frozenset(get_args(HandoverCause)),
+    "archive.state.": frozenset(get_args(HandoverState)),
     "freeze.state.": frozenset(get_args(FreezeState)),
     "hazard.": frozenset(get_args(Hazard)),
     "firm_import.column.": frozenset({*ImportedFirm.model_fields, "post"}),

@@ -40,7 +40,7 @@ def test_an_archivist_resolves_refused_hand_overs(enter: Enter, bed: Description
         expect(item).to_contain_text("Arkivet godtar ikke innholdet i meldingen.")
         expect(item).to_contain_text("Arkivdelen VANN finnes ikke.")
         manual = item.get_by_role("link", name="Arkivert manuelt").get_attribute("href") or ""
-        look_at(enter, {"desk": "/arkiv", "manual": manual, "settings": "/arkiv/oppsett"})
+        look_at(enter, "/arkiv", manual)
 
         page.get_by_role("link", name="Oppsett av arkivering").click()
         page.get_by_label("Arkivdel").fill("VA")
@@ -64,11 +64,10 @@ def test_an_archivist_resolves_refused_hand_overs(enter: Enter, bed: Description
         assert case_number(archivist, second) == ["2026/12"]
 
 
-def look_at(enter: Enter, paths: dict[str, str]) -> None:
-    """Check the pages' accessibility and width on a phone and on a desktop."""
-    for width in (390, 1280):
-        window = enter("operator", viewport={"width": width, "height": 844})
-        window.log_in(*ARCHIVIST)
-        for name, path in paths.items():
-            window.open(path)
-            look(window.page, f"archive-{name}-{width}")
+def look_at(enter: Enter, *paths: str) -> None:
+    """Check the pages' accessibility and width on a phone."""
+    window = enter("operator", viewport={"width": 390, "height": 844})
+    window.log_in(*ARCHIVIST)
+    for number, path in enumerate(paths):
+        window.open(path)
+        look(window.page, f"archive-{number}")

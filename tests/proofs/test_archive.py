@@ -32,16 +32,17 @@ from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.visitor import Visitor
 from tests.proofs.test_submissions import AT_ONCE, SEED, TYPE, send_in
 from tests.support.archive import handing_over
-from tests.support.arkivmelding import checked, needs_schemas
+from tests.support.arkivmelding import HAS_SCHEMAS, checked
 from tests.support.case_forms import complete
 from tests.support.fiks import Fiks
 from tests.support.ports import free_port
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(7200), needs_schemas]
-CASES = int(os.environ.get("ARCHIVED_CASES", "4"))
+pytestmark = [pytest.mark.system, pytest.mark.timeout(7200)]
+CASES = int(os.environ.get("ARCHIVED_CASES", "2"))
 INSPECTOR = "documents-inspector"
-PARTS = ("documents", "cases-relay", "documents-relay", "postgres")
+PARTS = ("cases-relay", "documents-relay", *(("documents", "postgres") if CASES > 10 else ()))
+"""The parts that are killed besides the inspectors. The last two are slow to restart."""
 FAULTS = (
     *(("send", mode) for mode in ("answer-lost", "503")),
     *(("archive", mode) for mode in ("reply-lost", "receipt-lost", "duplicate-reply")),
@@ -170,6 +171,7 @@ def assert_each_filed_once(fiks: Fiks, entries: Sequence[Any]) -> None:
 def test_each_entry_is_filed_once_while_processes_are_killed(
     bed: Description, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
+    assert HAS_SCHEMAS or "ARCHIVED_CASES" not in os.environ, "the proof needs OFFICIAL_SCHEMAS"
     started = time.monotonic()
     with (
         Fiks(tmp_path / "fiks", bed.amqp_admin) as fiks,

@@ -6,7 +6,10 @@ import re
 import unicodedata
 from dataclasses import dataclass
 from datetime import date, datetime
+from pathlib import Path
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
+
+import yaml
 
 from services.chassis.clock import OSLO
 from services.documents.catalogue import legal_bases
@@ -23,21 +26,9 @@ _NAMESPACE = "https://ks-no.github.io/standarder/fiks-protokoll/fiks-arkiv"
 _NOT_XML = re.compile(r"[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _NOT_PORTABLE = re.compile(r"[^a-z0-9]+")
 _LETTERS = str.maketrans({"æ": "ae", "ø": "oe", "å": "aa"})
-_DOCUMENT_TYPES = {
-    "application": "SØKNAD",
-    "appeal": "KLAGE",
-    "message": "MELDING",
-    "decision": "VEDTAK",
-    "statement": "UTTALELSE",
-    "FOTO": "FOTO",
-    "LEDNINGSKART": "KART",
-    "SITUASJONSPLAN": "KART",
-    "MALSATT_SKISSE": "TEGNING",
-    "BUNNLEDNINGSPLAN": "TEGNING",
-    "OVERVANNSPLAN": "TEGNING",
-    "FERDIGATTEST": "FERDIGATTEST",
-}
-"""KS's `dokumenttype` code for a kind of generated entry, letter or file."""
+_DOCUMENT_TYPES: dict[str, str] = yaml.safe_load(
+    Path(__file__).with_name("document_types.yaml").read_text(encoding="utf-8")
+)
 
 
 @dataclass(frozen=True)

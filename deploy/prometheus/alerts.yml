@@ -126,11 +126,6 @@ groups:
         for: 15m
         labels: { severity: soon }
         annotations: { summary: Journal entries have waited more than a day for the archive }
-      - alert: ArchiveBehind
-        expr: max by (state) (archive_handover_oldest_seconds) > 24 * 3600
-        for: 15m
-        labels: { severity: soon }
-        annotations: { summary: Journal entries have waited more than a day for the archive }
       - alert: ObjectStoreFails
         expr: >-
           sum by (reason) (increase(object_store_failures_total{reason!="unavailable"}[15m])) > 0

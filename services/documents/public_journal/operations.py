@@ -78,8 +78,12 @@ def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournal
         until=last,
         delay_days=settings.delay_days,
         items=[_entry(row) for row in shown],
-        next=cursors.write(shown[-1].sent_at, shown[-1].id) if len(rows) > len(shown) else None,
+        next=_cursor(shown[-1]) if len(rows) > len(shown) else None,
     )
+
+
+def _cursor(row: Row[*tuple[Any, ...]]) -> str:
+    return cursors.write(str(row.journal_year), str(row.journal_sequence))
 
 
 def _entry(row: Row[*tuple[Any, ...]]) -> PublicEntry:

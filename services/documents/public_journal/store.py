@@ -5,6 +5,7 @@ Text is masked in the query, before it is searched, so that a search cannot reve
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
@@ -18,6 +19,7 @@ from services.chassis.norway import end_of_day, start_of_day
 from services.documents.contract.operations.journal import ListPublicJournal
 from services.documents.model import CaseAccess, Document, Shielding
 
+_NUMBER = re.compile(r"[0-9]{1,9}")
 _other, _its_shielding = aliased(Document), aliased(Shielding)
 
 
@@ -78,10 +80,13 @@ def list_entries(
             Document.sent_at < end_of_day(last),
             *_matching(wanted.q),
         )
-        .order_by(Document.sent_at.desc(), Document.id.desc())
+        .order_by(Document.journal_year.desc(), Document.journal_sequence.desc())
     )
-    if before := cursors.read_time(wanted.cursor):
-        entries = entries.where(tuple_(Document.sent_at, Document.id) < before)
+    if before := cursors.read(wanted.cursor, 2):
+        if not all(_NUMBER.fullmatch(part) for part in before):
+            raise cursors.refused()
+        running_number = tuple_(Document.journal_year, Document.journal_sequence)
+        entries = entries.where(running_number < tuple(map(int, before)))
     return session.execute(entries.limit(wanted.limit + 1)).all()
 
 

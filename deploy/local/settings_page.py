@@ -26,7 +26,7 @@ SECTIONS = {
     "gateway.settings": "Gateway",
     "services.identity.settings": "Identity",
     "services.documents.settings": "Documents",
-    "services.documents.archive.fiks_io.settings": "Fiks IO (required only if it is used)",
+    "services.documents.archive.fiks_io.settings": "Fiks IO",
     "services.notify.settings": "Notify",
     "services.notify.lifeline.settings": "Lifeline",
 }

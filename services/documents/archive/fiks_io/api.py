@@ -100,7 +100,7 @@ class Api:
         """Make a request, and repeat it once with a new token if it is rejected with 401."""
         password = self._settings.fiks_io_integration_password.get_secret_value()
         integration = {
-            "IntegrasjonId": str(self._settings.fiks_io_integration_id),
+            "IntegrasjonId": self._settings.fiks_io_integration_id,
             "IntegrasjonPassord": password,
         }
         for _ in range(2):

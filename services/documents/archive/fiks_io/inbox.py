@@ -95,7 +95,7 @@ class Inbox:
         raise ArchiveRefusedError("credentials", f"{self._url.netloc} refused the login")
 
     def _parameters(self, token: str) -> pika.ConnectionParameters:
-        user = str(self._settings.fiks_io_integration_id)
+        user = self._settings.fiks_io_integration_id
         password = self._settings.fiks_io_integration_password.get_secret_value()
         return pika.ConnectionParameters(
             host=self._url.hostname,

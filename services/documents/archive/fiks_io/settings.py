@@ -17,6 +17,9 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from services.documents.archive.fiks_io import keys
 
+OPTIONAL = ("maskinporten_key_id", "fiks_io_ca", "staging_dir")
+"""The others must be set, though only by an installation that uses this transport."""
+
 
 class FiksIoSettings(BaseSettings):
     """The client at Maskinporten and the account at Fiks IO. All connections use verified TLS."""
@@ -25,29 +28,29 @@ class FiksIoSettings(BaseSettings):
         frozen=True, extra="ignore", hide_input_in_errors=True, env_ignore_empty=True
     )
 
-    maskinporten_url: str
+    maskinporten_url: str = ""
     """Maskinporten's issuer: `https://maskinporten.no/`, or `https://test.maskinporten.no/`."""
-    maskinporten_client_id: str
+    maskinporten_client_id: str = ""
     """Id of the Maskinporten client, which must have the scope `ks:fiks`."""
-    maskinporten_certificate: str
+    maskinporten_certificate: str = ""
     """The enterprise certificate (virksomhetssertifikat) followed by its issuers, as PEM with `\\n`
     for line breaks. It identifies the client and signs the messages.
     """
-    maskinporten_private_key: SecretStr
+    maskinporten_private_key: SecretStr = SecretStr("")
     """The enterprise certificate's RSA key, as unencrypted PEM with `\\n` for line breaks."""
     maskinporten_key_id: str = ""
     """The key's `kid`, if it is registered on the Maskinporten client."""
-    fiks_io_api_url: str
+    fiks_io_api_url: str = ""
     """`https://api.fiks.ks.no`, or `https://api.fiks.test.ks.no`."""
-    fiks_io_amqp_url: str
+    fiks_io_amqp_url: str = ""
     """`amqps://io.fiks.ks.no`, or `amqps://io.fiks.test.ks.no`. The default port is 5671."""
-    fiks_io_integration_id: UUID
+    fiks_io_integration_id: str = ""
     """`integrasjonId` of the portal's system in Fiks Protokoll."""
-    fiks_io_integration_password: SecretStr
+    fiks_io_integration_password: SecretStr = SecretStr("")
     """The integration's password."""
-    fiks_io_account_id: UUID
+    fiks_io_account_id: str = ""
     """`kontoId` of the portal's account, which sends the messages and receives the replies."""
-    fiks_io_private_key: SecretStr
+    fiks_io_private_key: SecretStr = SecretStr("")
     """The account's RSA key, which decrypts the replies, as unencrypted PEM with `\\n` for line
     breaks. While the key is being replaced, give both, one after the other.
     """
@@ -56,6 +59,21 @@ class FiksIoSettings(BaseSettings):
     as PEM with `\\n` for line breaks.
     """
     staging_dir: Path | None = None
+
+    @field_validator("*")
+    @classmethod
+    def _is_set(cls, value: object, about: ValidationInfo) -> object:
+        if not value and about.field_name not in OPTIONAL:
+            raise ValueError("must be set to use Fiks IO")
+        return value
+
+    @field_validator("fiks_io_integration_id", "fiks_io_account_id")
+    @classmethod
+    def _uuid(cls, text: str) -> str:
+        try:
+            return str(UUID(text))
+        except ValueError:
+            raise ValueError("must be a UUID") from None
 
     @field_validator("maskinporten_url", "fiks_io_api_url", "fiks_io_amqp_url")
     @classmethod

@@ -88,7 +88,7 @@ class FiksIo:
 
     def _metadata(self, message: OutgoingMessage, recipient: UUID) -> dict[str, object]:
         return {
-            "avsenderKontoId": str(self._settings.fiks_io_account_id),
+            "avsenderKontoId": self._settings.fiks_io_account_id,
             "mottakerKontoId": str(recipient),
             "meldingType": message.type,
             "ttl": TTL_MILLISECONDS,

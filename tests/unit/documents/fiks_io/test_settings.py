@@ -52,7 +52,9 @@ def test_no_address_or_credential_has_a_default(setenv: Setenv) -> None:
     with pytest.raises(ValidationError) as raised:
         from_settings()
 
-    missing = {str(error["loc"][0]).upper() for error in raised.value.errors()}
+    missing = {
+        str(error["loc"][0]).upper() for error in raised.value.errors() if "be set" in error["msg"]
+    }
     assert set(FIKS_IO) - missing == {"MASKINPORTEN_KEY_ID", "FIKS_IO_CA"}
 
 
@@ -64,6 +66,7 @@ def test_no_address_or_credential_has_a_default(setenv: Setenv) -> None:
         ("FIKS_IO_API_URL", "http://127.0.0.1"),
         ("FIKS_IO_AMQP_URL", "amqp://127.0.0.1"),
         ("FIKS_IO_AMQP_URL", "amqps://user:secret@127.0.0.1"),
+        ("FIKS_IO_ACCOUNT_ID", "arkivet"),
         ("FIKS_IO_INTEGRATION_PASSWORD", "two\nlines"),
         ("FIKS_IO_PRIVATE_KEY", "-----BEGIN PRIVATE KEY-----\\nhemmelig"),
         ("MASKINPORTEN_CERTIFICATE", "sertifikat.p12"),

@@ -60,7 +60,7 @@ def test_an_empty_installation_is_set_up_and_decides_its_first_case(
         administrator.log_in(*ADMINISTRATOR)
         until(lambda: not missing(administrator) & {"sms", "email"}, what="both got through")
         assert missing(administrator) >= {"zones", "contacts", "approvers", "opening"}
-        assert missing(administrator) >= {"privacy", "accessibility"}
+        assert missing(administrator) >= {"privacy", "accessibility", "archive"}
 
         set_up_the_rest(administrator)
         for person, roles in (
@@ -92,6 +92,7 @@ def set_up_the_rest(administrator: Visitor) -> None:
     for purpose in CONTACTS:
         body = {"name": "Kundesenteret", "phone": "+4755500098"}
         administrator.did("PUT", f"/operator/contacts/{purpose}", json=body)
+    administrator.did("PUT", "/operator/archive/settings", json={"since": "2026-01-01"})
     legal = {
         "accessibility_url": "https://nordvik.example/tilgjengelighet",
         "controller": "Nordvik kommune",

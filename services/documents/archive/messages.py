@@ -47,7 +47,11 @@ class Entry:
 
     document: Document
     shielding: Shielding | None
-    is_correspondent_corrected: bool = False
+
+    @property
+    def hides_correspondent(self) -> bool:
+        """Whether the sender or recipient is withheld from the public."""
+        return self.shielding is not None and not self.shielding.public_correspondent
 
 
 def portable_name(text: str) -> str:
@@ -97,10 +101,11 @@ def update_message(entry: Entry) -> bytes:
     else:
         _add(shielding, "slett", "true")
     _add_titles(update, entry)
-    if entry.is_correspondent_corrected and _has_correspondent(document):
+    if _has_correspondent(document):
         party = SubElement(SubElement(update, "korrespondansepartOppdateringer"), "oppdatering")
         _add(party, "korrespondansepartID", document.id)
         _add(party, "korrespondansepartNavn", document.correspondent)
+        _add(party, "erSkjermet", str(entry.hides_correspondent).lower())
     _add(update, "dokumentetsDato", document.dated_on)
     return _serialise(root)
 
@@ -109,6 +114,8 @@ def _add_folder(root: Element, folder: Folder, status: str) -> None:
     case, settings = folder.case, folder.settings
     element = SubElement(root, "mappe", {"xsi:type": "saksmappe"})
     _add(element, "tittel", _clean(case.journal_title) or case.case_id)
+    # Never the address: an entry that is shielded later would be traced to those who live there.
+    _add(element, "offentligTittel", case.type_title)
     _add(element, "beskrivelse", f"Sak {case.number} i {SYSTEM}")
     _add(element, "noekkelord", case.number)
     if settings:
@@ -152,6 +159,7 @@ def _add_entry(root: Element, folder: Folder, entry: Entry, manual: ArchiveCase 
         _add(party, "korrespondansepartNavn", document.correspondent)
         if document.correspondent == case.firm_name:
             _add(party, "organisasjonid", case.firm_orgnr)
+        _add(party, "erSkjermet", str(entry.hides_correspondent).lower())
     _add_key(element, document.id)
     _add_code(element, "journalposttype", document.journal_type)
     _add_code(element, "journalstatus", "J")

@@ -29,6 +29,7 @@ from services.documents.archive.store import cases, queue, references
 from services.documents.archive.transitions import refuse
 from services.documents.contract.archive import HandoverCause
 from services.documents.model import ArchiveEntry, CaseAccess, Document
+from services.documents.store import documents
 from services.documents.store.files import staging_folder
 
 log = logger(__name__)
@@ -100,7 +101,7 @@ def _claim(work: Work, row: ArchiveEntry) -> Claim | None:
         references.add(session, row.message_id, row, row.message_id, is_update=is_update)
         if is_update or not row.is_attempted:
             row.amended_at = document.amended_at
-    entry = cases.load_entry(session, document)
+    entry = messages.Entry(document, documents.find_shielding(session, document.id))
     row.has_end_date |= bool(entry.shielding and entry.shielding.ends_on)
     row.is_attempted = True
     row.attempts += 1

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -16,7 +16,6 @@ from services.documents.model import (
     ArchiveSettings,
     CaseAccess,
     Document,
-    EntryCorrection,
 )
 from services.documents.store import documents
 
@@ -34,15 +33,6 @@ def load_folder(session: Session, case: CaseAccess) -> Folder:
         settings=session.get(ArchiveSettings, case.utility),
         known=session.get(ArchiveCase, case.case_id),
     )
-
-
-def load_entry(session: Session, document: Document) -> Entry:
-    """Return the document with its active shielding."""
-    corrected = exists().where(
-        EntryCorrection.document_id == document.id, EntryCorrection.field == "correspondent"
-    )
-    shielding = documents.find_shielding(session, document.id)
-    return Entry(document, shielding, bool(session.scalar(select(corrected))))
 
 
 def list_entries(session: Session, case_id: str) -> Sequence[Entry]:

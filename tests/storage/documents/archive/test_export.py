@@ -14,7 +14,15 @@ from services.chassis.objects import content_key
 from services.documents.export_archive import main
 from tests.storage.documents.archive.desk import Desk
 from tests.storage.documents.entries import shield
-from tests.storage.documents.stories import SIRI, UTILITY, about, hear, journal, received, trail
+from tests.storage.documents.stories import (
+    SIRI,
+    UTILITY,
+    about,
+    hear,
+    received,
+    trail,
+    whole_journal,
+)
 from tests.support.arkivmelding import checked_folder
 
 
@@ -45,9 +53,9 @@ def test_every_entry_is_exported_with_its_file(desk: Desk, tmp_path: Path) -> No
     assert case["archive_number"] == "2026/4711"
     assert checked_folder((folder / case["message"]).parent)["registrering"] is None
     xmls = [checked_folder((folder / each["file"]).parent) for each in case["entries"]]
-    assert {xml["sjekksum"] for xml in xmls} == {each.sha256 for each in journal(SIRI)}
-    assert xmls[0]["offentligTittel"] == "Avskjermet"
-    assert manifest["totals"] == {"cases": 1, "entries": len(journal(SIRI)), "missing": 0}
+    assert {xml["sjekksum"] for xml in xmls} == {each.sha256 for each in whole_journal(SIRI)}
+    assert xmls[0]["registrering/offentligTittel"] == "Avskjermet"
+    assert manifest["totals"] == {"cases": 1, "entries": len(whole_journal(SIRI)), "missing": 0}
     assert len(trail("archive_exported")) == 1
 
 
@@ -68,7 +76,7 @@ def test_a_missing_file_is_reported(
     desk: Desk, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     desk.add()
-    desk.store.delete(content_key(journal(SIRI)[0].sha256))
+    desk.store.delete(content_key(whole_journal(SIRI)[0].sha256))
     assert export(tmp_path / "export") == 1
     assert "VA-2023-000123-1: file missing or damaged" in capsys.readouterr().out
     assert verified(tmp_path / "export")["cases"][0]["entries"][0]["file"] is None

@@ -29,7 +29,16 @@ from services.documents.inspector.hand_over import measure_backlog
 from services.documents.model import ArchiveReply
 from tests.storage.documents.archive.desk import Desk, case_is_confirmed, handover, listed
 from tests.storage.documents.entries import ARCHIVIST
-from tests.storage.documents.stories import CASE, NOON, SIRI, SYSTEM, ask, hear, journal, received
+from tests.storage.documents.stories import (
+    CASE,
+    NOON,
+    SIRI,
+    SYSTEM,
+    ask,
+    hear,
+    received,
+    whole_journal,
+)
 from tests.support.arkivmelding import error, receipt
 
 UNKNOWN = "00000000-0000-4000-8000-000000000000"
@@ -67,6 +76,8 @@ def test_an_entry_is_filed_and_the_case_gets_the_archives_number(desk: Desk) -> 
     id, xml = desk.take_one()
     assert xml["mappe/referanseEksternNoekkel/noekkel"] == CASE
     assert xml["registrering/referanseEksternNoekkel/noekkel"] == document_id
+    assert xml["mappe/tittel"] == "Rørleggermelding – Eksempelveien 14"
+    assert xml["mappe/offentligTittel"] == "Rørleggermelding"
     placement = xml["arkivdel/kode"], xml["administrativEnhet/navn"], xml["klasseID"]
     assert placement == ("VA", "Vann", "M30")
     assert (xml["korrespondansepartNavn"], xml["organisasjonid"]) == ("Fjell Rør AS", "310529915")
@@ -83,9 +94,9 @@ def test_an_entry_is_filed_and_the_case_gets_the_archives_number(desk: Desk) -> 
 def test_entries_without_a_pdf_are_rendered_first(desk: Desk) -> None:
     ask(SetArchiveSettings(since=NOON.date()), ARCHIVIST)
     hear(received())
-    assert not all(each.sha256 for each in journal(SIRI))
+    assert not all(each.sha256 for each in whole_journal(SIRI))
     sent = {xml["sjekksum"] for xml in desk.take().values()}
-    assert sent == {each.sha256 for each in journal(SIRI)}
+    assert sent == {each.sha256 for each in whole_journal(SIRI)}
 
 
 def test_only_entries_from_the_first_day_are_sent(desk: Desk) -> None:
@@ -176,7 +187,7 @@ def test_a_refusal_by_the_transport_waits_for_a_person(desk: Desk) -> None:
 @pytest.mark.parametrize("content", [None, b"damaged"])
 def test_a_missing_or_damaged_file_is_not_sent(desk: Desk, content: bytes | None) -> None:
     desk.add()
-    key = content_key(journal(SIRI)[0].sha256)
+    key = content_key(whole_journal(SIRI)[0].sha256)
     desk.store.delete(key)
     if content:
         desk.store.put(key, [content], len(content))

@@ -55,7 +55,7 @@ def test_a_change_between_two_copies_of_a_message_is_not_lost(desk: Desk) -> Non
     shield(document_id)
     desk.wait(hours=2)
     again, xml = desk.take_one()
-    assert (again, xml["offentligTittel"]) == (id, "Avskjermet")
+    assert (again, xml["registrering/offentligTittel"]) == (id, "Avskjermet")
     desk.reply(id, xml=receipt())  # perhaps for the first copy
     assert desk.take_one()[1].name == "arkivmeldingOppdatering"
 

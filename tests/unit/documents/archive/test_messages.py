@@ -54,7 +54,7 @@ def shielding(public_title: str = "", basis: str = "PERSONLIGE_FORHOLD") -> Shie
 @given(NASTY, st.sampled_from(get_args(JournalType)), st.booleans())
 def test_any_text_gives_valid_messages(text: str, journal_type: str, is_shielded: bool) -> None:
     row = document(text, journal_type=journal_type)
-    entry = messages.Entry(row, shielding(text) if is_shielded else None, True)
+    entry = messages.Entry(row, shielding(text) if is_shielded else None)
     manual = ArchiveCase(year=2026, sequence=9, is_manual=True)
     Xml(messages.create_message(folder(text), entry)).validate()
     Xml(messages.create_message(folder(text, manual), entry)).validate()
@@ -98,10 +98,21 @@ def test_markup_in_a_title_stays_text() -> None:
 def test_a_shielded_entry_never_has_its_title_as_public_title(given: str, written: str) -> None:
     entry = messages.Entry(document("Om naboens helse"), shielding(given))
     created = Xml(messages.create_message(folder(), entry))
-    assert created["offentligTittel"] == written
+    assert created["registrering/offentligTittel"] == written
     assert Xml(messages.update_message(entry))["offentligTittel"] == written
     assert created["skjerming/skjermingshjemmel"] == legal_bases.reference("PERSONLIGE_FORHOLD")
     assert created["skjermingOpphoererDato"] == "2027-01-01"
+
+
+@pytest.mark.parametrize(("is_public", "written"), [(False, "true"), (True, "false")])
+def test_a_shielding_decides_whether_the_correspondent_is_public(
+    is_public: bool, written: str
+) -> None:
+    held = shielding()
+    held.public_correspondent = is_public
+    entry = messages.Entry(document(), held)
+    assert Xml(messages.create_message(folder(), entry))["korrespondansepart/erSkjermet"] == written
+    assert Xml(messages.update_message(entry))["oppdatering/erSkjermet"] == written
 
 
 def test_dates_are_those_of_oslo() -> None:

@@ -28,7 +28,12 @@ def name_of(document: DocumentView, language: Language) -> str:
     key = f"document_kind.{document.kind}"
     if document.letter or document.direction != "incoming" or not texts().has(key):
         return document.title or document.filename
-    default_titles = ("", texts().text(key, "nb"), PurePath(document.filename).stem)
+    default_titles = (
+        "",
+        texts().text(key, "nb"),
+        document.filename,
+        PurePath(document.filename).stem,
+    )
     return texts().text(key, language) if document.title in default_titles else document.title
 
 

@@ -74,6 +74,8 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "access.outcome.": "ends with how much the requester gets",
         "completion.review.": "ends with what the utility did with a documentation item",
         "common.": "ends with the reference a letter shows",
+        "record.filename.": "ends with the kind of the generated entry",
+        "record.title.": "ends with what was written",
         **{
             f"firm_decision.{each}.": "ends with what was decided about the firm"
             for each in ("outcome", "words", "then")

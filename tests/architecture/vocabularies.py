@@ -64,9 +64,11 @@ from services.documents.contract.journals import JournalView
 from services.documents.contract.stored_files import FileFault
 from services.documents.contract.surveys import SurveyFaultCode, SurveyObject
 from services.documents.contract.types import (
+    CorrectedField,
     Direction,
     JournalType,
     LetterKind,
+    RecordKind,
     RejectionReason,
 )
 from services.identity.contract.events.firms import FirmLinkPurpose
@@ -208,6 +210,9 @@ CLOSED: dict[str, frozenset[str]] = {
     "incident.water.": of_field(ResolveIncident, "water"),
     "incident.step.": frozenset(get_args(IncidentStep)),
     "invite.state.": frozenset(get_args(InvitationState)),
+    "correction.field.": frozenset(get_args(CorrectedField)),
+    "document_record.": frozenset(get_args(RecordKind)),
+    "journal.correspondent.": frozenset({"incoming", "outgoing"}),
     "journal.type.": frozenset(get_args(JournalType)),
     "journals.none.": frozenset(get_args(JournalView)),
     "journals.view.": frozenset(get_args(JournalView)),

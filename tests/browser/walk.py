@@ -16,6 +16,7 @@ NOT_PAGES = {
     "/innsyn/{request_id}/endre": "the same form as /innsyn/nytt, which is walked",
     "/innsyn/{request_id}/svar": "checked in test_access_requests.py",
     "/arkiv/poster/{document_id}": "checked in test_archive.py",
+    "/public-journal.xml": "a file",
     "/manifest.webmanifest": "a file",
     "/min-side/mine-data.json": "a file",
     "/papirer": "a firm's letter or proof, looked at in test_firms.py",

@@ -8,7 +8,7 @@ from services.cases.disposal import store
 from services.cases.domain.statuses import ENDED
 from services.cases.store import cases
 from services.chassis.db.work import Work
-from services.documents.contract.retention import DisposalOrdered
+from services.documents.contract.events import DisposalOrdered
 
 
 def on_disposal_ordered(event: DisposalOrdered, work: Work) -> None:

@@ -100,7 +100,7 @@ def resend_handover(request: ResendHandover, work: Work) -> Handover:
     row = _lock_unfiled(work, request.document_id)
     if row.cause in MANUAL_CAUSES:
         raise NotSendable
-    _record(work, "archive_resent", row)
+    work.record("archive_resent", chain=f"case:{row.case_id}", facts=_facts(row))
     for name, value in queue.requeued(work.now).items():
         setattr(row, name, value)
     return desk.view(work.session, row.document_id)
@@ -135,7 +135,7 @@ def confirm_handover(request: ConfirmHandover, work: Work) -> Handover:
         row.has_end_date = False  # the person fixed only the date, so later changes are still sent
     else:
         row.amended_at = work.session.get_one(Document, row.document_id).amended_at
-    _record(work, "archive_filed_by_hand", row)
+    work.record("archive_filed_by_hand", chain=f"case:{row.case_id}", facts=_facts(row))
     confirm(row, work.now)
     return desk.view(work.session, row.document_id)
 
@@ -155,9 +155,8 @@ def _lock_unfiled(work: Work, document_id: str) -> ArchiveEntry:
     return row
 
 
-def _record(work: Work, tag: str, row: ArchiveEntry) -> None:
-    facts = {"case_id": row.case_id, "document_id": row.document_id, "archive_number": row.number}
-    work.record(tag, chain=f"case:{row.case_id}", facts=facts)
+def _facts(row: ArchiveEntry) -> dict[str, str | None]:
+    return {"case_id": row.case_id, "document_id": row.document_id, "archive_number": row.number}
 
 
 def _settings_view(row: ArchiveSettings | None) -> ArchiveSettingsView:

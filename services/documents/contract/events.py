@@ -224,3 +224,15 @@ class PublicFileInspected(Event):
     size: int
     reason: RejectionReason | None
     """The reason for rejection, or None if the file was accepted."""
+
+
+class DisposalOrdered(Event):
+    """A case is due for disposal. The cases service deletes it unless it is still in use."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+
+    case_id: str
+    rule_id: str
+    unchanged_since: datetime
+    """A case that changed after this time is retained."""

@@ -36,6 +36,8 @@ class PublicJournalSettings(Message):
     since: date | None = None
     """The first published day. None if the public journal is off."""
     delay_days: int = 3
+    version: str = ""
+    """Send as `seen` to detect a concurrent change."""
 
 
 class PublicEntry(Message):

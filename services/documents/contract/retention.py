@@ -1,11 +1,10 @@
-"""Types, events and errors of retention rules and disposal."""
+"""Types and errors of retention rules and disposal."""
 
 from __future__ import annotations
 
 from datetime import datetime
-from typing import ClassVar
 
-from services.chassis.messages import Event, Message, Refusal
+from services.chassis.messages import Message, Refusal
 
 
 class RetentionRuleView(Message):
@@ -50,18 +49,6 @@ class Disposals(Message):
 
     items: list[DisposalView]
     next: str | None = None
-
-
-class DisposalOrdered(Event):
-    """A case is due for disposal. The cases service deletes it unless it is still in use."""
-
-    aggregate_kind: ClassVar[str] = "case"
-    aggregate_field: ClassVar[str] = "case_id"
-
-    case_id: str
-    rule_id: str
-    unchanged_since: datetime
-    """A case that changed after this time is retained."""
 
 
 class RetentionRuleNotFound(Refusal):

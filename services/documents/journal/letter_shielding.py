@@ -44,6 +44,17 @@ def shield_new_letter(work: Work, row: Document) -> None:
         _shield_along(LockedDocument.lock(work, row), cause, "public")
 
 
+def shield_new_record(work: Work, row: Document) -> None:
+    """Shield a new generated entry that mentions a shielded file.
+
+    An application that an upgrade adds is hidden from firms with the file, as its receipt was.
+    Firms can read other records on the case page, so those are hidden from the public only.
+    """
+    if cause := naming_letters.find_cause(work.session, row, work.now):
+        scope = cause.scope if row.record == "application" else "public"
+        _shield_along(LockedDocument.lock(work, row), cause, scope)
+
+
 def relax_letters(
     work: Work, case_id: str, why: Literal["lifted", "ended"], by: Actor, reason: str = ""
 ) -> None:

@@ -18,7 +18,7 @@ DOCUMENT_KINDS: dict[RecordKind, str] = {
     "application": "SOKNAD",
     "answer": "SVAR",
     "message": "MELDING",
-    "appeal": "KLAGE",
+    "appeal": "KLAGEBREV",
     "outcome": "UTFALL",
 }
 

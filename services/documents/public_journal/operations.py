@@ -11,6 +11,7 @@ from services.chassis.clock import OSLO
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, RoleMissing, is_practice
+from services.chassis.messages.editing import version_of
 from services.documents.catalogue import legal_bases
 from services.documents.contract.journals import (
     PublicEntry,
@@ -35,21 +36,26 @@ def get_public_journal_settings(
 ) -> PublicJournalSettings:
     """Return which entries the caller's utility publishes."""
     del request
-    row = work.session.get(PublicJournal, work.actor.utility)
-    if row is None:
-        return PublicJournalSettings()
-    return PublicJournalSettings(since=row.since, delay_days=row.delay_days)
+    return _settings(work.session.get(PublicJournal, work.actor.utility))
 
 
 def set_public_journal(request: SetPublicJournal, work: Work) -> PublicJournalSettings:
-    """Switch the public journal on or off. Raises RoleMissing."""
+    """Switch the public journal on or off. Raises RoleMissing, Overtaken."""
     if not work.actor.has("archivist", "administrator"):
         raise RoleMissing
-    settings = PublicJournalSettings(since=request.since, delay_days=request.delay_days)
-    work.session.merge(PublicJournal(utility=work.actor.utility, **settings.model_dump()))
-    facts = settings.model_dump(mode="json")
-    work.record("public_journal_set", chain=f"utility:{work.actor.utility}", facts=facts)
-    return settings
+    utility = work.actor.utility
+    stored = work.session.get(PublicJournal, utility, with_for_update=True)
+    request.ensure_newest(_settings(stored).version)
+    row = PublicJournal(utility=utility, since=request.since, delay_days=request.delay_days)
+    work.session.merge(row)
+    facts = request.model_dump(mode="json", include={"since", "delay_days"})
+    work.record("public_journal_set", chain=f"utility:{utility}", facts=facts)
+    return _settings(row)
+
+
+def _settings(row: PublicJournal | None) -> PublicJournalSettings:
+    settings = PublicJournalSettings.model_validate(row or {}, from_attributes=True)
+    return settings.model_copy(update={"version": version_of(settings.model_dump())})
 
 
 def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournalPage:

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
-from services.documents.contract.retention import DisposalOrdered
+from services.documents.contract.events import DisposalOrdered
 from services.documents.model import Disposal
 from services.documents.retention import store
 

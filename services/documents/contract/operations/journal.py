@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, OneLine, Query
+from services.chassis.messages import Command, Edit, OneLine, Query
 from services.chassis.norway import Day
 from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
 from services.documents.contract.types import DocumentView
@@ -26,7 +26,7 @@ class GetPublicJournalSettings(Query[PublicJournalSettings]):
     """Get which entries the utility publishes."""
 
 
-class SetPublicJournal(Command[PublicJournalSettings]):
+class SetPublicJournal(Edit[PublicJournalSettings]):
     """Switch the public journal on or off. For archivists and administrators."""
 
     since: Day | None

@@ -6,7 +6,7 @@ import re
 
 from sqlalchemy import ColumnElement, Select, and_, false, func, literal_column, select, union
 
-from services.cases.contract.case_numbers import full_number
+from services.cases.contract.case_numbers import full_number, is_case_number
 from services.documents.model import CaseAccess, Document
 from services.documents.model.cases import CASE_WORDS
 from services.documents.model.documents import ENTRY_WORDS
@@ -14,7 +14,7 @@ from services.documents.model.documents import ENTRY_WORDS
 MAX_WORDS = 8
 _WORD = re.compile(r"[^\W_]+")
 _RUNNING_NUMBER = re.compile(r"([0-9]{1,8})/((?:19|20)[0-9]{2})")
-_DOCUMENT_NUMBER = re.compile(r"(.+[0-9]{4}.[0-9]+)-([0-9]{1,4})")
+_POSITION = re.compile(r"[0-9]{1,4}")
 
 
 def matching(q: str, utility: str) -> ColumnElement[bool]:
@@ -24,13 +24,14 @@ def matching(q: str, utility: str) -> ColumnElement[bool]:
     type, title or place.
     """
     q = q.strip()
+    number, _, position = q.rpartition("-")
     found = [_of_case(utility, full_number(q) or q)]
     if running := _RUNNING_NUMBER.fullmatch(q):
         sequence, year = map(int, running.groups())
         found.append(and_(Document.journal_year == year, Document.journal_sequence == sequence))
-    elif document := _DOCUMENT_NUMBER.fullmatch(q):
-        of_case = _of_case(utility, full_number(document[1]) or document[1])
-        found.append(and_(of_case, Document.journal_number == int(document[2])))
+    elif is_case_number(number) and _POSITION.fullmatch(position):
+        of_case = _of_case(utility, full_number(number) or number)
+        found.append(and_(of_case, Document.journal_number == int(position)))
     else:
         words = _WORD.findall(q)[:MAX_WORDS]
         found.append(and_(*(_has_word(utility, word) for word in words)) if words else false())

@@ -13,9 +13,11 @@ from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
 from services.documents.domain.letters_of_cases import letter_of, receipt_of
+from services.documents.journal.letter_shielding import shield_new_record
 from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.records import application_of
+from services.documents.model import Document
 from services.documents.store import cases, documents
 from services.documents.store.cases import LockedCase
 
@@ -89,7 +91,10 @@ def _enter(
 
     Events may arrive in any order. The first that shows the case as received opens the journal.
     """
-    entered = [*add_records(work, case, event, records), *files]
+    added = add_records(work, case, event, records)
+    for document_id in added:
+        shield_new_record(work, work.session.get_one(Document, document_id))
+    entered = [*added, *files]
     if case.is_received and (entered or case.has_waiting_files):
         cases.number_sent(work.session, case.case_id)
     if case.is_received and entered:

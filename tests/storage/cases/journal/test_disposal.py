@@ -14,7 +14,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.model import Base, CaseHistory, DisposedCase
 from services.chassis import clock
 from services.chassis.db.transaction import begin
-from services.documents.contract.retention import DisposalOrdered
+from services.documents.contract.events import DisposalOrdered
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import CASEWORKER, FIRM, SYSTEM
 

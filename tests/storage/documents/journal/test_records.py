@@ -17,13 +17,13 @@ from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import InvalidRequest, RoleMissing
 from services.chassis.objects import ObjectStore
-from services.documents.contract.errors import DocumentNotFound
+from services.documents.contract.errors import DocumentNotFound, NotAnEntry
 from services.documents.contract.operations import GetDocument, ListJournal, OpenContent
 from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.journal.sweeps import register_entries
 from services.documents.letters.records import application_of
-from tests.storage.documents.entries import ARCHIVIST, AUDITOR, entered, sent
+from tests.storage.documents.entries import ARCHIVIST, AUDITOR, entered, lift, sent, shield
 from tests.storage.documents.letters.test_letters import text_of, utility
 from tests.storage.documents.stories import (
     KARI,
@@ -129,6 +129,25 @@ def test_restating_adds_what_is_missing_and_changes_no_number(store: ObjectStore
     after = {each.document_id: (each.journal_number, each.record) for each in whole_journal()}
     assert {key: after.pop(key)[0] for key in before} == before
     assert sorted(after.values()) == [(3, "application"), (4, "outcome")]
+
+
+def test_a_restated_application_does_not_reveal_a_shielded_file(store: ObjectStore) -> None:
+    hear(utility(), created(), submitted())
+    file = sent(store, "legeerklæring.pdf")
+    hear(message("ny"))
+    shield(file)
+    named = received().model_copy(update={"summary": [({"nb": "Vedlegg"}, "legeerklæring.pdf")]})
+    hear(JournalRestated(**about(4, "in_progress"), records=[application_of(named)]))
+    assert [each.record for each in whole_journal(KARI)] == ["message"]
+    lift(file)
+    assert "application" in [each.record for each in whole_journal(KARI)]
+
+
+def test_an_unsubmitted_file_has_no_entry_to_correct(store: ObjectStore) -> None:
+    hear(utility(), created(), received())
+    file = uploaded(store, oversized(2048), actor=SIRI).document_id
+    with pytest.raises(NotAnEntry):
+        ask(CorrectEntry(document_id=file, title="Skisse", reason="Bedre tittel"), SIRI)
 
 
 def test_an_acceptance_with_a_letter_is_not_restated(store: ObjectStore) -> None:

@@ -10,11 +10,15 @@ from lxml import etree
 
 from gateway.features.public_journal.noark import MASK, journal_xml
 from services.chassis import clock
-from services.chassis.messages import InvalidRequest, RoleMissing
+from services.chassis.messages import InvalidRequest, Overtaken, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.journals import PublicJournalOff, PublicJournalPage
 from services.documents.contract.operations import ShieldDocument
-from services.documents.contract.operations.journal import ListPublicJournal, SetPublicJournal
+from services.documents.contract.operations.journal import (
+    GetPublicJournalSettings,
+    ListPublicJournal,
+    SetPublicJournal,
+)
 from tests.storage.documents.entries import ARCHIVIST, BASIS, SECRET, entered, lift, shield
 from tests.storage.documents.journal.test_records import register
 from tests.storage.documents.letters.test_letters import utility
@@ -46,6 +50,14 @@ def test_it_is_off_until_an_archivist_switches_it_on(case: None) -> None:
     publish(None)
     with pytest.raises(PublicJournalOff):
         public()
+
+
+def test_a_stale_form_does_not_switch_it_on_again(case: None) -> None:
+    publish()
+    seen = ask(GetPublicJournalSettings(), ARCHIVIST).version
+    publish(None)
+    with pytest.raises(Overtaken):
+        ask(SetPublicJournal(since=clock.today(), seen=seen), ARCHIVIST)
 
 
 def test_the_first_day_and_the_delay_cannot_be_bypassed(case: None) -> None:

@@ -18,7 +18,14 @@ from tests.browser.walk import NOT_PAGES
 from tests.support.pages import served
 
 PORTALS: tuple[Portal, ...] = ("contractor", "operator")
-EXPLAIN_THEMSELVES = {"/hjelp", "/hjelp/{slug}", "/tilgjengelighet", "/personvern", "/uten-nett"}
+EXPLAIN_THEMSELVES = {
+    "/hjelp",
+    "/hjelp/{slug}",
+    "/tilgjengelighet",
+    "/personvern",
+    "/uten-nett",
+    "/offentlig-journal",
+}
 MOST_BYTES_OF_PICTURES = 1_000_000
 LINK = re.compile(r"\]\((/[^)]*)\)")
 ASKED: dict[tuple[Portal, Language], dict[str, str]] = {

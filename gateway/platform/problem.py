@@ -98,11 +98,11 @@ _EXACT_SECONDS = 120
 def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
     """Convert any exception to a problem. An unknown exception becomes InternalFault."""
     refusal = _as_refusal(failure)
-    status = _status(refusal)
+    status = status_of(refusal)
     return Problem(
         code=refusal.code,
         status=status,
-        title=_title(refusal, language),
+        title=title_of(refusal.code, refusal.kind, language),
         detail=_detail(refusal, language),
         facts=refusal.facts,
         errors=[_field(error, language) for error in refusal.errors],
@@ -186,17 +186,19 @@ _SAFE_CONTEXT_KEYS = frozenset({"min_length", "max_length", "ge", "gt", "le", "l
 """Validator context keys that are safe to return; the rejected value is not among them."""
 
 
-def _status(refusal: Refusal | RemoteRefusal) -> int:
+def status_of(refusal: Refusal | RemoteRefusal) -> int:
+    """Return the HTTP status of an error."""
     if isinstance(refusal, refusals.GatewayRefusal) and refusal.status:
         return refusal.status
     return STATUS_OF_KIND.get(refusal.kind, 409)
 
 
-def _title(refusal: Refusal | RemoteRefusal, language: Language) -> str:
-    key = f"refusal.{refusal.code}"
+def title_of(code: str, kind: str, language: Language) -> str:
+    """Return the translated title of an error code, or of its kind if it has none."""
+    key = f"refusal.{code}"
     if texts().has(key, language):
         return texts().text(key, language)
-    return texts().text(f"refusal_kind.{refusal.kind}", language)
+    return texts().text(f"refusal_kind.{kind}", language)
 
 
 def field_message(error: FieldError, language: Language) -> str:
@@ -274,4 +276,4 @@ def _shown(name: str, value: Any, language: Language) -> str:
     return str(value)
 
 
-__all__ = ["FieldProblem", "Problem", "problem_of", "why_rejected"]
+__all__ = ["FieldProblem", "Problem", "problem_of", "status_of", "title_of", "why_rejected"]

@@ -16,6 +16,7 @@ from gateway.features.offline import pages as offline_pages
 from gateway.features.practice import pages as practice_pages
 from gateway.features.problem_reports import pages as problem_reports_pages
 from gateway.features.public_journal import pages as public_journal_pages
+from gateway.features.reference import pages as reference_pages
 from gateway.ui import assets
 
 ROUTERS: tuple[APIRouter, ...] = (
@@ -34,6 +35,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     manual_pages.router,
     problem_reports_pages.router,
     public_journal_pages.router,
+    reference_pages.router,
     releases.router,
     security.router,
     factors.router,

@@ -51,6 +51,7 @@ def sources() -> Sources:
         "map.css": _own_style("map") + _own_style("property"),
         "reports.css": _own_style("reports"),
         "redaction.css": _own_style("redaction"),
+        "reference.css": _own_style("reference"),
         "quick-form.css": _own_style("quick-form"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},

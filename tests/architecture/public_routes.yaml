@@ -34,6 +34,13 @@
   routes:
     - GET /offentlig-journal
     - GET /public-journal.xml
+- why: A software supplier reads the API reference before there is a key; it holds no data
+  routes:
+    - GET /utviklere
+    - GET /utviklere/operasjoner/{group}
+    - GET /utviklere/typer/{schema}
+    - GET /utviklere/feil
+    - GET /utviklere/feil/{code}
 - why: An emergency never depends on a login
   routes:
     - POST /api/v1/emergencies

@@ -17,6 +17,7 @@ from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.features.reports import sections, tables
 from gateway.hooks.incoming import SEVERITY
+from gateway.platform.session.access import Audience
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.audit_labels import key_of
 from services.cases.contract.types.calendar import CalendarKind
@@ -299,6 +300,10 @@ CLOSED: dict[str, frozenset[str]] = {
     | {"create", "firm_merged", "firm_renamed", "issue_letter", "refer", "renew"}
     | {f"order_{action}" for action in MOVES_OF_ORDERS}
     | NOTED,
+    "reference.audience.": frozenset(get_args(Audience)),
+    "reference.lead.": frozenset(get_args(Portal)),
+    "reference.step.key.": frozenset(get_args(Portal)),
+    "reference.title.": frozenset(get_args(Portal)),
     "practice.how.": frozenset(get_args(TaskName)),
     "practice.side.": frozenset(get_args(Portal)),
     "practice.switch.": frozenset(get_args(Portal)),

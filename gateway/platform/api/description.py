@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
+from typing import Any, cast, get_args
 
 from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
@@ -12,7 +12,9 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.platform.api.router import PREFIX, ProblemDocument
-from gateway.platform.session.access import access_of
+from gateway.platform.api.subsets import Subset, subset_of
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session.access import Access, access_of
 from gateway.platform.session.scopes import SCOPE_OF
 from services.identity.contract.types.api_keys import API_KEY_BEGINS
 
@@ -40,20 +42,44 @@ _NO_MODEL: dict[str, Any] = {"application/json": {"schema": {}}}
 """The placeholder content that FastAPI generates for a response without a body."""
 
 
-def describe(app: FastAPI) -> None:
-    """Add the route that serves the OpenAPI document, which is built on first use and cached.
+class Description:
+    """The OpenAPI document and its subsets, each built on first use and cached.
 
-    Building it takes seconds. On the event loop, that would delay emergency reports.
+    Building takes seconds. On the event loop, that would delay emergency reports.
     """
-    building, body = asyncio.Lock(), b""
 
-    async def description(_: Request) -> Response:
-        nonlocal body
-        async with building:
-            body = body or await asyncio.to_thread(lambda: bytes(JSONResponse(openapi(app)).body))
-        return Response(body, media_type=JSONResponse.media_type)
+    def __init__(self, app: FastAPI) -> None:
+        self._app = app
+        self._building = asyncio.Lock()
+        self._bodies: dict[Subset | None, bytes] = {}
 
-    app.add_route(ADDRESS, description, methods=["GET"], include_in_schema=False)
+    async def document(self, subset: Subset | None) -> dict[str, Any]:
+        """Return the whole document, or one subset."""
+        async with self._building:
+            whole = await asyncio.to_thread(openapi, self._app)
+            return await asyncio.to_thread(subset_of, whole, subset) if subset else whole
+
+    async def respond(self, request: Request) -> Response:
+        """Serve the subset in the parameter `for`, or everything. Raises PageNotFound."""
+        asked = request.query_params.get("for")
+        if asked is not None and asked not in get_args(Subset):
+            raise PageNotFound
+        subset = cast("Subset | None", asked)
+        if subset not in self._bodies:
+            response = await asyncio.to_thread(JSONResponse, await self.document(subset))
+            self._bodies[subset] = bytes(response.body)
+        return Response(self._bodies[subset], media_type=JSONResponse.media_type)
+
+
+def describe(app: FastAPI) -> None:
+    """Add the route that serves the OpenAPI document."""
+    app.state.description = Description(app)
+    app.add_route(ADDRESS, app.state.description.respond, methods=["GET"], include_in_schema=False)
+
+
+def description_of(app: FastAPI) -> Description:
+    """Return the description that `describe` has added to the application."""
+    return cast(Description, app.state.description)
 
 
 def openapi(app: FastAPI) -> dict[str, Any]:
@@ -77,11 +103,15 @@ def openapi(app: FastAPI) -> dict[str, Any]:
 
 
 def _finish(app: FastAPI, document: dict[str, Any]) -> None:
-    audiences = _audiences(app)
+    rules = _access_rules(app)
     for path, methods in document.get("paths", {}).items():
         for method, operation in methods.items():
-            audience = audiences.get((path, method.upper()), "public")
-            operation["x-audience"] = audience
+            access = rules.get((path, method.upper()), Access("public"))
+            audience = operation["x-audience"] = access.audience
+            if access.portal:
+                operation["x-portal"] = access.portal
+            if access.roles:
+                operation["x-roles"] = sorted(access.roles)
             operation["security"] = [] if audience == "public" else [{"session": []}, {"token": []}]
             if scope := SCOPE_OF.get(f"{method.upper()} {path}"):
                 operation["x-key-scope"] = scope
@@ -96,9 +126,9 @@ def _finish(app: FastAPI, document: dict[str, Any]) -> None:
                     del response["content"]
 
 
-def _audiences(app: FastAPI) -> dict[tuple[str, str], str]:
+def _access_rules(app: FastAPI) -> dict[tuple[str, str], Access]:
     return {
-        (route.path, method): access.audience
+        (route.path, method): access
         for route in app.routes
         if isinstance(route, APIRoute)
         for method in route.methods or ()

@@ -84,7 +84,17 @@ contractor:
   /sjekk-innmaling: vedlegg#innmaling
   /status: folge-med#virker-portalen
   /velkommen: kom-i-gang
+  /utviklere: egne-programmer
+  /utviklere/operasjoner/{group}: egne-programmer
+  /utviklere/typer/{schema}: egne-programmer
+  /utviklere/feil: egne-programmer
+  /utviklere/feil/{code}: egne-programmer
 operator:
+  /utviklere: drift
+  /utviklere/operasjoner/{group}: drift
+  /utviklere/typer/{schema}: drift
+  /utviklere/feil: drift
+  /utviklere/feil/{code}: drift
   /: finne-i-koen#fanene-og-soket
   /administrasjon: ta-i-bruk
   /ansatte: ansatte

@@ -174,10 +174,8 @@ async def test_a_bad_idempotency_key(client: AsyncClient) -> None:
 
 async def test_problem_type_url_documents_the_code(client: AsyncClient) -> None:
     answer = await client.get("/api/v1/problems/IntakeFrozen", headers={"Accept-Language": "en"})
-    assert answer.json() == {
-        "code": "IntakeFrozen",
-        "title": "Submissions are temporarily closed.",
-    }
+    assert (answer.json()["code"], answer.json()["status"]) == ("IntakeFrozen", 409)
+    assert answer.json()["title"] == "Submissions are temporarily closed."
 
 
 @pytest.mark.parametrize(

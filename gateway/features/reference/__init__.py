@@ -1,0 +1,1 @@
+"""The API reference and the explanations of problem codes, as pages for programmers."""

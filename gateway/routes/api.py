@@ -11,6 +11,7 @@ from gateway.features.accounts.staff_api import users as staff_users
 from gateway.features.addresses import api as addresses_api
 from gateway.features.administration.staff_api import contacts, monitoring, utility
 from gateway.features.api_keys import api as api_keys_api
+from gateway.features.api_keys import staff_api as api_keys_staff_api
 from gateway.features.archive import staff_api as archive_staff_api
 from gateway.features.calendar import api as calendar_api
 from gateway.features.case_rules import staff_api as case_rules_staff_api
@@ -74,6 +75,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     firm.router,
     qualifications.router,
     api_keys_api.router,
+    api_keys_staff_api.router,
     users.router,
     invitations.router,
     overview.router,

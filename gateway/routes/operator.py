@@ -46,6 +46,7 @@ from gateway.features.public_files import operator as public_files_operator
 from gateway.features.public_journal import operator as public_journal_operator
 from gateway.features.public_notices import operator as public_notices_operator
 from gateway.features.reports import operator as reports_operator
+from gateway.features.api_keys import operator as api_keys_operator
 from gateway.features.retention import operator as retention_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
@@ -72,6 +73,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     journal.router,
     public_journal_operator.router,
     retention_operator.router,
+    api_keys_operator.router,
     board.router,
     opinions.router,
     case.router,

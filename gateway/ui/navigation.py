@@ -114,6 +114,7 @@ ENTRIES = (
         EVERY_ROLE,
         covers=(
             "/ansatte",
+            "/api-nokler",
             "/drift",
             "/enheter",
             "/feilmeldinger",
@@ -127,6 +128,7 @@ ENTRIES = (
             "/skjermer",
             "/soner",
             "/standardtekster",
+            "/webhooks",
         ),
         count="problem_reports",
         counted_for=("administrator",),

@@ -182,6 +182,9 @@ class IdentityService:
     create_api_key = expose(api_keys.create_api_key, open_to="firm")
     list_api_keys = expose(api_keys.list_api_keys, open_to="firm")
     revoke_api_key = expose(api_keys.revoke_api_key, open_to="firm")
+    create_utility_key = expose(api_keys.create_utility_key, open_to="staff")
+    list_utility_keys = expose(api_keys.list_utility_keys, open_to="staff")
+    revoke_utility_key = expose(api_keys.revoke_utility_key, open_to="staff")
     check_api_key = expose(api_keys.check_api_key, open_to="public")
 
     make_calendar_address = expose(calendars.make_calendar_address, open_to=("firm", "staff"))

@@ -1,4 +1,4 @@
-"""API keys with which a firm's own software calls the API.
+"""API keys with which a firm's or the utility's own software calls the API.
 
 Imports no other feature.
 """

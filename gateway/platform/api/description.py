@@ -13,7 +13,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.platform.api.router import PREFIX, ProblemDocument
 from gateway.platform.session.access import access_of
-from gateway.platform.session.scopes import SCOPE_OF
+from gateway.platform.session.scopes import SCOPE_OF, UTILITY_SCOPE_OF
 from services.identity.contract.types.api_keys import API_KEY_BEGINS
 
 ADDRESS = f"{PREFIX}/openapi.json"
@@ -27,6 +27,14 @@ _SECURITY: dict[str, Any] = {
         "description": "An API key for a firm's own software, created by its administrator at "
         "`/firm/api-keys`. It can call only operations with a scope in `x-key-scope`, and is "
         "rate limited (429 with Retry-After).",
+    },
+    "utilityKey": {
+        "type": "http",
+        "scheme": "bearer",
+        "bearerFormat": f"{API_KEY_BEGINS}...",
+        "description": "An API key for one of the utility's own systems, created by an "
+        "administrator at `/operator/api-keys`. It works on the operator portal's host, for "
+        "operations with a scope in `x-utility-key-scope`.",
     },
 }
 _KEY = {
@@ -86,6 +94,9 @@ def _finish(app: FastAPI, document: dict[str, Any]) -> None:
             if scope := SCOPE_OF.get(f"{method.upper()} {path}"):
                 operation["x-key-scope"] = scope
                 operation["security"].append({"key": [scope]})
+            if utility_scope := UTILITY_SCOPE_OF.get(f"{method.upper()} {path}"):
+                operation["x-utility-key-scope"] = utility_scope
+                operation["security"].append({"utilityKey": [utility_scope]})
             for parameter in operation.get("parameters", ()):
                 if parameter["schema"].get("deprecated"):
                     parameter["deprecated"] = True

@@ -63,7 +63,7 @@ class SessionCheck:
         """Validate a session secret or API key, using a cached result up to three seconds old.
 
         A `passive` check does not reset the idle timeout, so an event stream cannot prolong a
-        session. An API key acts as a permanent contractor session. Raises RemoteRefusal
+        session. An API key acts as a permanent session. Raises RemoteRefusal
         (SessionEnded) if the session has ended, or another CallFailed.
         """
         name = _cache_key(secret, portal)

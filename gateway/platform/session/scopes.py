@@ -9,8 +9,20 @@ from __future__ import annotations
 from fastapi import Request
 
 from gateway.platform.refusals import ScopeMissing
-from services.identity.contract.types.api_keys import ApiScope
+from services.identity.contract.types.api_keys import ApiScope, KeyScope, UtilityScope
 
+_WEBHOOKS = (
+    "GET /api/v1/webhooks",
+    "POST /api/v1/webhooks",
+    "GET /api/v1/webhooks/{webhook_id}",
+    "DELETE /api/v1/webhooks/{webhook_id}",
+    "POST /api/v1/webhooks/{webhook_id}/pause",
+    "POST /api/v1/webhooks/{webhook_id}/resume",
+    "POST /api/v1/webhooks/{webhook_id}/secret",
+    "POST /api/v1/webhooks/{webhook_id}/test",
+    "POST /api/v1/webhooks/{webhook_id}/replay",
+    "GET /api/v1/webhooks/{webhook_id}/deliveries",
+)
 ROUTES: dict[ApiScope, tuple[str, ...]] = {
     "firm:read": (
         "GET /api/v1/firm",
@@ -43,6 +55,7 @@ ROUTES: dict[ApiScope, tuple[str, ...]] = {
         "GET /api/v1/former-cases",
         "GET /api/v1/firm-requests",
         "GET /api/v1/events",
+        "GET /api/v1/feed",
     ),
     "cases:write": (
         "POST /api/v1/cases",
@@ -94,16 +107,44 @@ ROUTES: dict[ApiScope, tuple[str, ...]] = {
         "POST /api/v1/uploads/{upload_id}/complete",
         "DELETE /api/v1/cases/{case_id}/files/{document_id}",
     ),
+    "webhooks:manage": _WEBHOOKS,
 }
 SCOPE_OF: dict[str, ApiScope] = {
     route: scope for scope, routes in ROUTES.items() for route in routes
 }
+UTILITY_ROUTES: dict[UtilityScope, tuple[str, ...]] = {
+    "cases:read": (
+        "GET /api/v1/cases",
+        "GET /api/v1/cases/{case_id}",
+        "GET /api/v1/cases/{case_id}/map",
+        "GET /api/v1/cases/{case_id}/submissions",
+        "GET /api/v1/cases/{case_id}/timeline",
+        "GET /api/v1/cases/{case_id}/checklist",
+        "GET /api/v1/cases/{case_id}/orders",
+        "GET /api/v1/orders",
+        "GET /api/v1/orders/{order_id}",
+        "GET /api/v1/feed",
+    ),
+    "documents:read": (
+        "GET /api/v1/cases/{case_id}/documents",
+        "GET /api/v1/documents/{document_id}",
+        "GET /api/v1/documents/{document_id}/content",
+        "GET /api/v1/documents/{document_id}/geojson",
+    ),
+    "fees:read": (),
+    "webhooks:manage": _WEBHOOKS,
+}
+"""The routes that the utility's own keys may call on the operator portal."""
+UTILITY_SCOPE_OF: dict[str, UtilityScope] = {
+    route: scope for scope, routes in UTILITY_ROUTES.items() for route in routes
+}
 
 
-def ensure_scope(request: Request, held: frozenset[ApiScope]) -> None:
+def ensure_scope(request: Request, held: frozenset[KeyScope]) -> None:
     """Raise ScopeMissing if the route is closed to API keys or needs a scope that the key lacks."""
     path = getattr(request.scope.get("route"), "path", "")
-    needed = SCOPE_OF.get(f"{request.method} {path}")
+    scope_of = UTILITY_SCOPE_OF if request.scope["portal"] == "operator" else SCOPE_OF
+    needed = scope_of.get(f"{request.method} {path}")
     if needed is None:
         raise ScopeMissing(needs="")
     if needed not in held:

@@ -16,3 +16,7 @@ TEXT_EDITORS = ("approver", "administrator")
 """Roles that maintain the standard texts, which all of `STAFF_READERS` can read."""
 OPINION_GIVERS = tuple(role for role in STAFF_READERS if role != "auditor")
 """Roles that may give a unit's opinion on a case; an auditor only reads."""
+CASE_READERS = (*STAFF_READERS, "case_reader")
+"""Roles that read the utility's cases; the last is that of an API key with `cases:read`."""
+DOCUMENT_READERS = (*STAFF_READERS, "document_reader")
+"""Roles that read their documents; the last is that of an API key with `documents:read`."""

@@ -13,7 +13,7 @@ from typing import Any, Literal
 
 from sqlalchemy import BindParameter, ColumnElement, Text, and_, bindparam, exists, false, or_
 
-from services.cases.contract.readers import FIRM_READERS, STAFF_READERS
+from services.cases.contract.readers import FIRM_READERS, CASE_READERS
 from services.cases.contract.types.parties import Standing
 from services.cases.model import Case, KnownFirm
 from services.chassis.messages import Actor
@@ -34,7 +34,7 @@ def side_of(actor: Actor) -> Side:
     """Return the side on which the actor reads cases: "firm", "staff", or "nobody" if no role."""
     if is_firm_reader(actor):
         return "firm"
-    is_staff = actor.audience == "operator" and bool(actor.utility) and actor.has(*STAFF_READERS)
+    is_staff = actor.audience == "operator" and bool(actor.utility) and actor.has(*CASE_READERS)
     return "staff" if is_staff else "nobody"
 
 

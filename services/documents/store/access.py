@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, exists, false, or_
 from sqlalchemy.orm import InstrumentedAttribute
 
-from services.cases.contract.readers import FIRM_READERS, STAFF_READERS
+from services.cases.contract.readers import FIRM_READERS, DOCUMENT_READERS
 from services.chassis.messages import Actor
 from services.documents.contract.folders import ISSUE
 from services.documents.model import CaseAccess, Document, Shielding
@@ -50,7 +50,7 @@ def visible_to(actor: Actor) -> ColumnElement[bool]:
 def _shown_to_staff(actor: Actor) -> ColumnElement[bool]:
     """Filter to the submitted cases and the kinds of folder that the staff member's roles allow."""
     cases = CaseAccess.number.not_in((FOLDER, PUBLISHED)) & ~_IS_REPORT
-    shown: list[ColumnElement[bool]] = [cases] if actor.has(*STAFF_READERS) else []
+    shown: list[ColumnElement[bool]] = [cases] if actor.has(*DOCUMENT_READERS) else []
     if actor.has(*FOLDER_READERS):
         shown.append(CaseAccess.number == FOLDER)
     if actor.has(*INCIDENT_READERS):

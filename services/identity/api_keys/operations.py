@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from services.chassis import ids
 from services.chassis.db import ended_sessions
 from services.chassis.db.work import Work
-from services.chassis.messages import Nothing
+from services.chassis.messages import Nothing, RoleMissing
 from services.identity.api_keys import store
 from services.identity.contract.errors import FirmNotOpen
 from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyRevoked, ApiKeyUsed
@@ -17,8 +17,12 @@ from services.identity.contract.operations.api_keys import (
     CreateApiKey,
     ListApiKeys,
     RevokeApiKey,
+    CreateUtilityKey,
+    ListUtilityKeys,
+    RevokeUtilityKey,
 )
 from services.identity.contract.types.api_keys import ApiKeys, ApiKeyView, NewApiKey
+from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.login import CheckedSession
 from services.identity.domain.api_keys import (
     AUDIT_INTERVAL,
@@ -28,9 +32,9 @@ from services.identity.domain.api_keys import (
     ensure_may_manage_keys,
 )
 from services.identity.model.firms import ApiKey
-from services.identity.people.actors import machine, signer
+from services.identity.people.actors import machine, signer, utility_machine
 from services.identity.people.caller import ensure_stepped_up
-from services.identity.store import firms
+from services.identity.store import firms, utilities
 
 
 def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
@@ -43,13 +47,28 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
     _firm, known = firms.get(work.session, work.actor.firm_id, work.actor.utility, lock=True)
     if known.status != "approved":
         raise FirmNotOpen(status=known.status)
+    return _create(request, work, known.firm_id)
+
+
+def create_utility_key(request: CreateUtilityKey, work: Work) -> NewApiKey:
+    """Create an API key for the utility and notify its administrators.
+
+    Raises RoleMissing, StepUpNeeded, TooManyApiKeys.
+    """
+    _ensure_role(work, "administrator")
+    ensure_stepped_up(work)
+    utilities.get(work.session, work.actor.utility, lock=True)  # serialises the limit check
+    return _create(request, work, None)
+
+
+def _create(request: CreateApiKey | CreateUtilityKey, work: Work, firm_id: str | None) -> NewApiKey:
     ensure_below_key_limit(
-        len(store.for_firm(work.session, known.firm_id, known.utility, work.now))
+        len(store.for_owner(work.session, firm_id, work.actor.utility, work.now))
     )
     secret = store.new_secret()
     key = ApiKey(
         key_id=ids.new_id(),
-        firm_id=work.actor.firm_id,
+        firm_id=firm_id,
         utility=work.actor.utility,
         name=request.name,
         prefix=store.prefix_of(secret),
@@ -64,7 +83,7 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
     work.emit(
         ApiKeyCreated(
             key_id=key.key_id,
-            firm_id=key.firm_id,
+            firm_id=key.firm_id or "",
             name=key.name,
             created_by=key.created_by,
             scopes=list(key.scopes),
@@ -77,7 +96,7 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
 def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
     """List the firm's active API keys at the current utility. Raises RoleMissing."""
     ensure_may_manage_keys(work.actor)
-    found = store.for_firm(work.session, work.actor.firm_id, work.actor.utility, work.now)
+    found = store.for_owner(work.session, work.actor.firm_id, work.actor.utility, work.now)
     return ApiKeys(items=[_key_view(key, work.now) for key in found])
 
 
@@ -87,14 +106,39 @@ def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
     Raises RoleMissing, ApiKeyNotFound (also for another firm's key).
     """
     ensure_may_manage_keys(work.actor)
-    actor = work.actor
-    key = store.lock(work.session, request.key_id, actor.firm_id, actor.utility, work.now)
+    return _revoke(work, request.key_id, work.actor.firm_id)
+
+
+def list_utility_keys(_request: ListUtilityKeys, work: Work) -> ApiKeys:
+    """List the utility's own active API keys. Raises RoleMissing."""
+    _ensure_role(work, "administrator", "auditor")
+    found = store.for_owner(work.session, None, work.actor.utility, work.now)
+    return ApiKeys(items=[_key_view(key, work.now) for key in found])
+
+
+def revoke_utility_key(request: RevokeUtilityKey, work: Work) -> Nothing:
+    """Revoke one of the utility's own keys. Raises RoleMissing, ApiKeyNotFound (also a firm's)."""
+    _ensure_role(work, "administrator")
+    return _revoke(work, request.key_id, None)
+
+
+def _ensure_role(work: Work, *roles: str) -> None:
+    if not work.actor.has(*roles):
+        raise RoleMissing(needs=list(roles))
+
+
+def _portal_of(key: ApiKey) -> Portal:
+    return "contractor" if key.firm_id else "operator"
+
+
+def _revoke(work: Work, key_id: str, firm_id: str | None) -> Nothing:
+    key = store.lock(work.session, key_id, firm_id, work.actor.utility, work.now)
     key.ended_at = work.now
     ended_sessions.end(work.session, key.key_id, work.now)
-    work.emit(ApiKeyRevoked(key_id=key.key_id, firm_id=key.firm_id, name=key.name))
+    work.emit(ApiKeyRevoked(key_id=key.key_id, firm_id=key.firm_id or "", name=key.name))
     work.emit(
         SessionEnded(
-            person_id=key.key_id, session_id=key.key_id, portal="contractor", why="key_revoked"
+            person_id=key.key_id, session_id=key.key_id, portal=_portal_of(key), why="key_revoked"
         )
     )
     return Nothing()
@@ -108,12 +152,12 @@ def check_api_key(request: CheckApiKey, work: Work) -> CheckedSession:
     key, firm, known = store.get_by_secret(work.session, request.secret, work.now)
     if request.caller.address:
         _record_use(work, key, request.caller.address)
-    actor = machine(work, key, firm, known)
+    actor = machine(work, key, firm, known) if firm and known else utility_machine(key)
     return CheckedSession(
         token=signer().sign(actor),
         actor=actor,
         session_id=key.key_id,
-        portal="contractor",
+        portal=_portal_of(key),
         idle_until=key.expires_at,
         ends_at=key.expires_at,
         scopes=frozenset(key.scopes),
@@ -128,7 +172,7 @@ def _record_use(work: Work, key: ApiKey, address: str) -> None:
     if audited_recently and key.last_address == address:
         return
     key.last_address, key.told_at = address, work.now
-    used = ApiKeyUsed(key_id=key.key_id, firm_id=key.firm_id, name=key.name, address=address)
+    used = ApiKeyUsed(key_id=key.key_id, firm_id=key.firm_id or "", name=key.name, address=address)
     work.emit(used, utility=key.utility)
 
 

@@ -39,8 +39,8 @@ def is_active(at: datetime) -> ColumnElement[bool]:
     return ApiKey.ended_at.is_(None) & (ApiKey.expires_at > at)
 
 
-def for_firm(session: Session, firm_id: str, utility: str, at: datetime) -> Sequence[ApiKey]:
-    """Return the firm's active keys at the utility, newest first."""
+def for_owner(session: Session, firm_id: str | None, utility: str, at: datetime) -> Sequence[ApiKey]:
+    """Return the active keys of a firm at the utility, or the utility's own, newest first."""
     return session.scalars(
         select(ApiKey)
         .where(ApiKey.firm_id == firm_id, ApiKey.utility == utility, is_active(at))
@@ -48,8 +48,8 @@ def for_firm(session: Session, firm_id: str, utility: str, at: datetime) -> Sequ
     ).all()
 
 
-def lock(session: Session, key_id: str, firm_id: str, utility: str, at: datetime) -> ApiKey:
-    """Lock and return one of the firm's active keys. Raises ApiKeyNotFound."""
+def lock(session: Session, key_id: str, firm_id: str | None, utility: str, at: datetime) -> ApiKey:
+    """Lock and return an active key of a firm, or of the utility. Raises ApiKeyNotFound."""
     found = session.scalars(
         select(ApiKey)
         .where(
@@ -68,22 +68,22 @@ def lock(session: Session, key_id: str, firm_id: str, utility: str, at: datetime
 
 def get_by_secret(
     session: Session, secret: str, at: datetime
-) -> tuple[ApiKey, Firm, FirmAtUtility]:
-    """Return the active key with this secret, and its firm.
+) -> tuple[ApiKey, Firm | None, FirmAtUtility | None]:
+    """Return the active key with this secret, and its firm unless it is the utility's own.
 
     Raises SessionEnded if there is no such key or the firm is not approved, for example suspended.
     """
     row = session.execute(
         select(ApiKey, Firm, FirmAtUtility)
-        .join(Firm, Firm.firm_id == ApiKey.firm_id)
-        .join(
+        .outerjoin(Firm, Firm.firm_id == ApiKey.firm_id)
+        .outerjoin(
             FirmAtUtility,
             (FirmAtUtility.firm_id == ApiKey.firm_id) & (FirmAtUtility.utility == ApiKey.utility),
         )
         .where(
             ApiKey.secret_hash == secret_hash(secret),
             is_active(at),
-            FirmAtUtility.status == "approved",
+            ApiKey.firm_id.is_(None) | (FirmAtUtility.status == "approved"),
         )
     ).one_or_none()
     if row is None:

@@ -9,12 +9,12 @@ from services.identity.domain.api_keys import EXPIRY_WARNING
 
 
 def warn_of_expiring_keys(work: Work) -> int:
-    """Warn the firm once, two weeks before an API key expires; return the number of warnings."""
+    """Warn the owner once, two weeks before an API key expires; return the number of warnings."""
     expiring = store.lock_expiring(work.session, work.now, EXPIRY_WARNING)
     for key in expiring:
         key.warned_at = work.now
         event = ApiKeyExpiring(
-            key_id=key.key_id, firm_id=key.firm_id, name=key.name, expires_at=key.expires_at
+            key_id=key.key_id, firm_id=key.firm_id or "", name=key.name, expires_at=key.expires_at
         )
         work.emit(event, utility=key.utility)
     return len(expiring)

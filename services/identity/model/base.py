@@ -10,7 +10,7 @@ from sqlalchemy.orm import DeclarativeBase
 
 from services.chassis.db.base import COLUMN_TYPES, new_metadata
 from services.identity.contract.events.secrets import CodePurpose
-from services.identity.contract.types.api_keys import ApiScope
+from services.identity.contract.types.api_keys import KeyScope
 from services.identity.contract.types.enums import FirmRole, FirmStatus, Language, Portal, StaffRole
 from services.identity.contract.types.firm_profile import AddressPurpose
 from services.identity.contract.types.qualifications import QualificationState
@@ -31,7 +31,7 @@ ENUMS = (
 )
 """Literal types stored as text columns. Their values are validated in the requests."""
 LISTS = (
-    list[ApiScope],
+    list[KeyScope],
     list[FirmRole],
     list[Language],
     list[Portal],

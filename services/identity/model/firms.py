@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
-from services.identity.contract.types.api_keys import ApiScope
+from services.identity.contract.types.api_keys import KeyScope
 from services.identity.contract.types.enums import FirmStatus, Language
 from services.identity.contract.types.firm_profile import AddressPurpose
 from services.identity.contract.types.qualifications import QualificationState
@@ -208,7 +208,7 @@ class Qualification(Base):
 
 
 class ApiKey(Base):
-    """An API key of a firm at one utility. Only the secret's hash is stored."""
+    """An API key of a firm at one utility, or of the utility. Only the secret's hash is stored."""
 
     __tablename__ = "api_key"
     __table_args__ = (
@@ -218,12 +218,13 @@ class ApiKey(Base):
     )
 
     key_id: Mapped[str] = mapped_column(primary_key=True)
-    firm_id: Mapped[str] = mapped_column(ForeignKey("firm.firm_id"))
+    firm_id: Mapped[str | None] = mapped_column(ForeignKey("firm.firm_id"))
+    """None for a key of the utility's own."""
     utility: Mapped[str] = mapped_column(ForeignKey("utility.utility"))
     name: Mapped[str]
     prefix: Mapped[str]
     secret_hash: Mapped[str]
-    scopes: Mapped[list[ApiScope]]
+    scopes: Mapped[list[KeyScope]]
     created_at: Mapped[datetime]
     created_by: Mapped[str]
     """The creator's name at the time of creation. The audit log has their id."""

@@ -11,7 +11,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
 from services.identity.contract.types.login import ActingChoice
-from services.identity.domain.api_keys import role_of
+from services.identity.domain.api_keys import roles_of_firm_key, roles_of_utility_key
 from services.identity.login.model.sessions import LoginSession
 from services.identity.model.firms import ApiKey, Firm, FirmAtUtility
 from services.identity.model.people import CalendarAddress, Person, Staff
@@ -61,8 +61,20 @@ def machine(work: Work, key: ApiKey, firm: Firm, known: FirmAtUtility) -> Actor:
         name=key.name,
         utility=key.utility,
         session_id=key.key_id,
-        roles=frozenset({role_of(key.scopes)}),
+        roles=roles_of_firm_key(key.scopes),
         **_firm(work, known, firm.orgnr),
+    )
+
+
+def utility_machine(key: ApiKey) -> Actor:
+    """Build the actor for an API key of the utility's own, with one role per scope."""
+    return Actor(
+        audience="operator",
+        user_id=key.key_id,
+        name=key.name,
+        utility=key.utility,
+        session_id=key.key_id,
+        roles=roles_of_utility_key(key.scopes),
     )
 
 

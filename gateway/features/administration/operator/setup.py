@@ -64,6 +64,8 @@ MENU = (
     MenuEntry("/oppsett", "setup.title", "administration.setup"),
     MenuEntry("/oppsett/oving", "practices.title", "practices.lead", ("administrator",)),
     MenuEntry("/import", "legacy.title", "administration.legacy", ("administrator",)),
+    MenuEntry("/api-nokler", "api_keys.title", "utility_keys.lead", ("administrator", "auditor")),
+    MenuEntry("/webhooks", "webhooks.title", "webhooks.lead", ("administrator",)),
     MenuEntry("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
     MenuEntry("/meldinger", "sent_texts.title", "sent_texts.lead"),
     MenuEntry("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),

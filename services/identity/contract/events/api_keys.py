@@ -14,12 +14,13 @@ class ApiKeyEvent(Event):
 
     key_id: str
     firm_id: str
+    """Empty for a key of the utility's own."""
     name: str
-    """The name that the firm gave the key."""
+    """The name that its owner gave the key."""
 
 
 class ApiKeyCreated(ApiKeyEvent):
-    """An API key was created. The firm is notified so that it can detect misuse."""
+    """An API key was created. Its owner is notified so that it can detect misuse."""
 
     created_by: str
     scopes: list[str]
@@ -33,7 +34,7 @@ class ApiKeyExpiring(ApiKeyEvent):
 
 
 class ApiKeyRevoked(ApiKeyEvent):
-    """A firm administrator revoked an API key.
+    """An administrator revoked an API key.
 
     This event is only audited; services reject the key's tokens on the accompanying
     `session_ended.v1`.

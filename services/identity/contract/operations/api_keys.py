@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.chassis.messages import Command, Nothing, OneLine, Query
 from services.identity.contract.operations.origin import Caller
-from services.identity.contract.types.api_keys import ApiKeys, ApiScope, NewApiKey
+from services.identity.contract.types.api_keys import ApiKeys, ApiScope, NewApiKey, UtilityScope
 from services.identity.contract.types.enums import SecretText
 from services.identity.contract.types.login import CheckedSession
 
@@ -31,6 +31,28 @@ class ListApiKeys(Query[ApiKeys]):
 
 class RevokeApiKey(Command[Nothing]):
     """Revoke an API key immediately (firm administrator). Raises ApiKeyNotFound."""
+
+    key_id: str
+
+
+class CreateUtilityKey(Command[NewApiKey]):
+    """Create an API key for one of the utility's own systems (administrator, with step-up).
+
+    Raises StepUpNeeded, TooManyApiKeys.
+    """
+
+    secret_reply: ClassVar[bool] = True
+    name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
+    scopes: Annotated[list[UtilityScope], Field(min_length=1, max_length=10)]
+    valid_days: Annotated[int, Field(ge=1, le=365)] = 365
+
+
+class ListUtilityKeys(Query[ApiKeys]):
+    """List the utility's own active API keys (administrator, auditor)."""
+
+
+class RevokeUtilityKey(Command[Nothing]):
+    """Revoke one of the utility's own API keys (administrator). Raises ApiKeyNotFound."""
 
     key_id: str
 

@@ -7,8 +7,13 @@ from typing import Literal
 
 from services.chassis.messages import Message
 
-ApiScope = Literal["cases:read", "cases:write", "documents:read", "documents:write", "firm:read"]
-"""A permission of an API key. Routes that declare no scope reject API keys."""
+ApiScope = Literal[
+    "cases:read", "cases:write", "documents:read", "documents:write", "firm:read", "webhooks:manage"
+]
+"""A permission of a firm's API key. Routes that declare no scope reject API keys."""
+UtilityScope = Literal["cases:read", "documents:read", "fees:read", "webhooks:manage"]
+"""A permission of an API key of the utility's own. None allows a change to a case."""
+KeyScope = Literal[ApiScope, UtilityScope]
 
 API_KEY_BEGINS = "epk_"
 """Prefix of every API key, so that people and secret scanners can recognise one."""
@@ -20,7 +25,7 @@ class ApiKeyView(Message):
     key_id: str
     name: str
     prefix: str
-    scopes: list[ApiScope]
+    scopes: list[KeyScope]
     created_at: datetime
     created_by: str
     """The creator's name at the time of creation."""
@@ -31,7 +36,7 @@ class ApiKeyView(Message):
 
 
 class ApiKeys(Message):
-    """A firm's active API keys at one utility, newest first."""
+    """The active API keys of a firm at one utility, or of the utility, newest first."""
 
     items: list[ApiKeyView]
 

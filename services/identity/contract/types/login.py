@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Literal
 
 from services.chassis.messages import Actor, Message
-from services.identity.contract.types.api_keys import ApiScope
+from services.identity.contract.types.api_keys import KeyScope
 from services.identity.contract.types.enums import FactorMethod, Portal
 from services.identity.contract.types.people import PersonView
 
@@ -76,7 +76,7 @@ class CheckedSession(Message):
     """The firms or utilities that the user can act for, if there are several."""
     introduce: bool = False
     """Whether to show the portal's introductory tour, which the user has not seen yet."""
-    scopes: frozenset[ApiScope] | None = None
+    scopes: frozenset[KeyScope] | None = None
     """The API key's scopes; None for a person, whose access depends only on roles."""
     remembered: bool = False
     """Whether the session is on a remembered device, and so has no idle timeout."""

@@ -186,26 +186,32 @@ def _qualification(event: qualifications.QualificationEvent, language: Language)
 
 
 def on_api_key_created(event: api_keys.ApiKeyCreated, work: Work) -> None:
-    """Notify the firm's own address of a new API key, in case it was created without authority."""
+    """Notify the owner of a new API key, in case it was created without authority."""
     _notify_about_key(event, work, "api_key_created", {"created_by": event.created_by})
 
 
 def on_api_key_expiring(event: api_keys.ApiKeyExpiring, work: Work) -> None:
-    """Notify the firm that an API key expires soon."""
+    """Notify the owner that an API key expires soon."""
     _notify_about_key(event, work, "api_key_expiring", {})
 
 
 def _notify_about_key(
     event: api_keys.ApiKeyCreated | api_keys.ApiKeyExpiring, work: Work, key: str, more: Words
 ) -> None:
+    """Mail the firm's own address, or the administrators if the key is the utility's."""
+    if event.firm_id:
+        recipients, link = known_firm(work, event.firm_id), links.contractor("/foretak/api-nokler")
+    else:
+        recipients = contacts.staff_with(work.session, work.actor.utility, ["administrator"])
+        key, link = f"{key}_staff", links.operator("/api-nokler")
     queue_message(
         work,
         key,
-        known_firm(work, event.firm_id),
+        recipients,
         lambda language: {
             "name": event.name,
             "expires_at": show_datetime(event.expires_at, language),
-            "link": links.contractor("/foretak/api-nokler"),
+            "link": link,
             **more,
         },
     )

@@ -30,10 +30,17 @@ api_keys:
     documents_read: Read documents
     documents_write: Upload files
     firm_read: Read the firm's profile
+    fees_read: Read the invoice basis
+    webhooks_manage: Set up webhooks, which report changes to cases
+utility_keys:
+  lead: Let the utility's own systems, such as the pipe register and the billing system, fetch data.
+  none: The utility has no keys.
+  name_help: For example the name of the system. It is shown in the audit log.
+  may_help: Choose no more than it needs. Reading documents includes internal and shielded ones. No key can change a case.
 refusal:
   SessionNotFound: We cannot find the session.
   ApiKeyNotFound: We cannot find the key.
-  TooManyApiKeys: The firm has reached the maximum number of keys.
+  TooManyApiKeys: There is no room for more keys.
   ScopeMissing: The key does not have permission to do this.
 refusal_detail:
-  TooManyApiKeys: Remove a key first. A firm can have up to {most}.
+  TooManyApiKeys: "Remove one of them first. The limit is {most}."

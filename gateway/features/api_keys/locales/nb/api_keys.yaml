@@ -30,10 +30,17 @@ api_keys:
     documents_read: Lese dokumenter
     documents_write: Laste opp filer
     firm_read: Lese foretakets profil
+    fees_read: Lese fakturagrunnlag
+    webhooks_manage: Sette opp webhooks, som melder fra om endringer i saker
+utility_keys:
+  lead: Gi verkets egne systemer, som ledningsregister og fakturasystem, tilgang til å hente opplysninger.
+  none: Verket har ingen nøkler.
+  name_help: For eksempel navnet på systemet. Det vises i sporingsloggen.
+  may_help: Velg ikke mer enn det trenger. «Lese dokumenter» omfatter også interne og skjermede dokumenter. Ingen nøkkel kan endre en sak.
 refusal:
   SessionNotFound: Vi finner ikke økten.
   ApiKeyNotFound: Vi finner ikke nøkkelen.
-  TooManyApiKeys: Foretaket har så mange nøkler som det kan ha.
+  TooManyApiKeys: Det er ikke plass til flere nøkler.
   ScopeMissing: Nøkkelen gir ikke lov til dette.
 refusal_detail:
-  TooManyApiKeys: "Fjern en av dem først. Et foretak kan ha {most}."
+  TooManyApiKeys: "Fjern en av dem først. Grensen er {most}."

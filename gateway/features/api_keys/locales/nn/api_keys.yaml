@@ -30,10 +30,17 @@ api_keys:
     documents_read: Lese dokument
     documents_write: Laste opp filer
     firm_read: Lese profilen til føretaket
+    fees_read: Lese fakturagrunnlag
+    webhooks_manage: Setje opp webhooks, som melder frå om endringar i saker
+utility_keys:
+  lead: Gi systema til verket, som leidningsregister og fakturasystem, tilgang til å hente opplysningar.
+  none: Verket har ingen nøklar.
+  name_help: Til dømes namnet på systemet. Det blir vist i sporingsloggen.
+  may_help: Vel ikkje meir enn det treng. «Lese dokument» omfattar også interne og skjerma dokument. Ingen nøkkel kan endre ei sak.
 refusal:
   SessionNotFound: Vi finn ikkje økta.
   ApiKeyNotFound: Vi finn ikkje nøkkelen.
-  TooManyApiKeys: Føretaket har så mange nøklar som det kan ha.
+  TooManyApiKeys: Det er ikkje plass til fleire nøklar.
   ScopeMissing: Nøkkelen gir ikkje lov til dette.
 refusal_detail:
-  TooManyApiKeys: "Fjern ein av dei først. Eit føretak kan ha {most}."
+  TooManyApiKeys: "Fjern ein av dei først. Grensa er {most}."

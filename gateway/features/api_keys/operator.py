@@ -1,0 +1,63 @@
+"""Operator portal page for creating and revoking the utility's own API keys."""
+
+from __future__ import annotations
+
+from typing import Annotated, get_args
+
+from fastapi import Request, Response
+
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import on_refusal, read_form, submit
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.identity.contract.operations.api_keys import CreateUtilityKey, ListUtilityKeys, RevokeUtilityKey
+from services.identity.contract.types.api_keys import UtilityScope, NewApiKey
+
+router = operator_pages()
+Administrator = Annotated[Caller, operator("administrator")]
+Reader = Annotated[Caller, operator("administrator", "auditor")]
+PATH = "/api-nokler"
+DAYS = (30, 90, 180, 365)
+
+
+@router.get(PATH)
+async def show_utility_keys(request: Request, caller: Reader) -> Response:
+    """List the utility's active API keys and show the form for a new one."""
+    return await _page(request, caller)
+
+
+@router.post(PATH)
+@on_refusal(show_utility_keys)
+async def create_utility_key(request: Request, caller: Administrator) -> Response:
+    """Create an API key and show its secret once. The secret is not stored."""
+    form = await read_form(request)
+    made = await submit(
+        request,
+        caller,
+        CreateUtilityKey,
+        name=form.text("name"),
+        scopes=form.all("scopes"),
+        valid_days=form.text("valid_days", str(DAYS[-1])),
+    )
+    return await _page(request, caller, made)
+
+
+@router.post(PATH + "/{key_id}/fjern")
+async def revoke_utility_key(request: Request, caller: Administrator, key_id: str) -> Response:
+    """Revoke an API key immediately."""
+    await submit(request, caller, RevokeUtilityKey, key_id=key_id)
+    return redirect(f"{PATH}?fjernet=1")
+
+
+async def _page(request: Request, caller: Caller, made: NewApiKey | None = None) -> Response:
+    return await page(
+        request,
+        caller,
+        "operator/utility_keys.html",
+        status=201 if made else None,
+        keys=(await caller.call(ListUtilityKeys())).items,
+        made=made,
+        removed=request.query_params.get("fjernet") == "1",
+        scopes=get_args(UtilityScope),
+        days=DAYS,
+    )

@@ -1,0 +1,4 @@
+audience: staff
+urgency: ordinary
+channels: [email]
+values: [name, created_by, expires_at, link]

@@ -1,0 +1,4 @@
+audience: staff
+urgency: ordinary
+channels: [email]
+values: [name, expires_at, link]

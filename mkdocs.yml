@@ -80,6 +80,8 @@ nav:
       - Publishing: behaviour/publishing.md
   - API:
       - HTTP API: api.md
+      - Change feed: feed.md
+      - Webhooks: webhooks.md
   - Develop:
       - Architecture: architecture.md
       - Testing: testing.md

@@ -87,9 +87,17 @@ def read_cluster(site: Mapping[str, str]) -> Cluster | None:
             "tracing": sorted(_url_ports(site, TRACING_SETTINGS)),
             "fiksIo": _fiks_io_ports(site),
             "mail": _mail_ports(site),
+            "webhooks": _webhook_ports(site["WEBHOOK_TARGETS"]),
             "objectStore": _store_ports(site["OBJECT_STORE"]),
         },
     )
+
+
+def _webhook_ports(targets: str) -> list[int]:
+    allowed = json.loads(targets)
+    origins = [urlsplit(each) for owner in ("utility", "firms") for each in allowed.get(owner, ())]
+    ports = {each.port or (HTTPS_PORT if each.scheme == "https" else 80) for each in origins}
+    return sorted({HTTPS_PORT, *ports})
 
 
 def _hosts(site: Mapping[str, str]) -> list[str]:

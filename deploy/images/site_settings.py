@@ -53,6 +53,7 @@ SITE_SETTINGS = (
     "HEARTBEAT",
     "NOTICE_LISTS",
     "TEST_ALARMS",
+    "WEBHOOK_TARGETS",
     *FIKS_IO,
     *KUBERNETES,
 )
@@ -71,6 +72,7 @@ FIRST_RELEASE_DEFAULTS = {
 
 # Any `site.env` may lack these, which were added after the second release.
 OPTIONAL = {
+    "WEBHOOK_TARGETS": "{}",
     "ARCHIVE": "folder:/data/archive",
     "SMTP_TLS": "auto",
     "SMTP_CONNECTIONS": "3",

@@ -151,6 +151,7 @@ OWN_SETTINGS: dict[str, tuple[str, ...]] = {
         "DUTY_PHONE_SHOWN",
         "TEST_ALARMS",
         "NOTICE_LISTS",
+        "WEBHOOK_TARGETS",
     ),
 }
 

@@ -72,6 +72,7 @@ VALUES = {
     "HEARTBEAT": '{{"url": "http://127.0.0.1:{sandbox_port}/hjerteslag"}}',
     "TEST_ALARMS": "{{}}",
     "NOTICE_LISTS": '{{"fjordby":["driftsvarsel@lister.example"]}}',
+    "WEBHOOK_TARGETS": "{{}}",
     "TWILIO_BASE_URL": "http://127.0.0.1:{sandbox_port}",
     "TWILIO_ACCOUNT_SID": "{twilio_sid}",
     "TWILIO_AUTH_TOKEN": "{twilio_token}",

@@ -25,6 +25,7 @@ from gateway.features.completion.api import checklists, duties
 from gateway.features.documents import staff_api as documents_staff_api
 from gateway.features.documents.api import documents, uploads
 from gateway.features.drafts import api as drafts_api
+from gateway.features.feed import api as feed_api
 from gateway.features.firm_requests import api as firm_requests_api
 from gateway.features.firm_requests import staff_api as firm_requests_staff_api
 from gateway.features.firms.api import firm, firms, qualifications, registrations
@@ -59,6 +60,7 @@ from gateway.features.seminars import staff_api as seminars_staff_api
 from gateway.features.standard_texts import staff_api as standard_texts_staff_api
 from gateway.features.surveys import api as surveys_api
 from gateway.features.today import staff_api as today_staff_api
+from gateway.features.webhooks import api as webhooks_api
 from gateway.features.zones import staff_api as zones_staff_api
 from gateway.platform.api import problem_types
 from gateway.platform.live import api as live_api
@@ -103,6 +105,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     incidents_api.router,
     problem_reports_api.router,
     live_api.router,
+    feed_api.router,
+    webhooks_api.router,
     problem_types.router,
     case_types_staff_api.router,
     staff_firms.router,

@@ -22,6 +22,7 @@ from gateway.features.public_notices import contractor as public_notices_contrac
 from gateway.features.quick_form import contractor as quick_form_contractor
 from gateway.features.seminars import contractor as seminars_contractor
 from gateway.features.surveys import contractor as surveys_contractor
+from gateway.features.webhooks import contractor as webhooks_contractor
 
 ROUTERS: tuple[APIRouter, ...] = (
     home_contractor.router,
@@ -49,6 +50,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     case_actions.router,
     wizard.router,
     api_keys_contractor.router,
+    webhooks_contractor.router,
     surveys_contractor.router,
     accounts_contractor.router,
 )

@@ -14,6 +14,7 @@ from gateway.features.administration.operator import (
     readiness,
     setup,
 )
+from gateway.features.api_keys import operator as api_keys_operator
 from gateway.features.archive import operator as archive_operator
 from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
@@ -46,11 +47,11 @@ from gateway.features.public_files import operator as public_files_operator
 from gateway.features.public_journal import operator as public_journal_operator
 from gateway.features.public_notices import operator as public_notices_operator
 from gateway.features.reports import operator as reports_operator
-from gateway.features.api_keys import operator as api_keys_operator
 from gateway.features.retention import operator as retention_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.today import operator as today_operator
+from gateway.features.webhooks import operator as webhooks_operator
 from gateway.features.zones import operator as zones_operator
 
 ROUTERS: tuple[APIRouter, ...] = (
@@ -74,6 +75,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     public_journal_operator.router,
     retention_operator.router,
     api_keys_operator.router,
+    webhooks_operator.router,
     board.router,
     opinions.router,
     case.router,

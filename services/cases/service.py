@@ -25,6 +25,8 @@ from services.cases.deficiencies.operations import deficiencies, sent_letters, s
 from services.cases.disposal import reactions as disposal
 from services.cases.drafts import sweeps as drafts_sweeps
 from services.cases.drafts.operations import create_case, drafts, files, submit_case
+from services.cases.feed import operations as feed
+from services.cases.feed import sweeps as feed_sweeps
 from services.cases.firm_requests import sweeps as firm_requests_sweeps
 from services.cases.firm_requests.operations import more_time, own_requests, takeovers
 from services.cases.freezes import sweeps as freezes_sweeps
@@ -100,6 +102,7 @@ class CasesService:
     get_submissions = expose(deficiencies.get_submissions, open_to=("firm", "staff"))
     get_case_map = expose(maps.get_case_map, open_to=("firm", "staff"))
     get_timeline = expose(reading.get_timeline, open_to=("firm", "staff"), autocommit=True)
+    read_feed = expose(feed.read_feed, open_to=("firm", "staff"), autocommit=True)
     export_cases = expose(overview.export_cases, open_to=("firm", "staff"))
     list_jobs = expose(jobs.list_jobs, open_to="firm")
     get_overview = expose(overview.get_overview, open_to="firm", autocommit=True)
@@ -328,6 +331,8 @@ class CasesService:
     publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)
     repair_handling_rounds = sweep(reports_sweeps.repair_handling_rounds, every=600, pace=60)
     update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
+    extend_feeds = sweep(feed_sweeps.extend_feeds, every=1, pace=0.5)
+    purge_feeds = sweep(feed_sweeps.purge_feeds, every=3600, pace=1)
     restate_journals = sweep(journal_sweeps.restate_journals, every=60, pace=0.2, yields=2)
     bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(

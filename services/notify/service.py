@@ -58,6 +58,10 @@ from services.notify.public_notices import sweeps as public_notices_sweeps
 from services.notify.publishing.operations import public_files, public_notices
 from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.seminars.operations import invitations, remarks, seminars, sign_ups
+from services.notify.webhooks import operations as webhooks
+from services.notify.webhooks import reactions as webhooks_reactions
+from services.notify.webhooks import sweeps as webhooks_sweeps
+from services.notify.webhooks import workers as webhooks_workers
 
 messages()  # an invalid message template prevents startup
 paging.register(IncidentPaging())
@@ -269,3 +273,18 @@ class NotifyService:
     forget_seminar_guests = sweep(seminars_sweeps.forget_seminar_guests, every=3600)
     forget_issues = sweep(problem_reports_sweeps.forget_issues, every=3600)
     forget_stray_callbacks = sweep(delivery_sweeps.forget_stray_callbacks, every=600)
+
+    create_webhook = expose(webhooks.create_webhook, open_to=("firm", "staff"))
+    list_webhooks = expose(webhooks.list_webhooks, open_to=("firm", "staff"))
+    get_webhook = expose(webhooks.get_webhook, open_to=("firm", "staff"))
+    delete_webhook = expose(webhooks.delete_webhook, open_to=("firm", "staff"))
+    pause_webhook = expose(webhooks.pause_webhook, open_to=("firm", "staff"))
+    resume_webhook = expose(webhooks.resume_webhook, open_to=("firm", "staff"))
+    rotate_webhook_secret = expose(webhooks.rotate_webhook_secret, open_to=("firm", "staff"))
+    send_webhook_test = expose(webhooks.send_webhook_test, open_to=("firm", "staff"))
+    replay_webhook = expose(webhooks.replay_webhook, open_to=("firm", "staff"))
+    list_webhook_deliveries = expose(webhooks.list_webhook_deliveries, open_to=("firm", "staff"))
+    on_feed_extended = listen(webhooks_reactions.on_feed_extended)
+    deliver_webhooks = pump(webhooks_workers.deliver_webhooks, every=5.0, at_once=12)
+    deliver_slow_webhooks = pump(webhooks_workers.deliver_slow_webhooks, every=5.0, at_once=6)
+    purge_webhook_deliveries = sweep(webhooks_sweeps.purge_webhook_deliveries, every=3600, pace=1)

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import Literal
+from typing import Annotated, Literal
 
-from pydantic import BaseModel, Field, SecretStr
+from pydantic import AfterValidator, BaseModel, Field, SecretStr
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from services.notify.domain.text_pace import TextPace
+from services.notify.domain.webhook_targets import normalise_origin
 from services.notify.domain.weekly_test import WeeklyTest
 
 IMPLICIT_TLS_PORT = 465
 """The SMTP port that uses implicit TLS (RFC 8314)."""
+Origin = Annotated[str, AfterValidator(normalise_origin)]
 
 
 class Addresses(BaseSettings):
@@ -205,6 +207,30 @@ class NoticeLists(BaseSettings):
     """
 
 
+class AllowedTargets(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
+    """Webhook receivers that need not be public HTTPS addresses."""
+
+    utility: tuple[Origin, ...] = ()
+    """Origins for the utilities' own webhooks, such as `https://gis.intern.example:8443`. Scheme,
+    host and port must match exactly.
+    """
+    firms: tuple[Origin, ...] = ()
+    """Origins for firms' webhooks. Every firm can then send requests to any path there."""
+    ca: str = ""
+    """Private certificate authorities to trust for these origins, as PEM with `\\n` for line
+    breaks.
+    """
+
+
+class WebhookSettings(BaseSettings):
+    """The `WEBHOOK_TARGETS` setting: one line of JSON, or `{}` for public addresses only."""
+
+    model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
+
+    webhook_targets: AllowedTargets = AllowedTargets()
+    """Webhook receivers that are allowed besides public HTTPS addresses on port 443."""
+
+
 class SealSettings(BaseSettings):
     """The private key that decrypts secrets in events. Only notify has it."""
 
@@ -284,3 +310,9 @@ def notice_lists(utility: str) -> list[str]:
 def seal_settings() -> SealSettings:
     """Return the settings for decrypting secrets (cached)."""
     return SealSettings()
+
+
+@lru_cache(maxsize=1)
+def allowed_targets() -> AllowedTargets:
+    """Return the operator's allow-list of webhook receivers (cached)."""
+    return WebhookSettings().webhook_targets

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 NOT_PAGES = {
+    "/foretak/webhooks/{webhook_id}": "checked in test_webhooks.py",
+    "/webhooks/{webhook_id}": "checked in test_webhooks.py",
     "/logg-inn/tilbyder": "sends the browser on to the utility's own login",
     "/logg-inn/tilbyder/svar": "comes back from there and sends on",
     "/logg-inn/ansattporten": "redirects to Ansattporten",
@@ -98,6 +100,7 @@ FIRM = (
     "/brukere/{person_id}",
     "/fagdager/{seminar}/pamelding/1",
     "/foretak/api-nokler",
+    "/foretak/webhooks",
     "/foretaket",
     "/foretaket/kompetanse",
     "/foretaket/verk",
@@ -245,6 +248,8 @@ ADMINISTRATOR = (
     "/arkiv/oppsett",
     "/journal/offentlig",
     "/kassasjon",
+    "/api-nokler",
+    "/webhooks",
     "/oppsett/ubrukte-kontoer",
     "/oppsett/vannverket",
     "/soner",

@@ -30,6 +30,7 @@ FULL_SIZE = {
     "INTERRUPTED": "200",
     "REPORTS": "1000",
     "SUBMISSIONS": "1000",
+    "FEED_CASES": "1000",
     "ARCHIVED_CASES": "1000",
     "RINGS": "60",
     "SINGLE_SIGN_ON": "1",

@@ -22,6 +22,21 @@ PROOFS = (
         ("tests/proofs/test_submissions.py",),
     ),
     Proof(
+        "feed",
+        "consumers that follow the feed during 1,000 concurrent submissions with random kills see "
+        "every change once, in order per case, and nothing of another firm",
+        ("tests/proofs/test_feed.py",),
+    ),
+    Proof(
+        "webhooks",
+        "the standardwebhooks library verifies deliveries, a receiver that is down for an hour "
+        "gets everything afterwards, and no request goes to an internal address",
+        (
+            "tests/storage/notify/webhooks/test_webhooks.py",
+            "tests/unit/notify/webhooks/test_guard.py",
+        ),
+    ),
+    Proof(
         "kill-points",
         "no work is lost or repeated when a process dies before or after a commit, between "
         "publishing and marking an event, during an inspection, or during a delivery",

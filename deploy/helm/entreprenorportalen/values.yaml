@@ -160,6 +160,8 @@ networkPolicy:
     # The ports of the rest are generated. `web` is the telephone and login providers, the registers and the heartbeat monitor.
     web: { to: [], ports: [443] }
     mail: { to: [], ports: [587] }
+    # Notify's requests to webhook receivers: port 443, and the ports in WEBHOOK_TARGETS.
+    webhooks: { to: [], ports: [443] }
     objectStore: { to: [], ports: [443] }
     # No ports unless site.env has OTEL_EXPORTER_OTLP_ENDPOINT.
     tracing: { to: [], ports: [] }

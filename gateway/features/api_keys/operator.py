@@ -10,8 +10,12 @@ from gateway.platform.session import Caller, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
-from services.identity.contract.operations.api_keys import CreateUtilityKey, ListUtilityKeys, RevokeUtilityKey
-from services.identity.contract.types.api_keys import UtilityScope, NewApiKey
+from services.identity.contract.operations.api_keys import (
+    CreateUtilityKey,
+    ListUtilityKeys,
+    RevokeUtilityKey,
+)
+from services.identity.contract.types.api_keys import NewApiKey, UtilityScope
 
 router = operator_pages()
 Administrator = Annotated[Caller, operator("administrator")]

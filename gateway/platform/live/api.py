@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query, Request
+from fastapi import Header, Query, Request
 from starlette.responses import StreamingResponse
 
 from gateway.platform.api.router import SESSION, resource
@@ -23,6 +23,13 @@ Replay = Annotated[
         " they are no longer known.",
     ),
 ]
+LastEventId = Annotated[
+    str,
+    Header(
+        description="The last `id` received. The stream begins with the events since then, or with"
+        " `resync` if they are no longer known. Takes precedence over `replay`."
+    ),
+]
 
 
 @router.get(
@@ -32,12 +39,14 @@ Replay = Annotated[
     responses={200: {"content": {"text/event-stream": {}}}},
 )
 async def open_event_stream(
-    http: Request, caller: SignedIn, replay: Replay = None
+    http: Request, caller: SignedIn, replay: Replay = None, last_event_id: LastEventId = ""
 ) -> StreamingResponse:
     gateway = gateway_of(http)
     http.scope["untimed"] = True
     stream = gateway.part(Streams).open(caller)
-    if replay is not None:
+    if last_event_id:
+        gateway.part(Streams).resume(stream, last_event_id)
+    elif replay is not None:
         gateway.part(Streams).replay(stream, replay)
     return StreamingResponse(
         feed(gateway, stream),

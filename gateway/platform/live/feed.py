@@ -6,6 +6,7 @@ import json
 from collections.abc import AsyncIterator
 from dataclasses import replace
 
+from gateway.platform.live.event_ids import id_at
 from gateway.platform.live.stream import Stream
 from gateway.platform.live.streams import Streams
 from gateway.platform.live.topics import CaseAudience, Note, case_note
@@ -20,16 +21,19 @@ CHECK_SECONDS = 1.0
 RETRY_MILLISECONDS = 2000
 
 
-def as_text(note: Note) -> bytes:
+def as_text(note: Note, event_id: str = "") -> bytes:
     """Encode a live update as a server-sent event."""
-    return f"event: {note.name}\ndata: {json.dumps(note.body)}\n\n".encode()
+    id_line = f"id: {event_id}\n" if event_id else ""
+    return f"event: {note.name}\ndata: {json.dumps(note.body)}\n{id_line}\n".encode()
 
 
 async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
     """Yield events until the browser disconnects, the session ends or the gateway shuts down."""
     try:
         yield f"retry: {RETRY_MILLISECONDS}\n\n".encode()
-        yield as_text(Note("version", {"build": gateway.settings.build_id}, "version"))
+        yield as_text(
+            Note("version", {"build": gateway.settings.build_id}, "version"), stream.event_id
+        )
         said_at = clock.monotonic()
         while not stream.ended:
             await stream.wait(CHECK_SECONDS)
@@ -38,11 +42,15 @@ async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
             if stream.ended:
                 break
             await _resolve(gateway, stream)
-            for note in stream.taken():
-                yield as_text(note)
+            notes, earlier = stream.taken(), stream.event_id
+            if not stream.unresolved:
+                stream.event_id = id_at()
+            for note in notes:
+                # Only the last advances the id, so a client that is cut off gets the rest again.
+                yield as_text(note, stream.event_id if note is notes[-1] else earlier)
                 said_at = clock.monotonic()
             if clock.monotonic() - said_at >= HEARTBEAT_SECONDS:
-                yield b": still here\n\n"
+                yield f": still here\nid: {stream.event_id}\n\n".encode()
                 said_at = clock.monotonic()
         yield as_text(Note("end", {"why": stream.ended}, "end"))
     finally:

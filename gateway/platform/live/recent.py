@@ -1,4 +1,4 @@
-"""The service events of the last seconds, for streams that open just after their page."""
+"""The service events of the last minutes, for streams that open after their page or reconnect."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from gateway.platform.live.topics import CaseAudience
 from services.chassis import clock
 from services.chassis.messages import Envelope
 
-RETAINED_SECONDS = 15.0
+RETAINED_SECONDS = 300.0
 MAX_RETAINED = 2000
 
 

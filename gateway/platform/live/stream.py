@@ -6,6 +6,7 @@ import asyncio
 from collections import OrderedDict
 from dataclasses import dataclass, field
 
+from gateway.platform.live.event_ids import id_at
 from gateway.platform.live.topics import Note
 from gateway.platform.session.caller import Caller
 
@@ -25,6 +26,8 @@ class Stream:
     unresolved: OrderedDict[str, int] = field(default_factory=OrderedDict)
     """Latest event sequence by case ID, for document events whose case owner is not yet known."""
     ended: str = ""
+    event_id: str = field(default_factory=id_at)
+    """The id from which the client would have to resume if it were disconnected now."""
     _waiting: OrderedDict[str, Note] = field(default_factory=OrderedDict)
     _woken: asyncio.Event = field(default_factory=asyncio.Event)
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import OrderedDict
 from collections.abc import Iterable
 
-from gateway.platform.live.recent import Received, RecentEvents
+from gateway.platform.live.event_ids import age_of, id_at
+from gateway.platform.live.recent import RETAINED_SECONDS, Received, RecentEvents
 from gateway.platform.live.stream import RESYNC, Stream
 from gateway.platform.live.topics import (
     DOCUMENT_TYPES,
@@ -50,11 +51,21 @@ class Streams:
 
     def replay(self, stream: Stream, seconds: float) -> None:
         """Push the updates of the last `seconds`, or `resync` if some may be missing."""
+        stream.event_id = id_at(seconds)
         events = self._recent.last(seconds + REPLAY_MARGIN_SECONDS)
         if events is None:
             stream.push(RESYNC)
         for event in events or ():
             self._push([stream], event)
+
+    def resume(self, stream: Stream, event_id: str) -> None:
+        """Push the updates since a `Last-Event-ID`, or `resync` if some may be missing."""
+        age = age_of(event_id)
+        if age is None or age < -REPLAY_MARGIN_SECONDS:
+            stream.event_id = id_at(RETAINED_SECONDS * 2)  # gives `resync` again until it is sent
+            stream.push(RESYNC)
+        else:
+            self.replay(stream, max(age, 0))
 
     def close(self, stream: Stream) -> None:
         """Unregister a stream that has ended or whose browser has disconnected."""

@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self, TypeVar
 
-from services.cases.case import obligations
+from services.cases.case import changes, obligations
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
 from services.cases.contract.events.case_event import CaseEvent
@@ -111,8 +111,8 @@ class LockedCase(VisibleCase):
             self._set_turn()
             obligations.update_for_status(self, before)
         elif transition.target and self.row.appeal:  # under appeal: restored afterwards
-            changes = {"status_before": transition.target}
-            self.row.appeal = self.row.appeal.model_copy(update=changes)
+            restored = {"status_before": transition.target}
+            self.row.appeal = self.row.appeal.model_copy(update=restored)
         self.last_step = self._write_history(
             action, facts or {}, context.actor, internal=transition.internal
         )
@@ -201,8 +201,10 @@ class LockedCase(VisibleCase):
         self._write_history(action, facts, actor or self.actor)
 
     def emit(self, event: type[E], *, actor: Actor | None = None, **facts: Any) -> None:
-        """Publish a case event, filling in the fields common to all case events."""
-        self.work.emit(self.event(event, **facts), utility=self.row.utility, by=actor or self.actor)
+        """Publish a case event with the fields common to all, and record it for the change feed."""
+        built = self.event(event, **facts)
+        self.work.emit(built, utility=self.row.utility, by=actor or self.actor)
+        changes.record(self.work, self.row, built)
 
     def event(self, event: type[E], **facts: Any) -> E:
         """Build a case event from the current state without publishing it."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.case import changes
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.events.journal import CaseDisposed
 from services.cases.disposal import store
@@ -20,4 +21,5 @@ def on_disposal_ordered(event: DisposalOrdered, work: Work) -> None:
     if case.after_approval.duties_open or store.has_running_follow_up(work.session, row.id):
         return
     work.emit(CaseDisposed(case_id=row.id, number=row.number or "", rule_id=event.rule_id))
+    changes.record_disposal(work, row)
     store.delete_case(work.session, row, work.now)

@@ -13,6 +13,7 @@ from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice
 from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
 from services.cases.model.exemptions import FreezeExemption, FreezeReminder
+from services.cases.model.feed import Feed, FeedItem, PendingChange
 from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
@@ -62,6 +63,8 @@ __all__ = [
     "DisposedCase",
     "DraftChange",
     "Duty",
+    "Feed",
+    "FeedItem",
     "FirmRequest",
     "FreezeExemption",
     "FreezeReminder",
@@ -80,6 +83,7 @@ __all__ = [
     "MessageReading",
     "Opinion",
     "OrderSetup",
+    "PendingChange",
     "PlaceWord",
     "PreparedLetter",
     "PreviousFirm",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.case import changes
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.visible import VisibleCase
@@ -71,6 +72,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
         if party.firm_id == firm.firm_id:
             party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
+    changes.record_access_ended(work, row, previous.firm_id)
     row.firm, row.contact = firm, None
     orders.reassign_to_applicant(work.session, row, previous.firm_id)
     case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])

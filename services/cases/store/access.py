@@ -13,7 +13,7 @@ from typing import Any, Literal
 
 from sqlalchemy import BindParameter, ColumnElement, Text, and_, bindparam, exists, false, or_
 
-from services.cases.contract.readers import FIRM_READERS, CASE_READERS
+from services.cases.contract.readers import CASE_READERS, FIRM_READERS
 from services.cases.contract.types.parties import Standing
 from services.cases.model import Case, KnownFirm
 from services.chassis.messages import Actor

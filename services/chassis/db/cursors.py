@@ -9,6 +9,8 @@ from datetime import datetime
 
 from services.chassis.messages import FieldError, InvalidRequest
 
+MAX_DIGITS = 18
+
 
 def write(*sort_key: str | datetime) -> str:
     """Encode the sort key of a page's last row as a cursor."""
@@ -53,3 +55,10 @@ def instant(written: str) -> datetime:
 def refused() -> InvalidRequest:
     """Return the error to raise for an invalid cursor."""
     return InvalidRequest(errors=[FieldError(field="cursor", code="cursor_invalid")])
+
+
+def number(written: str) -> int:
+    """Parse a whole number in a cursor, which must fit a bigint. Raises InvalidRequest."""
+    if not (written.isascii() and written.isdigit() and len(written) <= MAX_DIGITS):
+        raise refused()
+    return int(written)

@@ -62,7 +62,7 @@ class Pending:
     events: list[dict[str, Any]] = field(default_factory=list)
     """Outbox rows, in the order they are to be published."""
     rows: list[DeclarativeBase] = field(default_factory=list)
-    """Rows for the service's own tables; each must set all its columns."""
+    """Rows for the service's own tables; each must set all but its identity column."""
     scope: str = ""
     """The idempotency scope that `reply` belongs to; empty if no reply is to be stored."""
     reply: str | None = None
@@ -110,7 +110,7 @@ class Pending:
     def _rows_by_table(self) -> dict[str, list[dict[str, Any]]]:
         tables: defaultdict[str, list[dict[str, Any]]] = defaultdict(list)
         for row in self.rows:
-            names = row.__table__.columns.keys()
+            names = [each.name for each in row.__table__.columns if each.identity is None]
             tables[row.__tablename__].append({name: getattr(row, name) for name in names})
         return tables
 

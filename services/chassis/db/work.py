@@ -46,13 +46,14 @@ class Work:
         # Computed fields repeat other fields under their deprecated names.
         unaudited = {*event.unaudited, *type(event).model_computed_fields}
         chain = f"{event.aggregate_kind}:{event.aggregate}"
-        self.record(
-            event.type_name(),
-            chain=chain,
-            utility=belongs_to,
-            facts={name: value for name, value in data.items() if name not in unaudited},
-            by=actor,
-        )
+        if event.audited:
+            self.record(
+                event.type_name(),
+                chain=chain,
+                utility=belongs_to,
+                facts={name: value for name, value in data.items() if name not in unaudited},
+                by=actor,
+            )
         if not event.audit_only:
             self.pending.events.append(
                 {

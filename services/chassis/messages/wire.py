@@ -150,6 +150,8 @@ class Event(BaseModel):
     aggregate_kind: ClassVar[str]
     aggregate_field: ClassVar[str]
     audit_only: ClassVar[bool] = False
+    audited: ClassVar[bool] = True
+    """False for an event that only repeats what other events have written to the audit log."""
     unaudited: ClassVar[frozenset[str]] = frozenset()
     """Fields omitted from the audit log, such as sealed secrets and free text."""
 

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, exists, false, or_
 from sqlalchemy.orm import InstrumentedAttribute
 
-from services.cases.contract.readers import FIRM_READERS, DOCUMENT_READERS
+from services.cases.contract.readers import DOCUMENT_READERS, FIRM_READERS
 from services.chassis.messages import Actor
 from services.documents.contract.folders import ISSUE
 from services.documents.model import CaseAccess, Document, Shielding

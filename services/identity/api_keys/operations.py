@@ -15,10 +15,10 @@ from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.operations.api_keys import (
     CheckApiKey,
     CreateApiKey,
-    ListApiKeys,
-    RevokeApiKey,
     CreateUtilityKey,
+    ListApiKeys,
     ListUtilityKeys,
+    RevokeApiKey,
     RevokeUtilityKey,
 )
 from services.identity.contract.types.api_keys import ApiKeys, ApiKeyView, NewApiKey

@@ -39,7 +39,9 @@ def is_active(at: datetime) -> ColumnElement[bool]:
     return ApiKey.ended_at.is_(None) & (ApiKey.expires_at > at)
 
 
-def for_owner(session: Session, firm_id: str | None, utility: str, at: datetime) -> Sequence[ApiKey]:
+def for_owner(
+    session: Session, firm_id: str | None, utility: str, at: datetime
+) -> Sequence[ApiKey]:
     """Return the active keys of a firm at the utility, or the utility's own, newest first."""
     return session.scalars(
         select(ApiKey)

@@ -1718,3 +1718,79 @@
   routes:
     POST /api/v1/cases/{case_id}/checklist/{item}/check: {body: {approved: true, reason: Sett på stedet}}
     POST /saker/{case_id}/kontroll/{item}: {form: {go: approve, reason: Sett på stedet}}
+
+- rule: Each side follows its own feed, a machine too
+  of: both
+  in: [firm, foreign, key, readers, neighbour]
+  403: [blind]
+  routes:
+    GET /api/v1/feed:
+
+- rule: Administrators and auditors see the utility's API keys
+  of: operator
+  in: [administrator, auditor, neighbour]
+  else: 403
+  routes:
+    GET /api-nokler:
+    GET /api/v1/operator/api-keys:
+
+- rule: Administrators create the utility's API keys and webhooks
+  of: operator
+  in: [administrator, neighbour]
+  else: 403
+  routes:
+    POST /api-nokler: {form: {}}
+    POST /api/v1/operator/api-keys: {body: {name: Grense, scopes: ["fees:read"]}}
+    GET /webhooks:
+    POST /webhooks: {form: {}}
+
+- rule: They manage only their own utility's API keys and webhooks
+  of: operator
+  in: [administrator]
+  404: [neighbour]
+  else: 403
+  routes:
+    DELETE /api/v1/operator/api-keys/{key_id}: {last: true, with: {key_id: utility_key}}
+    POST /api-nokler/{key_id}/fjern: {last: true, form: {}, with: {key_id: utility_key_2}}
+    GET /webhooks/{webhook_id}: {with: {webhook_id: utility_webhook}}
+    POST /webhooks/{webhook_id}: {form: {action: pause}, with: {webhook_id: utility_webhook}}
+
+- rule: Administrators of either side list and create webhooks, a machine too
+  of: both
+  in: [firm_admin, foreign, key, administrator, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/webhooks:
+    POST /api/v1/webhooks: {body: {name: Grense, url: ingen}}
+
+- rule: A firm's webhook is the firm's alone
+  of: both
+  in: [firm_admin, key]
+  404: [foreign, administrator, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/webhooks/{webhook_id}:
+    GET /api/v1/webhooks/{webhook_id}/deliveries:
+    POST /api/v1/webhooks/{webhook_id}/pause:
+    POST /api/v1/webhooks/{webhook_id}/secret:
+    POST /api/v1/webhooks/{webhook_id}/test:
+    POST /api/v1/webhooks/{webhook_id}/replay: {body: {}}
+    POST /api/v1/webhooks/{webhook_id}/resume: {with: {webhook_id: idle_webhook}}
+    DELETE /api/v1/webhooks/{webhook_id}: {last: true}
+
+- rule: A firm's administrator has the webhook pages
+  of: contractor
+  in: [firm_admin, foreign]
+  else: 403
+  routes:
+    GET /foretak/webhooks:
+    POST /foretak/webhooks: {form: {}}
+
+- rule: And the pages of the firm's own webhooks
+  of: contractor
+  in: [firm_admin]
+  404: [foreign]
+  else: 403
+  routes:
+    GET /foretak/webhooks/{webhook_id}:
+    POST /foretak/webhooks/{webhook_id}: {form: {action: pause}}

@@ -36,6 +36,7 @@ def objects_of(town: Town) -> Objects:
     return {
         **town.spare,
         **_of_people(town),
+        **_of_integrations(town),
         **_of_the_utility(town),
         **_of_case_handling(town),
         "draft": draft,
@@ -109,6 +110,24 @@ def _of_people(town: Town) -> Objects:
         "spare_key_2": str(another["key_id"]),
         "invitation_id": str(invited["invitation_id"]),
         "staff_invitation": str(colleague["invitation_id"]),
+    }
+
+
+def _of_integrations(town: Town) -> Objects:
+    """Create keys and webhooks. The webhooks are paused or idle, so that nothing is ever sent."""
+    firm, administrator = town["firm_admin"], town["administrator"]
+    key = {"name": "Reserve", "scopes": ["fees:read"]}
+    webhook = {"name": "Grense", "url": "https://grense.example/", "paused": True}
+    idle = {**webhook, "types": ["case.disposed"]}
+    for earlier in administrator.get("/webhooks")["items"]:
+        if earlier["name"] == "Grense":
+            administrator.ask("DELETE", f"/webhooks/{earlier['webhook_id']}")
+    return {
+        "utility_key": str(administrator.post("/operator/api-keys", key)["key_id"]),
+        "utility_key_2": str(administrator.post("/operator/api-keys", key)["key_id"]),
+        "utility_webhook": str(administrator.post("/webhooks", webhook)["webhook_id"]),
+        "webhook_id": str(firm.post("/webhooks", webhook)["webhook_id"]),
+        "idle_webhook": str(firm.post("/webhooks", idle)["webhook_id"]),
     }
 
 

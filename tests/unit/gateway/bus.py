@@ -13,7 +13,7 @@ from services.chassis import clock
 from services.chassis.messages import Actor, Envelope, Event, Request
 from services.identity.contract.operations.api_keys import CheckApiKey
 from services.identity.contract.operations.sessions import CheckSession
-from services.identity.contract.types.api_keys import ApiScope
+from services.identity.contract.types.api_keys import KeyScope
 from services.identity.contract.types.login import CheckedSession
 from tests.support import seeded
 
@@ -36,7 +36,7 @@ class Bus:
         self.asked: list[Asked] = []
         self._answers: dict[type, Any] = {CheckSession: self._check, CheckApiKey: self._check_key}
         self._sessions: dict[str, tuple[Portal, Actor]] = {}
-        self._keys: dict[str, tuple[Actor, frozenset[ApiScope]]] = {}
+        self._keys: dict[str, tuple[Actor, frozenset[KeyScope]]] = {}
         self._listeners: list[Callable[[Envelope], None]] = []
         self._peer_listeners: list[Callable[[bytes], None]] = []
         self._connect_listeners: list[Callable[[], None]] = []
@@ -75,7 +75,7 @@ class Bus:
     def open_session(self, secret: str, actor: Actor, portal: Portal = "contractor") -> None:
         self._sessions[secret] = (portal, actor)
 
-    def make_key(self, secret: str, actor: Actor, *scopes: ApiScope) -> None:
+    def make_key(self, secret: str, actor: Actor, *scopes: KeyScope) -> None:
         self._keys[secret] = (actor, frozenset(scopes))
 
     def end_session(self, secret: str) -> None:
@@ -136,7 +136,7 @@ class Bus:
             token=f"token of {actor.name}",
             actor=actor,
             session_id=actor.session_id,
-            portal="contractor",
+            portal="operator" if actor.audience == "operator" else "contractor",
             idle_until=clock.now() + timedelta(days=30),
             ends_at=clock.now() + timedelta(days=30),
             scopes=scopes,

@@ -46,6 +46,7 @@
   {{- if $policy.egress.tracing.ports }}{{ $all = append $all "tracing" }}{{ end }}
   {{- /* A rule without ports would allow every port. */}}
   {{- if and (eq $name "documents-inspector") $policy.egress.fiksIo.ports }}{{ $all = append $all "fiksIo" }}{{ end }}
+  {{- if eq $name "notify" }}{{ $all = append $all "webhooks" }}{{ end }}
   {{- $_ := set $needs $pod (uniq $all) }}
   {{- $_ := set $scraped $pod (ternary (list 9090 9091) (list 9090) (eq $pod "gateway")) }}
 {{- end }}

@@ -16,6 +16,8 @@ contractor:
   /fagdager/{slug}/pamelding/{number}: fagdager
   /finn-firma: kom-i-gang#er-foretaket-registrert
   /foretak/api-nokler: egne-programmer
+  /foretak/webhooks: egne-programmer#webhooks
+  /foretak/webhooks/{webhook_id}: egne-programmer#webhooks
   /foretak/bekreft: foretaket#endre-navn-adresser-og-fagomrader
   /foretak/epost: foretaket#endre-navn-adresser-og-fagomrader
   /foretaket: foretaket
@@ -149,6 +151,9 @@ operator:
   /journal: dokumenter#journalen-pa-tvers-av-saker
   /journal/offentlig: dokumenter#offentlig-journal
   /kassasjon: dokumenter#kassasjon
+  /api-nokler: egne-systemer
+  /webhooks: egne-systemer#webhooks
+  /webhooks/{webhook_id}: egne-systemer#webhooks
   /katalog: sakstyper
   /katalog/{code}/ny: sakstyper#endre-et-skjema
   /kompetanse: foretak#kontroller-kompetanse

@@ -5,6 +5,7 @@ The transfer itself is in `transfer_case.py`.
 
 from __future__ import annotations
 
+from services.cases.case import changes
 from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import FirmNotApproved
 from services.cases.contract.events.firms_on_case import (
@@ -122,12 +123,15 @@ def end_party(request: EndParty, work: Work) -> Nothing:
     if work.actor.firm_id not in {row.firm.firm_id, party.firm.firm_id}:
         raise CaseInvitationNotFound
     ensure_role(work.actor, *FIRM_WRITERS)
+    had_access = party.state == "active"
     party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
     orders.reassign_to_applicant(work.session, row, party.firm_id)
     case = LockedCase(work, row)
     case.note("end_party", {"firm": party.firm.name, "role": party.role})
     case.emit(PartyEnded, party=party.firm, role=party.role)
+    if had_access:
+        changes.record_access_ended(work, row, party.firm.firm_id)
     return Nothing()
 
 

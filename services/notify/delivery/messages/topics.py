@@ -32,6 +32,7 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
         "recovery_",
         "staff_",
         "step_up_",
+        "webhook_",
     ),
     "portal": ("freeze_", "exemption_", "issue_", "mail_paused", "digest"),
 }

@@ -24,6 +24,7 @@ from services.notify.directory import store as contacts
 from services.notify.directory.model import FirmStanding
 from services.notify.directory.store import Recipient
 from services.notify.seminars.store import seminars
+from services.notify.webhooks import store as webhooks
 
 _Judged = FirmRegistered | FirmApproved | FirmRejected | FirmSuspended | SuspensionLifted
 
@@ -65,8 +66,8 @@ def on_firm_changed(event: FirmChanged, work: Work) -> None:
 
 
 def on_firm_merged(event: FirmMerged, work: Work) -> None:
-    """Mark the old firm as merged, move its seminar sign-ups to the surviving firm, and notify
-    it.
+    """Mark the old firm as merged, move its seminar sign-ups and webhooks to the surviving firm,
+    and notify it.
     """
     _store_status(work, event, "merged")
     into = {
@@ -75,6 +76,7 @@ def on_firm_merged(event: FirmMerged, work: Work) -> None:
         "firm_orgnr": event.into_orgnr,
     }
     seminars.hand_over(work.session, work.actor.utility, event.firm_id, into)
+    webhooks.hand_over(work.session, work.actor.utility, event.firm_id, event.into)
     values = {
         "gone": event.name,
         "gone_orgnr": format_orgnr(event.orgnr),

@@ -36,6 +36,8 @@ from services.notify.directory.store import Recipient
 from services.notify.on_call import phone_schedule
 from services.notify.on_call.roster_changes import notify_if_unreachable
 from services.notify.privacy import personal_data, practice
+from services.notify.webhooks import queue as webhook_queue
+from services.notify.webhooks import store as webhooks
 
 E = TypeVar("E", bound=Event)
 Words = Mapping[str, str]
@@ -293,8 +295,11 @@ def on_person_erased(event: privacy.PersonErased, work: Work) -> None:
 
 
 def on_session_ended(event: sessions.SessionEnded, work: Work) -> None:
-    """Reject the ended session's service tokens until they expire."""
+    """Reject the ended session's service tokens, and pause the webhooks of a revoked API key."""
     ended_sessions.end(work.session, event.session_id, work.now)
+    if event.why == "key_revoked":
+        for webhook in webhooks.lock_started_by(work.session, event.session_id):
+            webhook_queue.stop(work, webhook, "key_revoked")
 
 
 def on_utility_configured(event: utilities.UtilityConfigured, work: Work) -> None:

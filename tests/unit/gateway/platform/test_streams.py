@@ -249,9 +249,9 @@ async def test_a_new_stream_replays_the_recent_events_that_concern_it(
     assert await replayed(KARI, at=102, seconds=1) == ["case"]
     assert await replayed(OLA, at=102, seconds=1) == []
     assert await replayed(KARI, at=110, seconds=1) == []
-    assert await replayed(OLA, at=200, seconds=150) == []
+    assert await replayed(OLA, at=500, seconds=450) == []
     bus.tell(uploaded())  # evicts the first event
-    assert await replayed(OLA, at=200, seconds=150) == ["resync"]
-    assert await replayed(OLA, at=200, seconds=1) == []
+    assert await replayed(OLA, at=500, seconds=450) == ["resync"]
+    assert await replayed(OLA, at=500, seconds=1) == []
     bus.connect()
-    assert await replayed(OLA, at=200, seconds=1) == ["resync"]
+    assert await replayed(OLA, at=500, seconds=1) == ["resync"]

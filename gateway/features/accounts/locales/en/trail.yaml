@@ -45,6 +45,7 @@ trail:
     document: Document
     delivery: Message delivery
     inbox: Failed event
+    webhook: Webhook
     api_key: API key
   did:
     document_published: Document added to the case
@@ -55,6 +56,12 @@ trail:
     contact_point_changed: Contact point changed
     zone_contact_set: Zone contact changed
     address_bounced: Email to address bounced
+    webhook_created: Webhook created
+    webhook_deleted: Webhook deleted
+    webhook_paused: Webhook paused
+    webhook_replayed: Webhook replayed
+    webhook_resumed: Webhook resumed
+    webhook_secret_rotated: Webhook secret replaced
     api_key_created: API key created
     api_key_expiring: API key expires soon
     api_key_revoked: API key revoked

@@ -45,6 +45,7 @@ trail:
     document: Dokument
     delivery: Utsending
     inbox: Stanset hendelse
+    webhook: Webhook
     api_key: API-nøkkel
   did:
     document_published: Dokument lagt i saken
@@ -55,6 +56,12 @@ trail:
     contact_point_changed: Kontaktpunkt endret
     zone_contact_set: Sonens kontakt endret
     address_bounced: Adresse tar ikke imot
+    webhook_created: Webhook laget
+    webhook_deleted: Webhook slettet
+    webhook_paused: Webhook stanset
+    webhook_replayed: Webhook sendt på nytt
+    webhook_resumed: Webhook startet igjen
+    webhook_secret_rotated: Webhook fikk ny nøkkel
     api_key_created: API-nøkkel laget
     api_key_expiring: API-nøkkel går snart ut
     api_key_revoked: API-nøkkel avsluttet

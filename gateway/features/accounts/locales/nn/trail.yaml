@@ -45,6 +45,7 @@ trail:
     document: Dokument
     delivery: Utsending
     inbox: Stansa hending
+    webhook: Webhook
     api_key: API-nøkkel
   did:
     document_published: Dokument lagt i saka
@@ -55,6 +56,12 @@ trail:
     contact_point_changed: Kontaktpunkt endra
     zone_contact_set: Kontakten til sona endra
     address_bounced: Adresse tek ikkje imot
+    webhook_created: Webhook laga
+    webhook_deleted: Webhook sletta
+    webhook_paused: Webhook stansa
+    webhook_replayed: Webhook send på nytt
+    webhook_resumed: Webhook starta igjen
+    webhook_secret_rotated: Webhook fekk ny nøkkel
     api_key_created: API-nøkkel laga
     api_key_expiring: API-nøkkel går snart ut
     api_key_revoked: API-nøkkel avslutta

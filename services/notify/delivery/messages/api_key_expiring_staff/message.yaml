@@ -1,4 +1,4 @@
-audience: staff
+audience: caseworker
 urgency: ordinary
 channels: [email]
 values: [name, expires_at, link]

@@ -1,0 +1,20 @@
+"""The request that reads the change feed."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.cases.contract.types.feed import ChangePage
+from services.chassis.messages import Query
+
+
+class ReadFeed(Query[ChangePage]):
+    """Read the changes after a cursor, or from the oldest retained one.
+
+    Raises FeedCursorExpired.
+    """
+
+    cursor: Annotated[str, Field(max_length=200)] = ""
+    limit: Annotated[int, Field(ge=1, le=500)] = 100

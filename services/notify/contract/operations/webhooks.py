@@ -1,0 +1,95 @@
+"""Requests for managing webhooks.
+
+They are open to a firm's administrator, the utility's administrator, and their API keys with the
+scope `webhooks:manage`. Those that name a webhook raise WebhookNotFound for another owner's.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated, ClassVar
+
+from pydantic import Field
+
+from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.norway.fields import Instant
+from services.notify.contract.types.webhooks import (
+    WebhookDeliveries,
+    WebhookDeliveryState,
+    WebhookDeliveryView,
+    WebhookReplay,
+    Webhooks,
+    WebhookView,
+    WebhookWithSecret,
+)
+
+
+class CreateWebhook(Command[WebhookWithSecret]):
+    """Send the changes from now on to a URL. Raises TooManyWebhooks, WebhookFirmNotApproved."""
+
+    secret_reply: ClassVar[bool] = True
+    name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
+    url: Annotated[str, Field(min_length=1, max_length=500), OneLine]
+    types: Annotated[list[Annotated[str, Field(max_length=60)]], Field(max_length=60)] = []
+    """The types of change to send; empty for all."""
+    paused: bool = False
+    """Queue changes without sending them, until the receiver has been given the secret."""
+
+
+class ListWebhooks(Query[Webhooks]):
+    """List the webhooks of the caller's firm, or of the utility."""
+
+
+class GetWebhook(Query[WebhookView]):
+    """Get a webhook and its state."""
+
+    webhook_id: str
+
+
+class DeleteWebhook(Command[Nothing]):
+    """Delete a webhook with its delivery log."""
+
+    webhook_id: str
+
+
+class PauseWebhook(Command[WebhookView]):
+    """Stop sending. Changes are still queued."""
+
+    webhook_id: str
+
+
+class ResumeWebhook(Command[WebhookView]):
+    """Send everything that is queued now. Raises WebhookFirmNotApproved."""
+
+    webhook_id: str
+
+
+class RotateWebhookSecret(Command[WebhookWithSecret]):
+    """Replace the secret. For 24 hours, deliveries are also signed with the previous one."""
+
+    secret_reply: ClassVar[bool] = True
+    webhook_id: str
+
+
+class SendWebhookTest(Command[WebhookDeliveryView]):
+    """Queue a `webhook.test` message, which is tried once.
+
+    Raises WebhookPaused, WebhookFirmNotApproved.
+    """
+
+    webhook_id: str
+
+
+class ReplayWebhook(Command[WebhookReplay]):
+    """Send one delivery again, or every change since a time. Raises WebhookDeliveryNotFound."""
+
+    webhook_id: str
+    delivery_id: Annotated[str, Field(max_length=100)] | None = None
+    since: Instant | None = None
+
+
+class ListWebhookDeliveries(Query[WebhookDeliveries]):
+    """List a webhook's deliveries, newest first."""
+
+    webhook_id: str
+    state: WebhookDeliveryState | None = None
+    cursor: Annotated[str, Field(max_length=200)] = ""

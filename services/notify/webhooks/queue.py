@@ -1,0 +1,84 @@
+"""Queueing of deliveries, and pausing of a webhook."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from services.cases.contract.types.feed import Change
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.chassis.wake import wake
+from services.notify.contract.types.webhooks import PauseReason
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import queue_message
+from services.notify.directory import store as contacts
+from services.notify.domain.webhook_targets import parse
+from services.notify.webhooks import rules, store
+from services.notify.webhooks.model import Webhook, WebhookDelivery
+
+
+def add_changes(work: Work, webhook: Webhook, changes: Sequence[Change]) -> None:
+    """Queue the changes that the webhook subscribes to."""
+    rows = []
+    for change in changes:
+        if not webhook.types or change.type in webhook.types:
+            data = change.model_dump(mode="json")
+            payload = {"type": change.type, "timestamp": data["at"], "data": data}
+            position = {"change_id": change.id, "sequence": change.sequence}
+            rows.append({**_new_delivery(work, webhook, payload), **position})
+    if rows:
+        store.add_deliveries(work.session, rows)
+        wake_worker(work, webhook)
+
+
+def add_test(work: Work, webhook: Webhook) -> WebhookDelivery:
+    """Queue a test message."""
+    data = {"webhook_id": webhook.webhook_id}
+    payload = {"type": rules.TEST, "timestamp": work.now.isoformat(), "data": data}
+    delivery = WebhookDelivery(**_new_delivery(work, webhook, payload), sequence=0)
+    work.session.add(delivery)
+    return delivery
+
+
+def wake_worker(work: Work, webhook: Webhook) -> None:
+    """Wake a worker for the webhook after the commit."""
+    worker = "deliver_slow_webhooks" if webhook.slow else "deliver_webhooks"
+    work.after_commit.append(partial(wake, worker, 1))
+
+
+def audit(work: Work, webhook: Webhook, tag: str) -> None:
+    """Add an audit log entry. It omits the URL's path, which may hold a token."""
+    facts = {"name": webhook.name, "address": parse(webhook.url).origin}
+    work.record(tag, chain=f"webhook:{webhook.webhook_id}", utility=webhook.utility, facts=facts)
+
+
+def stop(work: Work, webhook: Webhook, why: PauseReason) -> None:
+    """Pause a webhook that its owner did not pause, and mail the owner."""
+    webhook.paused = why
+    audit(work, webhook, "webhook_paused")
+    page = f"/webhooks/{webhook.webhook_id}"
+    if webhook.firm_id:
+        message, link = "webhook_stopped", links.contractor(f"/foretak{page}")
+        recipients = contacts.find(work.session, firms=[webhook.firm_id])
+    else:
+        message, link = "webhook_stopped_staff", links.operator(page)
+        recipients = contacts.staff_with(work.session, webhook.utility, ["administrator"])
+    values = {"name": webhook.name, "link": link}
+    queue_message(
+        work, message, recipients, lambda _: values, about=new_id(), utility=webhook.utility
+    )
+
+
+def _new_delivery(work: Work, webhook: Webhook, payload: dict[str, Any]) -> dict[str, Any]:
+    return {
+        "delivery_id": f"msg_{new_id()}",
+        "webhook_id": webhook.webhook_id,
+        "payload": payload,
+        "state": "pending",
+        "created_at": work.now,
+        "next_at": work.now,
+        "attempt_count": 0,
+        "attempts": [],
+    }

@@ -1,0 +1,105 @@
+"""Administrators connect their own systems: a webhook's pages, and a key for the utility."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import pytest
+from playwright.sync_api import expect
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter
+from tests.browser.fitting import beyond_the_edge
+from tests.browser.maps import look
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+from tests.support.waiting import until
+from tests.support.webhook_receiver import Receiver, receiving
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+PHONE = {"width": 390, "height": 800}
+
+
+@pytest.fixture
+def receiver(bed: Description) -> Iterator[Receiver]:
+    """A loopback receiver, which notify is restarted to allow. The entry ends with that process."""
+    with receiving() as made:
+        bed.control.stop("notify")
+        bed.control.start("notify", {"WEBHOOK_TARGETS": json.dumps({"firms": [made.origin]})})
+        bed.control.wait_ready("notify", within=120)
+        yield made
+
+
+def test_firm_sets_up_a_webhook_and_receives_a_change(
+    bed: Description, enter: Enter, receiver: Receiver
+) -> None:
+    window = enter(viewport=PHONE)
+    page = window.page
+    window.log_in(*FIRM_ADMIN)
+    window.open("/foretaket")
+    page.get_by_role("link", name="Webhooks").click()
+    page.get_by_label("Navn").fill("Ordresystem")
+    page.get_by_label("Adresse").fill("https://localhost/ordre")
+    window.press("Legg til")
+    expect(page.get_by_role("alert")).to_contain_text("må kunne nås fra internett")
+    page.get_by_label("Adresse").fill(f"{receiver.origin}/{'ordre' * 20}")
+    window.press("Legg til")
+    secret = page.get_by_label("Signeringsnøkkel", exact=True).input_value()
+    page.get_by_role("link", name="Gå til webhooken").click()
+    window.press("Send en test")
+    until(lambda: receiver.received, within=60, what="the test message")
+    with Visitor(bed) as firm:
+        firm.log_in(*FIRM_ADMIN)
+        case_id = firm.post("/cases", {"type": "VMAL"})["case_id"]
+        until(
+            lambda: receiver.received[-1].payload["data"].get("case_id") == case_id,
+            within=60,
+            what="the change",
+        )
+        firm.did("DELETE", f"/cases/{case_id}/form")
+    assert receiver.received[0].verify(secret)["type"] == "webhook.test"
+    assert "case.created" in [each.verify(secret)["type"] for each in receiver.received]
+
+    page.get_by_role("link", name="Oppdater loggen").click()
+    expect(page.get_by_text("Mottakeren svarte HTTP 204").first).to_be_visible()
+    assert secret not in page.content()
+    assert beyond_the_edge(page) == 0
+    look(page, "webhook-390")
+    page.get_by_text("Bytt nøkkel eller slett").click()
+    window.press("Slett webhooken")
+    expect(page.get_by_role("status").first).to_contain_text("Webhooken er slettet")
+
+
+def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
+    bed: Description, enter: Enter
+) -> None:
+    window = enter("operator", viewport=PHONE)
+    page = window.page
+    window.log_in(*STAFF["administrator"])
+    window.open("/api-nokler")
+    page.get_by_label("Navn").fill("Ledningsregister")
+    for scope in ("Lese saker", "Lese dokumenter", "Sette opp webhooks"):
+        page.get_by_label(scope).check()
+    window.press("Lag nøkkel")
+    key = {"Authorization": f"Bearer {page.get_by_label('Nøkkelen', exact=True).input_value()}"}
+    look(page, "utility-keys-390")
+    with Visitor(bed, "operator") as system:
+        case = "/cases/" + system.get("/cases", headers=key)["items"][0]["case_id"]
+        for part in ("", "/timeline", "/submissions", "/map", "/checklist", "/orders"):
+            system.get(case + part, headers=key)
+        assert system.get("/feed", headers=key)["next"]
+        system.get("/orders", headers=key)
+        document = system.get(f"{case}/documents", headers=key)["items"][0]["document_id"]
+        assert system.ask("GET", f"/documents/{document}/content", headers=key).is_success
+        assert system.refused("GET", f"{case}/messages", headers=key) == (403, "ScopeMissing")
+        paused = {"name": "GIS", "url": "https://gis.example/", "paused": True}
+        webhook_id = system.post("/webhooks", paused, headers=key)["webhook_id"]
+        window.open("/sporing?service=documents")
+        expect(page.get_by_role("link", name="Ledningsregister").first).to_be_visible()
+        window.open(f"/webhooks/{webhook_id}")
+        look(page, "utility-webhook-390")
+        system.did("DELETE", f"/webhooks/{webhook_id}", headers=key)
+        window.open("/api-nokler")
+        page.get_by_role("button", name="Fjern Ledningsregister").first.click()
+        until(lambda: system.ask("GET", "/cases", headers=key).status_code == 401, what="its end")

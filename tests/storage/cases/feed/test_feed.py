@@ -1,0 +1,191 @@
+"""The change feed is ordered and gap-free, and shows each reader only what it may see."""
+
+from __future__ import annotations
+
+from sqlalchemy import func, select
+
+from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.feed_errors import FeedCursorExpired
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
+from services.cases.contract.operations.dialogue import SendMessage
+from services.cases.contract.operations.drafts import CreateCase, WithdrawCase
+from services.cases.contract.operations.feed import ReadFeed
+from services.cases.contract.operations.parties import AnswerInvitation, EndParty
+from services.cases.contract.types.feed import Change
+from services.cases.domain.changes import OMITTED, TYPE_OF
+from services.cases.model import Feed, FeedItem, PendingChange
+from services.chassis.db import cursors
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor
+from services.chassis.messages.contracts import declared_in
+from services.identity.contract.events.practice import PracticeErased
+from tests.storage.cases.desk import OPERATIONS, Desk
+from tests.storage.cases.journal.test_disposal import order
+from tests.storage.cases.parties.test_parties import PRO, invited, know
+from tests.storage.cases.parties.test_transfers import transferred
+from tests.storage.cases.people import (
+    APPROVER,
+    CASEWORKER,
+    EDITOR,
+    ELSEWHERE,
+    FIRM,
+    OTHER_STAFF,
+    STRANGER,
+    SYSTEM,
+)
+
+KEY = CASEWORKER.model_copy(update={"roles": frozenset({"case_reader"})})
+
+
+def read(desk: Desk, actor: Actor, cursor: str = "") -> list[Change]:
+    desk.swept("extend_feeds")
+    return desk.ask(ReadFeed(cursor=cursor), actor).items
+
+
+def types(desk: Desk, actor: Actor, cursor: str = "") -> list[str]:
+    return [change.type for change in read(desk, actor, cursor)]
+
+
+def end_of(desk: Desk, actor: Actor) -> str:
+    desk.swept("extend_feeds")
+    return desk.ask(ReadFeed(limit=1), actor).latest
+
+
+def test_every_case_event_is_in_the_feed_or_deliberately_omitted() -> None:
+    events = set(declared_in("services.cases.contract.events", CaseEvent))
+    leaves = {event for event in events if not events.intersection(event.__subclasses__())}
+    assert leaves - TYPE_OF.keys() - OMITTED == set(), "classify it in domain/changes.py"
+
+
+def test_firm_and_utility_each_get_their_own_changes(desk: Desk) -> None:
+    case = desk.submitted(own_reference="P-17")
+    desk.draft()
+    own = read(desk, FIRM)
+    assert [(each.sequence, each.type) for each in own] == [
+        (1, "case.created"),
+        (2, "case.submitted"),
+        (3, "case.created"),
+    ]
+    assert (own[1].case_number, own[1].revision, own[1].status, own[1].own_reference) == (
+        case.number,
+        case.version,
+        "received",
+        "P-17",
+    )
+    assert read(desk, KEY) == [own[1].model_copy(update={"sequence": 1, "own_reference": ""})]
+    for outsider in (STRANGER, ELSEWHERE, OTHER_STAFF):
+        assert read(desk, outsider) == []
+    assert desk.refused(ReadFeed(), EDITOR).code == "RoleMissing"
+    assert desk.recorded("feed_extended.v1") == []
+
+
+def test_firm_sees_no_proposal_or_internal_note(desk: Desk) -> None:
+    case_id = desk.assigned().case_id
+    firms, utilitys = end_of(desk, FIRM), end_of(desk, KEY)
+    desk.ask(SendMessage(case_id=case_id, kind="internal_note", text="Tvilsom"), CASEWORKER)
+    desk.ask(ProposeDecision(case_id=case_id, outcome="refused", text="Vurdert"), CASEWORKER)
+    desk.ask(SendMessage(case_id=case_id, text="Noe nytt?"), FIRM)
+    desk.ask(DecideCase(case_id=case_id), APPROVER)
+    assert [(each.type, each.status) for each in read(desk, FIRM, firms)] == [
+        ("case.message_sent", "in_progress"),
+        ("case.decided", "refused"),
+    ]
+    assert types(desk, KEY, utilitys) == [
+        "case.proposal_changed",
+        "case.message_sent",
+        "case.decided",
+    ]
+
+
+def test_party_gets_changes_only_while_it_is_on_the_case(desk: Desk) -> None:
+    case = desk.submitted(own_reference="P-17")
+    know(desk)
+    desk.ask(EndParty(party_id=invited(desk, case)), FIRM)
+    party_id = invited(desk, case)
+    assert read(desk, PRO) == []
+    desk.ask(AnswerInvitation(party_id=party_id, accept=True), PRO)
+    desk.ask(SendMessage(case_id=case.case_id, text="Med"), FIRM)
+    desk.ask(EndParty(party_id=party_id), FIRM)
+    desk.ask(SendMessage(case_id=case.case_id, text="Uten"), FIRM)
+    assert types(desk, PRO) == ["case.parties_changed", "case.message_sent", "case.access_ended"]
+    assert {each.own_reference for each in read(desk, PRO)} == {""}
+
+
+def test_transfer_ends_one_firms_changes_and_begins_the_others(desk: Desk) -> None:
+    case = transferred(desk)
+    desk.ask(SendMessage(case_id=case.case_id, text="Velkommen"), CASEWORKER)
+    assert types(desk, FIRM)[-2:] == ["case.message_sent", "case.access_ended"]
+    assert types(desk, PRO) == ["case.transferred", "case.message_sent"]
+
+
+def test_a_slow_transaction_is_not_skipped(desk: Desk) -> None:
+    with begin(FIRM) as work:
+        slow = OPERATIONS["create_case"](CreateCase(type="RORM"), work)
+        work.session.flush()
+        work.pending.write(work.session)  # it has the lower serial, but commits last
+        desk.ask(CreateCase(type="RORM"), FIRM.model_copy(update={"user_id": "odd"}))
+        cursor = end_of(desk, FIRM)
+    assert [(each.sequence, each.case_id) for each in read(desk, FIRM, cursor)] == [
+        (2, slow.case_id)
+    ]
+
+
+def test_paging_returns_each_change_once(desk: Desk) -> None:
+    cursor, seen = desk.ask(ReadFeed(), FIRM).next, []
+    made = [desk.ask(CreateCase(type="RORM"), FIRM).case_id for _ in range(5)]
+    desk.swept("extend_feeds")
+    for has_more in (True, True, False, False):
+        page = desk.ask(ReadFeed(cursor=cursor, limit=2), FIRM)
+        assert page.has_more == has_more
+        cursor, seen = page.next, [*seen, *(each.case_id for each in page.items)]
+    assert (seen, cursor) == (made, page.latest)
+
+
+def test_cursor_expires_only_when_an_unread_change_is_purged(desk: Desk) -> None:
+    behind = end_of(desk, FIRM)
+    desk.ask(CreateCase(type="RORM"), FIRM)
+    current = end_of(desk, FIRM)
+    desk.later(days=34)
+    desk.swept("purge_feeds")
+    assert len(read(desk, FIRM, behind)) == 1
+    desk.later(days=2)
+    desk.swept("purge_feeds")
+    assert isinstance(desk.refused(ReadFeed(cursor=behind), FIRM), FeedCursorExpired)
+    assert desk.ask(ReadFeed(), FIRM).next == current
+    desk.ask(CreateCase(type="RORM"), FIRM)
+    assert [each.sequence for each in read(desk, FIRM, current)] == [2]
+
+
+def test_cursor_of_another_feed_or_history_is_refused(desk: Desk) -> None:
+    for firm in (FIRM, STRANGER):
+        desk.ask(CreateCase(type="RORM"), firm)
+    for cursor in (end_of(desk, STRANGER), cursors.write("7", "after-the-backup")):
+        assert desk.refused(ReadFeed(cursor=cursor), FIRM).code == "FeedCursorExpired"
+    for cursor in ("x", cursors.write("-1", ""), cursors.write("9" * 30, "")):
+        assert desk.refused(ReadFeed(cursor=cursor), FIRM).code == "InvalidRequest"
+
+
+def test_disposal_leaves_no_gap_and_no_free_text(desk: Desk) -> None:
+    case = desk.submitted(own_reference="Hansen")
+    desk.swept("extend_feeds")
+    desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
+    desk.hear(order(case))
+    assert types(desk, FIRM) == [
+        "case.created",
+        "case.submitted",
+        "case.withdrawn",
+        "case.disposed",
+    ]
+    assert {each.own_reference for each in read(desk, FIRM)} == {""}
+
+
+def test_practice_erasure_deletes_its_feeds(desk: Desk) -> None:
+    practice = "ovingsvann-0123456789ab"
+    learner = FIRM.model_copy(update={"utility": practice})
+    desk.ask(CreateCase(type="RORM"), learner)
+    assert len(read(desk, learner)) == 1
+    desk.ask(CreateCase(type="RORM"), learner)
+    desk.hear(PracticeErased.model_construct(utility_id=practice))
+    with begin(SYSTEM) as work:
+        for table in (Feed, FeedItem, PendingChange):
+            assert work.session.scalar(select(func.count()).select_from(table)) == 0

@@ -1,0 +1,394 @@
+"""Webhook deliveries to receivers on loopback, verified by the `standardwebhooks` library."""
+
+from __future__ import annotations
+
+import socket
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from sqlalchemy import text
+from standardwebhooks import WebhookVerificationError
+
+from services.cases.contract.events.feed import FeedExtended
+from services.cases.contract.types.feed import Change
+from services.chassis import clock
+from services.chassis.db.transaction import begin
+from services.chassis.messages import Actor
+from services.identity.contract.events.api_keys import ApiKeyCreated
+from services.identity.contract.events.firms import FirmSuspended
+from services.identity.contract.events.people import PersonChanged
+from services.identity.contract.events.sessions import SessionEnded
+from services.notify.contract.operations.webhooks import (
+    CreateWebhook,
+    DeleteWebhook,
+    GetWebhook,
+    ListWebhookDeliveries,
+    ListWebhooks,
+    PauseWebhook,
+    ReplayWebhook,
+    ResumeWebhook,
+    RotateWebhookSecret,
+    SendWebhookTest,
+)
+from services.notify.contract.types.webhooks import WebhookDeliveryView, WebhookWithSecret
+from services.notify.contract.webhook_errors import (
+    TooManyWebhooks,
+    WebhookDeliveryNotFound,
+    WebhookFirmNotApproved,
+    WebhookNotFound,
+    WebhookPaused,
+)
+from services.notify.settings import AllowedTargets
+from services.notify.webhooks import client, workers
+from services.notify.webhooks.sweeps import purge_webhook_deliveries
+from tests.storage.notify.case_events import approved
+from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.support.waiting import until
+from tests.support.webhook_receiver import Receiver, receiving
+
+FIRM_ID = approved().firm_id
+FIRM = Actor(
+    audience="contractor",
+    user_id="nora",
+    firm_id=FIRM_ID,
+    utility=UTILITY,
+    roles=frozenset({"firm_admin"}),
+)
+ADMINISTRATOR = staff("administrator")
+
+
+@pytest.fixture
+def receiver(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[Receiver]:
+    with receiving() as made:
+        allowed = AllowedTargets(firms=(made.origin,), utility=(made.origin,))
+        monkeypatch.setattr(client, "allowed_targets", lambda: allowed)
+        yield made
+
+
+def create(desk: Desk, receiver: Receiver, actor: Actor = FIRM, **more: Any) -> WebhookWithSecret:
+    url = f"{receiver.origin}/{actor.audience}"
+    return desk.ask(CreateWebhook(name="Ordresystem", url=url, **more), actor)
+
+
+def change(
+    desk: Desk,
+    sequence: int,
+    reader: str = FIRM_ID,
+    kind: Any = "case.submitted",
+    utility: str = UTILITY,
+) -> Change:
+    """Deliver the event for one new item in a feed."""
+    item = Change(
+        id=f"change-{sequence}",
+        sequence=sequence,
+        type=kind,
+        at=clock.now(),
+        case_id="case-1",
+        case_number="VA-2026-000001",
+        case_type="RORM",
+        revision=sequence,
+        status="received",
+        own_reference="Blåbærveien",
+        order_id=None,
+    )
+    desk.hear(FeedExtended(utility=utility, changes={reader: [item]}), utility=utility)
+    return item
+
+
+def send() -> None:
+    while workers.deliver_webhooks() + workers.deliver_slow_webhooks():
+        continue
+
+
+def sequences(receiver: Receiver) -> list[int]:
+    return [each.payload["data"]["sequence"] for each in receiver.accepted()]
+
+
+def log(desk: Desk, webhook: WebhookWithSecret) -> list[WebhookDeliveryView]:
+    return desk.ask(ListWebhookDeliveries(webhook_id=webhook.webhook_id), FIRM).items
+
+
+def test_reference_library_verifies_a_delivery(desk: Desk, receiver: Receiver) -> None:
+    webhook, other = create(desk, receiver), create(desk, receiver, types=["case.decided"])
+    item = change(desk, 1)
+    change(desk, 1)
+    send()
+    [request] = receiver.received
+    data = item.model_dump(mode="json")
+    assert request.verify(webhook.secret) == {
+        "type": item.type,
+        "timestamp": data["at"],
+        "data": data,
+    }
+    with pytest.raises(WebhookVerificationError):
+        request.verify(other.secret)
+    [logged] = log(desk, webhook)
+    assert (logged.delivery_id, logged.state) == (request.headers["webhook-id"], "delivered")
+    with begin(SYSTEM) as work:
+        stored = work.session.scalars(
+            text("SELECT w::text FROM webhook w UNION SELECT a::text FROM audit a")
+        ).all()
+    assert webhook.secret.removeprefix("whsec_") not in str(stored)
+    assert "webhook_created" in str(stored)
+
+
+def test_receiver_that_is_down_for_an_hour_gets_everything_in_order(
+    desk: Desk, receiver: Receiver
+) -> None:
+    def refuse(*_: object) -> socket.socket:
+        raise ConnectionRefusedError
+
+    desk.later(minutes=-127)  # ends at the real time, which the library compares timestamps with
+    webhook = create(desk, receiver)
+    with pytest.MonkeyPatch.context() as outage:
+        outage.setattr(client, "connect", refuse)
+        for sequence in range(1, 31):
+            change(desk, sequence)
+            send()
+            desk.later(minutes=2)
+    assert 5 <= sum(each.attempt_count for each in log(desk, webhook)) <= 7
+    assert desk.ask(GetWebhook(webhook_id=webhook.webhook_id), FIRM).pending == 30
+    desk.later(minutes=67)
+    send()
+    assert [each.verify(webhook.secret)["data"]["sequence"] for each in receiver.received] == list(
+        range(1, 31)
+    )
+    assert desk.ask(GetWebhook(webhook_id=webhook.webhook_id), FIRM).failing_since is None
+
+
+def test_rejected_message_does_not_block_later_ones(desk: Desk, receiver: Receiver) -> None:
+    webhook = create(desk, receiver)
+    receiver.status = lambda payload: 500 if payload["data"]["sequence"] == 1 else 204
+    change(desk, 1)
+    change(desk, 2)
+    send()
+    desk.later(seconds=6)
+    send()
+    assert sequences(receiver) == [2]
+    desk.later(days=3)
+    send()
+    assert [each.state for each in log(desk, webhook)] == ["delivered", "failed"]
+    assert desk.ask(GetWebhook(webhook_id=webhook.webhook_id), FIRM).paused is None
+
+
+def test_hanging_receiver_takes_one_worker_and_then_leaves_the_fast_ones(
+    desk: Desk, receiver: Receiver
+) -> None:
+    create(desk, receiver)
+    create(desk, receiver, ADMINISTRATOR)
+    entered, release = threading.Event(), threading.Event()
+
+    def answer(payload: Any) -> int:
+        if payload["data"]["sequence"] > 2:
+            return 204
+        entered.set()
+        release.wait(30)
+        return 503
+
+    receiver.status = answer
+    change(desk, 1)
+    change(desk, 2)
+    with ThreadPoolExecutor(1) as pool:
+        hanging = pool.submit(workers.deliver_webhooks)
+        until(entered.is_set, what="the hanging request")
+        change(desk, 7, reader="")
+        send()
+        assert (sequences(receiver), hanging.done()) == ([7], False)
+        release.set()
+    desk.later(minutes=1)
+    assert (workers.deliver_webhooks(), workers.deliver_slow_webhooks()) == (0, 1)
+
+
+def test_delivery_of_a_dead_worker_is_sent_after_its_lease(desk: Desk, receiver: Receiver) -> None:
+    create(desk, receiver)
+    change(desk, 1)
+    with pytest.MonkeyPatch.context() as dying, pytest.raises(TypeError):  # noqa: PT012 - the patch causes it
+        dying.setattr(client, "post", None)
+        send()
+    send()
+    assert sequences(receiver) == []
+    desk.later(minutes=2)
+    send()
+    assert sequences(receiver) == [1]
+
+
+@pytest.mark.parametrize(("status", "why"), [(503, "failing"), (410, "gone")])
+def test_webhook_is_paused_with_a_mail_and_loses_nothing(
+    desk: Desk, receiver: Receiver, status: int, why: str
+) -> None:
+    webhook_id = create(desk, receiver).webhook_id
+    receiver.status = lambda _: status
+    change(desk, 1)
+    for _ in range(4):
+        send()
+        desk.later(days=1)
+    assert desk.ask(GetWebhook(webhook_id=webhook_id), FIRM).paused == why
+    assert [each.message for each in desk.deliveries()].count("webhook_stopped") == 1
+    assert desk.refused(SendWebhookTest(webhook_id=webhook_id), FIRM) == WebhookPaused.__name__
+    change(desk, 2)
+    receiver.status = lambda _: 200
+    desk.ask(ResumeWebhook(webhook_id=webhook_id), FIRM)
+    send()
+    assert sequences(receiver) == [1, 2]
+
+
+def test_nothing_is_sent_while_the_firm_is_suspended(desk: Desk, receiver: Receiver) -> None:
+    webhook_id = create(desk, receiver).webhook_id
+    desk.hear(FirmSuspended.model_validate({**approved(3).model_dump(), "reason": "Avvik"}))
+    change(desk, 1)
+    send()
+    assert receiver.received == []
+    assert (
+        desk.refused(SendWebhookTest(webhook_id=webhook_id), FIRM)
+        == WebhookFirmNotApproved.__name__
+    )
+    desk.hear(approved(4))
+    send()
+    assert sequences(receiver) == [1]
+
+
+def test_revoking_a_key_pauses_the_webhooks_it_created(desk: Desk, receiver: Receiver) -> None:
+    key = FIRM.model_copy(update={"session_id": "key-1", "roles": frozenset({"webhook_manager"})})
+    create(desk, receiver, key)
+    create(desk, receiver)
+    desk.hear(
+        SessionEnded(person_id="key-1", session_id="key-1", portal="contractor", why="key_revoked")
+    )
+    assert [each.paused for each in desk.ask(ListWebhooks(), FIRM).items] == [None, "key_revoked"]
+
+
+def test_each_owner_has_only_its_own_webhooks_and_changes(desk: Desk, receiver: Receiver) -> None:
+    webhook_id = create(desk, receiver).webhook_id
+    create(desk, receiver, ADMINISTRATOR)
+    change(desk, 1, reader="sluk")
+    change(desk, 2, utility=OTHER_UTILITY)
+    change(desk, 3, reader="")
+    send()
+    assert [(each.path, each.payload["data"]["sequence"]) for each in receiver.received] == [
+        ("/operator", 3)
+    ]
+    others = (
+        ADMINISTRATOR,
+        FIRM.model_copy(update={"firm_id": "sluk"}),
+        FIRM.model_copy(update={"utility": OTHER_UTILITY}),
+    )
+    for kind in (
+        GetWebhook,
+        DeleteWebhook,
+        PauseWebhook,
+        ResumeWebhook,
+        RotateWebhookSecret,
+        SendWebhookTest,
+        ReplayWebhook,
+        ListWebhookDeliveries,
+    ):
+        request = kind(webhook_id=webhook_id)
+        assert {desk.refused(request, other) for other in others} == {WebhookNotFound.__name__}
+        assert desk.refused(request, staff("caseworker")) == "RoleMissing"
+
+
+def test_test_message_and_rotation(desk: Desk, receiver: Receiver) -> None:
+    desk.later(hours=-25)
+    first = create(desk, receiver)
+    second = desk.ask(RotateWebhookSecret(webhook_id=first.webhook_id), FIRM)
+    desk.later(hours=25)
+    test = SendWebhookTest(webhook_id=first.webhook_id)
+    assert desk.ask(test, FIRM).delivery_id == desk.ask(test, FIRM).delivery_id
+    send()
+    assert receiver.received[0].verify(second.secret)["type"] == "webhook.test"
+    with pytest.raises(WebhookVerificationError):
+        receiver.received[0].verify(first.secret)
+    third = desk.ask(RotateWebhookSecret(webhook_id=first.webhook_id), FIRM)
+    receiver.status = lambda _: 500
+    desk.ask(test, FIRM)
+    send()
+    assert receiver.received[1].verify(second.secret) == receiver.received[1].verify(third.secret)
+    assert [each.state for each in log(desk, first)] == ["failed", "delivered"]
+
+
+def test_replay_sends_the_same_message_again(desk: Desk, receiver: Receiver) -> None:
+    webhook = create(desk, receiver)
+    change(desk, 1)
+    desk.later(hours=2)
+    change(desk, 2)
+    send()
+    replay = ReplayWebhook(webhook_id=webhook.webhook_id)
+    for which in (
+        {"delivery_id": log(desk, webhook)[1].delivery_id},
+        {"since": clock.now() - timedelta(hours=1)},
+    ):
+        assert desk.ask(replay.model_copy(update=which), FIRM).queued == 1
+        send()
+    sent = [(each.headers["webhook-id"], each.body) for each in receiver.received]
+    assert sent[:2] == sent[2:]
+    assert desk.refused(replay, FIRM) == "InvalidRequest"
+    assert (
+        desk.refused(replay.model_copy(update={"delivery_id": "x"}), FIRM)
+        == WebhookDeliveryNotFound.__name__
+    )
+
+
+def test_log_is_paged_cleared_of_disposed_cases_and_purged(desk: Desk, receiver: Receiver) -> None:
+    webhook = create(desk, receiver, paused=True)
+    item = change(desk, 1)
+    more = [item.model_copy(update={"id": str(n), "sequence": n}) for n in range(2, 60)]
+    desk.hear(FeedExtended(utility=UTILITY, changes={FIRM_ID: more}))
+    change(desk, 60, kind="case.disposed")
+    asked = ListWebhookDeliveries(webhook_id=webhook.webhook_id, state="pending")
+    first = desk.ask(asked, FIRM)
+    second = desk.ask(asked.model_copy(update={"cursor": first.next}), FIRM)
+    assert (len({each.delivery_id for each in first.items + second.items}), second.next) == (
+        60,
+        None,
+    )
+    desk.later(days=36)
+    with begin(SYSTEM) as work:
+        references = text(
+            "SELECT DISTINCT payload #>> '{data,own_reference}' FROM webhook_delivery"
+        )
+        assert work.session.scalars(references).all() == [""]
+        assert purge_webhook_deliveries(work) == 60
+
+
+def test_creation_is_validated_and_limited(desk: Desk, receiver: Receiver) -> None:
+    for bad in ({"url": "https://127.0.0.1/"}, {"url": receiver.origin, "types": ["x"]}):
+        assert desk.refused(CreateWebhook(name="Ordre", **bad), FIRM) == "InvalidRequest"
+    made = [create(desk, receiver) for _ in range(5)]
+    assert (
+        desk.refused(CreateWebhook(name="Ordre", url=receiver.origin), FIRM)
+        == TooManyWebhooks.__name__
+    )
+    change(desk, 1)
+    desk.ask(DeleteWebhook(webhook_id=made[0].webhook_id), FIRM)
+    desk.ask(PauseWebhook(webhook_id=made[1].webhook_id), FIRM)
+    send()
+    assert len(receiver.received) == 3
+
+
+def test_administrators_are_mailed_about_a_new_utility_key(known: Desk) -> None:
+    known.hear(
+        PersonChanged(
+            person_id="adam",
+            revision=1,
+            name="Adam",
+            email="adam@vann.example",
+            mobile=None,
+            language="nb",
+            firm_ids=[],
+            staff_of=[UTILITY],
+            staff_roles=["administrator"],
+        )
+    )
+    known.hear(
+        ApiKeyCreated(
+            key_id="k", firm_id="", name="GIS", created_by="Adam", scopes=[], expires_at=clock.now()
+        )
+    )
+    known.deliver()
+    [(to, mail)] = known.post.mails
+    assert to == "adam@vann.example"
+    assert "«GIS»" in mail.text

@@ -1,0 +1,58 @@
+"""The routes that the utility's own API keys may call."""
+
+from __future__ import annotations
+
+from typing import get_args
+
+import pytest
+from fastapi import FastAPI
+from httpx import AsyncClient
+
+from gateway.platform.session.access import access_of
+from gateway.platform.session.scopes import UTILITY_ROUTES, UTILITY_SCOPE_OF
+from services.chassis.messages import Actor
+from services.identity.contract.types.api_keys import UtilityScope
+from tests.unit.gateway.bus import Bus
+from tests.unit.gateway.people import by_token
+from tests.unit.gateway.test_routes import api_routes
+
+pytestmark = pytest.mark.anyio
+
+
+def key_with(bus: Bus, name: str, *scopes: UtilityScope) -> dict[str, str]:
+    """Return the headers of a new key whose roles pass every role check."""
+    roles = frozenset({"administrator", "caseworker", "webhook_manager"})
+    actor = Actor(audience="operator", utility="fjordby", session_id=name, roles=roles)
+    bus.make_key(f"epk_{name}", actor, *scopes)
+    return by_token(f"epk_{name}")
+
+
+async def test_scopes_name_only_existing_routes_that_change_no_case(app: FastAPI) -> None:
+    assert set(UTILITY_ROUTES) == set(get_args(UtilityScope))
+    assert set(UTILITY_SCOPE_OF) <= {name for name, _ in api_routes(app)}
+    writes = [name for name in UTILITY_SCOPE_OF if not name.startswith("GET ")]
+    assert [name for name in writes if "/webhooks" not in name] == []
+
+
+async def test_every_staff_route_needs_its_scope_or_is_closed(
+    app: FastAPI, staff_client: AsyncClient, bus: Bus
+) -> None:
+    for name, route in api_routes(app):
+        access = access_of(route.dependant)[0]
+        if access.audience in ("public", "contractor"):
+            continue
+        needed = UTILITY_SCOPE_OF.get(name, "")
+        key = key_with(bus, name, *(each for each in get_args(UtilityScope) if each != needed))
+        method, _, path = name.partition(" ")
+        path = path.replace("{", "").replace("}", "")
+        problem = (await staff_client.request(method, path, headers=key)).json()
+        assert (name, problem["code"], problem["facts"]) == (
+            name,
+            "ScopeMissing",
+            {"needs": needed},
+        )
+
+
+async def test_key_is_unknown_on_the_contractor_portal(client: AsyncClient, bus: Bus) -> None:
+    key = key_with(bus, "gis", "cases:read")
+    assert (await client.get("/api/v1/cases", headers=key)).status_code == 401

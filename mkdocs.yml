@@ -80,6 +80,9 @@ nav:
       - Publishing: behaviour/publishing.md
   - API:
       - HTTP API: api.md
+      - From key to webhook: programmers-guide.md
+      - Change feed: feed.md
+      - Webhooks: webhooks.md
   - Develop:
       - Architecture: architecture.md
       - Testing: testing.md

@@ -41,7 +41,8 @@ async def _reference(request: Request) -> Reference:
     subset = SUBSETS[request.scope["portal"]][0]
     if subset not in _references:
         document = await description_of(request.app).document(subset)
-        groups = await to_thread.run_sync(views.groups_of, document)
+        scope_key = "x-key-scope" if subset == "firms" else "x-utility-key-scope"
+        groups = await to_thread.run_sync(views.groups_of, document, scope_key)
         _references[subset] = Reference(document, groups)
     return _references[subset]
 

@@ -79,16 +79,20 @@ def slug_of(tag: str) -> str:
     return _NOT_IN_SLUGS.sub("-", tag.lower()).strip("-")
 
 
-def groups_of(document: Json) -> dict[str, list[Operation]]:
-    """Return the operations by tag, in alphabetical order of the tags."""
+def groups_of(document: Json, scope_key: str) -> dict[str, list[Operation]]:
+    """Return the operations by tag, alphabetically. `scope_key` names the keys' scope extension."""
     groups: defaultdict[str, list[Operation]] = defaultdict(list)
     for path, methods in document["paths"].items():
         for method, operation in methods.items():
-            groups[operation["tags"][0]].append(_operation(document, path, method, operation))
+            groups[operation["tags"][0]].append(
+                _operation(document, path, method, operation, scope_key)
+            )
     return dict(sorted(groups.items()))
 
 
-def _operation(document: Json, path: str, method: str, operation: Json) -> Operation:
+def _operation(
+    document: Json, path: str, method: str, operation: Json, scope_key: str
+) -> Operation:
     responses = operation["responses"]
     return Operation(
         id=operation["operationId"],
@@ -98,7 +102,7 @@ def _operation(document: Json, path: str, method: str, operation: Json) -> Opera
         description=operation.get("description", ""),
         audience=operation["x-audience"],
         roles=operation.get("x-roles", []),
-        scope=operation.get("x-key-scope", ""),
+        scope=operation.get(scope_key, ""),
         is_deprecated=operation.get("deprecated", False),
         parameters=[
             _field(each["name"], {**each, **each["schema"]}, each.get("required"), each["in"])

@@ -16,7 +16,7 @@ codes:
   SignInNeeded: >-
     Send `Authorization: Bearer` with an API key or a session token. A firm's key works on the contractor portal's host, and staff
     credentials on the operator portal's. A key that has expired or been revoked must be replaced.
-  ScopeMissing: Create a key with the scope in the operation's `x-key-scope`. An operation without one cannot be called with a key.
+  ScopeMissing: Create a key with the scope in the operation's `x-key-scope`, or `x-utility-key-scope` for the utility. An operation without one cannot be called with a key.
   RoleMissing: Ask an administrator for one of the roles in `facts.needs`.
   CsrfFailed: With a session cookie, send the value of the `__Host-csrf` cookie in `X-CSRF-Token`. A bearer token needs neither.
   StepUpNeeded: Have the user confirm with a second factor, then repeat the request within ten minutes.
@@ -56,3 +56,4 @@ codes:
   WindowTaken: Choose another time from `GET /order-kinds/{kind}/windows`.
   OrderTooLate: Choose a later time from `GET /order-kinds/{kind}/windows`.
   DocumentationIncomplete: Deliver the items that `GET /cases/{case_id}/checklist` lists as missing or returned.
+  FeedCursorExpired: Take `latest` from `GET /feed` as your new cursor, then read the cases that you follow again.

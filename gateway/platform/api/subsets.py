@@ -18,17 +18,17 @@ def _for_staff(operation: Json) -> bool:
     return operation.get("x-portal") != "contractor"
 
 
-def _for_keys(operation: Json) -> bool:
+def _for_keys(operation: Json, scope_key: str) -> bool:
     """Include the public catalogue, which describes the forms that a program fills in."""
     is_catalogue = operation["x-audience"] == "public" and _CATALOGUE_TAG in operation["tags"]
-    return "x-key-scope" in operation or is_catalogue
+    return scope_key in operation or is_catalogue
 
 
 _INCLUDES: dict[Subset, Callable[[Json], bool]] = {
     "firms": _for_firms,
     "staff": _for_staff,
-    "firm-keys": lambda operation: _for_firms(operation) and _for_keys(operation),
-    "utility-keys": lambda operation: _for_staff(operation) and _for_keys(operation),
+    "firm-keys": lambda operation: _for_keys(operation, "x-key-scope"),
+    "utility-keys": lambda operation: _for_keys(operation, "x-utility-key-scope"),
 }
 
 

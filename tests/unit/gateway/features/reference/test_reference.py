@@ -61,7 +61,7 @@ async def test_a_reader_follows_links_from_an_operation_to_its_types(client: Asy
 
 async def test_every_operation_and_schema_can_be_arranged(app: FastAPI) -> None:
     document = subset_of(openapi(app), "staff")
-    groups = views.groups_of(document)
+    groups = views.groups_of(document, "x-utility-key-scope")
     assert len({views.slug_of(tag) for tag in groups}) == len(groups)
     assert sum(map(len, groups.values())) == sum(map(len, document["paths"].values()))
     for schema in document["components"]["schemas"].values():

@@ -53,7 +53,9 @@ def test_with_letters_decides_whether_the_receipt_is_shielded_too(
     attach_and_submit(firm_admin, case_id)
     receipt = until(lambda: the_letter(firm_admin, case_id, "receipt"), what="the receipt")
     documents = firm_admin.get(f"/cases/{case_id}/documents")["items"]
-    attachment = next(each for each in documents if each["direction"] == "incoming")
+    attachment = next(
+        each for each in documents if each["direction"] == "incoming" and not each["record"]
+    )
     basis = caseworker.get("/operator/legal-bases")["items"][0]["code"]
     body = {"basis": basis, "reason": "Gjelder naboens helse.", "with_letters": with_letters}
 

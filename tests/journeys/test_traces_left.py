@@ -141,7 +141,14 @@ def test_case_updates_metrics_and_writes_an_audit_row_per_step(
 
 
 BELONGS = {
-    "title": {"cases.case", "cases.outbox", "cases.audit", "documents.inbox", "notify.inbox"},
+    "title": {
+        "cases.case",
+        "cases.outbox",
+        "cases.audit",
+        "documents.inbox",
+        "notify.inbox",
+        "documents.case_access",
+    },
     "description": {
         "cases.case",
         "cases.draft_change",
@@ -157,7 +164,7 @@ BELONGS = {
         "notify.inbox",
         "notify.delivery",
     },
-    "answer": {"cases.letter_item"},
+    "answer": {"cases.letter_item", "cases.outbox", "documents.inbox", "notify.inbox"},
     "decision": {"cases.case", "cases.outbox", "documents.inbox", "notify.inbox"},
     "document": {"documents.document", "documents.upload", "documents.idempotency"},
     "ground": {
@@ -174,7 +181,13 @@ BELONGS = {
     "emergency": {"notify.incident", "notify.delivery"},
 }
 """The tables in which each field's input may be stored. Any other location is a leak."""
-ANSWERS_KEPT = {"cases.idempotency", "documents.letter_job", "cases.history", "cases.letter"}
+ANSWERS_KEPT = {
+    "cases.idempotency",
+    "documents.letter_job",
+    "documents.record_sheet",
+    "cases.history",
+    "cases.letter",
+}
 """Tables that may repeat the case's content, such as idempotent replies and letter jobs."""
 
 

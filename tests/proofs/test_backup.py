@@ -87,9 +87,21 @@ def received(firm: Visitor) -> str:
 
 def all_read(firm: Visitor, case_id: str) -> list[Any]:
     """Return the firm's view of the case, including the content of its files."""
-    documents = firm.get(f"/cases/{case_id}/documents")["items"]
+    documents = settled_documents(firm, case_id)
     seen = [firm.get(f"/cases/{case_id}"), firm.get(f"/cases/{case_id}/timeline"), documents]
     return [*seen, *(read(firm, document) for document in documents)]
+
+
+def settled_documents(firm: Visitor, case_id: str) -> list[Any]:
+    """List the case's documents once each has its running number and its PDF."""
+
+    def listed() -> list[Any]:
+        return list(firm.get(f"/cases/{case_id}/documents")["items"])
+
+    until(lambda: all(each["journal_sequence"] for each in listed()), what="running numbers")
+    for document in listed():
+        read(firm, document)
+    return listed()
 
 
 def way_is_told(data: DataFolder, number: str) -> None:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self, TypeVar
 
-from services.cases.case import obligations
+from services.cases.case import obligations, records
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
 from services.cases.contract.events.case_event import CaseEvent
@@ -206,7 +206,9 @@ class LockedCase(VisibleCase):
 
     def event(self, event: type[E], **facts: Any) -> E:
         """Build a case event from the current state without publishing it."""
-        row = self.row
+        row, actor = self.row, self.actor
+        if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
+            facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
         return event(
             case_id=row.id,
             revision=row.version,

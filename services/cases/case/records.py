@@ -24,6 +24,13 @@ def row(label: Texts, value: str) -> Row:
     return label, dict.fromkeys(LANGUAGES, value)
 
 
+def with_firm(record: CaseRecord, firm_id: str, name: str) -> CaseRecord:
+    """Return the record with its firm, unless it already names one."""
+    if record.firm_id:
+        return record
+    return record.model_copy(update={"firm_id": firm_id, "firm_name": name})
+
+
 def of_application(sent: Submission, case_type: CaseType, files: Mapping[str, str]) -> CaseRecord:
     """Return the first submission with its original answers. `files` maps ids to file names."""
     shown = case_type.visible(sent.form)

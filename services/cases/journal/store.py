@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from services.cases.model import Case, CaseMessage, JournalBacklog, LetterItem
+from services.cases.model import Case, CaseMessage, JournalBacklog, LetterItem, PreviousFirm
 
 BATCH_SIZE = 20
 
@@ -40,4 +40,11 @@ def list_items(session: Session, case_id: str) -> Sequence[LetterItem]:
     """List the items of all the case's deficiency letters."""
     return session.scalars(
         select(LetterItem).where(LetterItem.case_id == case_id).order_by(LetterItem.number)
+    ).all()
+
+
+def list_previous_firms(session: Session, case_id: str) -> Sequence[PreviousFirm]:
+    """List the firms that the case was transferred from, earliest first."""
+    return session.scalars(
+        select(PreviousFirm).where(PreviousFirm.case_id == case_id).order_by(PreviousFirm.until)
     ).all()

@@ -25,6 +25,12 @@ def restate_journals(work: Work) -> int:
         case = lock_as_system(work, row)
         messages = map(records.of_message, store.list_messages(work.session, row.id))
         found = [*_submissions(case), *messages, *_steps(case)]
+        for previous in store.list_previous_firms(work.session, row.id):
+            firm = previous.firm_id, previous.snapshot.firm.name
+            found = [
+                records.with_firm(each, *firm) if each.at < previous.until else each
+                for each in found
+            ]
         case.emit(JournalRestated, records=sorted(found, key=lambda each: each.at))
     return len(rows)
 

@@ -93,6 +93,10 @@ def _journal_type(actor: Actor, entry: Entry | None) -> JournalType:
     return entry.journal_type if entry else "U"
 
 
+def _sending_firm(actor: Actor, upload: Upload) -> str:
+    return actor.firm_name if upload.firm_id == actor.firm_id else ""
+
+
 def _title(upload: Upload) -> str:
     named = kinds.title_of(upload.kind) if upload.firm_id else None
     return named or filenames.stem(upload.filename)
@@ -122,7 +126,7 @@ def quarantine(
         firm_id=upload.firm_id,
         filename=upload.filename,
         title=entry.title if entry else _title(upload),
-        correspondent=entry.correspondent if entry else "",
+        correspondent=entry.correspondent if entry else _sending_firm(work.actor, upload),
         dated_on=(entry.dated_on if entry else None) or work.now.astimezone(OSLO).date(),
         kind=upload.kind,
         answers=upload.answers,

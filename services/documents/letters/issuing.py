@@ -112,6 +112,6 @@ def typeset_receipt(work: Work, document: Document) -> None:
     """
     work.session.refresh(document, with_for_update=True)
     if document.sha256 is None:
-        pdf = outside(typeset, letters.get_content(work.session, document.id))
+        pdf = outside(typeset, letters.get_content(work.session, document))
         document.sha256, document.size = store_content(pdf), len(pdf)
         ensure_stored(work.session, document.sha256)

@@ -110,12 +110,12 @@ def language_and_sender(session: Session, firm_id: str, utility_id: str) -> tupl
     return as_language(firm.language if firm else ""), utility.name if utility else ""
 
 
-def get_content(session: Session, document_id: str) -> dict[str, Any]:
+def get_content(session: Session, document: Document) -> dict[str, Any]:
     """Return the layout input of a journalled receipt or generated entry."""
-    if record := session.get(RecordSheet, document_id):
+    if record := session.get(RecordSheet, document.id):
         return record.sheet
-    job = session.scalars(select(LetterJob).where(LetterJob.document_id == document_id)).one()
-    return job.content
+    its_job = LetterJob.case_id == document.case_id, LetterJob.document_id == document.id
+    return session.scalars(select(LetterJob.content).where(*its_job)).one()
 
 
 def coordinate_system_of(session: Session, utility_id: str) -> int:

@@ -26,7 +26,8 @@ def objects_of(town: Town) -> Objects:
         lambda: town["caseworker"].ask("GET", f"/cases/{case}").status_code == 200,
         what="the case at the utility",
     )
-    document = str(admin.get(f"/cases/{case}/documents")["items"][0]["document_id"])
+    listed = admin.get(f"/cases/{case}/documents")["items"]
+    document = next(each["document_id"] for each in listed if not each["record"])
     until(partial(accepted, admin, document), what="inspection")
     receipt = str(
         until(lambda: the_letter(admin, case, "receipt"), what="the receipt")["document_id"]

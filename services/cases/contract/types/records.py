@@ -47,7 +47,7 @@ class CaseRecord(Message):
     """The author's name; empty if the portal acted by itself."""
     firm_id: str = ""
     firm_name: str = ""
-    """The sending firm. Empty, like `firm_id`, means the applicant."""
+    """The firm that sent or received it. Empty, like `firm_id`, means the current applicant."""
     letter: int | None = None
     """The number of the deficiency letter that the record concerns."""
     text: str = ""

@@ -13,7 +13,7 @@ from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer
-from services.cases.model import CaseHistory, JournalBacklog
+from services.cases.model import CaseHistory, JournalBacklog, PreviousFirm
 from services.chassis.db.transaction import begin
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
@@ -88,6 +88,16 @@ def test_an_appeal_and_its_outcome_have_their_texts(desk: Desk) -> None:
     texts = [(each["subject"], each["text"]) for each in published(desk)]
     assert texts == [("appeal", "Ledningen ligger dypt nok."), ("reject_appeal", "Ikke klagerett")]
     assert restated(desk, case)[1:] == published(desk)
+
+
+def test_what_a_previous_firm_sent_is_restated_in_its_name(desk: Desk) -> None:
+    case = desk.submitted()
+    earlier = case.model_copy(update={"firm": case.firm.model_copy(update={"name": "Forrige AS"})})
+    with begin(SYSTEM) as work:
+        given = {"case_id": case.case_id, "utility": SYSTEM.utility, "until": work.now}
+        work.session.add(PreviousFirm(**given, firm_id="forrige", snapshot=earlier))
+    desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
+    assert [each["firm_name"] for each in restated(desk, case)] == ["Forrige AS", ""]
 
 
 def test_a_withdrawn_draft_has_no_record(desk: Desk) -> None:

@@ -12,6 +12,7 @@ import pytest
 from services.cases.contract.events.completion import NoticeAccepted
 from services.cases.contract.events.dialogue import MessageSent
 from services.cases.contract.events.journal import JournalRestated
+from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.types.records import CaseRecord
 from services.chassis import clock
 from services.chassis.db.transaction import begin
@@ -21,6 +22,7 @@ from services.documents.contract.errors import DocumentNotFound, NotAnEntry
 from services.documents.contract.operations import GetDocument, ListJournal, OpenContent
 from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.inspector.write_letters import write_next_letter
 from services.documents.journal.sweeps import register_entries
 from services.documents.letters.records import application_of
 from tests.storage.documents.entries import ARCHIVIST, AUDITOR, entered, lift, sent, shield
@@ -35,6 +37,7 @@ from tests.storage.documents.stories import (
     about,
     ask,
     created,
+    decision_recorded,
     hear,
     received,
     submitted,
@@ -115,6 +118,19 @@ def test_running_numbers_are_per_year_in_oslo_and_skip_uninspected_files(
     ]
     inspect_next_file()
     assert (register(), whole_journal()[-1].journal_sequence) == (1, 3)
+
+
+def test_a_letter_names_the_firm_that_it_was_sent_to_also_after_a_transfer(
+    store: ObjectStore,
+) -> None:
+    hear(utility(), created(), received(), decision_recorded())
+    write_next_letter()
+    successor = {"firm_id": "firm-2", "name": "Dal VVS AS", "orgnr": "310529915"}
+    hear(CaseAssigned(**about(20, "approved", firm=successor)))
+    entered(store, "U")
+    register()
+    names = [each.correspondent for each in whole_journal(SIRI)]
+    assert names == ["Fjell Rør AS", "Fjell Rør AS", "Fjell Rør AS", "Dal VVS AS"]
 
 
 def test_restating_adds_what_is_missing_and_changes_no_number(store: ObjectStore) -> None:

@@ -4,16 +4,21 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from typing import Any
 
 import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.files import read_types
 from tests.browser.conftest import Enter
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
+from tests.proofs.test_submissions import send_in
+from tests.support.case_forms import complete
 from tests.support.waiting import until
 from tests.support.webhook_receiver import Receiver, receiving
 
@@ -29,6 +34,10 @@ def receiver(bed: Description) -> Iterator[Receiver]:
         bed.control.start("notify", {"WEBHOOK_TARGETS": json.dumps({"firms": [made.origin]})})
         bed.control.wait_ready("notify", within=120)
         yield made
+        with Visitor(bed, compares=False) as firm:
+            firm.log_in(*FIRM_ADMIN)
+            for left in firm.get("/webhooks")["items"]:
+                firm.did("DELETE", f"/webhooks/{left['webhook_id']}")
 
 
 def test_firm_sets_up_a_webhook_and_receives_a_change(
@@ -84,14 +93,20 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
     window.press("Lag nøkkel")
     key = {"Authorization": f"Bearer {page.get_by_label('Nøkkelen', exact=True).input_value()}"}
     look(page, "utility-keys-390")
-    with Visitor(bed, "operator") as system:
-        case = "/cases/" + system.get("/cases", headers=key)["items"][0]["case_id"]
+    kind = next(kind for kind in map(CaseType, read_types()) if kind.definition.code == "VMAL")
+    with Visitor(bed) as firm, Visitor(bed, "operator") as system:
+        firm.log_in(*FIRM_ADMIN)
+        cursor = system.get("/feed?limit=1", headers=key)["latest"]
+        case_id, _ = send_in(firm, complete(kind))
+        case = f"/cases/{case_id}"
+        assert system.get("/cases", headers=key)["items"]
         for part in ("", "/timeline", "/submissions", "/map", "/checklist", "/orders"):
             system.get(case + part, headers=key)
-        assert system.get("/feed", headers=key)["next"]
+        _until_listed(system, f"/feed?cursor={cursor}", key)
         system.get("/orders", headers=key)
-        document = system.get(f"{case}/documents", headers=key)["items"][0]["document_id"]
-        assert system.ask("GET", f"/documents/{document}/content", headers=key).is_success
+        document = _until_listed(system, f"{case}/documents", key)[0]["document_id"]
+        content = f"/documents/{document}/content"
+        until(lambda: system.ask("GET", content, headers=key).is_success, within=90, what="the PDF")
         assert system.refused("GET", f"{case}/messages", headers=key) == (403, "ScopeMissing")
         paused = {"name": "GIS", "url": "https://gis.example/", "paused": True}
         webhook_id = system.post("/webhooks", paused, headers=key)["webhook_id"]
@@ -103,3 +118,11 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
         window.open("/api-nokler")
         page.get_by_role("button", name="Fjern Ledningsregister").first.click()
         until(lambda: system.ask("GET", "/cases", headers=key).status_code == 401, what="its end")
+
+
+def _until_listed(system: Visitor, path: str, key: dict[str, str]) -> Any:
+    def items() -> Any:
+        answer = system.ask("GET", path, headers=key)
+        return answer.status_code == 200 and answer.json()["items"]
+
+    return until(items, within=90, what=path)

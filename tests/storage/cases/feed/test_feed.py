@@ -85,7 +85,7 @@ def test_firm_sees_no_proposal_or_internal_note(desk: Desk) -> None:
     desk.ask(SendMessage(case_id=case_id, kind="internal_note", text="Tvilsom"), CASEWORKER)
     desk.ask(ProposeDecision(case_id=case_id, outcome="refused", text="Vurdert"), CASEWORKER)
     desk.ask(SendMessage(case_id=case_id, text="Noe nytt?"), FIRM)
-    desk.ask(DecideCase(case_id=case_id), APPROVER)
+    desk.ask(DecideCase(case_id=case_id, sure=True), APPROVER)
     assert [(each.type, each.status) for each in read(desk, FIRM, firms)] == [
         ("case.message_sent", "in_progress"),
         ("case.decided", "refused"),

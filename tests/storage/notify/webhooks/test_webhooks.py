@@ -22,6 +22,7 @@ from services.identity.contract.events.api_keys import ApiKeyCreated
 from services.identity.contract.events.firms import FirmSuspended
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.sessions import SessionEnded
+from services.identity.contract.types.people import StaffPost
 from services.notify.contract.operations.webhooks import (
     CreateWebhook,
     DeleteWebhook,
@@ -381,6 +382,7 @@ def test_administrators_are_mailed_about_a_new_utility_key(known: Desk) -> None:
             firm_ids=[],
             staff_of=[UTILITY],
             staff_roles=["administrator"],
+            posts=[StaffPost(utility=UTILITY, roles=["administrator"])],
         )
     )
     known.hear(

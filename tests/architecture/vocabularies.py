@@ -16,6 +16,7 @@ from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
 from gateway.features.reports import sections, tables
+from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.audit_labels import key_of
@@ -99,6 +100,11 @@ from services.notify.contract.types.on_call import DutyLine
 from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.contract.types.roster import FlawView
 from services.notify.contract.types.seminars import SeminarState
+from services.notify.contract.types.webhooks import (
+    PauseReason,
+    WebhookDeliveryState,
+    WebhookFailure,
+)
 from services.notify.delivery.messages.catalogue import messages
 from tests.architecture.checks.meanings import recorded_in
 from tests.architecture.checks.sources import python
@@ -146,7 +152,8 @@ def words_of(annotation: Any) -> Iterator[str]:
 
 def tags_of_the_trail() -> frozenset[str]:
     """Return all audit log tags: event types and directly recorded tags."""
-    return recorded_in(python("services")) | {event.type_name() for event in every_event()}
+    audited = {event.type_name() for event in every_event() if event.audited}
+    return recorded_in(python("services")) | audited
 
 
 def of_field(model: type[BaseModel], field: str) -> frozenset[str]:
@@ -287,6 +294,10 @@ CLOSED: dict[str, frozenset[str]] = {
     "users.state.": frozenset(get_args(UserState)),
     "warning.": frozenset(get_args(AccountWarning)),
     "warning_words.": frozenset(get_args(AccountWarning)),
+    "webhooks.done.": CONFIRMED,
+    "webhooks.failure.": frozenset(get_args(WebhookFailure)) - {"http_status"},
+    "webhooks.state.": frozenset(get_args(WebhookDeliveryState)),
+    "webhooks.why.": frozenset(get_args(PauseReason)),
     "trail.did.": RECORDED,
     "trail.services.": frozenset({*get_args(TrailOf), "all"}),
     "type_desk.state.": frozenset(get_args(VersionState)),

@@ -72,7 +72,7 @@ def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
         next_at=work.now,
     )
     work.session.add(webhook)
-    queue.audit(work, webhook, "webhook_created")
+    work.record("webhook_created", **queue.audit_fields(webhook))
     return WebhookWithSecret(**dict(webhook_view(work.session, webhook)), secret=secret)
 
 
@@ -90,7 +90,7 @@ def get_webhook(request: GetWebhook, work: Work) -> WebhookView:
 def delete_webhook(request: DeleteWebhook, work: Work) -> Nothing:
     """Delete a webhook; the database deletes its deliveries."""
     webhook = _lock(work, request.webhook_id)
-    queue.audit(work, webhook, "webhook_deleted")
+    work.record("webhook_deleted", **queue.audit_fields(webhook))
     work.session.delete(webhook)
     return Nothing()
 
@@ -100,7 +100,7 @@ def pause_webhook(request: PauseWebhook, work: Work) -> WebhookView:
     webhook = _lock(work, request.webhook_id)
     if webhook.paused is None:
         webhook.paused = "by_owner"
-        queue.audit(work, webhook, "webhook_paused")
+        work.record("webhook_paused", **queue.audit_fields(webhook))
     return webhook_view(work.session, webhook)
 
 
@@ -112,7 +112,7 @@ def resume_webhook(request: ResumeWebhook, work: Work) -> WebhookView:
     webhook.key_id = _key_id(work.actor)
     store.queue_again(work.session, webhook.webhook_id, work.now)
     _send_now(work, webhook)
-    queue.audit(work, webhook, "webhook_resumed")
+    work.record("webhook_resumed", **queue.audit_fields(webhook))
     return webhook_view(work.session, webhook)
 
 
@@ -121,7 +121,7 @@ def rotate_webhook_secret(request: RotateWebhookSecret, work: Work) -> WebhookWi
     webhook, secret = _lock(work, request.webhook_id), rules.new_secret()
     webhook.sealed_previous, webhook.sealed_secret = webhook.sealed_secret, seal(secret)
     webhook.rotated_at = work.now
-    queue.audit(work, webhook, "webhook_secret_rotated")
+    work.record("webhook_secret_rotated", **queue.audit_fields(webhook))
     return WebhookWithSecret(**dict(webhook_view(work.session, webhook)), secret=secret)
 
 
@@ -151,7 +151,7 @@ def replay_webhook(request: ReplayWebhook, work: Work) -> WebhookReplay:
     if request.delivery_id and not queued:
         raise WebhookDeliveryNotFound
     _send_now(work, webhook)
-    queue.audit(work, webhook, "webhook_replayed")
+    work.record("webhook_replayed", **queue.audit_fields(webhook))
     return WebhookReplay(queued=queued)
 
 

@@ -48,16 +48,16 @@ def wake_worker(work: Work, webhook: Webhook) -> None:
     work.after_commit.append(partial(wake, worker, 1))
 
 
-def audit(work: Work, webhook: Webhook, tag: str) -> None:
-    """Add an audit log entry. It omits the URL's path, which may hold a token."""
+def audit_fields(webhook: Webhook) -> dict[str, Any]:
+    """Return the arguments of `Work.record`. The URL's path is omitted: it may hold a token."""
     facts = {"name": webhook.name, "address": parse(webhook.url).origin}
-    work.record(tag, chain=f"webhook:{webhook.webhook_id}", utility=webhook.utility, facts=facts)
+    return {"chain": f"webhook:{webhook.webhook_id}", "utility": webhook.utility, "facts": facts}
 
 
 def stop(work: Work, webhook: Webhook, why: PauseReason) -> None:
     """Pause a webhook that its owner did not pause, and mail the owner."""
     webhook.paused = why
-    audit(work, webhook, "webhook_paused")
+    work.record("webhook_paused", **audit_fields(webhook))
     page = f"/webhooks/{webhook.webhook_id}"
     if webhook.firm_id:
         message, link = "webhook_stopped", links.contractor(f"/foretak{page}")

@@ -29,7 +29,7 @@ class CreateWebhook(Command[WebhookWithSecret]):
     secret_reply: ClassVar[bool] = True
     name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
     url: Annotated[str, Field(min_length=1, max_length=500), OneLine]
-    types: Annotated[list[Annotated[str, Field(max_length=60)]], Field(max_length=60)] = []
+    types: Annotated[list[Annotated[str, Field(max_length=60), OneLine]], Field(max_length=60)] = []
     """The types of change to send; empty for all."""
     paused: bool = False
     """Queue changes without sending them, until the receiver has been given the secret."""

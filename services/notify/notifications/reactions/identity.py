@@ -189,12 +189,14 @@ def _qualification(event: qualifications.QualificationEvent, language: Language)
 
 def on_api_key_created(event: api_keys.ApiKeyCreated, work: Work) -> None:
     """Notify the owner of a new API key, in case it was created without authority."""
-    _notify_about_key(event, work, "api_key_created", {"created_by": event.created_by})
+    key = "api_key_created" if event.firm_id else "api_key_created_staff"
+    _notify_about_key(event, work, key, {"created_by": event.created_by})
 
 
 def on_api_key_expiring(event: api_keys.ApiKeyExpiring, work: Work) -> None:
     """Notify the owner that an API key expires soon."""
-    _notify_about_key(event, work, "api_key_expiring", {})
+    key = "api_key_expiring" if event.firm_id else "api_key_expiring_staff"
+    _notify_about_key(event, work, key, {})
 
 
 def _notify_about_key(
@@ -205,7 +207,7 @@ def _notify_about_key(
         recipients, link = known_firm(work, event.firm_id), links.contractor("/foretak/api-nokler")
     else:
         recipients = contacts.staff_with(work.session, work.actor.utility, ["administrator"])
-        key, link = f"{key}_staff", links.operator("/api-nokler")
+        link = links.operator("/api-nokler")
     queue_message(
         work,
         key,

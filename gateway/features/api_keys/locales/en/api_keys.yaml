@@ -44,3 +44,6 @@ refusal:
   ScopeMissing: The key does not have permission to do this.
 refusal_detail:
   TooManyApiKeys: "Remove one of them first. The limit is {most}."
+sent_message:
+  api_key_created_staff: New API key for the utility
+  api_key_expiring_staff: The utility's API key expires soon

@@ -33,8 +33,8 @@ api_keys:
     fees_read: Lese fakturagrunnlag
     webhooks_manage: Sette opp webhooks, som melder fra om endringer i saker
 utility_keys:
-  lead: Gi verkets egne systemer, som ledningsregister og fakturasystem, tilgang til å hente opplysninger.
-  none: Verket har ingen nøkler.
+  lead: Gi vannverkets egne systemer, som ledningsregister og fakturasystem, tilgang til å hente opplysninger.
+  none: Vannverket har ingen nøkler.
   name_help: For eksempel navnet på systemet. Det vises i sporingsloggen.
   may_help: Velg ikke mer enn det trenger. «Lese dokumenter» omfatter også interne og skjermede dokumenter. Ingen nøkkel kan endre en sak.
 refusal:
@@ -44,3 +44,6 @@ refusal:
   ScopeMissing: Nøkkelen gir ikke lov til dette.
 refusal_detail:
   TooManyApiKeys: "Fjern en av dem først. Grensen er {most}."
+sent_message:
+  api_key_created_staff: Ny API-nøkkel hos vannverket
+  api_key_expiring_staff: Vannverkets API-nøkkel går snart ut

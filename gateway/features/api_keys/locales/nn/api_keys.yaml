@@ -33,8 +33,8 @@ api_keys:
     fees_read: Lese fakturagrunnlag
     webhooks_manage: Setje opp webhooks, som melder frå om endringar i saker
 utility_keys:
-  lead: Gi systema til verket, som leidningsregister og fakturasystem, tilgang til å hente opplysningar.
-  none: Verket har ingen nøklar.
+  lead: Gi systema til vassverket, som leidningsregister og fakturasystem, tilgang til å hente opplysningar.
+  none: Vassverket har ingen nøklar.
   name_help: Til dømes namnet på systemet. Det blir vist i sporingsloggen.
   may_help: Vel ikkje meir enn det treng. «Lese dokument» omfattar også interne og skjerma dokument. Ingen nøkkel kan endre ei sak.
 refusal:
@@ -44,3 +44,6 @@ refusal:
   ScopeMissing: Nøkkelen gir ikkje lov til dette.
 refusal_detail:
   TooManyApiKeys: "Fjern ein av dei først. Grensa er {most}."
+sent_message:
+  api_key_created_staff: Ny API-nøkkel hos vassverket
+  api_key_expiring_staff: API-nøkkelen til vassverket går snart ut

@@ -75,3 +75,6 @@ refusal:
   WebhookFirmNotApproved: Webhooks work only while the firm is approved.
 refusal_detail:
   TooManyWebhooks: Delete one of them first. The limit is {most}.
+sent_message:
+  webhook_stopped: The firm's webhook has stopped
+  webhook_stopped_staff: The utility's webhook has stopped

@@ -75,3 +75,6 @@ refusal:
   WebhookFirmNotApproved: Webhooks virker bare så lenge foretaket er godkjent.
 refusal_detail:
   TooManyWebhooks: Slett en av dem først. Grensen er {most}.
+sent_message:
+  webhook_stopped: Foretakets webhook er stanset
+  webhook_stopped_staff: Vannverkets webhook er stanset

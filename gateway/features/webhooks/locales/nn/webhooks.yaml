@@ -75,3 +75,6 @@ refusal:
   WebhookFirmNotApproved: Webhooks verkar berre så lenge føretaket er godkjent.
 refusal_detail:
   TooManyWebhooks: Slett ein av dei først. Grensa er {most}.
+sent_message:
+  webhook_stopped: Webhooken til føretaket er stansa
+  webhook_stopped_staff: Webhooken til vassverket er stansa

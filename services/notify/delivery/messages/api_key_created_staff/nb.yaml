@@ -1,5 +1,5 @@
 email:
-  subject: Ny API-nøkkel for et av verkets systemer
+  subject: Ny API-nøkkel for et av vannverkets systemer
   body: |
     Hei!
 

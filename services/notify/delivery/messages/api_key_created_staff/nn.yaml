@@ -1,5 +1,5 @@
 email:
-  subject: Ny API-nøkkel for eit av systema til verket
+  subject: Ny API-nøkkel for eit av systema til vassverket
   body: |
     Hei!
 

@@ -20,6 +20,7 @@ AUDITED = sorted(
     {
         (name, word)
         for event in every_event()
+        if event.audited
         for name, field in event.model_fields.items()
         if name not in event.unaudited | TECHNICAL and not name.endswith(("_id", "_ids"))
         for word in ("", *map(str, words_of(field.annotation)))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from typing import Any
 
 from fastapi import Request, Response
 
@@ -10,6 +11,7 @@ from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller
 from gateway.ui.forms import read_form, submit, validate
 from gateway.ui.page import page, redirect
+from services.chassis.messages import Command
 from services.notify.contract.operations.webhooks import (
     CreateWebhook,
     DeleteWebhook,
@@ -25,7 +27,11 @@ from services.notify.contract.operations.webhooks import (
 from services.notify.contract.types.webhooks import WebhookWithSecret
 
 ADDRESSES = {"contractor": "/foretak/webhooks", "operator": "/webhooks"}
-ACTIONS = {"test": SendWebhookTest, "pause": PauseWebhook, "resume": ResumeWebhook}
+ACTIONS: dict[str, type[Command[Any]]] = {
+    "test": SendWebhookTest,
+    "pause": PauseWebhook,
+    "resume": ResumeWebhook,
+}
 CONFIRMED = frozenset({*ACTIONS, "replay"})
 
 

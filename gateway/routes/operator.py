@@ -17,6 +17,7 @@ from gateway.features.administration.operator import (
 from gateway.features.archive import operator as archive_operator
 from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
+from gateway.features.case_types.editor import outline_pages, part_pages, type_pages
 from gateway.features.cases.operator import (
     absences,
     case,
@@ -94,6 +95,9 @@ ROUTERS: tuple[APIRouter, ...] = (
     legal_notices.router,
     legacy_cases.router,
     case_types_operator.router,
+    type_pages.router,
+    outline_pages.router,
+    part_pages.router,
     standard_texts_operator.router,
     zones_operator.router,
     case_rules_operator.router,

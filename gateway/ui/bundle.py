@@ -52,6 +52,7 @@ def sources() -> Sources:
         "reports.css": _own_style("reports"),
         "redaction.css": _own_style("redaction"),
         "quick-form.css": _own_style("quick-form"),
+        "type-editor.css": _own_style("type-editor"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},
         "htmx.js": (PACKAGES / "htmx.org/dist/htmx.min.js").read_bytes(),

@@ -7,7 +7,7 @@ from __future__ import annotations
 from services.cases.appeals import operations as appeals
 from services.cases.case_rules import operations as case_rules
 from services.cases.case_types import startup
-from services.cases.case_types.operations import catalogue, publishing, utility_rules
+from services.cases.case_types.operations import catalogue, publishing, type_drafts, utility_rules
 from services.cases.completion import sweeps as completion_sweeps
 from services.cases.completion.operations import completion, duties
 from services.cases.completion.operations import letter as completion_letter
@@ -82,6 +82,15 @@ class CasesService:
     check_type_version = expose(publishing.check_type_version, open_to="staff")
     publish_type_version = expose(publishing.publish_type_version, open_to="staff")
     renew_draft = expose(publishing.renew_draft, open_to="firm")
+
+    list_type_drafts = expose(type_drafts.list_type_drafts, open_to="staff")
+    get_shared_parts = expose(type_drafts.get_shared_parts, open_to="staff")
+    get_type_draft = expose(type_drafts.get_type_draft, open_to="staff")
+    start_type_draft = expose(type_drafts.start_type_draft, open_to="staff")
+    save_type_draft = expose(type_drafts.save_type_draft, open_to="staff")
+    discard_type_draft = expose(type_drafts.discard_type_draft, open_to="staff")
+    try_type_draft = expose(type_drafts.try_type_draft, open_to="staff")
+    publish_type_draft = expose(type_drafts.publish_type_draft, open_to="staff")
 
     get_prefilled_answers = expose(create_case.get_prefilled_answers, open_to="firm")
     create_case = expose(create_case.create_case, open_to="firm")

@@ -19,6 +19,7 @@ from services.cases.contract.operations.publishing import (
     PublishTypeVersion,
 )
 from services.cases.contract.operations.rules import GetRules, SetRules
+from services.cases.contract.operations.type_drafts import ListTypeDrafts
 from services.cases.contract.types.catalogue import CaseTypeView
 from services.cases.contract.types.publishing import TypeReport, TypeVersionRow
 from services.chassis.messages import FieldError, InvalidRequest
@@ -28,8 +29,8 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/katalog")
-async def show_versions(request: Request, caller: Administrator) -> Response:
-    """List every case type with its versions."""
+async def show_versions(request: Request, caller: Administrator, publisert: str = "") -> Response:
+    """List the drafts, and every case type with its versions. `publisert` is a type's code."""
     found = await caller.call(ListTypeVersions())
     by_code: dict[str, list[TypeVersionRow]] = {}
     for row in found.items:
@@ -43,6 +44,8 @@ async def show_versions(request: Request, caller: Administrator) -> Response:
         types=types,
         old_forms=found.old_forms,
         rules=chosen,
+        drafts=(await caller.call(ListTypeDrafts())).items,
+        published=by_code.get(publisert),
     )
 
 

@@ -17,6 +17,7 @@ from services.cases.catalogue import checks, checks_of_quick_form
 from services.cases.catalogue.answers import form_model
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.durations import with_time
+from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, from_validation_error
 from services.cases.catalogue.form_check import (
     EMPTY,
@@ -62,6 +63,9 @@ class CaseType:
         self.source: dict[str, Any] = self.definition.model_dump(
             mode="json", by_alias=True, exclude_defaults=True
         )
+        # `source` retains the gaps, so that the editor can list them; readers get every language.
+        if (translated := with_fallback(self.source)) != self.source:
+            self.definition = CaseTypeDefinition.model_validate(translated)
         self.fields: dict[str, FieldView] = {f.name: f for f in self.definition.fields()}
 
     @cached_property

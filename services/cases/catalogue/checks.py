@@ -52,9 +52,7 @@ def _duplicates(source: Any, path: Path, names: list[str]) -> Iterator[Fault]:
 
 
 def _untranslated(node: Any, source: Any, path: Path) -> Iterator[Fault]:
-    """Yield an error for each translated text (a mapping with language keys) that lacks nb, nn or
-    en.
-    """
+    """Yield an error for each translated text (a mapping with language keys) that lacks bokmål."""
     if isinstance(node, list):
         for position, part in enumerate(node):
             yield from _untranslated(part, source, (*path, position))
@@ -63,9 +61,8 @@ def _untranslated(node: Any, source: Any, path: Path) -> Iterator[Fault]:
             for name, part in node.items():
                 yield from _untranslated(part, source, (*path, name))
             return
-        for language in sorted(LANGUAGES):
-            if not str(node.get(language) or "").strip():
-                yield fault("language_missing", source, path, language=language)
+        if not str(node.get("nb") or "").strip():
+            yield fault("language_missing", source, path, language="nb")
 
 
 def _fields(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:

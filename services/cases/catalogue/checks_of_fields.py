@@ -32,8 +32,6 @@ def faults_of_field(
     yield from _columns(field, source, path)
     if field.required and field.required_when:
         yield fault("required_twice", source, path)
-    if field.help is None:
-        yield fault("help_missing", source, path)
 
 
 def faults_of_condition(

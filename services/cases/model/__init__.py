@@ -7,7 +7,7 @@ from services.cases.model.absences import Absence
 from services.cases.model.base import Base
 from services.cases.model.case import Case
 from services.cases.model.case_rules import CaseRule
-from services.cases.model.catalogue import CaseTypeVersion, CatalogueSetting
+from services.cases.model.catalogue import CaseTypeDraft, CaseTypeVersion, CatalogueSetting
 from services.cases.model.completion import DeliveredItem
 from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice, MessageReading
 from services.cases.model.drafts import DraftChange
@@ -54,6 +54,7 @@ __all__ = [
     "CaseParty",
     "CaseRule",
     "CaseSeen",
+    "CaseTypeDraft",
     "CaseTypeVersion",
     "CaseUpdate",
     "CatalogueSetting",

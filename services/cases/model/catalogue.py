@@ -45,3 +45,17 @@ class CatalogueSetting(Base):
     utility: Mapped[str] = mapped_column(primary_key=True)
     old_forms: Mapped[list[dict[str, str]]] = mapped_column(JSONB)
     """Addresses of legacy forms, with the case types that replaced them."""
+
+
+class CaseTypeDraft(Base):
+    """A utility's unpublished changes to a case type, shared by its administrators."""
+
+    __tablename__ = "case_type_draft"
+
+    utility: Mapped[str] = mapped_column(primary_key=True)
+    code: Mapped[str] = mapped_column(primary_key=True)
+    content: Mapped[dict[str, Any]]
+    based_on: Mapped[int | None]
+    """The published version that the draft started from; None for a new type."""
+    saved_at: Mapped[datetime]
+    saved_by: Mapped[str]

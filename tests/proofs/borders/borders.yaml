@@ -1132,6 +1132,24 @@
     GET /katalog/{code}/ny: {with: {code: case_type}}
     POST /katalog/{code}/kontroller: {with: {code: case_type}, form: {text: none}}
     POST /katalog/{code}/publiser: {with: {code: case_type}, form: {text: none}}
+    GET /katalog/ny:
+    POST /katalog/ny: {form: {}}
+    GET /katalog/{code}/rediger: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/om: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/steg: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/sporsmal: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/fellesdeler: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/publiser: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/yaml: {with: {code: case_type}}
+    POST /katalog/{code}/rediger/om: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/steg: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/sporsmal: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/fellesdeler: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/publiser: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/flytt: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/fjern: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/forkast: {with: {code: case_type}, form: {seen: stale}}
+    POST /katalog/{code}/rediger/prov: {with: {code: case_type}, form: {seen: stale}}
     POST /katalog/gamle-skjema: {form: {}}
     POST /katalog/utvalg: {form: {seen: ""}}
     POST /oppsett: {form: {seen: "", transfer: none}}

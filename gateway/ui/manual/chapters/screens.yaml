@@ -150,7 +150,14 @@ operator:
   /journal/offentlig: dokumenter#offentlig-journal
   /kassasjon: dokumenter#kassasjon
   /katalog: sakstyper
-  /katalog/{code}/ny: sakstyper#endre-et-skjema
+  /katalog/ny: sakstyper#lag-en-ny-sakstype
+  /katalog/{code}/ny: sakstyper#importer-og-eksporter-yaml
+  /katalog/{code}/rediger: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/om: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/steg: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/sporsmal: sakstyper#still-et-sporsmal-bare-av-og-til
+  /katalog/{code}/rediger/fellesdeler: sakstyper#bruk-fellesdeler
+  /katalog/{code}/rediger/publiser: sakstyper#publiser-skjemaet
   /kompetanse: foretak#kontroller-kompetanse
   /kontakt: kontaktpunkter
   /kontaktpunkter: kontaktpunkter

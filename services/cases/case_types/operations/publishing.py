@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 import yaml
 
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case_types.store import old_forms, type_versions
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.comparison import changes, dropped
+from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.catalogue.files import read_type
 from services.cases.contract.errors import CaseTypeInvalid, InstantPassed
@@ -113,22 +116,27 @@ def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersion
     Raises RoleMissing, InstantPassed, CaseTypeInvalid.
     """
     ensure_role(work.actor, "administrator")
-    valid_from = request.valid_from or work.now
-    if valid_from < work.now:
-        raise InstantPassed(errors=[FieldError(field="valid_from", code="instant_passed")])
     try:
         case_type = CaseType(read_type(request.source))
     except CatalogueInvalid as invalid:
-        raise _refusal(invalid.faults) from None
+        raise refusal(invalid.faults) from None
+    return publish(work, case_type, request.valid_from)
+
+
+def publish(work: Work, case_type: CaseType, valid_from: datetime | None) -> TypeVersionRow:
+    """Publish a validated case type. Raises InstantPassed, and CaseTypeInvalid for its number."""
+    valid_from = valid_from or work.now
+    if valid_from < work.now:
+        raise InstantPassed(errors=[FieldError(field="valid_from", code="instant_passed")])
     faults = _number_faults(work, case_type)
     if faults:
-        raise _refusal(faults)
+        raise refusal(faults)
     session, utility = work.session, work.actor.utility
     row = type_versions.add(
         session, utility, case_type, by=work.actor.name, at=work.now, valid_from=valid_from
     )
     if row is None:
-        raise _refusal([_fault("version_taken", version=case_type.definition.version)])
+        raise refusal([_fault("version_taken", version=case_type.definition.version)])
     work.record(
         "case_type_published",
         chain=f"case_type:{utility}:{row.code}",
@@ -159,7 +167,8 @@ def _fault(code: FaultCode, **facts: object) -> Fault:
     return fault(code, {}, ("version",), **facts)
 
 
-def _refusal(faults: list[Fault]) -> CaseTypeInvalid:
+def refusal(faults: list[Fault]) -> CaseTypeInvalid:
+    """Return the error that reports a case type's faults to the caller."""
     errors = [
         FieldError(field=each.place, code=f"fault_{each.code}", facts=each.facts) for each in faults
     ]
@@ -176,7 +185,7 @@ def _version_row(work: Work, row: CaseTypeVersion, newest: CaseType | None) -> T
     return TypeVersionRow(
         code=row.code,
         version=row.version,
-        title=row.source["title"],
+        title=with_fallback(row.source["title"]),
         own=bool(row.utility),
         edition=edition,
         valid_from=row.valid_from,

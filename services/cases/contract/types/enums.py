@@ -119,6 +119,7 @@ AppealStep = Literal["admitted", "rejected", "withdrawn", "sent_on", "upheld", "
 FaultCode = Literal[
     "not_yaml", "not_a_mapping", "missing", "unknown_key", "wrong_value", "unknown_block",
     "unknown_attachment", "unknown_list", "unknown_number", "stands_twice", "language_missing",
+    "too_large",
     "help_missing", "no_earlier_field", "not_a_decider", "no_values", "impossible_value",
     "choices_misplaced", "kind_misplaced", "limits_misplaced", "columns_misplaced",
     "column_conditions", "refers_misplaced", "minimum_over_maximum", "required_twice",

@@ -108,12 +108,12 @@ SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [
         "steps.work.fields.more.shown_when",
         lambda s: _fields(s)[2].update(shown_when={"properties": ["a"]}),
     ),
-    ("language_missing", "title", lambda s: s.update(title={"nb": "x", "en": "x"})),
+    ("language_missing", "title", lambda s: s.update(title={"nn": "x", "en": "x"})),
     (
         "language_missing",
         "steps.work.fields.kind.choices.a.label",
         lambda s: _fields(s)[1].update(
-            choices=[{"value": "a", "label": {"nb": "x", "nn": "x", "en": ""}}]
+            choices=[{"value": "a", "label": {"nb": "", "nn": "x", "en": "x"}}]
         ),
     ),
     (
@@ -121,7 +121,6 @@ SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [
         "steps.work.fields.kind.label",
         lambda s: _fields(s)[1].update(label={}),
     ),
-    ("help_missing", "steps.work.fields.kind", lambda s: _fields(s)[1].update(help=None)),
     ("choices_misplaced", "steps.work.fields.kind", lambda s: _fields(s)[1].update(choices=[])),
     (
         "stands_twice",

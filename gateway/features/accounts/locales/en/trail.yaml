@@ -68,6 +68,7 @@ trail:
     case_routed: Case routed to a zone
     case_submitted: Case submitted
     case_type_published: Case type published
+    case_type_draft_discarded: Case type draft discarded
     case_withdrawn: Case withdrawn
     catalogue_configured: Old forms configured
     code_issued: One-time code sent

@@ -68,6 +68,7 @@ trail:
     case_routed: Sak flyttet til sone
     case_submitted: Sak sendt inn
     case_type_published: Sakstype publisert
+    case_type_draft_discarded: Utkast til sakstype forkastet
     case_withdrawn: Sak trukket
     catalogue_configured: Gamle skjema satt opp
     code_issued: Engangskode sendt

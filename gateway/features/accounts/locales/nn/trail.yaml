@@ -68,6 +68,7 @@ trail:
     case_routed: Sak flytt til sone
     case_submitted: Sak send inn
     case_type_published: Sakstype publisert
+    case_type_draft_discarded: Utkast til sakstype forkasta
     case_withdrawn: Sak trekt
     catalogue_configured: Gamle skjema sette opp
     code_issued: Eingongskode send

@@ -69,7 +69,7 @@ type_desk:
   how: Edit the text, check it and publish when you are ready. Changing the code creates a new case type.
   format: "How to write a case type"
   source: "The case type as YAML"
-  source_help: "Leave the “version” line as it is: it is an internal number. Every text must be in Bokmål, Nynorsk and English."
+  source_help: "Leave the “version” line as it is: it is an internal number. Bokmål is enough; Nynorsk and English are optional."
   file: "Or upload a file"
   valid_from: Valid from
   valid_from_help: Leave blank to apply it immediately.

@@ -69,7 +69,7 @@ type_desk:
   how: "Endre teksten, kontroller den, og publiser når du er fornøyd. Bytter du kode, blir det en ny sakstype."
   format: "Slik skriver du en sakstype"
   source: "Sakstypen som YAML"
-  source_help: "La linjen «version» stå: det er et internt nummer. Alle tekster må stå på bokmål, nynorsk og engelsk."
+  source_help: "La linjen «version» stå: det er et internt nummer. Bokmål er nok; nynorsk og engelsk er valgfritt."
   file: "Eller last opp en fil"
   valid_from: "Gjelder fra"
   valid_from_help: "La stå tomt for å la den gjelde med en gang."

@@ -69,7 +69,7 @@ type_desk:
   how: "Endre teksten, kontroller han, og publiser når du er nøgd. Byter du kode, blir det ein ny sakstype."
   format: "Slik skriv du ein sakstype"
   source: "Sakstypen som YAML"
-  source_help: "La linja «version» stå: det er eit internt nummer. Alle tekstar må stå på bokmål, nynorsk og engelsk."
+  source_help: "La linja «version» stå: det er eit internt nummer. Bokmål er nok; nynorsk og engelsk er valfritt."
   file: "Eller last opp ei fil"
   valid_from: "Gjeld frå"
   valid_from_help: "Lat stå tomt for å la ho gjelde med ein gong."

@@ -225,10 +225,11 @@ class CaseType:
             return None
         shown = self.visible(values)
         answers = {part: shown.get(field) for part, field in source.items() if part != "kind"}
-        given = {part: value for part, value in answers.items() if value}
+        given = {part: str(value) for part, value in answers.items() if value}
         kind = source["kind"]
         if kind not in {"business", "person"}:  # `kind` is a form field's name
-            kind = shown.get(kind, "person")
+            # A utility may have added choices of its own.
+            kind = "business" if shown.get(kind) == "business" else "person"
         return ClientView.model_validate({"kind": kind, **given}) if "name" in given else None
 
     def step_of(self, target: str, values: Values) -> str:

@@ -6,6 +6,7 @@ from copy import deepcopy
 from dataclasses import dataclass
 from typing import get_args
 
+from gateway.features.case_types.editor.blocks import origin_of
 from gateway.features.case_types.editor.content import (
     DECIDING_TYPES,
     FIELD_PREFIX,
@@ -25,6 +26,7 @@ from services.cases.contract.types.type_drafts import SharedParts
 
 COLUMN_TYPES = ("text", "number", "date", "yes_no", "choice", "orgnr", "email", "mobile")
 DEFAULT_LENGTH = {"text": 200, "long_text": 4000}
+TEXT_TYPES = frozenset(DEFAULT_LENGTH)
 LONGEST_ANSWER = 20_000
 MOST_ROWS = 100
 MOST_ITEMS = 100
@@ -112,6 +114,9 @@ def apply(question: Question, controls: Controls, parts: SharedParts) -> None:
     kind = controls.one_of("q.type", question.types)
     if {kind, field["type"]} - {"choice", "choices"} and kind != field["type"]:
         _change_type(question, controls)
+        # The portal prefills and reads shared fields by name, and expects their type.
+        if not question.table and origin_of(field, parts) and {kind, field["type"]} != TEXT_TYPES:
+            controls.refuse("q.type", "editor_shared_type")
     field["type"] = kind
     field["label"] = controls.texts("q.label")
     _type_settings(field, before, controls, parts)

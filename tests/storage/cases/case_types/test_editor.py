@@ -153,6 +153,8 @@ async def test_a_block_brings_its_rules_and_can_be_adjusted(garden: Editor, desk
     await garden.save(start, {"q.label.nb": "Gravestart"})
     assert fields(desk)["planned_start"]["label"]["nb"] == "Gravestart"
     assert fields(desk, "RORM")["planned_start"]["label"]["nb"] == "Ønsket oppstart"
+    number = await garden.form(address(CODE, "/sporsmal", felt="owner_orgnr"))
+    assert "beholder typen svar" in (await number.post({"q.type": "number"})).text
     await garden.save(start, go="restore")
     assert fields(desk)["planned_start"]["label"]["nb"] == "Ønsket oppstart"
 
@@ -239,3 +241,12 @@ async def test_a_copy_reports_a_one_page_form_that_no_longer_fits(
     await editor.save(address("HAGEMALER", "/om"), {"t.drop": "quick"})
     await editor.save(review)
     assert desk.ask(GetCaseType(utility=BERGEN, code="HAGEMALER")).quick is None
+
+
+async def test_a_client_of_the_utilitys_own_kind_is_a_person(editor: Editor, desk: Desk) -> None:
+    page = address("RORM", "/sporsmal", felt="owner_kind")
+    await editor.save(page, {"q.new_choices": "Et sameie"})
+    await editor.save(address("RORM", "/publiser"))
+    client = desk.submitted(owner_kind="et_sameie").client
+    assert client is not None
+    assert client.kind == "person"

@@ -1,6 +1,7 @@
 field:
   fault_too_large: "The form is too large. Remove some questions, or split it into two case types."
   editor_translation_only: "Write the text in Bokmål too, or clear its translations."
+  editor_shared_type: "A question from a shared block keeps its type of answer. Remove it and add your own if you need another type."
   editor_location: "The form needs one question about the property, or about an earlier case, that is always shown and required. It decides who gets the case."
   editor_type_in_use: "The type of answer cannot change, because “{other}” depends on this answer. Remove the dependency first, or add a new question."
   editor_too_many: "You can have at most {most}."

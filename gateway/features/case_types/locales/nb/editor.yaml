@@ -1,6 +1,7 @@
 field:
   fault_too_large: "Skjemaet er for stort. Fjern noen spørsmål, eller del det i to sakstyper."
   editor_translation_only: "Skriv teksten på bokmål også, eller tøm oversettelsene."
+  editor_shared_type: "Et spørsmål fra en fellesdel beholder typen svar. Fjern det og lag ditt eget hvis du trenger en annen type."
   editor_location: "Skjemaet må ha ett spørsmål om eiendom, eller om en tidligere sak, som alltid vises og må besvares. Det avgjør hvem som får saken."
   editor_type_in_use: "Typen svar kan ikke endres, fordi «{other}» avhenger av dette svaret. Fjern avhengigheten først, eller lag et nytt spørsmål."
   editor_too_many: "Du kan ha høyst {most}."

@@ -1,6 +1,7 @@
 field:
   fault_too_large: "Skjemaet er for stort. Fjern nokre spørsmål, eller del det i to sakstypar."
   editor_translation_only: "Skriv teksten på bokmål òg, eller tøm omsetjingane."
+  editor_shared_type: "Eit spørsmål frå ein fellesdel held på typen svar. Fjern det og lag ditt eige om du treng ein annan type."
   editor_location: "Skjemaet må ha eitt spørsmål om eigedom, eller om ei tidlegare sak, som alltid blir vist og må svarast på. Det avgjer kven som får saka."
   editor_type_in_use: "Typen svar kan ikkje endrast, fordi «{other}» avheng av dette svaret. Fjern bindinga først, eller lag eit nytt spørsmål."
   editor_too_many: "Du kan ha høgst {most}."

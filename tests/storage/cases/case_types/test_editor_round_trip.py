@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import json
 from copy import deepcopy
 
 import pytest
 
-from gateway.features.case_types.editor.content import fields_of, has_location
+from gateway.features.case_types.editor.content import Part, fields_of, has_location
 from gateway.features.case_types.editor.dependents import Removed, release
 from gateway.features.case_types.editor.review import address, missing_languages
 from gateway.platform.texts import texts
 from services.cases.catalogue import checks
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.files import read_type
+from services.cases.catalogue.files import HERE, read_type
 from services.cases.catalogue.shared_parts import shared_parts
 from services.cases.contract.operations.type_drafts import GetTypeDraft
 from tests.storage.cases.case_types.editor import Editor
@@ -21,32 +20,38 @@ from tests.storage.cases.conftest import shipped_types
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import ADMINISTRATOR
 
+CODES = sorted(file.stem.upper().replace("_", "-") for file in (HERE / "types").glob("*.yaml"))
+
+
+def pages_of(source: Part) -> dict[str, Part]:
+    """Return the address of every form of a type, with the part that it edits."""
+    code = source["code"]
+    pages = {address(code, "/om"): {"code": code}}
+    for step in source["steps"]:
+        pages[address(code, "/steg", steg=step["key"])] = {**step, "fields": []}
+    for field in fields_of(source):
+        pages[address(code, "/sporsmal", felt=field["name"])] = field
+        for column in field.get("columns", []):
+            pages[address(code, "/sporsmal", felt=field["name"], kolonne=column["name"])] = column
+    return pages
+
 
 @pytest.mark.anyio
-@pytest.mark.timeout(300)
-async def test_saving_every_form_changes_no_shipped_type(editor: Editor, desk: Desk) -> None:
-    """A field that is identical in several types, as those of a block are, is posted once."""
-    posted: set[str] = set()
-    for shipped in shipped_types():
-        code = shipped.definition.code
-        pages = {address(code, "/om"): code}
-        for step in shipped.source["steps"]:
-            pages[address(code, "/steg", steg=step["key"])] = json.dumps({**step, "fields": []})
-        for field in fields_of(shipped.source):
-            pages[address(code, "/sporsmal", felt=field["name"])] = json.dumps(field)
-            for column in field.get("columns", []):
-                page = address(code, "/sporsmal", felt=field["name"], kolonne=column["name"])
-                pages[page] = json.dumps(column)
-        for page, part in pages.items():
-            if part not in posted:
-                await editor.save(page)
-                posted.add(part)
-        draft = desk.ask(GetTypeDraft(code=code), ADMINISTRATOR)
-        version = {"version": shipped.definition.version}
-        assert draft.saved_at is not None
-        assert {**draft.content, **version} == shipped.source, code
-        exported = read_type((await editor.client.get(address(code, "/yaml"))).text)
-        assert CaseType({**exported, **version}).fingerprint == shipped.fingerprint, code
+@pytest.mark.parametrize("code", CODES)
+async def test_saving_every_form_changes_nothing(editor: Editor, desk: Desk, code: str) -> None:
+    """A part that is identical in several types, as a block's fields are, is posted once."""
+    types = {each.definition.code: each for each in shipped_types()}
+    shipped, earlier = types[code], CODES[: CODES.index(code)]
+    covered = [part for other in earlier for part in pages_of(types[other].source).values()]
+    for page, part in pages_of(shipped.source).items():
+        if part not in covered:
+            await editor.save(page)
+    draft = desk.ask(GetTypeDraft(code=code), ADMINISTRATOR)
+    version = {"version": shipped.definition.version}
+    assert draft.saved_at is not None
+    assert {**draft.content, **version} == shipped.source
+    exported = read_type((await editor.client.get(address(code, "/yaml"))).text)
+    assert CaseType({**exported, **version}).fingerprint == shipped.fingerprint
 
 
 def test_removing_any_question_or_choice_leaves_no_dangling_reference() -> None:

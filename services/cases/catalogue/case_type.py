@@ -17,6 +17,7 @@ from services.cases.catalogue import checks, checks_of_quick_form
 from services.cases.catalogue.answers import form_model
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.durations import with_time
+from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, from_validation_error
 from services.cases.catalogue.form_check import (
     EMPTY,
@@ -62,6 +63,9 @@ class CaseType:
         self.source: dict[str, Any] = self.definition.model_dump(
             mode="json", by_alias=True, exclude_defaults=True
         )
+        # `source` retains the gaps, so that the editor can list them; readers get every language.
+        if (translated := with_fallback(self.source)) != self.source:
+            self.definition = CaseTypeDefinition.model_validate(translated)
         self.fields: dict[str, FieldView] = {f.name: f for f in self.definition.fields()}
 
     @cached_property
@@ -221,10 +225,11 @@ class CaseType:
             return None
         shown = self.visible(values)
         answers = {part: shown.get(field) for part, field in source.items() if part != "kind"}
-        given = {part: value for part, value in answers.items() if value}
+        given = {part: str(value) for part, value in answers.items() if value}
         kind = source["kind"]
         if kind not in {"business", "person"}:  # `kind` is a form field's name
-            kind = shown.get(kind, "person")
+            # A utility may have added choices of its own.
+            kind = "business" if shown.get(kind) == "business" else "person"
         return ClientView.model_validate({"kind": kind, **given}) if "name" in given else None
 
     def step_of(self, target: str, values: Values) -> str:

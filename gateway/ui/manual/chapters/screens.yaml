@@ -165,7 +165,14 @@ operator:
   /webhooks: egne-systemer#webhooks
   /webhooks/{webhook_id}: egne-systemer#webhooks
   /katalog: sakstyper
-  /katalog/{code}/ny: sakstyper#endre-et-skjema
+  /katalog/ny: sakstyper#lag-en-ny-sakstype
+  /katalog/{code}/ny: sakstyper#importer-og-eksporter-yaml
+  /katalog/{code}/rediger: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/om: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/steg: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/sporsmal: sakstyper#still-et-sporsmal-bare-av-og-til
+  /katalog/{code}/rediger/fellesdeler: sakstyper#bruk-fellesdeler
+  /katalog/{code}/rediger/publiser: sakstyper#publiser-skjemaet
   /kompetanse: foretak#kontroller-kompetanse
   /kontakt: kontaktpunkter
   /kontaktpunkter: kontaktpunkter

@@ -73,6 +73,7 @@ nav:
       - Archive: archive.md
       - Public journal: public-journal.md
       - Retention of cases: retention.md
+      - Wording of letters and messages: wording.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md
       - Reports: behaviour/reports.md

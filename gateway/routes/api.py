@@ -58,6 +58,7 @@ from gateway.features.seminars import staff_api as seminars_staff_api
 from gateway.features.standard_texts import staff_api as standard_texts_staff_api
 from gateway.features.surveys import api as surveys_api
 from gateway.features.today import staff_api as today_staff_api
+from gateway.features.wording import staff_api as wording_staff_api
 from gateway.features.zones import staff_api as zones_staff_api
 from gateway.platform.api import problem_types
 from gateway.platform.live import api as live_api
@@ -138,6 +139,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     access_requests_staff_api.router,
     public_journal_staff_api.router,
     retention_staff_api.router,
+    wording_staff_api.router,
     letters.router,
     case_context.router,
     reports_staff_api.router,

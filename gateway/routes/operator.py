@@ -50,6 +50,7 @@ from gateway.features.retention import operator as retention_operator
 from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.today import operator as today_operator
+from gateway.features.wording import operator as wording_operator
 from gateway.features.zones import operator as zones_operator
 
 ROUTERS: tuple[APIRouter, ...] = (
@@ -103,6 +104,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     monitoring.router,
     problem_reports_operator.router,
     notifications_operator.router,
+    wording_operator.router,
     people.router,
     audit_log.router,
     login_operator.router,

@@ -35,6 +35,7 @@ STAFF_STYLES = (
     "workbench",
     "case-rules",
     "access-requests",
+    "wording",
 )
 """The parts of `staff.css`, which only the operator portal loads."""
 _COMMENT = re.compile(rb"/\*.*?\*/", re.DOTALL)
@@ -54,6 +55,7 @@ def sources() -> Sources:
         "quick-form.css": _own_style("quick-form"),
         "editor.css": _own_style("editor"),
         **{file.name: file.read_bytes() for file in sorted(BUNDLED.iterdir())},
+        "wording.js": (OWN / "js/unbundled/wording.js").read_bytes(),
         "htmx.js": (PACKAGES / "htmx.org/dist/htmx.min.js").read_bytes(),
         "inter-ext.woff2": (PACKAGES / INTER_EXTENDED).read_bytes(),
         "favicon.svg": (OWN / "favicon.svg").read_bytes(),

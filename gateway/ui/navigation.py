@@ -123,6 +123,7 @@ ENTRIES = (
             "/meldinger",
             "/nedetid",
             "/oppsett",
+            "/ordlyd",
             "/regler",
             "/skjermer",
             "/soner",

@@ -67,7 +67,7 @@ from services.documents.files.operations import stored_files, uploads
 from services.documents.journal import opening
 from services.documents.journal import sweeps as journal_sweeps
 from services.documents.journal.operations import corrections, journal, shielding
-from services.documents.letters.operations import drafts, manual
+from services.documents.letters.operations import drafts, manual, wording
 from services.documents.previews import sweeps as previews_sweeps
 from services.documents.previews.operations import case_pdf, surveys
 from services.documents.previews.operations import pages as operations_pages
@@ -122,6 +122,11 @@ class DocumentsService:
     preview_letter = expose(drafts.preview_letter, open_to="staff")
     preview_letter_text = expose(drafts.preview_letter_text, open_to="staff")
     preview_firm_letter = expose(drafts.preview_firm_letter, open_to="staff")
+    list_letter_wordings = expose(wording.list_letter_wordings, open_to="staff")
+    get_letter_wording = expose(wording.get_letter_wording, open_to="staff")
+    preview_letter_wording = expose(wording.preview_letter_wording, open_to="staff")
+    save_letter_wording = expose(wording.save_letter_wording, open_to="staff")
+    restore_letter_wording = expose(wording.restore_letter_wording, open_to="staff")
     print_manual = expose(manual.print_manual, open_to=("public", "firm", "staff"))
 
     check_survey = expose(surveys.check_survey, open_to="firm")

@@ -20,7 +20,7 @@ from services.notify.delivery import account_alarms, lanes, paging
 from services.notify.delivery import sweeps as delivery_sweeps
 from services.notify.delivery.inbound import mailbox
 from services.notify.delivery.messages.catalogue import messages
-from services.notify.delivery.operations import deliveries, practice, preferences
+from services.notify.delivery.operations import deliveries, practice, preferences, wording
 from services.notify.incidents import sweeps as incidents_sweeps
 from services.notify.incidents.operations import (
     acknowledging,
@@ -129,6 +129,10 @@ class NotifyService:
     list_failed_deliveries = expose(deliveries.list_failed_deliveries, open_to="staff")
     resend_delivery = expose(deliveries.resend_delivery, open_to="staff")
     list_messages = expose(deliveries.list_messages, open_to="staff")
+    get_message_wording = expose(wording.get_message_wording, open_to="staff")
+    preview_message_wording = expose(wording.preview_message_wording, open_to="staff")
+    save_message_wording = expose(wording.save_message_wording, open_to="staff")
+    restore_message_wording = expose(wording.restore_message_wording, open_to="staff")
     preview_message = expose(deliveries.preview_message, open_to="staff")
     list_practice_messages = expose(practice.list_practice_messages, open_to=("firm", "staff"))
     check_channels = expose(deliveries.check_channels, open_to="staff")

@@ -57,6 +57,7 @@ from services.cases.domain.lifecycle import LIFECYCLES
 from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
 from services.chassis.messages import Kind
 from services.chassis.messages.diagnosis import CheckState
+from services.chassis.messages.wording import TextRole
 from services.documents.catalogue import kinds
 from services.documents.contract.access_requests import Disclosure, Obstacle
 from services.documents.contract.archive import HandoverCause, HandoverState
@@ -69,6 +70,7 @@ from services.documents.contract.types import (
     LetterKind,
     RejectionReason,
 )
+from services.documents.letters import wording as letter_wording
 from services.identity.contract.events.firms import FirmLinkPurpose
 from services.identity.contract.events.secrets import CodePurpose, LinkPurpose
 from services.identity.contract.operations.trail import TrailOf
@@ -99,6 +101,7 @@ from services.notify.contract.types.on_call import DutyLine
 from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.contract.types.roster import FlawView
 from services.notify.contract.types.seminars import SeminarState
+from services.notify.delivery.messages import wording as message_wording
 from services.notify.delivery.messages.catalogue import messages
 from tests.architecture.checks.meanings import recorded_in
 from tests.architecture.checks.sources import python
@@ -301,6 +304,15 @@ CLOSED: dict[str, frozenset[str]] = {
     "practice.who.": frozenset(get_args(Portal)),
     "next.yours.": frozenset(each.name for each in chain([PREPARE_APPEAL], *BY_STATUS.values())),
     "seminars.state.": frozenset(get_args(SeminarState)),
+    "wording.letter.": frozenset(get_args(LetterKind)),
+    "wording.role.": frozenset(get_args(TextRole)),
+    "wording.placeholder.": frozenset(
+        name
+        for module, keys in ((letter_wording, get_args(LetterKind)), (message_wording, messages()))
+        for key in keys
+        for text in module.editable_texts(key, "nb")
+        for name in text.placeholders
+    ),
     "setup.policy.": frozenset(get_args(TransferPolicy)),
 }
 """The gateway's translation key prefixes, each with the suffixes that need a translation."""

@@ -205,6 +205,8 @@ EDITOR = (
 )
 REGISTRAR = ("/foretak/import",)
 ADMINISTRATOR = (
+    "/ordlyd",
+    "/ordlyd/messages/decision_recorded/nb",
     "/administrasjon",
     "/fravar",
     "/ansatte",

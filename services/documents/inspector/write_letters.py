@@ -7,6 +7,7 @@ from datetime import timedelta
 
 from services.chassis import faults
 from services.chassis.db.transaction import begin
+from services.chassis.db.wording import wording_at
 from services.chassis.i18n import as_language
 from services.chassis.ids import new_id
 from services.chassis.logging import logger
@@ -32,6 +33,8 @@ class Claim:
 
     job: LetterJob
     sender: str
+    wording: object
+    """The utility's wording when the letter was queued, so that a retry gives the same letter."""
 
 
 def write_next_letter() -> int:
@@ -46,7 +49,7 @@ def write_next_letter() -> int:
     job = claim.job
     try:
         content = CONTENTS[job.letter].model_validate(job.content)
-        letter = compose(content, as_language(job.language), claim.sender)
+        letter = compose(content, as_language(job.language), claim.sender, claim.wording)
         sha256 = store_content(letter.pdf)
     except Exception:
         log.exception("letter_not_written", letter=job.letter, job_id=job.id)
@@ -66,7 +69,8 @@ def _claim_next() -> Claim | None:
         job, sender = found
         job.attempts += 1
         job.leased_until = work.now + min(FIRST_PAUSE * 2 ** min(job.attempts, 10), MAX_PAUSE)
-        return Claim(job, sender)
+        wording = wording_at(work.session, job.utility, job.letter, job.language, job.created_at)
+        return Claim(job, sender, wording)
 
 
 def _enter(claim: Claim, letter: Letter, sha256: str) -> bool:

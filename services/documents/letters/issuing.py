@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.chassis.clock import OSLO
+from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.offload import outside
@@ -46,7 +47,8 @@ def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revisio
     if case.sender is None:
         order(work, case, content, revision)
         return
-    letter, document_id = compose(content, case.language, case.sender), new_id()
+    wording = wording_at(work.session, case.utility, content.kind, case.language, work.now)
+    letter, document_id = compose(content, case.language, case.sender, wording), new_id()
     is_new = letters.order(
         work.session,
         id=new_id(),

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
-from pathlib import Path
 from typing import Any
 
 from services.chassis.clock import OSLO
@@ -22,6 +21,7 @@ from services.documents.domain.letter_content import (
 from services.documents.letters import bodies
 from services.documents.letters.bodies import Block
 from services.documents.letters.typesetting import LAYOUT, typeset
+from services.documents.letters.wording import TEXTS, WordedTexts
 
 BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
     "receipt": bodies.receipt,
@@ -40,7 +40,7 @@ BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
 @lru_cache(maxsize=1)
 def catalogue() -> Catalogue:
     """Load and cache the letters' translations."""
-    return Catalogue.load([Path(__file__).with_name("texts")])
+    return Catalogue.load([TEXTS])
 
 
 @dataclass(frozen=True)
@@ -65,9 +65,14 @@ class Letter:
         return typeset(self.sheet)
 
 
-def compose(content: LetterContent, language: Language, sender: str) -> Letter:
-    """Compose a letter deterministically from its data. `sender` is the utility's name."""
-    texts = catalogue().bound(language)
+def compose(
+    content: LetterContent, language: Language, sender: str, wording: object = None
+) -> Letter:
+    """Compose a letter deterministically from its data.
+
+    `sender` is the utility's name, and `wording` its stored texts for this kind and language.
+    """
+    texts = WordedTexts(catalogue(), language, content, sender, wording)
     title = texts(content.title_key)
     if isinstance(content, DecisionContent) and content.corrected:
         title = texts("decision.corrected_title", title=title)

@@ -18,7 +18,7 @@ from services.documents.model.journal import (
     PublicJournal,
     RecordSheet,
 )
-from services.documents.model.letters import Firm, LetterJob, Utility
+from services.documents.model.letters import Firm, LetterJob, LetterWording, Utility
 from services.documents.model.retention import Disposal, RetentionRule
 
 __all__ = [
@@ -36,6 +36,7 @@ __all__ = [
     "Firm",
     "JournalCounter",
     "LetterJob",
+    "LetterWording",
     "PagePicture",
     "PublicJournal",
     "RecordSheet",

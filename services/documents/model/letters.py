@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import BigInteger, Index, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from services.chassis.db.wording import WordingRow
 from services.documents.contract.types import LetterKind
 from services.documents.model.base import Base
 
@@ -37,6 +38,10 @@ class LetterJob(Base):
     done_at: Mapped[datetime | None]
     """When the letter was entered in the journal."""
     document_id: Mapped[str | None]
+
+
+class LetterWording(WordingRow, Base):
+    """One version of a letter's wording in one language."""
 
 
 class Utility(Base):

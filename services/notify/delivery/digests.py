@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import active_person, queue_message
@@ -19,7 +20,7 @@ def send(work: Work, gathered: Sequence[Gathered]) -> int:
         return 0
     first = gathered[0]
     utility = contacts.find_utility(work.session, first.utility)
-    items = "\n\n".join(_line(each, utility) for each in gathered)
+    items = "\n\n".join(_line(work, each, utility) for each in gathered)
     queue_message(
         work,
         "digest",
@@ -31,7 +32,8 @@ def send(work: Work, gathered: Sequence[Gathered]) -> int:
     return len(gathered)
 
 
-def _line(each: Gathered, utility: Utility | None) -> str:
+def _line(work: Work, each: Gathered, utility: Utility | None) -> str:
     portals = (utility.contractor_url, utility.operator_url) if utility else ("", "")
     values = {**links.at_utility(each.values, portals), "utility": utility.name if utility else ""}
-    return f"{email_of(each.message, each.language, values).subject}\n{values['link']}"
+    wording = wording_at(work.session, each.utility, each.message, each.language, work.now)
+    return f"{email_of(each.message, each.language, values, wording).subject}\n{values['link']}"

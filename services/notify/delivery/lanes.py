@@ -194,7 +194,7 @@ def _fill_in(task: Task) -> dict[str, str]:
 
 def _send(task: Task, values: dict[str, str]) -> Outcome:
     if task.channel == "sms":
-        words = sms_of(task.message, task.language, values)
+        words = sms_of(task.message, task.language, values, task.wording)
         urgent = task.urgency == "emergency"
         return telephone().text(
             task.recipient,
@@ -216,7 +216,7 @@ def _send(task: Task, values: dict[str, str]) -> Outcome:
             attempt=task.attempt,
         )
     reply_to = reply_address(task.delivery_id) if task.is_answerable else ""
-    mail = email_of(task.message, task.language, values, reply_to=reply_to)
+    mail = email_of(task.message, task.language, values, task.wording, reply_to=reply_to)
     return mail_client().send(
         task.recipient, mail, delivery_id=task.delivery_id, sender=task.sender
     )
@@ -233,5 +233,5 @@ def _look_up(task: Task, values: dict[str, str]) -> Outcome | NeverSeen:
         return telephone().status_of(task.provider_id)
     with begin(ACTOR) as work:
         known = callbacks.provider_ids(work.session, task.recipient)
-    words = sms_of(task.message, task.language, values)
+    words = sms_of(task.message, task.language, values, task.wording)
     return telephone().find(task.recipient, words, known)

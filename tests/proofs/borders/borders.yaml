@@ -754,6 +754,22 @@
     GET /api/v1/operator/standard-texts/{text_id}:
     POST /ubesvarte: {form: {}}
 
+- rule: Administrators reword their own utility's letters and messages
+  of: operator
+  in: [administrator, neighbour]
+  else: 403
+  routes:
+    GET /ordlyd:
+    GET /ordlyd/{family}/{key}/{language}: {with: {key: message}}
+    POST /ordlyd/{family}/{key}/{language}: {form: {}, with: {key: message}}
+    POST /ordlyd/{family}/{key}/{language}/forhandsvis: {form: {}, with: {key: message}}
+    POST /ordlyd/{family}/{key}/{language}/gjenopprett: {form: {}, with: {key: message}}
+    GET /api/v1/operator/wording/letters:
+    GET /api/v1/operator/wording/{family}/{key}/{language}: {with: {key: message}}
+    PUT /api/v1/operator/wording/{family}/{key}/{language}: {body: {texts: {}}, with: {key: message}}
+    POST /api/v1/operator/wording/{family}/{key}/{language}/preview: {body: {texts: {}}, with: {key: message}}
+    POST /api/v1/operator/wording/{family}/{key}/{language}/restore: {body: {number: 0}, with: {key: message}}
+
 - rule: Archivists and administrators publish the journal and propose retention rules
   of: operator
   in: [archivist, administrator, neighbour]

@@ -52,6 +52,8 @@ def objects_of(town: Town) -> Objects:
         "text_id": "basis-terms",  # cannot be retired, so the requests change nothing
         "text_kind": "reason",
         "message": "case_received",
+        "family": "messages",
+        "language": "en",
         "delivery_id": "none",
         "id": "cases.none",
         "service": "cases",

@@ -66,6 +66,7 @@ MENU = (
     MenuEntry("/import", "legacy.title", "administration.legacy", ("administrator",)),
     MenuEntry("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
     MenuEntry("/meldinger", "sent_texts.title", "sent_texts.lead"),
+    MenuEntry("/ordlyd", "wording.letters", "wording.letters_lead", ("administrator",)),
     MenuEntry("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),
     MenuEntry("/drift", "running.title", "administration.running", ("administrator",)),
 )

@@ -161,6 +161,8 @@ operator:
   /logg-inn/mobil: ansatt#logg-inn
   /meld-feil: feilmeldinger
   /meld-feil/{reference}/{secret}: feilmeldinger
+  /ordlyd: ordlyd
+  /ordlyd/{family}/{key}/{language}: ordlyd#endre-en-tekst
   /meldinger: drift#kom-meldingen-fram
   /meldinger/{key}: drift#kom-meldingen-fram
   /min-side: ansatt

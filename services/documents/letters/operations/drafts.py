@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 
 from services.cases.contract.types.parties import FirmRef
+from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, RoleMissing
 from services.chassis.offload import outside
@@ -58,7 +59,9 @@ def _case_letter(request: PreviewLetter | PreviewLetterText, work: Work) -> Lett
 
 def _compose(work: Work, content: LetterContent, firm_id: str) -> Letter:
     language, sender = letters.language_and_sender(work.session, firm_id, work.actor.utility)
-    return compose(content, content.language or language, sender)
+    language = content.language or language
+    wording = wording_at(work.session, work.actor.utility, content.kind, language, work.now)
+    return compose(content, language, sender, wording)
 
 
 def _as_pdf(letter: Letter) -> LetterPreview:

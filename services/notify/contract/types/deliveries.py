@@ -34,6 +34,10 @@ class MessageSummary(Message):
     key: str
     topic: MessageTopic
     channels: list[Literal["sms", "email"]]
+    editable: bool = False
+    """Whether the utility may reword the message."""
+    reworded: list[Literal["nb", "nn", "en"]] = []
+    """The languages in which it has done so."""
 
 
 class MessageKeys(Message):
@@ -63,6 +67,8 @@ class MessagePreview(Message):
     key: str
     can_wait: bool
     texts: list[PreviewedText]
+    editable: bool = False
+    """Whether the utility may reword the message."""
 
 
 class ChannelView(Message):

@@ -7,6 +7,7 @@ from base64 import b64encode
 from collections.abc import Iterator
 from datetime import timedelta
 
+from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
 from services.documents.contract.parts import PART_SIZE, part_count
 from services.notify.contract.events.answers import FileMailed, MailAnswered
@@ -72,8 +73,11 @@ def _own_text(work: Work, mail: Delivery, reply: Answered) -> str:
     portals = (utility.contractor_url, utility.operator_url) if utility else ("", "")
     values = links.at_utility(mail.values, portals)
     values["utility"] = utility.name if utility else "Entreprenørportalen"
+    wording = wording_at(work.session, mail.utility, mail.message, mail.language, mail.created_at)
     try:
-        sent = email_of(mail.message, mail.language, values, reply_to=reply_address(mail.id))
+        sent = email_of(
+            mail.message, mail.language, values, wording, reply_to=reply_address(mail.id)
+        )
     except KeyError:  # it held a secret, or a later release has changed the template's values
         return reply.text
     return reply.text_without(f"{sent.subject}\n{sent.text}")

@@ -64,9 +64,12 @@ class Message(BaseModel):
         """Whether the message concerns a case or one of its orders; see `job.py`."""
         return "link" in self.values and not {"number", "order"}.isdisjoint(self.values)
 
-    def contains(self, words: Sequence[str]) -> bool:
+    def contains(
+        self, words: Sequence[str], reworded: Mapping[Language, Mapping[str, str]]
+    ) -> bool:
         """Return whether all the case-folded words occur in the texts of one language."""
-        whole = (" ".join(texts.values()).casefold() for texts in self.texts.values())
+        sent = ({**texts, **reworded.get(language, {})} for language, texts in self.texts.items())
+        whole = (" ".join(texts.values()).casefold() for texts in sent)
         return any(all(word in text for word in words) for text in whole)
 
     def problems(self) -> list[str]:

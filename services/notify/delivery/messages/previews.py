@@ -18,23 +18,28 @@ from services.notify.delivery.rules.text_length import parts
 
 
 def texts_of(
-    kind: Message, language: Language, utility: str, price_ore: int
+    kind: Message, language: Language, utility: str, price_ore: int, wording: object = None
 ) -> Iterator[PreviewedText]:
     """Yield a preview for each of SMS and e-mail. `price_ore` is the price of one SMS segment."""
-    named = {*kind.values, *([kind.secret] if kind.secret else [])}
-    if kind.is_about_case and "sms" in kind.channels:  # only firms get an SMS about a case
-        named |= MAX_LENGTHS.keys()
-    values = {name: _example(name, language) for name in named} | {"utility": utility}
+    values = example_values(kind, language, utility)
     if "sms" in kind.channels:
-        body = sms_of(kind.key, language, values)
+        body = sms_of(kind.key, language, values, wording)
         count = parts(body)
         cost = count * price_ore
         yield PreviewedText(language=language, channel="sms", body=body, parts=count, cost_ore=cost)
     if "email" in kind.channels:
-        mail = email_of(kind.key, language, values)
+        mail = email_of(kind.key, language, values, wording)
         yield PreviewedText(
             language=language, channel="email", subject=mail.subject, body=mail.text
         )
+
+
+def example_values(kind: Message, language: Language, utility: str) -> dict[str, str]:
+    """Return a fictional value for each of a template's placeholders."""
+    named = {*kind.values, *([kind.secret] if kind.secret else [])}
+    if kind.is_about_case and "sms" in kind.channels:  # only firms get an SMS about a case
+        named |= MAX_LENGTHS.keys()
+    return {name: _example(name, language) for name in named} | {"utility": utility}
 
 
 def _example(name: str, language: Language) -> str:

@@ -15,6 +15,7 @@ from services.chassis.i18n.catalogue import fill
 from services.chassis.messages import holds_link
 from services.notify.delivery.messages.catalogue import TRUSTED_PLACEHOLDERS, message, word
 from services.notify.delivery.messages.job import lead_sms, lead_subject
+from services.notify.delivery.messages.wording import texts_for
 from services.notify.delivery.rules.text_length import with_gsm_punctuation
 
 MAY_LINK = TRUSTED_PLACEHOLDERS | {
@@ -46,20 +47,31 @@ class Mail:
     """The address at which replies are added to the case; empty if replies are not read."""
 
 
-def sms_of(key: str, language: str, values: Mapping[str, str]) -> str:
-    """Return the text of an SMS. Raises KeyError when the message or a value is missing."""
+def sms_of(key: str, language: str, values: Mapping[str, str], wording: object = None) -> str:
+    """Return the text of an SMS, in the utility's stored `wording` if that is usable.
+
+    Raises KeyError when the message or a value is missing.
+    """
     kind = message(key)
-    text = with_gsm_punctuation(fill(kind.texts[as_language(language)]["sms"], values))
+    texts = texts_for(kind, as_language(language), wording, values)
+    text = with_gsm_punctuation(fill(texts["sms"], values))
     return lead_sms(kind, text, values)
 
 
-def email_of(key: str, language: str, values: Mapping[str, str], *, reply_to: str = "") -> Mail:
-    """Render an e-mail. Raises KeyError when the message or a value is missing.
+def email_of(
+    key: str,
+    language: str,
+    values: Mapping[str, str],
+    wording: object = None,
+    *,
+    reply_to: str = "",
+) -> Mail:
+    """Render an e-mail, using `wording` and raising KeyError as `sms_of` does.
 
     The HTML template escapes every value. URLs in values that come from outside the utility are
     defanged, so that mail clients do not link them.
     """
-    texts = message(key).texts[as_language(language)]
+    texts = texts_for(message(key), as_language(language), wording, values)
     subject = lead_subject(" ".join(fill(texts["email.subject"], _safe(values)).split()), values)
     values = _safe(values)
     paragraphs = [part for part in _paragraphs(fill(texts["email.body"], values)) if part]

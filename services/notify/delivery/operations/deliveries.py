@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Literal
 
+from services.chassis.db.wording import current_wordings
 from services.chassis.db.work import Work
 from services.chassis.i18n import LANGUAGES
 from services.chassis.logging import logger
@@ -36,6 +37,7 @@ from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.messages import previews
 from services.notify.delivery.messages.catalogue import messages
 from services.notify.delivery.messages.topics import topic_of
+from services.notify.delivery.messages.wording import is_editable
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.providers.rejected_accounts import note_rejected
 from services.notify.delivery.rules.callback import CALL_ENDED, state_for_status
@@ -180,12 +182,19 @@ def _current_address(work: Work, key: str, row: Delivery) -> str:
 
 def list_messages(request: ListMessages, work: Work) -> MessageKeys:
     """List the SMS and e-mail templates that match the search. Call-only templates have no text."""
-    del work
+    own = current_wordings(work.session, work.actor.utility)
     words = request.q.casefold().split()
     found = [
-        MessageSummary(key=key, topic=topic_of(key), channels=channels)
+        MessageSummary(
+            key=key,
+            topic=topic_of(key),
+            channels=channels,
+            editable=is_editable(kind),
+            reworded=list(own.get(key, ())),
+        )
         for key, kind in messages().items()
-        if (channels := [each for each in kind.channels if each != "call"]) and kind.contains(words)
+        if (channels := [each for each in kind.channels if each != "call"])
+        and kind.contains(words, own.get(key, {}))
     ]
     return MessageKeys(items=[each.key for each in found], templates=found)
 
@@ -200,12 +209,15 @@ def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:
         raise MessageNotFound
     utility = contacts.find_utility(work.session, work.actor.utility)
     sender = utility.name if utility else ""
+    own = current_wordings(work.session, work.actor.utility).get(kind.key, {})
     texts = [
         text
         for language in LANGUAGES
-        for text in previews.texts_of(kind, language, sender, text_price_ore())
+        for text in previews.texts_of(kind, language, sender, text_price_ore(), own.get(language))
     ]
-    return MessagePreview(key=kind.key, can_wait=kind.can_wait, texts=texts)
+    return MessagePreview(
+        key=kind.key, can_wait=kind.can_wait, texts=texts, editable=is_editable(kind)
+    )
 
 
 def check_channels(request: CheckChannels, work: Work) -> Channels:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
 from services.chassis.messages import is_practice
 from services.notify.contract.errors import NotPractising
@@ -32,17 +33,20 @@ def list_practice_messages(request: ListPracticeMessages, work: Work) -> Practic
     sender = contacts.find_utility(work.session, utility)
     rows = deliveries.list_page(work.session, utility, "", request.limit) if sender else ()
     people = contacts.people(work.session, [row.person_id for row in rows if row.person_id])
-    return PracticeMessages(items=[_shown(row, sender, people) for row in rows if sender])
+    return PracticeMessages(items=[_shown(work, row, sender, people) for row in rows if sender])
 
 
-def _shown(row: Delivery, sender: Utility, people: Mapping[str, Contact]) -> PracticeMessage:
+def _shown(
+    work: Work, row: Delivery, sender: Utility, people: Mapping[str, Contact]
+) -> PracticeMessage:
     values = _values(row, sender)
+    wording = wording_at(work.session, row.utility, row.message, row.language, row.created_at)
     subject = ""
     if row.channel == "email":
-        mail = email_of(row.message, row.language, values)
+        mail = email_of(row.message, row.language, values, wording)
         subject, body = mail.subject, mail.text
     elif row.channel == "sms":
-        body = sms_of(row.message, row.language, values)
+        body = sms_of(row.message, row.language, values, wording)
     else:
         body = call_opening(values)
     known = people.get(row.person_id or "")

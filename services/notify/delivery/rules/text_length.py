@@ -51,3 +51,8 @@ def parts(text: str) -> int:
     else:
         length, whole, piece = len(text.encode("utf-16-le")) // 2, 70, 67
     return 1 if length <= whole else -(-length // piece)
+
+
+def outside_gsm(text: str) -> str:
+    """Return the distinct characters that force an SMS into the shorter Unicode segments."""
+    return "".join(sorted(set(text) - _PLAIN - _DOUBLE))

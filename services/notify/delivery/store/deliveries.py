@@ -83,6 +83,11 @@ class Task:
     """Whether replies are accepted: the recipient is a firm's user and the case has been
     submitted.
     """
+    wording: object = None
+    """The utility's wording when the delivery was queued.
+
+    It is the same in every attempt, since an SMS whose outcome is unknown is looked up by its text.
+    """
     is_probe: bool = False
     """Whether the channel is paused, and resumes if the provider accepts this delivery."""
 
@@ -136,7 +141,11 @@ SELECT due.is_ready, %(step)s, delivery_id, attempts, urgency, channel, message,
     ARRAY[coalesce(contractor_url, ''), coalesce(operator_url, '')],
     EXISTS (SELECT FROM case_party, contact
         WHERE case_party.case_id = taken.case_id AND number IS NOT NULL
-            AND contact.person_id = taken.person_id AND posts = '[]')
+            AND contact.person_id = taken.person_id AND posts = '[]'),
+    (SELECT texts FROM wording
+        WHERE (wording.utility, wording.key, wording.language)
+            = (taken.utility, taken.message, taken.language) AND written_at <= taken.created_at
+        ORDER BY wording.version DESC LIMIT 1)
 FROM due LEFT JOIN taken ON taken.id = due.delivery_id
     LEFT JOIN utility ON utility.utility = taken.utility
 ORDER BY due_at

@@ -1,0 +1,1 @@
+"""A utility's own wording of letters, e-mails and SMS."""

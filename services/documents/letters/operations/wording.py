@@ -1,0 +1,59 @@
+"""Operations on a utility's own wording of letters."""
+
+from __future__ import annotations
+
+from services.chassis.db.wording import Wordings, current_wordings, ensure_administrator
+from services.chassis.db.work import Work
+from services.chassis.messages.wording import Wording, WordingPreview, WordingSample
+from services.documents.contract.operations.wording import (
+    GetLetterWording,
+    ListLetterWordings,
+    PreviewLetterWording,
+    RestoreLetterWording,
+    SaveLetterWording,
+)
+from services.documents.contract.wording import LetterSummary, LetterWordings
+from services.documents.domain.letter_content import CONTENTS
+from services.documents.letters.samples import letters_showing
+from services.documents.letters.wording import editable_texts
+from services.documents.model import LetterWording, Utility
+
+WORDINGS = Wordings(LetterWording, editable_texts)
+
+
+def list_letter_wordings(request: ListLetterWordings, work: Work) -> LetterWordings:
+    """List the kinds of letter and where they are reworded. Raises RoleMissing."""
+    del request
+    ensure_administrator(work)
+    own = current_wordings(work.session, work.actor.utility)
+    return LetterWordings(
+        items=[LetterSummary(key=kind, reworded=list(own.get(kind, ()))) for kind in CONTENTS]
+    )
+
+
+def get_letter_wording(request: GetLetterWording, work: Work) -> Wording:
+    """Return a letter's wording. Raises RoleMissing, WordingNotFound."""
+    return WORDINGS.get(request, work)
+
+
+def preview_letter_wording(request: PreviewLetterWording, work: Work) -> WordingPreview:
+    """Compose samples with unsaved texts. Raises RoleMissing, WordingNotFound, InvalidRequest."""
+    texts = WORDINGS.check(request, work)
+    utility = work.session.get(Utility, work.actor.utility)
+    letters = letters_showing(request.key, request.language, utility.name if utility else "", texts)
+    return WordingPreview(
+        samples=[
+            WordingSample(channel="letter", title=each.title, blocks=each.sheet["body"])
+            for each in letters
+        ]
+    )
+
+
+def save_letter_wording(request: SaveLetterWording, work: Work) -> Wording:
+    """Save a new version. Raises RoleMissing, WordingNotFound, InvalidRequest, Overtaken."""
+    return WORDINGS.save(request, work)
+
+
+def restore_letter_wording(request: RestoreLetterWording, work: Work) -> Wording:
+    """Restore a version or the default. Raises as `save_letter_wording` does."""
+    return WORDINGS.restore(request, work)

@@ -1,0 +1,59 @@
+# Fictional letter data for previews of a utility's wording. Together, a kind's variants use every editable text.
+shared:
+  dated: &today 2026-03-12T10:15:00+01:00
+  number: VA-2026-000123
+  type_title: {nb: Rørleggermelding, nn: Røyrleggjarmelding, en: Plumber's notice}
+  title: ""
+  place: Storgata 14
+  firm: {firm_id: sample, name: Fjordby Rør AS, orgnr: "311153056"}
+  expected_by: &later 2026-04-03T00:00:00+02:00
+  due_at: *later
+  appeal_until: *later
+  received_at: &earlier 2026-02-10T09:00:00+01:00
+  asked_at: *earlier
+  # Stands in for what the caseworker writes.
+  text: &written "[…]"
+  reason: *written
+  words: *written
+  remark: *written
+  conditions: []
+  duties: &duties [{label: {nb: Måleren leveres tilbake, nn: Målaren blir levert tilbake, en: The meter is returned}, due_at: *later}]
+receipt:
+  - {summary: [[{nb: Adresse, nn: Adresse, en: Address}, Storgata 14]]}
+  - {summary: [], contact: {code: sentrum, name: Sone Sentrum, email: "", phone: ""}}
+deficiency:
+  - &letter {letter: 1, severity: minor, items: [&item {number: 1, code: other, text: *written}]}
+  - {<<: *letter, severity: major, items: [*item, {<<: *item, number: 2}], added_items: [2]}
+  - {<<: *letter, added_items: [], enclosures: [kart.pdf]}
+interim:
+  - {}
+  - {expected_by: null}
+decision:
+  - {outcome: approved, legal_basis: *written}
+  - {outcome: approved_with_conditions, conditions: [*written], client: {kind: person, name: Kari Kunde}}
+  - {outcome: refused, appeal_body: {nb: Klagenemnda, nn: Klagenemnda, en: The appeals board}}
+  - {outcome: dismissed}
+  - {outcome: approved, corrected: *written, decided_at: *earlier, appeal_anew: false}
+appeal:
+  - {body: null, letter: *written, view: *written, decided_at: *earlier}
+acceptance:
+  - {rule: null}
+  - {rule: {rule_id: sample, version: 2, name: Bytte av vannmåler}, completed_on: 2026-03-11}
+statement:
+  - {conditions: [*written]}
+closing:
+  - {}
+completion:
+  - summary: &summary
+      completed_on: 2026-03-11
+      closed_at: *today
+      closed_by: Siri Saksbehandler
+      items: [{label: {nb: Innmåling, nn: Innmåling, en: Survey}, review: approved}]
+      inspection_failed: false
+      duties: *duties
+  - summary: {<<: *summary, closed_by: "", inspection_failed: true}
+firm_decision:
+  - {decision: approved}
+  - {decision: rejected}
+  - {decision: suspended}
+  - {decision: lifted}

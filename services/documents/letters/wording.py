@@ -1,0 +1,96 @@
+"""Which texts of a letter a utility may reword, and the lookup that applies its wording."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from services.chassis.i18n import BoundTexts, Catalogue, Language
+from services.chassis.i18n.catalogue import fill, read_texts
+from services.chassis.messages.wording import EditableText, TextRole
+from services.chassis.wording import editable_text, usable
+from services.documents.domain.letter_content import CONTENTS, LetterContent
+
+TEXTS = Path(__file__).with_name("texts")
+FIXED = (
+    "receipt.field",
+    "receipt.value",
+    "deficiency.number",
+    "deficiency.what",
+    "deficiency.about",
+    "deficiency.file",
+    "deficiency.marked",
+    "deficiency.code",
+    "decision.corrected_title",
+    "appeal.recipient",
+    "completion.item",
+    "completion.result",
+    "completion.review",
+)
+"""Labels in tables and in the letterhead. They and the file names are not editable."""
+_HEADINGS = ("firm_decision.next", "firm_decision.words")
+_OF_FIRM = frozenset({"utility", "firm"})
+_OF_CASE = _OF_FIRM | {"number", "type", "place"}
+
+
+@lru_cache(maxsize=64)
+def editable_texts(kind: str, language: Language) -> Sequence[EditableText]:
+    """Return a letter's editable texts; none for an unknown kind.
+
+    A title gets no placeholders, because it is shown in the public journal.
+    """
+    if kind not in CONTENTS:
+        return ()
+    general = _OF_FIRM if kind == "firm_decision" else _OF_CASE
+    return tuple(
+        editable_text(
+            name,
+            role := _role(name),
+            default,
+            extra=general if role == "paragraph" else (),
+            statutory=name.startswith("decision.appeal_") and role == "paragraph",
+        )
+        for name, default in read_texts(TEXTS / language / "letters.yaml")
+        if name.startswith(f"{kind}.") and not _is_in(name, (*FIXED, f"{kind}.filename"))
+    )
+
+
+def _role(name: str) -> TextRole:
+    if name.split(".")[1] == "title":
+        return "title"
+    return "heading" if name.endswith("_heading") or _is_in(name, _HEADINGS) else "paragraph"
+
+
+def _is_in(name: str, groups: Sequence[str]) -> bool:
+    return any(f"{name}.".startswith(f"{group}.") for group in groups)
+
+
+class WordedTexts(BoundTexts):
+    """A letter's texts in the utility's wording, with the default for any that is faulty."""
+
+    def __init__(
+        self,
+        catalogue: Catalogue,
+        language: Language,
+        content: LetterContent,
+        sender: str,
+        wording: object,
+    ) -> None:
+        super().__init__(catalogue, language)
+        self._own = usable(editable_texts(content.kind, language), wording) if wording else {}
+        self._general: Mapping[str, str] = {
+            "utility": sender,
+            "firm": content.firm.name,
+            "number": content.number,
+            "type": content.type_title.get(language) or content.type_title.get("nb", ""),
+            "place": content.place,
+        }
+
+    def __call__(self, key: str, /, **values: Any) -> str:
+        """Return a text with its placeholders filled in. Raises KeyError for an unknown key."""
+        name = f"{key}.{'one' if values['count'] == 1 else 'other'}" if "count" in values else key
+        if name in self._own:
+            return fill(self._own[name], {**self._general, **values})
+        return super().__call__(key, **values)

@@ -1,0 +1,21 @@
+"""Store the versions of each utility's own wording of e-mails and SMS."""
+
+from alembic import op
+
+revision = "notify_0034"
+down_revision = "notify_0032"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    """The previous release ignores the table and uses the default wording."""
+    op.execute(
+        """
+        CREATE TABLE wording (
+            utility text NOT NULL, key text NOT NULL, language text NOT NULL,
+            version integer NOT NULL, texts jsonb NOT NULL, written_at timestamptz NOT NULL,
+            written_by text NOT NULL,
+            CONSTRAINT pk_wording PRIMARY KEY (utility, key, language, version))
+        """
+    )

@@ -24,6 +24,7 @@ from gateway.features.completion.api import checklists, duties
 from gateway.features.documents import staff_api as documents_staff_api
 from gateway.features.documents.api import documents, uploads
 from gateway.features.drafts import api as drafts_api
+from gateway.features.fees import staff_api as fees_staff_api
 from gateway.features.firm_requests import api as firm_requests_api
 from gateway.features.firm_requests import staff_api as firm_requests_staff_api
 from gateway.features.firms.api import firm, firms, qualifications, registrations
@@ -140,6 +141,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     public_journal_staff_api.router,
     retention_staff_api.router,
     wording_staff_api.router,
+    fees_staff_api.router,
     letters.router,
     case_context.router,
     reports_staff_api.router,

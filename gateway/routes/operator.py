@@ -28,6 +28,7 @@ from gateway.features.cases.operator import (
 )
 from gateway.features.completion.operator import documentation, duties
 from gateway.features.documents.operator import documents, journal, redaction
+from gateway.features.fees import operator as fees_operator
 from gateway.features.firm_requests import operator as firm_requests_operator
 from gateway.features.firms import operator as firms_operator
 from gateway.features.freezes import operator as freezes_operator
@@ -100,6 +101,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     case_rules_operator.router,
     units.router,
     reports_operator.router,
+    fees_operator.router,
     contacts.router,
     monitoring.router,
     problem_reports_operator.router,

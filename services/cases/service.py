@@ -25,6 +25,7 @@ from services.cases.deficiencies.operations import deficiencies, sent_letters, s
 from services.cases.disposal import reactions as disposal
 from services.cases.drafts import sweeps as drafts_sweeps
 from services.cases.drafts.operations import create_case, drafts, files, submit_case
+from services.cases.fees import operations as fees
 from services.cases.firm_requests import sweeps as firm_requests_sweeps
 from services.cases.firm_requests.operations import more_time, own_requests, takeovers
 from services.cases.freezes import sweeps as freezes_sweeps
@@ -206,6 +207,12 @@ class CasesService:
     reopen_order = expose(orders.reopen_order, open_to="staff")
     postpone_order = expose(orders.postpone_order, open_to="staff")
     report_wasted_trip = expose(orders.report_wasted_trip, open_to="staff")
+
+    get_price_list = expose(fees.get_price_list, open_to="staff")
+    add_price = expose(fees.add_price, open_to="staff")
+    remove_price = expose(fees.remove_price, open_to="staff")
+    get_invoice_basis = expose(fees.get_invoice_basis, open_to="staff")
+    waive_invoice_line = expose(fees.waive_invoice_line, open_to="staff")
     get_order_rules = expose(order_rules.get_order_rules, open_to=("firm", "staff"))
     set_order_rules = expose(order_rules.set_order_rules, open_to="staff")
 

@@ -26,7 +26,7 @@ MAX_LENGTHS: Mapping[TextRole, int] = {
 MULTILINE: frozenset[TextRole] = frozenset({"sms", "body", "paragraph"})
 MIN_STATUTORY_WORDS = 4
 _JOINED_LINK = re.compile(r"\w\{link\}|\{link\}\S")
-_CITATION = re.compile(r"(?:§+|sections?) ?(\d+)(?: (?:og|and) (\d+))?")
+_CITATION = re.compile(r"(?:§|sections?) ?(\d{1,3})(?: (?:og|and) (\d{1,3}))?")
 _NUMBER = re.compile(r"\d+")
 
 

@@ -41,6 +41,7 @@ from services.cases.contract.types.enums import (
     VersionState,
     WaitingOn,
 )
+from services.cases.contract.types.fees import PriceView
 from services.cases.contract.types.firm_requests import RequestKind, RequestState, TimeLimitKind
 from services.cases.contract.types.legacy_cases import (
     LegacyColumn,
@@ -304,6 +305,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "practice.who.": frozenset(get_args(Portal)),
     "next.yours.": frozenset(each.name for each in chain([PREPARE_APPEAL], *BY_STATUS.values())),
     "seminars.state.": frozenset(get_args(SeminarState)),
+    "fees.state.": of_field(PriceView, "state"),
     "wording.letter.": frozenset(get_args(LetterKind)),
     "wording.role.": frozenset(get_args(TextRole)),
     "wording.placeholder.": frozenset(

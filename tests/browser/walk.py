@@ -205,6 +205,8 @@ EDITOR = (
 )
 REGISTRAR = ("/foretak/import",)
 ADMINISTRATOR = (
+    "/priser",
+    "/fakturagrunnlag",
     "/ordlyd",
     "/ordlyd/messages/decision_recorded/nb",
     "/administrasjon",

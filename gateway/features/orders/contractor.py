@@ -26,9 +26,8 @@ from services.cases.contract.operations.orders import (
 )
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.enums import OrderKind
 from services.cases.contract.types.moves import OrderAction
-from services.cases.contract.types.orders import OrderDay, OrderView
+from services.cases.contract.types.orders import OrderView
 from services.chassis.norway import show_phone
 from services.identity.contract.operations.qualifications import GetApplicant
 
@@ -51,12 +50,12 @@ async def show_new_order(
     )
     kinds = [each for each in rules.kinds if each.offered and each.kind in case.order_kinds]
     chosen = next((each for each in kinds if each.kind == kind), None)
-    days: list[OrderDay] = []
-    days_on: list[OrderDay] = []
+    offer = offer_on = None
     if chosen:
-        days = await _list_days(caller, case_id, chosen.kind)
+        offer = await caller.call(ListOrderDays(kind=chosen.kind, case_id=case_id))
     if chosen and chosen.kind == "shut_off" and any(each.kind == "turn_on" for each in kinds):
-        days_on = await _list_days(caller, case_id, "turn_on")
+        offer_on = await caller.call(ListOrderDays(kind="turn_on", case_id=case_id))
+    days = offer.items if offer else []
     free = [(day.day, window.from_) for day in days for window in day.windows if window.free]
     return await page(
         request,
@@ -66,7 +65,9 @@ async def show_new_order(
         kinds=kinds,
         chosen=chosen,
         days=days,
-        days_on=days_on,
+        days_on=offer_on.items if offer_on else [],
+        offer=offer,
+        offer_on=offer_on,
         first_free=min(free, default=(date.min, time.min)),
         on_site=await _on_site(caller, case) if chosen else "",
     )
@@ -79,10 +80,6 @@ async def _on_site(caller: Caller, case: CaseView) -> str:
     applicant = await or_none(caller.call(GetApplicant()))
     mobile = show_phone(applicant.mobile) if applicant and applicant.mobile else ""
     return f"{caller.actor.name} {mobile}"
-
-
-async def _list_days(caller: Caller, case_id: str, kind: OrderKind) -> list[OrderDay]:
-    return (await caller.call(ListOrderDays(kind=kind, case_id=case_id))).items
 
 
 FIELDS = {

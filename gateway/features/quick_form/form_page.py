@@ -76,6 +76,7 @@ async def form_page(
         reason=reason,
         type=state.type,
         quick=quick,
+        fee=check.fee if check else state.type.fee,
         case=case,
         is_saved=state.is_saved,
         layout=arrange(quick, fields),

@@ -20,7 +20,7 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
 from services.cases.domain.roles import FIRM_WRITERS, ensure_role
-from services.cases.domain.statuses import ENDED
+from services.cases.domain.statuses import BEING_HANDLED, ENDED
 from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
 from services.cases.store import (
@@ -28,6 +28,7 @@ from services.cases.store import (
     cases,
     clocks,
     documents,
+    fees,
     handling_rounds,
     identity,
     zones,
@@ -121,6 +122,8 @@ class LockedCase(VisibleCase):
         )
         handling_rounds.record(self.work.session, self.row, change)
         self.refresh_names()  # names were frozen if the case had ended
+        if before in BEING_HANDLED and self.row.status not in BEING_HANDLED:
+            fees.charge_case(self.work, self.row)
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, self.work.now)

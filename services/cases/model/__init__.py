@@ -13,6 +13,7 @@ from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice
 from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
 from services.cases.model.exemptions import FreezeExemption, FreezeReminder
+from services.cases.model.fees import FeeLine, Price
 from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
@@ -62,6 +63,7 @@ __all__ = [
     "DisposedCase",
     "DraftChange",
     "Duty",
+    "FeeLine",
     "FirmRequest",
     "FreezeExemption",
     "FreezeReminder",
@@ -83,6 +85,7 @@ __all__ = [
     "PlaceWord",
     "PreparedLetter",
     "PreviousFirm",
+    "Price",
     "PublishedHandlingTime",
     "QueueLayout",
     "SavedView",

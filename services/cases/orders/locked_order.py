@@ -35,7 +35,7 @@ from services.cases.domain.statuses import ENDED
 from services.cases.domain.water import Water
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
-from services.cases.store import cases, dialogue, order_rules, orders
+from services.cases.store import cases, dialogue, fees, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import FieldError
@@ -200,6 +200,7 @@ class LockedOrder(VisibleOrder):
         move = self.ensure_open(action)
         self.row.status = status or move.target or self.row.status
         self._write(action, reason)
+        fees.record_order_action(self.work, self.case.row, self.row, action)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
         self.case.update_waiting_on()
 

@@ -10,12 +10,13 @@ from pydantic import Field
 from services.chassis.i18n import Language
 from services.chassis.messages.editing import Edit
 from services.chassis.messages.refusal import Refusal
-from services.chassis.messages.texts import Lines
+from services.chassis.messages.texts import Lines, OneLine
 from services.chassis.messages.wire import Message, Query
 
 TextRole = Literal["sms", "subject", "body", "action", "title", "heading", "paragraph"]
+TextName = Annotated[str, Field(max_length=60), OneLine]
 WordedTexts = Annotated[
-    dict[Annotated[str, Field(max_length=60)], Annotated[str, Field(max_length=20_000), Lines]],
+    dict[TextName, Annotated[str, Field(max_length=20_000), Lines]],
     Field(max_length=60),
 ]
 """Texts by name. A text that is left out gets its default."""

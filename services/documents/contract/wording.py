@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from services.chassis.i18n import Language
+from typing import Literal
+
 from services.chassis.messages import Message
 from services.documents.contract.types import LetterKind
 
@@ -11,7 +12,7 @@ class LetterSummary(Message):
     """A kind of letter, and the languages in which the utility has reworded it."""
 
     key: LetterKind
-    reworded: list[Language]
+    reworded: list[Literal["nb", "nn", "en"]]
 
 
 class LetterWordings(Message):

@@ -770,6 +770,35 @@
     POST /api/v1/operator/wording/{family}/{key}/{language}/preview: {body: {texts: {}}, with: {key: message}}
     POST /api/v1/operator/wording/{family}/{key}/{language}/restore: {body: {number: 0}, with: {key: message}}
 
+- rule: Administrators and auditors read their own utility's prices and invoice basis
+  of: operator
+  in: [administrator, auditor, neighbour]
+  else: 403
+  routes:
+    GET /priser:
+    GET /fakturagrunnlag:
+    GET /api/v1/operator/prices:
+    GET /api/v1/operator/invoice-basis:
+    GET /api/v1/operator/invoice-basis.csv:
+
+- rule: Administrators add prices and waive charges
+  of: operator
+  in: [administrator, neighbour]
+  else: 403
+  routes:
+    POST /priser: {form: {}}
+    POST /api/v1/operator/prices: {body: {}}
+    POST /fakturagrunnlag/{line_id}/frafall: {form: {}, with: {line_id: event_id}}
+    POST /api/v1/operator/invoice-basis/{line_id}/waive: {body: {}, with: {line_id: event_id}}
+
+- rule: Administrators remove planned prices; an unknown one is not found
+  of: operator
+  404: [administrator, neighbour]
+  else: 403
+  routes:
+    POST /priser/{price_id}/fjern: {form: {}, with: {price_id: event_id}}
+    DELETE /api/v1/operator/prices/{price_id}: {with: {price_id: event_id}}
+
 - rule: Archivists and administrators publish the journal and propose retention rules
   of: operator
   in: [archivist, administrator, neighbour]

@@ -203,6 +203,7 @@ async def _summary(
         type=case_type,
         steps=answers_by_step(case_type, case.values, documents),
         complete=check.complete,
+        fee=check.fee,
         duplicates=check.duplicates,
         warnings=check.warnings,
         warnings_are_new=problem is not None and problem.code == "WarningsUnconfirmed",

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from sqlalchemy.orm import Session
 
 from services.cases.case_types.store import old_forms
@@ -14,8 +16,17 @@ from services.cases.contract.operations.catalogue import (
     ListCaseTypes,
 )
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm, OrderableWork
+from services.cases.contract.types.fees import Fee
+from services.cases.domain.fees import case_item, order_item
 from services.cases.domain.roles import ensure_role
-from services.cases.store import case_types, identity, order_rules, published_times, utility_rules
+from services.cases.store import (
+    case_types,
+    fees,
+    identity,
+    order_rules,
+    published_times,
+    utility_rules,
+)
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
@@ -38,13 +49,19 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
         names = old_forms.by_type(old_forms.list_forms(session, utility))
         types = search(types, request.q, names)
     times = published_times.by_type(session, utility)
+    prices = fees.prices_at(session, utility, work.now)
     summaries = (case_type.summary(work.now, chosen.opens_at) for case_type in types)
-    items = [each.model_copy(update={"handling_time": times.get(each.code)}) for each in summaries]
-    work_offered = [] if searched else _list_work(session, utility)
+    items = [
+        each.model_copy(
+            update={"handling_time": times.get(each.code), "fee": prices.get(case_item(each.code))}
+        )
+        for each in summaries
+    ]
+    work_offered = [] if searched else _list_work(session, utility, prices)
     return Catalogue(items=items, opens_at=chosen.opens_at, work=work_offered)
 
 
-def _list_work(session: Session, utility: str) -> list[OrderableWork]:
+def _list_work(session: Session, utility: str, prices: Mapping[str, Fee]) -> list[OrderableWork]:
     """Return the kinds of order that the utility offers, with its lead times."""
     return [
         OrderableWork(
@@ -52,6 +69,7 @@ def _list_work(session: Session, utility: str) -> list[OrderableWork]:
             help=kind.help,
             working_days=kind.lead.working_days,
             cutoff=f"{kind.lead.cutoff:%H:%M}",
+            fee=prices.get(order_item(kind.kind)),
         )
         for kind in order_rules.get(session, utility).kinds
         if kind.offered
@@ -59,20 +77,21 @@ def _list_work(session: Session, utility: str) -> list[OrderableWork]:
 
 
 def get_case_type(request: GetCaseType, work: Work) -> CaseTypeView:
-    """Return the requested version of a case type, or the newest with its handling time.
+    """Return the requested version of a case type, or the newest with its handling time and fee.
 
     Raises NoSuchCaseType.
     """
     session, utility = work.session, request.utility
-    handling_time = None
+    handling_time = fee = None
     if request.version is None:
         utility_rules.ensure_offered(session, utility, request.code)
         case_type = case_types.get_newest(session, utility, request.code, work.now)
         handling_time = published_times.by_type(session, utility).get(request.code)
+        fee = fees.prices_at(session, utility, work.now).get(case_item(request.code))
     else:
         case_type = case_types.get_visible(session, utility, request.code, request.version)
     view = case_type.view(work.now, utility_rules.get(session, utility).opens_at)
-    return view.model_copy(update={"handling_time": handling_time})
+    return view.model_copy(update={"handling_time": handling_time, "fee": fee})
 
 
 def find_old_form(request: FindOldForm, work: Work) -> OldForm:

@@ -16,6 +16,7 @@ from services.cases.contract.types.enums import (
     Texts,
     Topic,
 )
+from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.reports import TypicalHandlingTime
 from services.chassis.messages import Message, OneLine
 
@@ -151,6 +152,8 @@ class CaseTypeSummary(Message):
     """Former names of the form, which the search also matches."""
     handling_time: TypicalHandlingTime | None = None
     """The measured handling time; None with too few cases, or if a version was requested."""
+    fee: Fee | None = None
+    """The fee for a case sent now; None if there is none, or if a version was requested."""
     quick: QuickForm | None = None
     """The one-page form at `/saker/ny/{code}/rask`; None if the type has only the wizard."""
 
@@ -190,6 +193,7 @@ class OrderableWork(Message):
     """Lead time: how many working days before the requested day the order must be placed."""
     cutoff: str
     """Time of day (Oslo time) by which to order on the last possible day, such as `10:00`."""
+    fee: Fee | None = None
 
 
 class Catalogue(Message):

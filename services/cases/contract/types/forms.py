@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, Literal
 
 from services.cases.contract.types.drafts import CaseRef, Duplicate
+from services.cases.contract.types.fees import Fee
 from services.chassis.messages import Message
 
 
@@ -53,3 +54,5 @@ class CheckView(Message):
     """
     warnings: list[AnswerWarning] = []
     """Answers to question before submission; see `SubmitCase.confirmed_warnings`."""
+    fee: Fee | None = None
+    """The fee if the draft is submitted now; None if there is none."""

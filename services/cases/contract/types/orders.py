@@ -10,6 +10,7 @@ from pydantic_core import PydanticCustomError
 
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import OrderKind, OrderStatus, Texts
+from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
 from services.chassis.messages import Lines, Message, OneLine, version_of
 from services.chassis.norway import ClockTime, Day, LeadTime
@@ -81,6 +82,9 @@ class OrderDays(Message):
     items: list[OrderDay]
     earliest: date
     """The earliest day available to an order placed now."""
+    fee: Fee | None = None
+    """The fee for an order placed now; None if there is none."""
+    wasted_trip_fee: Fee | None = None
 
 
 class Affected(Message):

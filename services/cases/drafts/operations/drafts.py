@@ -35,12 +35,13 @@ from services.cases.contract.types.drafts import (
 from services.cases.contract.types.forms import CheckView
 from services.cases.deficiencies import letter
 from services.cases.domain.draft_history import form_before, form_on_page, group_into_versions
+from services.cases.domain.fees import case_item
 from services.cases.domain.merging import merge
 from services.cases.domain.submissions import without_files
 from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.store import find_duplicates
 from services.cases.model import DraftChange
-from services.cases.store import documents, drafts
+from services.cases.store import documents, drafts, fees
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
@@ -179,13 +180,16 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
     problems = [*case.find_problems(), *(outside if request.within_area else [])]
     incomplete = {problem.step for problem in problems}
     steps = [step.key for step in case.type.definition.steps]
+    is_draft = case.row.status == "draft"
+    prices = fees.prices_at(work.session, case.row.utility, work.now) if is_draft else {}
     return CheckView(
         complete=not problems,
         problems=problems,
         duplicates=find_duplicates(work, case.row, case.type),
         elsewhere=sorted({problem.facts["kommunenr"] for problem in outside}),
         steps_complete=[step for step in steps if step not in incomplete],
-        warnings=answer_warnings.find_all(case) if case.row.status == "draft" else [],
+        warnings=answer_warnings.find_all(case) if is_draft else [],
+        fee=prices.get(case_item(case.row.type)),
     )
 
 

@@ -42,6 +42,7 @@ from services.cases.contract.order_errors import (
     PlansChanged,
     WindowTaken,
 )
+from services.cases.contract.types.fees import WASTED_TRIP
 from services.cases.contract.types.moves import OrderAction
 from services.cases.contract.types.orders import (
     OrderDays,
@@ -50,10 +51,11 @@ from services.cases.contract.types.orders import (
     Orders,
     OrderView,
 )
+from services.cases.domain.fees import order_item
 from services.cases.domain.order_moves import CONFIRMED
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
-from services.cases.store import order_rules, orders
+from services.cases.store import fees, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
@@ -165,7 +167,9 @@ def list_order_days(request: ListOrderDays, work: Work) -> OrderDays:
     book = OrderBook(work, rules, zone=case.row.zone or "", kind=request.kind)
     first = max(request.from_ or book.earliest, book.earliest)
     days = book.days(first, request.to or first + DEFAULT_PERIOD)
-    return OrderDays(items=days, earliest=book.earliest)
+    prices = fees.prices_at(work.session, case.row.utility, work.now)
+    fee, wasted = prices.get(order_item(request.kind)), prices.get(WASTED_TRIP)
+    return OrderDays(items=days, earliest=book.earliest, fee=fee, wasted_trip_fee=wasted)
 
 
 def list_orders(request: ListOrders, work: Work) -> Orders:

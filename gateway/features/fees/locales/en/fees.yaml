@@ -1,0 +1,65 @@
+fees:
+  kroner: NOK {amount}
+  fee: Fee
+  with_vat: '{total} including VAT ({amount} + {percent}%)'
+  without_vat: '{total} (no VAT)'
+  case_terms: The price is fixed when you submit. The fee is invoiced when the case has been handled, even if it is refused. It costs nothing if you withdraw the case before we have started on it.
+  order_terms: The price is fixed when you order, and is invoiced afterwards. It costs nothing if you cancel in time.
+  turn_on: Turning the water back on
+  wasted_trip: If we come and cannot do the work
+  prices: Price list
+  prices_lead: Fees for cases, orders and wasted trips. The firm sees the price before it sends.
+  of_case: Case
+  of_order: Order
+  free: No fee
+  state:
+    planned: Planned
+    current: Current
+    earlier: Earlier
+  since: From {day}. Set by {name}.
+  remove: Remove the price
+  no_prices: You have no prices, so the portal shows no fees.
+  choose: Choose
+  new: New price
+  item: Item
+  amount: Price in kroner excluding VAT
+  amount_help: Enter 0 to end the fee.
+  vat_percent: VAT in per cent
+  vat_help: Enter 0 if the fee has no VAT.
+  applies_from: Applies from
+  applies_help: What has already been submitted or ordered retains its price.
+  add: Save the price
+  basis: Invoice basis
+  basis_lead: Fees for handled cases, completed work and wasted trips.
+  sum: 'Total for the period: {amount} plus {vat} in VAT'
+  download: Download as CSV
+  date: Date
+  firm: Firm
+  job: Property and client
+  net: Excluding VAT
+  remark: Remark
+  vat: '{percent}% VAT'
+  withdrawn: Withdrawn during handling
+  credit: Credit
+  credited: Credited
+  waive: Waive
+  waive_confirm: Credit the fee
+  reason: Reason
+  no_lines: No fees in this period.
+refusal:
+  PriceNotFound: The price does not exist, or already applies. Add a new price instead.
+  InvoiceLineNotFound: We cannot find the charge.
+field:
+  price_item_unknown: Choose a case type, an order or a wasted trip from the list.
+  price_backdated: Choose today or later. A price cannot be backdated.
+  price_amount: Enter an amount from 0 to 10 million with at most two decimals, for example 1250.50.
+  invoice_period_backwards: The end date cannot be before the start date.
+trail:
+  did:
+    price_added: Price added
+    price_removed: Planned price removed
+    fee_waived: Fee waived
+audit:
+  fact:
+    amount_ore: Amount in øre excluding VAT
+    vat_percent: VAT in per cent

@@ -1,0 +1,104 @@
+"""Operator portal pages for the price list and the invoice basis."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Annotated, Any
+from urllib.parse import urlencode
+
+from fastapi import Request, Response
+
+from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import PostedForm, on_refusal, problem_for, read_form, submit, validate
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.fees import (
+    FEE_READERS,
+    MAX_AMOUNT_ORE,
+    AddPrice,
+    GetInvoiceBasis,
+    GetPriceList,
+    RemovePrice,
+    WaiveInvoiceLine,
+)
+from services.chassis import clock
+from services.chassis.messages import FieldError, InvalidRequest
+from services.chassis.norway import parse_number
+
+router = operator_pages()
+Reader = Annotated[Caller, operator(*FEE_READERS)]
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+@router.get("/priser")
+async def show_prices(request: Request, caller: Reader) -> Response:
+    """Show the price list, and the form for a new price."""
+    prices = await caller.call(GetPriceList())
+    return await page(
+        request, caller, "operator/prices.html", items=prices.items, today=clock.today()
+    )
+
+
+@router.post("/priser")
+@on_refusal(show_prices)
+async def add_price(request: Request, caller: Administrator) -> Response:
+    """Add a price."""
+    form = await read_form(request)
+    values = form.texts("item", "vat_percent", "applies_from")
+    await submit(request, caller, AddPrice, amount_ore=_in_ore(form), **values)
+    return redirect("/priser")
+
+
+@router.post("/priser/{price_id}/fjern")
+@on_refusal(show_prices)
+async def remove_price(request: Request, caller: Administrator, price_id: str) -> Response:
+    """Remove a planned price."""
+    await submit(request, caller, RemovePrice, price_id=price_id)
+    return redirect("/priser")
+
+
+@router.get("/fakturagrunnlag")
+async def show_invoice_basis(request: Request, caller: Reader) -> Response:
+    """Show a period's lines. An invalid period is explained above those of this month."""
+    chosen = _chosen(request)
+    refused: dict[str, Any] = {}
+    try:
+        basis = await caller.call(validate(GetInvoiceBasis, chosen))
+    except (InvalidRequest, RemoteRefusal) as failure:
+        refused = {"problem": problem_for(caller, failure), "typed": chosen}
+        basis = await caller.call(GetInvoiceBasis())
+    return await page(
+        request,
+        caller,
+        "operator/invoice_basis.html",
+        basis=basis,
+        period=urlencode({"since": basis.since, "until": basis.until}),
+        query=urlencode(chosen),
+        **refused,
+    )
+
+
+@router.post("/fakturagrunnlag/{line_id}/frafall")
+@on_refusal(show_invoice_basis)
+async def waive_line(request: Request, caller: Administrator, line_id: str) -> Response:
+    """Waive a charge, and return to the same page of the period."""
+    reason = (await read_form(request)).text("reason")
+    await submit(request, caller, WaiveInvoiceLine, line_id=line_id, reason=reason)
+    return redirect(f"/fakturagrunnlag?{urlencode(_chosen(request))}")
+
+
+def _chosen(request: Request) -> dict[str, str]:
+    names = ("since", "until", "cursor")
+    return {name: value for name in names if (value := request.query_params.get(name))}
+
+
+def _in_ore(form: PostedForm) -> int:
+    """Convert the typed kroner to whole øre. Raises InvalidRequest."""
+    try:
+        kroner = parse_number(form.text("amount").removesuffix(",-"))
+    except ValueError:
+        kroner = Decimal(-1)
+    if not 0 <= kroner <= MAX_AMOUNT_ORE // 100 or kroner != round(kroner, 2):
+        raise InvalidRequest(errors=[FieldError(field="amount", code="price_amount")])
+    return int(kroner * 100)

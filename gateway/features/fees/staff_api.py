@@ -1,0 +1,74 @@
+"""Staff API routes for the price list and the invoice basis."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Response
+
+from gateway.features.fees.export import export
+from gateway.platform.api.router import WRITES, resource
+from gateway.platform.formats.spreadsheet import MEDIA_TYPE
+from gateway.platform.session import Caller, operator
+from gateway.ui.forms import validate
+from services.cases.contract.operations.fees import (
+    FEE_READERS,
+    AddPrice,
+    GetInvoiceBasis,
+    GetPriceList,
+    RemovePrice,
+    WaiveInvoiceLine,
+)
+from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine, PriceList
+from services.chassis.messages import Message
+from services.chassis.norway import Day
+
+router = resource("operator: fees", *WRITES)
+Reader = Annotated[Caller, operator(*FEE_READERS)]
+Administrator = Annotated[Caller, operator("administrator")]
+
+
+class Waiver(Message):
+    """Why a charge is waived, in 3 to 300 characters."""
+
+    reason: str
+
+
+@router.get("/operator/prices", summary="Get the price list")
+async def get_price_list(caller: Reader) -> PriceList:
+    return await caller.call(GetPriceList())
+
+
+@router.post("/operator/prices", summary="Add a price from a date")
+async def add_price(caller: Administrator, request: AddPrice) -> PriceList:
+    return await caller.call(request)
+
+
+@router.delete("/operator/prices/{price_id}", summary="Remove a price that does not apply yet")
+async def remove_price(caller: Administrator, price_id: str) -> PriceList:
+    return await caller.call(validate(RemovePrice, {"price_id": price_id}))
+
+
+@router.get("/operator/invoice-basis", summary="List the charges and credits of a period")
+async def get_invoice_basis(
+    caller: Reader, request: Annotated[GetInvoiceBasis, Query()]
+) -> InvoiceBasis:
+    return await caller.call(request)
+
+
+@router.get(
+    "/operator/invoice-basis.csv",
+    summary="Export the charges and credits of a period as CSV",
+    response_class=Response,
+    responses={200: {"content": {MEDIA_TYPE: {}}}},
+)
+async def export_invoice_basis(
+    caller: Reader, since: Day | None = None, until: Day | None = None
+) -> Response:
+    return await export(caller, since, until)
+
+
+@router.post("/operator/invoice-basis/{line_id}/waive", summary="Cancel a charge with a credit")
+async def waive_invoice_line(caller: Administrator, line_id: str, body: Waiver) -> InvoiceLine:
+    values = {"line_id": line_id, "reason": body.reason}
+    return await caller.call(validate(WaiveInvoiceLine, values))

@@ -1,0 +1,58 @@
+"""Requests about a utility's price list and invoice basis."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine, PriceList
+from services.chassis.messages import Command, OneLine, Query
+from services.chassis.norway import Day
+
+FEE_READERS = ("administrator", "auditor")
+MAX_AMOUNT_ORE = 1_000_000_000
+MAX_LINES = 500
+
+
+class GetPriceList(Query[PriceList]):
+    """Get the utility's current, planned and earlier prices."""
+
+
+class AddPrice(Command[PriceList]):
+    """Add a price, which replaces one that is planned for the same day (administrator)."""
+
+    item: str = Field(min_length=1, max_length=60)
+    """`case:<type>`, `order:<kind>` or `wasted_trip`."""
+    amount_ore: int = Field(ge=0, le=MAX_AMOUNT_ORE)
+    """Excluding VAT. 0 ends the fee."""
+    vat_percent: int = Field(ge=0, le=100)
+    applies_from: Day
+    """Today or later. A price for today applies from now."""
+
+
+class RemovePrice(Command[PriceList]):
+    """Remove a price that does not apply yet (administrator)."""
+
+    price_id: str = Field(max_length=64)
+
+
+class GetInvoiceBasis(Query[InvoiceBasis]):
+    """List the charges and credits of a period. Both days are included."""
+
+    since: Day | None = None
+    """The default is the first day of the month of `until`."""
+    until: Day | None = None
+    """The default is today."""
+    cursor: str = Field(default="", max_length=300)
+    limit: int = Field(default=100, ge=1, le=MAX_LINES)
+
+
+class WaiveInvoiceLine(Command[InvoiceLine]):
+    """Cancel a charge with a credit dated today, and return the credit (administrator).
+
+    A charge is credited at most once; a repeat returns the first credit.
+    """
+
+    line_id: str = Field(max_length=64)
+    reason: Annotated[str, Field(min_length=3, max_length=300), OneLine]

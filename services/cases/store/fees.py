@@ -1,0 +1,119 @@
+"""Looks up prices, and charges for cases and orders. See docs/fees.md for the rules."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import exists, select
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.orm import Session
+
+from services.cases.catalogue.orders import order_kinds
+from services.cases.contract.types.fees import WASTED_TRIP, Fee
+from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
+from services.cases.model import Case, CaseHistory, FeeLine, WorkOrder
+from services.chassis.db.planned import run_planned
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+
+_PRICES = """
+SELECT DISTINCT ON (item) item, amount_ore, vat_percent FROM price
+WHERE utility = %(utility)s AND applies_at <= %(at)s ORDER BY item, applies_at DESC
+"""
+
+
+def prices_at(session: Session, utility: str, at: datetime) -> dict[str, Fee]:
+    """Return the fees that applied at a time, by item. Items without a fee are left out."""
+    rows = run_planned(session, _PRICES, {"utility": utility, "at": at})
+    return {item: with_vat(amount, vat) for item, amount, vat in rows if amount}
+
+
+def charge_case(work: Work, case: Case) -> None:
+    """Charge for a case whose handling has ended, unless it was charged before a reopening.
+
+    A withdrawn case is free if no member of staff had done anything with it.
+    """
+    item, sent_at = case_item(case.type), case.submitted_at
+    fee = prices_at(work.session, case.utility, sent_at).get(item) if sent_at else None
+    is_withdrawn = case.status == "withdrawn"
+    if fee is None or (is_withdrawn and not _was_handled(work.session, case.id)):
+        return
+    _charge(
+        work,
+        case,
+        fee,
+        cause="case",
+        kind="withdrawn_case" if is_withdrawn else "case",
+        item=item,
+        title=case.type_title,
+        order_number="",
+        firm_name=case.firm_name,
+        firm_orgnr=case.firm_orgnr,
+    )
+
+
+def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -> None:
+    """Charge for completed work or a wasted trip, and credit work that is reopened.
+
+    Call this after the action is added to the order's log.
+    """
+    if action == "reopen":
+        undone = select(FeeLine).filter_by(case_id=case.id, cause=_cause(order, -1))
+        if line := work.session.scalar(undone):
+            credit(work, line, order.log[-1].reason)
+        return
+    if action not in {"complete", "report_fault", "wasted_trip"}:
+        return
+    is_wasted = action == "wasted_trip"
+    item = WASTED_TRIP if is_wasted else order_item(order.kind)
+    if fee := prices_at(work.session, order.utility, order.created_at).get(item):
+        _charge(
+            work,
+            case,
+            fee,
+            cause=_cause(order),
+            kind="wasted_trip" if is_wasted else "order",
+            item=item,
+            title=WASTED_TRIP_TITLE if is_wasted else order_kinds()[order.kind].label,
+            order_number=order.number,
+            firm_name=order.firm.name,
+            firm_orgnr=order.firm.orgnr,
+        )
+
+
+def credit(work: Work, line: FeeLine, reason: str) -> bool:
+    """Add the credit that cancels a charge. Return False if it already has one."""
+    copied = {column.name: getattr(line, column.name) for column in FeeLine.__table__.columns}
+    changed = {"cause": f"credit:{line.id}", "kind": "credit", "amount_ore": -line.amount_ore}
+    return _add(work, {**copied, **changed, "credits": line.id, "reason": reason})
+
+
+def _cause(order: WorkOrder, offset: int = 0) -> str:
+    """Identify the newest entry of the order's log, or an earlier one."""
+    return f"order:{order.id}:{len(order.log) + offset}"
+
+
+def _was_handled(session: Session, case_id: str) -> bool:
+    by_staff = exists().where(CaseHistory.case_id == case_id, CaseHistory.by_audience == "operator")
+    with session.no_autoflush:
+        return bool(session.scalar(select(by_staff)))
+
+
+def _charge(work: Work, case: Case, fee: Fee, **columns: Any) -> None:
+    about = {
+        "utility": case.utility,
+        "case_id": case.id,
+        "case_number": case.number or "",
+        "client": case.customer,
+        "place": case.place,
+        "own_reference": case.own_reference,
+    }
+    amount = {"amount_ore": fee.amount_ore, "vat_percent": fee.vat_percent}
+    _add(work, {**about, **amount, "reason": "", **columns})
+
+
+def _add(work: Work, columns: dict[str, Any]) -> bool:
+    new = insert(FeeLine).values({**columns, "id": new_id(), "at": work.now})
+    with work.session.no_autoflush:  # the case may be in the middle of a transition
+        return work.session.scalar(new.on_conflict_do_nothing().returning(FeeLine.id)) is not None

@@ -1,0 +1,87 @@
+"""A price is entered, shown to a firm, charged and waived."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+from playwright.sync_api import expect
+
+from deploy.local.description import Description
+from services.chassis import clock
+from tests.browser.conftest import Enter
+from tests.browser.maps import SIZES, look
+from tests.journeys.cases import complete_draft, submitted
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(240)]
+PRICE = "1 250,63 kr med mva."
+
+
+@pytest.fixture
+def administrator(bed: Description) -> Iterator[Visitor]:
+    """Log in as the administrator, and end the tests' fees afterwards."""
+    with Visitor(bed, "operator") as visitor:
+        visitor.log_in(*STAFF["administrator"])
+        yield visitor
+        for item in ("case:SLAM", "order:inspection"):
+            set_price(visitor, item, 0)
+
+
+def set_price(administrator: Visitor, item: str, ore: int) -> None:
+    price = {"item": item, "amount_ore": ore, "vat_percent": 25}
+    administrator.post("/operator/prices", {**price, "applies_from": clock.today().isoformat()})
+
+
+@pytest.mark.usefixtures("administrator")
+def test_a_case_is_priced_charged_and_waived(enter: Enter, bed: Description) -> None:
+    staff = enter("operator", viewport=SIZES[1])
+    staff.log_in(*STAFF["administrator"])
+    staff.open("/priser")
+    page = staff.page
+    page.get_by_label("Gjelder", exact=True).select_option("case:SLAM")
+    page.get_by_label("Mva. i prosent").fill("25")
+    page.get_by_label("Pris i kroner").fill("1000,505")
+    staff.press("Lagre prisen")
+    expect(page.locator("#f-amount-wrong")).to_contain_text("høyst to desimaler")
+    page.get_by_label("Pris i kroner").fill("1 000,50")
+    staff.press("Lagre prisen")
+    expect(page.locator("main")).to_contain_text(PRICE)
+    look(page, "prices-1280")
+
+    person = enter(viewport=SIZES[0])
+    person.log_in(*FIRM_ADMIN)
+    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+        firm.log_in(*FIRM_ADMIN)
+        caseworker.log_in(*STAFF["caseworker"])
+        case_id = complete_draft(firm, "SLAM")
+        for path in ("/katalog", "/katalog/SLAM", f"/saker/{case_id}/oppsummering"):
+            person.open(path)
+            expect(person.page.locator("main")).to_contain_text(PRICE)
+        look(person.page, "fee-summary-390")
+        number = until(lambda: submitted(firm, case_id))["number"]
+        caseworker.act(case_id, "assign")
+        firm.act(case_id, "withdraw")
+
+    staff.open("/fakturagrunnlag")
+    rows = page.get_by_role("row").filter(has_text=number)
+    rows.locator("summary").click()
+    staff.press("Krediter gebyret")
+    expect(page.locator("#f-reason-wrong")).to_be_visible()
+    rows.get_by_label("Begrunnelse").fill("Sendt ved en feil")
+    staff.press("Krediter gebyret")
+    expect(rows).to_contain_text(["Kreditert", "Sendt ved en feil"])
+    look(page, "invoice-basis-1280")
+
+
+def test_the_order_form_shows_its_price(
+    enter: Enter, administrator: Visitor, approved_case: str
+) -> None:
+    set_price(administrator, "order:inspection", 100_050)
+    person = enter(viewport=SIZES[0])
+    person.log_in(*FIRM_ADMIN)
+    person.open(f"/saker/{approved_case}/bestill?type=inspection")
+    expect(person.page.locator("[data-fee]")).to_contain_text(PRICE)
+    look(person.page, "fee-order-390")

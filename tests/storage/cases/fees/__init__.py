@@ -1,0 +1,1 @@
+"""Storage tests of prices and the invoice basis."""

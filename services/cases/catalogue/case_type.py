@@ -254,6 +254,7 @@ class CaseType:
             "how_long",
             "opens_at",
             "handling_time",
+            "fee",
         }
         opens_at = _later(self.definition.opens_at, utility_opens_at)
         return {

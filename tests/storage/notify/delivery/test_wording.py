@@ -30,7 +30,7 @@ BODY = "Ferdig med {number}! <b>#x</b> %s {reason} {completion_letter}"
 
 def rewording(body: str = BODY, seen: str = "") -> SaveMessageWording:
     return SaveMessageWording(
-        key="case_closed", language="nb", texts={"email.body": body}, seen=seen
+        key="case_closed", language="nn", texts={"email.body": body}, seen=seen
     )
 
 
@@ -51,9 +51,9 @@ def test_a_reworded_mail_is_sent_as_text(known: Desk) -> None:
     assert "<b>#x</b> %s Se {link}" in mail.text
     assert "&lt;b&gt;#x" in mail.html
     [found] = known.ask(ListMessages(q="<b>#x"), staff("caseworker")).templates
-    assert (found.key, found.reworded) == ("case_closed", ["nb"])
+    assert (found.key, found.reworded) == ("case_closed", ["nn"])
     shown = known.ask(PreviewMessage(key="case_closed"), ADA).texts
-    assert [each.language for each in shown if "#x" in each.body] == ["nb"]
+    assert [each.language for each in shown if "#x" in each.body] == ["nn"]
 
 
 def test_another_utility_and_a_queued_message_are_not_affected(known: Desk) -> None:
@@ -74,7 +74,7 @@ def test_a_faulty_stored_wording_falls_back_to_the_default(known: Desk, stored: 
 
 
 def test_versions_are_restored_and_audited(known: Desk) -> None:
-    named = {"key": "case_closed", "language": "nb"}
+    named = {"key": "case_closed", "language": "nn"}
     first = known.ask(rewording(seen="nothing"), ADA)
     assert known.ask(rewording(), ADA).version == first.version, "an unchanged text adds nothing"
     assert known.refused(rewording(f"Hei. {BODY}", seen="nothing"), ADA) == "Overtaken"

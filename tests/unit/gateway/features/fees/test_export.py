@@ -11,7 +11,7 @@ from httpx import AsyncClient
 from services.cases.contract.operations.fees import GetInvoiceBasis
 from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine
 from tests.unit.gateway.bus import Bus
-from tests.unit.gateway.people import by_cookie
+from tests.unit.gateway.people import SIGRID, by_cookie
 
 DAY = date(2026, 9, 7)
 CHARGE = InvoiceLine(
@@ -47,6 +47,9 @@ async def test_the_file_has_every_page(staff_client: AsyncClient, bus: Bus) -> N
         "": InvoiceBasis(items=[CHARGE], next="more", **period),
         "more": InvoiceBasis(items=[credit], **period),
     }
+    bus.open_session(
+        "staff", SIGRID.model_copy(update={"roles": frozenset({"auditor"})}), "operator"
+    )
     bus.answer(GetInvoiceBasis, lambda asked: pages[asked.cursor])
     file = await staff_client.get("/api/v1/operator/invoice-basis.csv", headers=by_cookie("staff"))
     job = "wasted_trip;Bomtur;VA-1;B-1;\"Rør; Sønn\";311153056;'=1+1;Storgata 14;'-4471"

@@ -21,6 +21,7 @@ from services.cases.contract.operations.drafts import (
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.drafts import PrefilledAnswers
+from services.cases.domain.fees import with_vat
 from services.chassis import clock
 from tests.support.documentation import example
 from tests.unit.gateway.bus import Bus
@@ -71,6 +72,13 @@ async def test_the_page_asks_scans_and_summarises_what_the_type_declares(
         "Deres referanse <b>P-7</b>",
     ]
     assert not bus.of(CreateCase)
+
+
+async def test_the_page_shows_a_fee_only_if_there_is_one(client: AsyncClient, bus: Bus) -> None:
+    assert "Gebyr" not in (await client.get(PATH, headers=by_cookie("kari"))).text
+    priced = RAIN_GARDEN.view(clock.now()).model_copy(update={"fee": with_vat(50_000, 0)})
+    bus.answer(GetCaseType, priced)
+    assert "500,00 kr (ingen mva.)" in (await client.get(PATH, headers=by_cookie("kari"))).text
 
 
 async def test_a_required_field_that_is_not_listed_is_asked(client: AsyncClient, bus: Bus) -> None:

@@ -49,7 +49,6 @@ def test_a_case_is_priced_charged_and_waived(enter: Enter, bed: Description) -> 
     page.get_by_label("Pris i kroner").fill("1 000,50")
     staff.press("Lagre prisen")
     expect(page.locator("main")).to_contain_text(PRICE)
-    look(page, "prices-1280")
 
     person = enter(viewport=SIZES[0])
     person.log_in(*FIRM_ADMIN)
@@ -60,7 +59,6 @@ def test_a_case_is_priced_charged_and_waived(enter: Enter, bed: Description) -> 
         for path in ("/katalog", "/katalog/SLAM", f"/saker/{case_id}/oppsummering"):
             person.open(path)
             expect(person.page.locator("main")).to_contain_text(PRICE)
-        look(person.page, "fee-summary-390")
         number = until(lambda: submitted(firm, case_id))["number"]
         caseworker.act(case_id, "assign")
         firm.act(case_id, "withdraw")
@@ -84,4 +82,3 @@ def test_the_order_form_shows_its_price(
     person.log_in(*FIRM_ADMIN)
     person.open(f"/saker/{approved_case}/bestill?type=inspection")
     expect(person.page.locator("[data-fee]")).to_contain_text(PRICE)
-    look(person.page, "fee-order-390")

@@ -124,7 +124,8 @@ class Wordings:
     def restore(self, request: RestoreWordingRequest, work: Work) -> Wording:
         """Add a copy of an earlier version or the default. Raises InvalidRequest, Overtaken."""
         editable = self._editable(request, work)
-        known = {0: {}} | {row.version: row.texts for row in self._versions(request, work)}
+        known = {row.version: row.texts for row in self._versions(request, work)}
+        known[0] = {}
         if request.number not in known:
             raise WordingNotFound
         earlier = known[request.number]

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Any
 
 from services.chassis.clock import OSLO
-from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.offload import outside
@@ -47,8 +46,8 @@ def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revisio
     if case.sender is None:
         order(work, case, content, revision)
         return
-    wording = wording_at(work.session, case.utility, content.kind, case.language, work.now)
-    letter, document_id = compose(content, case.language, case.sender, wording), new_id()
+    letter = compose(content, case.language, case.sender, case.receipt_wording)
+    document_id = new_id()
     is_new = letters.order(
         work.session,
         id=new_id(),

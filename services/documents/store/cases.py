@@ -55,7 +55,11 @@ RETURNING case_id, utility, firm_id, received, contact,
     (SELECT name FROM utility WHERE utility_id = known.utility) AS sender,
     coalesce((SELECT language FROM firm WHERE firm.firm_id = known.firm_id), 'nb') AS language,
     received AND journal_length = 0 AND EXISTS (SELECT FROM document
-        WHERE document.case_id = known.case_id AND sent_at IS NOT NULL) AS has_waiting_files
+        WHERE document.case_id = known.case_id AND sent_at IS NOT NULL) AS has_waiting_files,
+    (SELECT texts FROM wording WHERE wording.utility = known.utility AND key = 'receipt'
+        AND wording.language
+            = coalesce((SELECT firm.language FROM firm WHERE firm.firm_id = known.firm_id), 'nb')
+        ORDER BY wording.version DESC LIMIT 1) AS receipt_wording
 """
 """Locks first, so that the second statement sees a file committed while the first waited."""
 _UPSERT_IMPORTED = text(
@@ -116,6 +120,8 @@ class LockedCase(NamedTuple):
     """The firm's language."""
     has_waiting_files: bool
     """Whether the case is received and has submitted files, but its journal is still empty."""
+    receipt_wording: object = None
+    """The utility's wording of the receipt, fetched here to save a statement per submission."""
 
 
 def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = False) -> CaseAccess:

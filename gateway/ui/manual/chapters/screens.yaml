@@ -161,8 +161,8 @@ operator:
   /logg-inn/mobil: ansatt#logg-inn
   /meld-feil: feilmeldinger
   /meld-feil/{reference}/{secret}: feilmeldinger
-  /priser: gebyrer#prisliste
-  /fakturagrunnlag: gebyrer#fakturagrunnlag
+  /priser: priser-og-faktura#prisliste
+  /fakturagrunnlag: priser-og-faktura#fakturagrunnlag
   /ordlyd: ordlyd
   /ordlyd/{family}/{key}/{language}: ordlyd#endre-en-tekst
   /meldinger: drift#kom-meldingen-fram

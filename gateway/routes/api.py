@@ -26,6 +26,7 @@ from gateway.features.documents import staff_api as documents_staff_api
 from gateway.features.documents.api import documents, uploads
 from gateway.features.drafts import api as drafts_api
 from gateway.features.feed import api as feed_api
+from gateway.features.fees import staff_api as fees_staff_api
 from gateway.features.firm_requests import api as firm_requests_api
 from gateway.features.firm_requests import staff_api as firm_requests_staff_api
 from gateway.features.firms.api import firm, firms, qualifications, registrations
@@ -61,6 +62,7 @@ from gateway.features.standard_texts import staff_api as standard_texts_staff_ap
 from gateway.features.surveys import api as surveys_api
 from gateway.features.today import staff_api as today_staff_api
 from gateway.features.webhooks import api as webhooks_api
+from gateway.features.wording import staff_api as wording_staff_api
 from gateway.features.zones import staff_api as zones_staff_api
 from gateway.platform.api import problem_types
 from gateway.platform.live import api as live_api
@@ -144,6 +146,8 @@ ROUTERS: tuple[APIRouter, ...] = (
     access_requests_staff_api.router,
     public_journal_staff_api.router,
     retention_staff_api.router,
+    wording_staff_api.router,
+    fees_staff_api.router,
     letters.router,
     case_context.router,
     reports_staff_api.router,

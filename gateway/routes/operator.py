@@ -30,6 +30,7 @@ from gateway.features.cases.operator import (
 )
 from gateway.features.completion.operator import documentation, duties
 from gateway.features.documents.operator import documents, journal, redaction
+from gateway.features.fees import operator as fees_operator
 from gateway.features.firm_requests import operator as firm_requests_operator
 from gateway.features.firms import operator as firms_operator
 from gateway.features.freezes import operator as freezes_operator
@@ -53,6 +54,7 @@ from gateway.features.seminars.operator import follow_up, seminar_day, seminars
 from gateway.features.standard_texts import operator as standard_texts_operator
 from gateway.features.today import operator as today_operator
 from gateway.features.webhooks import operator as webhooks_operator
+from gateway.features.wording import operator as wording_operator
 from gateway.features.zones import operator as zones_operator
 
 ROUTERS: tuple[APIRouter, ...] = (
@@ -107,10 +109,12 @@ ROUTERS: tuple[APIRouter, ...] = (
     case_rules_operator.router,
     units.router,
     reports_operator.router,
+    fees_operator.router,
     contacts.router,
     monitoring.router,
     problem_reports_operator.router,
     notifications_operator.router,
+    wording_operator.router,
     people.router,
     audit_log.router,
     login_operator.router,

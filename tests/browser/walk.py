@@ -220,6 +220,10 @@ EDITOR = (
 )
 REGISTRAR = ("/foretak/import",)
 ADMINISTRATOR = (
+    "/priser",
+    "/fakturagrunnlag",
+    "/ordlyd",
+    "/ordlyd/messages/decision_recorded/nb",
     "/administrasjon",
     "/fravar",
     "/ansatte",

@@ -14,6 +14,7 @@ from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
 from services.cases.model.exemptions import FreezeExemption, FreezeReminder
 from services.cases.model.feed import Feed, FeedItem, PendingChange
+from services.cases.model.fees import FeeLine, Price
 from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
@@ -64,6 +65,7 @@ __all__ = [
     "DisposedCase",
     "DraftChange",
     "Duty",
+    "FeeLine",
     "Feed",
     "FeedItem",
     "FirmRequest",
@@ -88,6 +90,7 @@ __all__ = [
     "PlaceWord",
     "PreparedLetter",
     "PreviousFirm",
+    "Price",
     "PublishedHandlingTime",
     "QueueLayout",
     "SavedView",

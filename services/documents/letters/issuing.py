@@ -46,7 +46,8 @@ def issue_receipt(work: Work, case: LockedCase, content: ReceiptContent, revisio
     if case.sender is None:
         order(work, case, content, revision)
         return
-    letter, document_id = compose(content, case.language, case.sender), new_id()
+    letter = compose(content, case.language, case.sender, case.receipt_wording)
+    document_id = new_id()
     is_new = letters.order(
         work.session,
         id=new_id(),

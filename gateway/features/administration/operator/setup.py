@@ -50,6 +50,8 @@ MENU = (
     MenuEntry(
         "/regler", "case_rules.title", "case_rules.lead", ("caseworker", "administrator", "auditor")
     ),
+    MenuEntry("/priser", "fees.prices", "fees.prices_lead", ("administrator",)),
+    MenuEntry("/fakturagrunnlag", "fees.basis", "fees.basis_lead", ("administrator",)),
     MenuEntry("/enheter", "units.title", "units.lead", ("administrator",)),
     MenuEntry("/nedetid", "freezes.title", "administration.freezes"),
     MenuEntry(
@@ -68,6 +70,7 @@ MENU = (
     MenuEntry("/webhooks", "webhooks.title", "webhooks.lead", ("administrator",)),
     MenuEntry("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
     MenuEntry("/meldinger", "sent_texts.title", "sent_texts.lead"),
+    MenuEntry("/ordlyd", "wording.letters", "wording.letters_lead", ("administrator",)),
     MenuEntry("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),
     MenuEntry("/drift", "running.title", "administration.running", ("administrator",)),
 )

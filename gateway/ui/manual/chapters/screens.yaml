@@ -183,6 +183,10 @@ operator:
   /logg-inn/mobil: ansatt#logg-inn
   /meld-feil: feilmeldinger
   /meld-feil/{reference}/{secret}: feilmeldinger
+  /priser: priser-og-faktura#prisliste
+  /fakturagrunnlag: priser-og-faktura#fakturagrunnlag
+  /ordlyd: ordlyd
+  /ordlyd/{family}/{key}/{language}: ordlyd#endre-en-tekst
   /meldinger: drift#kom-meldingen-fram
   /meldinger/{key}: drift#kom-meldingen-fram
   /min-side: ansatt

@@ -8,11 +8,15 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Locator, expect
 
+from deploy.local.description import Description
 from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+from tests.storage.documents.letters.test_letters import words_of
 from tests.support import seeded
+from tests.support.wording import reworded_decision
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 PHONE = {"width": 390, "height": 844}
@@ -21,7 +25,7 @@ LABEL = '[name="q.label.nb"]'
 
 
 def test_a_new_type_in_bokmal_goes_from_the_editor_to_a_decision(
-    enter: Enter, inputs: dict[str, Path]
+    enter: Enter, inputs: dict[str, Path], bed: Description
 ) -> None:
     admin = enter("operator")
     admin.log_in(*STAFF["administrator"])
@@ -37,11 +41,17 @@ def test_a_new_type_in_bokmal_goes_from_the_editor_to_a_decision(
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = submit(firm, code, inputs)
-    decide(enter, case_id)
-    firm.open(f"/saker/{case_id}")
-    expect(firm.page.locator("#status")).to_contain_text("godkjent", timeout=20_000)
-    letter = firm.page.locator("#dokumenter li", has_text="Vedtak").locator("a[download]")
-    expect(letter.first).to_be_visible(timeout=60_000)
+    with Visitor(bed, "operator") as administrator:
+        administrator.log_in(*STAFF["administrator"])
+        with reworded_decision(administrator, "Dere kan bygge, jamfør sak {number}."):
+            decide(enter, case_id)
+            firm.open(f"/saker/{case_id}")
+            expect(firm.page.locator("#status")).to_contain_text("godkjent", timeout=20_000)
+            letter = firm.page.locator("#dokumenter li", has_text="Vedtak").locator("a[download]")
+            expect(letter.first).to_be_attached(timeout=60_000)
+    with firm.page.expect_download() as download:
+        letter.first.click()
+    assert "Dere kan bygge, jamfør sak VA-" in words_of(download.value.path().read_bytes())
 
 
 @pytest.mark.parametrize("scripts", [True, False])

@@ -13,6 +13,7 @@ from gateway.platform.session import Caller, operator
 from gateway.ui.forms import validate
 from services.cases.contract.operations.fees import (
     FEE_READERS,
+    INVOICE_READERS,
     AddPrice,
     GetInvoiceBasis,
     GetPriceList,
@@ -25,6 +26,7 @@ from services.chassis.norway import Day
 
 router = resource("operator: fees", *WRITES)
 Reader = Annotated[Caller, operator(*FEE_READERS)]
+InvoiceReader = Annotated[Caller, operator(*INVOICE_READERS)]
 Administrator = Annotated[Caller, operator("administrator")]
 
 
@@ -51,7 +53,7 @@ async def remove_price(caller: Administrator, price_id: str) -> PriceList:
 
 @router.get("/operator/invoice-basis", summary="List the charges and credits of a period")
 async def get_invoice_basis(
-    caller: Reader, request: Annotated[GetInvoiceBasis, Query()]
+    caller: InvoiceReader, request: Annotated[GetInvoiceBasis, Query()]
 ) -> InvoiceBasis:
     return await caller.call(request)
 
@@ -63,7 +65,7 @@ async def get_invoice_basis(
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_invoice_basis(
-    caller: Reader, since: Day | None = None, until: Day | None = None
+    caller: InvoiceReader, since: Day | None = None, until: Day | None = None
 ) -> Response:
     return await export(caller, since, until)
 

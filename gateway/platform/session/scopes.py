@@ -131,7 +131,7 @@ UTILITY_ROUTES: dict[UtilityScope, tuple[str, ...]] = {
         "GET /api/v1/documents/{document_id}/content",
         "GET /api/v1/documents/{document_id}/geojson",
     ),
-    "fees:read": (),
+    "fees:read": ("GET /api/v1/operator/invoice-basis", "GET /api/v1/operator/invoice-basis.csv"),
     "webhooks:manage": _WEBHOOKS,
 }
 """The routes that the utility's own keys may call on the operator portal."""

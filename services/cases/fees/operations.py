@@ -9,6 +9,7 @@ from typing import Literal
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.operations.fees import (
     FEE_READERS,
+    INVOICE_READERS,
     AddPrice,
     GetInvoiceBasis,
     GetPriceList,
@@ -77,7 +78,7 @@ def remove_price(request: RemovePrice, work: Work) -> PriceList:
 
 def get_invoice_basis(request: GetInvoiceBasis, work: Work) -> InvoiceBasis:
     """Return a page of a period's lines, and its sums. Raises RoleMissing, InvalidRequest."""
-    ensure_role(work.actor, *FEE_READERS)
+    ensure_role(work.actor, *INVOICE_READERS)
     until = request.until or local_day(work.now)
     since = request.since or until.replace(day=1)
     if until < since:

@@ -11,6 +11,8 @@ from services.chassis.messages import Command, OneLine, Query
 from services.chassis.norway import Day
 
 FEE_READERS = ("administrator", "auditor")
+INVOICE_READERS = (*FEE_READERS, "fee_reader")
+"""Roles that read the invoice basis; the last is that of an API key with `fees:read`."""
 MAX_AMOUNT_ORE = 1_000_000_000
 MAX_LINES = 500
 

@@ -1,0 +1,26 @@
+"""A billing system reads the invoice basis with a key, and nothing else."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.journeys.conftest import Staff
+from tests.journeys.visitor import Visitor
+
+pytestmark = pytest.mark.system
+
+
+def test_a_key_with_fees_read_opens_only_the_invoice_basis(staff: Staff) -> None:
+    administrator = staff("administrator")
+    key = administrator.post("/operator/api-keys", {"name": "Faktura", "scopes": ["fees:read"]})
+    headers = {"Authorization": f"Bearer {key['secret']}"}
+    expected = {
+        "/operator/invoice-basis": 200,
+        "/operator/invoice-basis.csv": 200,
+        "/operator/prices": 403,
+        "/cases": 403,
+    }
+    with Visitor(administrator.bed, "operator", compares=False) as program:
+        found = {path: program.ask("GET", path, headers=headers).status_code for path in expected}
+    administrator.did("DELETE", f"/operator/api-keys/{key['key_id']}")
+    assert found == expected

@@ -111,6 +111,7 @@ def test_the_values_have_the_sites_hosts_and_ports(tmp_path: Path) -> None:
         "mail": [587, 993],
         "objectStore": [80, 9000],
         "tracing": [4318],
+        "webhooks": [443],
         "fiksIo": [443, 5671],
         "postgres": [5432],
         "rabbitmq": [5672],

@@ -115,7 +115,7 @@ def get_content(session: Session, document: Document) -> dict[str, Any]:
     if record := session.get(RecordSheet, document.id):
         return record.sheet
     its_job = LetterJob.case_id == document.case_id, LetterJob.document_id == document.id
-    return session.scalars(select(LetterJob.content).where(*its_job)).one()
+    return session.scalars(select(LetterJob).where(*its_job)).one().content
 
 
 def coordinate_system_of(session: Session, utility_id: str) -> int:

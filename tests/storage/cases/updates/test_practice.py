@@ -39,7 +39,7 @@ def test_only_the_practice_tenants_data_is_erased(desk: Desk) -> None:
     assert {table: rows(table) for table in OF_A_CASE} == kept
     assert desk.ask(ListCases(), PLAYER).items == []
     assert desk.ask(GetTimeline(case_id=real), FIRM).items
-    with pytest.raises(DBAPIError, match="of a practice"), begin(SYSTEM) as work:
+    with pytest.raises(DBAPIError, match="only a practice case"), begin(SYSTEM) as work:
         work.session.execute(text("DELETE FROM case_history"))
 
 

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 import pytest
 
-from tests.journeys.conftest import Staff
 from tests.journeys.visitor import Visitor
 
 pytestmark = pytest.mark.system
 
 
-def test_a_key_with_fees_read_opens_only_the_invoice_basis(staff: Staff) -> None:
+def test_a_key_with_fees_read_opens_only_the_invoice_basis(staff: Callable[[str], Visitor]) -> None:
     administrator = staff("administrator")
     key = administrator.post("/operator/api-keys", {"name": "Faktura", "scopes": ["fees:read"]})
     headers = {"Authorization": f"Bearer {key['secret']}"}

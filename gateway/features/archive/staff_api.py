@@ -12,9 +12,9 @@ from gateway.platform.session import Caller, operator
 from services.documents.contract.archive import (
     ARCHIVE_READERS,
     ARCHIVE_ROLES,
+    ArchiveHandover,
     ArchiveSettingsView,
     CaseArchive,
-    Handover,
     HandoverPage,
     Requeued,
 )
@@ -59,7 +59,7 @@ async def resend_archive_entries(caller: Archivist) -> Requeued:
 
 
 @router.post("/operator/archive/entries/{document_id}/resend", summary="Send an entry again")
-async def resend_archive_entry(caller: Archivist, document_id: PathId) -> Handover:
+async def resend_archive_entry(caller: Archivist, document_id: PathId) -> ArchiveHandover:
     return await caller.call(ResendHandover(document_id=document_id))
 
 
@@ -70,7 +70,7 @@ async def resend_archive_entry(caller: Archivist, document_id: PathId) -> Handov
 async def confirm_archive_entry(
     caller: Archivist,
     request: Annotated[ConfirmHandover, from_body(ConfirmHandover, "document_id")],
-) -> Handover:
+) -> ArchiveHandover:
     return await caller.call(request)
 
 

@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import Query, Response
 
 from gateway.features.fees.export import export
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
 from gateway.platform.session import Caller, operator
@@ -42,7 +43,7 @@ async def get_price_list(caller: Reader) -> PriceList:
 
 
 @router.post("/operator/prices", summary="Add a price from a date")
-async def add_price(caller: Administrator, request: AddPrice) -> PriceList:
+async def add_price(caller: Administrator, request: Annotated[AddPrice, STRICT_JSON]) -> PriceList:
     return await caller.call(request)
 
 
@@ -71,6 +72,8 @@ async def export_invoice_basis(
 
 
 @router.post("/operator/invoice-basis/{line_id}/waive", summary="Cancel a charge with a credit")
-async def waive_invoice_line(caller: Administrator, line_id: str, body: Waiver) -> InvoiceLine:
+async def waive_invoice_line(
+    caller: Administrator, line_id: str, body: Annotated[Waiver, STRICT_JSON]
+) -> InvoiceLine:
     values = {"line_id": line_id, "reason": body.reason}
     return await caller.call(validate(WaiveInvoiceLine, values))

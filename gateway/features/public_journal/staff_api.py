@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, operator
 from services.documents.contract.journals import PublicJournalSettings
@@ -22,5 +23,7 @@ async def get_public_journal_settings(caller: Archivist) -> PublicJournalSetting
 
 
 @router.put("/operator/public-journal", summary="Switch the public journal on or off")
-async def set_public_journal(caller: Archivist, request: SetPublicJournal) -> PublicJournalSettings:
+async def set_public_journal(
+    caller: Archivist, request: Annotated[SetPublicJournal, STRICT_JSON]
+) -> PublicJournalSettings:
     return await caller.call(request)

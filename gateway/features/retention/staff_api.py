@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import Query
 
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, operator
 from services.documents.contract.operations.retention import (
@@ -30,7 +31,9 @@ async def list_retention_rules(caller: Reader) -> RetentionRules:
 
 
 @router.post("/operator/retention-rules", summary="Propose a retention rule for a case type")
-async def propose_retention_rule(caller: Editor, request: ProposeRetentionRule) -> RetentionRules:
+async def propose_retention_rule(
+    caller: Editor, request: Annotated[ProposeRetentionRule, STRICT_JSON]
+) -> RetentionRules:
     return await caller.call(request)
 
 

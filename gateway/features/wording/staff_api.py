@@ -7,6 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from gateway.features.wording.families import REQUESTS, Family
+from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, operator
 from gateway.ui.forms import validate
@@ -54,7 +55,11 @@ async def get_wording(
 
 @router.put(WORDING, summary="Reword a letter or message")
 async def save_wording(
-    caller: Administrator, family: Family, key: str, language: Language, body: NewWording
+    caller: Administrator,
+    family: Family,
+    key: str,
+    language: Language,
+    body: Annotated[NewWording, STRICT_JSON],
 ) -> Wording:
     values = {"key": key, "language": language, **body.model_dump()}
     return await caller.call(validate(REQUESTS[family].save, values))
@@ -62,7 +67,11 @@ async def save_wording(
 
 @router.post(f"{WORDING}/preview", summary="Preview a wording without saving it")
 async def preview_wording(
-    caller: Administrator, family: Family, key: str, language: Language, body: UnsavedWording
+    caller: Administrator,
+    family: Family,
+    key: str,
+    language: Language,
+    body: Annotated[UnsavedWording, STRICT_JSON],
 ) -> WordingPreview:
     values = {"key": key, "language": language, **body.model_dump()}
     return await caller.call(validate(REQUESTS[family].preview, values))
@@ -70,7 +79,11 @@ async def preview_wording(
 
 @router.post(f"{WORDING}/restore", summary="Restore an earlier wording or the default")
 async def restore_wording(
-    caller: Administrator, family: Family, key: str, language: Language, body: EarlierWording
+    caller: Administrator,
+    family: Family,
+    key: str,
+    language: Language,
+    body: Annotated[EarlierWording, STRICT_JSON],
 ) -> Wording:
     values = {"key": key, "language": language, **body.model_dump()}
     return await caller.call(validate(REQUESTS[family].restore, values))

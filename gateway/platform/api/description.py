@@ -59,13 +59,14 @@ class Description:
     def __init__(self, app: FastAPI) -> None:
         self._app = app
         self._building = asyncio.Lock()
+        self._whole: dict[str, Any] = {}
         self._bodies: dict[Subset | None, bytes] = {}
 
     async def document(self, subset: Subset | None) -> dict[str, Any]:
         """Return the whole document, or one subset."""
         async with self._building:
-            whole = await asyncio.to_thread(openapi, self._app)
-            return await asyncio.to_thread(subset_of, whole, subset) if subset else whole
+            self._whole = self._whole or await asyncio.to_thread(openapi, self._app)
+        return await asyncio.to_thread(subset_of, self._whole, subset) if subset else self._whole
 
     async def respond(self, request: Request) -> Response:
         """Serve the subset in the parameter `for`, or everything. Raises PageNotFound."""

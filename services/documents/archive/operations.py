@@ -22,9 +22,9 @@ from services.documents.contract.archive import (
     ARCHIVE_READERS,
     ARCHIVE_ROLES,
     MANUAL_CAUSES,
+    ArchiveHandover,
     ArchiveSettingsView,
     CaseArchive,
-    Handover,
     HandoverPage,
     Requeued,
 )
@@ -92,7 +92,7 @@ def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
     return CaseArchive(archive_number=known.number if known else "", items=list(items))
 
 
-def resend_handover(request: ResendHandover, work: Work) -> Handover:
+def resend_handover(request: ResendHandover, work: Work) -> ArchiveHandover:
     """Send an entry again now.
 
     Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
@@ -115,7 +115,7 @@ def resend_handovers(request: ResendHandovers, work: Work) -> Requeued:
     return Requeued(count=count)
 
 
-def confirm_handover(request: ConfirmHandover, work: Work) -> Handover:
+def confirm_handover(request: ConfirmHandover, work: Work) -> ArchiveHandover:
     """Record that a person has filed the entry, or made its change, in the archive.
 
     Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.

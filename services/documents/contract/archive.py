@@ -49,7 +49,7 @@ class ArchiveSettingsView(Message):
     version: str
 
 
-class Handover(Message):
+class ArchiveHandover(Message):
     """The state of one journal entry's hand-over."""
 
     document_id: str
@@ -84,7 +84,7 @@ class HandoverPage(Message):
     """Entries that were refused, cannot be sent or have had no receipt for a day, oldest first."""
 
     counts: HandoverCounts
-    items: list[Handover]
+    items: list[ArchiveHandover]
     next: str | None = None
 
 
@@ -93,7 +93,7 @@ class CaseArchive(Message):
 
     archive_number: str
     """Such as `2026/4711`. Empty until it is known."""
-    items: list[Handover]
+    items: list[ArchiveHandover]
 
 
 class Requeued(Message):

@@ -156,7 +156,7 @@ class Opening(Message):
     """When a second notification was requested, because the letter was unopened after a week."""
 
 
-class Correction(Message):
+class JournalCorrection(Message):
     """A correction of one field of a journal entry."""
 
     field: CorrectedField
@@ -193,7 +193,7 @@ class DocumentView(Message):
     """The sender of an incoming entry or the recipient of an outgoing one."""
     record: RecordKind | None = None
     """Set if the PDF is generated from something written in the portal, such as a message."""
-    corrections: list[Correction] = []
+    corrections: list[JournalCorrection] = []
     """Earlier values of the entry's fields, oldest first. Set only by `GetDocument`, for staff."""
     replaced_by: str | None = None
     """The id of the next version, submitted after the utility asked for a correction."""

@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy.orm import Mapped, mapped_column
 
-from services.documents.contract.types import CorrectedField, Correction
+from services.documents.contract.types import CorrectedField, JournalCorrection
 from services.documents.model.base import Base
 
 
@@ -47,9 +47,9 @@ class EntryCorrection(Base):
     by_id: Mapped[str]
     by_name: Mapped[str]
 
-    def view(self) -> Correction:
+    def view(self) -> JournalCorrection:
         """Return the correction's view for staff."""
-        return Correction(
+        return JournalCorrection(
             field=self.field,
             old=self.old,
             new=self.new,

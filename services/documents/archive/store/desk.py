@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from services.documents.archive.rules import OVERDUE_AFTER
 from services.documents.archive.store.queue import OPEN, requeued
-from services.documents.contract.archive import MANUAL_CAUSES, Handover, HandoverCounts
+from services.documents.contract.archive import MANUAL_CAUSES, ArchiveHandover, HandoverCounts
 from services.documents.model import ArchiveEntry, ArchiveSettings, CaseAccess, Document
 
 TEXT_SETTINGS = ("recipient", "archive_part", "unit", "classification_system", "class_id")
@@ -36,19 +36,19 @@ def count(session: Session, utility: str) -> HandoverCounts:
 
 def list_needing_attention(
     session: Session, utility: str, now: datetime, after: str, limit: int
-) -> Sequence[Handover]:
+) -> Sequence[ArchiveHandover]:
     """Return refused and overdue hand-overs whose document id sorts after `after`."""
     return _list(
         session, _needs_attention(utility, now), ArchiveEntry.document_id > after, limit=limit
     )
 
 
-def list_for_case(session: Session, case_id: str) -> Sequence[Handover]:
+def list_for_case(session: Session, case_id: str) -> Sequence[ArchiveHandover]:
     """Return the hand-overs of a case's entries."""
     return _list(session, ArchiveEntry.case_id == case_id)
 
 
-def view(session: Session, document_id: str) -> Handover:
+def view(session: Session, document_id: str) -> ArchiveHandover:
     """Return an existing hand-over."""
     return _list(session, ArchiveEntry.document_id == document_id)[0]
 
@@ -79,7 +79,7 @@ def _needs_attention(utility: str, now: datetime) -> ColumnElement[bool]:
 
 def _list(
     session: Session, *filters: ColumnElement[bool], limit: int | None = None
-) -> Sequence[Handover]:
+) -> Sequence[ArchiveHandover]:
     rows = session.execute(
         select(ArchiveEntry, Document.title, Document.journal_number, CaseAccess.number)
         .join(Document, Document.id == ArchiveEntry.document_id)
@@ -89,7 +89,7 @@ def _list(
         .limit(limit)
     )
     return [
-        Handover(
+        ArchiveHandover(
             document_id=row.document_id,
             case_id=row.case_id,
             case_number=case_number or "",

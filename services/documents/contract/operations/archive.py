@@ -9,9 +9,9 @@ from pydantic import Field
 from services.chassis.messages import Command, Edit, OneLine, Query
 from services.chassis.norway import Day
 from services.documents.contract.archive import (
+    ArchiveHandover,
     ArchiveSettingsView,
     CaseArchive,
-    Handover,
     HandoverPage,
     Requeued,
 )
@@ -52,7 +52,7 @@ class GetCaseArchive(Query[CaseArchive]):
     case_id: str
 
 
-class ResendHandover(Command[Handover]):
+class ResendHandover(Command[ArchiveHandover]):
     """Send an entry again now.
 
     Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
@@ -65,7 +65,7 @@ class ResendHandovers(Command[Requeued]):
     """Send every refused or long-unanswered entry again. Raises RoleMissing."""
 
 
-class ConfirmHandover(Command[Handover]):
+class ConfirmHandover(Command[ArchiveHandover]):
     """Record that a person has filed the entry, or made its change, in the archive.
 
     Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.

@@ -17,7 +17,7 @@ from services.documents.archive import receiving, sending
 from services.documents.archive.folder import FolderArchive
 from services.documents.archive.port import Archive
 from services.documents.archive.store import is_confirmed
-from services.documents.contract.archive import Handover
+from services.documents.contract.archive import ArchiveHandover
 from services.documents.contract.operations.archive import (
     GetCaseArchive,
     ListHandovers,
@@ -90,7 +90,7 @@ class Desk:
         return document_id
 
 
-def handover() -> Handover:
+def handover() -> ArchiveHandover:
     """Return the case's only hand-over."""
     [found] = ask(GetCaseArchive(case_id=CASE), ARCHIVIST).items
     return found

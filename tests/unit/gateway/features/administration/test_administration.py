@@ -25,6 +25,7 @@ from tests.unit.gateway.people import SIGRID
                 "/nedetid",
                 "/ansatte",
                 "/oppsett",
+                "/api-nokler",
                 "/sporing",
                 "/meldinger",
             ],

@@ -57,7 +57,7 @@ ASKED: dict[tuple[Portal, Language], dict[str, str]] = {
         "rørlegermelding": "rorleggermelding",
         "jeg trenger å få satt på vannet igjen": "bestille#steng-eller-apne-vannet",
         "hva koster det": "kom-i-gang#hva-koster-det",
-        "webhook": "egne-programmer",
+        "webhook": "egne-programmer#webhooks",
         "uten dekning": "pa-telefonen#uten-dekning",
         "slette utkast": "sende-inn#slett-et-utkast",
         "installere appen": "pa-telefonen#installer-appen",

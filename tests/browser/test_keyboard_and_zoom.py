@@ -72,8 +72,8 @@ class Keyboard:
         self.press(self.page.locator("main").get_by_role("button", name=name).first, url)
 
     def attach(self, chooser: Locator, file: Path) -> None:
-        self.focus(chooser)
         with self.page.expect_file_chooser() as dialog:
+            self.focus(chooser)  # Playwright begins to intercept choosers only after a round trip
             self.page.keyboard.press("Space")
         dialog.value.set_files(file)
 

@@ -202,10 +202,12 @@ def _of_case_handling(town: Town) -> Objects:
     member = administrator.get("/operator/units")["staff"][0]["person_id"]
     unit = administrator.post("/operator/units", {"name": rule["rule_id"], "member_ids": [member]})
     asked = town["archivist"].post("/operator/access-requests", {"subject": "Grenseprøve"})
-    proposal = {"type": "GRENSE", "years": 100, "basis": "Grenseprøve"}
-    retention = administrator.post("/operator/retention-rules", proposal)["items"][-1]
+    for case_type in ("GRENSE-A", "GRENSE-B"):
+        proposal = {"type": case_type, "years": 100, "basis": "Grenseprøve"}
+        retention = administrator.post("/operator/retention-rules", proposal)["items"]
     return {
-        "retention_id": str(retention["rule_id"]),
+        "retention_id": str(retention[0]["rule_id"]),
+        "retention_id_2": str(retention[1]["rule_id"]),
         "access_request": str(asked["request_id"]),
         "rule_id": str(rule["rule_id"]),
         "unit_id": str(unit["unit_id"]),

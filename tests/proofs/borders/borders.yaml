@@ -820,7 +820,7 @@
     POST /kassasjon/{rule_id}/godkjenn: {form: {}, with: {rule_id: retention_id}}
     POST /api/v1/operator/retention-rules/{rule_id}/approve: {with: {rule_id: retention_id}}
     POST /kassasjon/{rule_id}/avslutt: {form: {}, last: true, with: {rule_id: retention_id}}
-    DELETE /api/v1/operator/retention-rules/{rule_id}: {last: true, with: {rule_id: retention_id}}
+    DELETE /api/v1/operator/retention-rules/{rule_id}: {last: true, with: {rule_id: retention_id_2}}
 
 - rule: Auditors too read the retention rules and the log of disposals
   of: operator

@@ -195,7 +195,7 @@ def _of_the_utility(town: Town) -> Objects:
 
 
 def _of_case_handling(town: Town) -> Objects:
-    """Create a routing rule (switched off), a unit, a retention rule and an access request."""
+    """Create a routing rule (switched off), a unit, two retention rules and an access request."""
     administrator = town["administrator"]
     terms = {"kind": "routing", "name": "Grenseregel", "to_zone": "fordeling"}
     rule = administrator.post("/operator/case-rules", terms)

@@ -117,7 +117,8 @@ def test_a_reply_that_was_not_handled_is_delivered_again(
     for _ in range(2):
         with pytest.raises(DatabaseDownError, match="mottatt"):
             until(lambda: first.receive(fail))
-    assert left_in_queue(fiks, first) == 2
+    first.close()
+    until(lambda: fiks.queue.declare() == (2, 0), what="both replies back in the queue")
 
     kinds = [reply.type for reply in replies(connect(), 2)]
 

@@ -106,7 +106,8 @@ class MailServers:
 
     def log(self, server: str) -> str:
         """Return the log of `postfix` or `dovecot`."""
-        return (self.folder / f"{server}.log").read_text()
+        file = self.folder / f"{server}.log"  # Postfix creates it with its first line
+        return file.read_text() if file.exists() else ""
 
 
 @contextmanager

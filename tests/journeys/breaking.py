@@ -44,8 +44,14 @@ def dying_once(system: Description, process: str, point: str, flag: Path) -> Ite
 
 
 @contextmanager
-def dying(system: Description, parts: Sequence[str], chance: Random) -> Iterator[list[str]]:
-    """Kill or briefly stop random components during the block; yield the list of their names."""
+def dying(
+    system: Description, parts: Sequence[str], chance: Random, *, pause: float = 0
+) -> Iterator[list[str]]:
+    """Kill or briefly stop random components during the block; yield the list of their names.
+
+    `pause` is the mean number of seconds between one recovery and the next fault. Without it,
+    clients that need all of `parts` make almost no progress.
+    """
     done, deaths = threading.Event(), []
 
     def kill() -> None:
@@ -59,6 +65,8 @@ def dying(system: Description, parts: Sequence[str], chance: Random) -> Iterator
                 done.wait(seconds)
                 system.control.start(part)
             system.control.wait_ready(part, within=90)
+            if pause:
+                done.wait(chance.uniform(0, 2 * pause))
 
     killer = threading.Thread(target=kill, name="killer")
     killer.start()

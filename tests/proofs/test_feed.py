@@ -115,7 +115,7 @@ def test_consumers_see_every_change_in_order_and_nothing_of_another_firm(
         pool = stack.enter_context(ThreadPoolExecutor(AT_ONCE + len(consumers)))
         stack.callback(stop.set)
         following = [pool.submit(consumer.follow, stop) for consumer in consumers]
-        with dying(bed, PARTS, Random(SEED)) as deaths:
+        with dying(bed, PARTS, Random(SEED), pause=8) as deaths:
             shares = list(pool.map(some, range(AT_ONCE)))
         seconds = time.monotonic() - started
         own = [[case for share in shares[side::2] for case in share] for side in (0, 1)]

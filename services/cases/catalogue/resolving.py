@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.cases.catalogue.faults import CatalogueInvalid, fault
-from services.cases.catalogue.yaml_lines import MappingWithLines, Path, at_same_lines
+from services.cases.catalogue.yaml_lines import LiteralText, MappingWithLines, Path, at_same_lines
 from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import Fault
 
@@ -199,6 +199,8 @@ class _Resolver:
             )
         if isinstance(node, list):
             return [self._numbered(part, (*path, at)) for at, part in enumerate(node)]
+        if isinstance(node, LiteralText):
+            return str(node)
         if isinstance(node, str) and node.startswith("="):
             return self._number(node[1:], path)
         if isinstance(node, str):

@@ -7,7 +7,15 @@ from typing import Any
 
 import yaml
 
+from services.cases.contract.type_yaml import LITERAL_TAG
+
 Path = tuple[str | int, ...]
+
+
+class LiteralText(str):
+    """A string tagged `!text`, in which references are not resolved."""
+
+    __slots__ = ()
 
 
 class MappingWithLines(dict[str, Any]):
@@ -71,4 +79,9 @@ def _mapping(loader: _Loader, node: yaml.MappingNode) -> MappingWithLines:
     return mapping
 
 
+def _literal(loader: _Loader, node: yaml.ScalarNode) -> LiteralText:
+    return LiteralText(loader.construct_scalar(node))
+
+
 _Loader.add_constructor("tag:yaml.org,2002:map", _mapping)
+_Loader.add_constructor(LITERAL_TAG, _literal)

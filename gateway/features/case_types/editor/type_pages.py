@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import get_args
 
-import yaml
 from fastapi import Request, Response
 
 from gateway.features.case_types.editor import terms
@@ -22,11 +21,11 @@ from services.cases.contract.operations.type_drafts import (
     PublishTypeDraft,
     StartTypeDraft,
 )
+from services.cases.contract.type_yaml import to_yaml
 from services.cases.contract.types.enums import Topic
 from services.identity.contract.operations.trades import ListTrades
 
 router = operator_pages()
-YAML_WIDTH = 120
 
 
 @router.get("/katalog/ny")
@@ -94,7 +93,7 @@ async def save_terms(request: Request, caller: Administrator, code: str) -> Resp
 async def export_draft(caller: Administrator, code: str) -> Response:
     """Download the draft as YAML, which the YAML page and the API can publish."""
     draft = await caller.call(GetTypeDraft(code=code))
-    source = yaml.safe_dump(draft.content, allow_unicode=True, sort_keys=False, width=YAML_WIDTH)
+    source = to_yaml(draft.content)
     headers = {"Content-Disposition": f'attachment; filename="{draft.code.lower()}.yaml"'}
     return Response(source, media_type="application/yaml", headers=headers)
 

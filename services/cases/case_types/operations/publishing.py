@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime
 
-import yaml
-
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case_types.store import old_forms, type_versions
 from services.cases.catalogue.case_type import CaseType
@@ -21,6 +19,7 @@ from services.cases.contract.operations.publishing import (
     PublishTypeVersion,
     RenewDraft,
 )
+from services.cases.contract.type_yaml import to_yaml
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import (
@@ -35,8 +34,6 @@ from services.cases.model import CaseTypeVersion
 from services.cases.store import case_types
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
-
-LINE_WIDTH = 120
 
 
 def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
@@ -72,12 +69,7 @@ def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
     else:
         case_type = case_types.get_visible(session, utility, request.code, request.version)
     following = type_versions.next_version(session, request.code)
-    source = yaml.safe_dump(
-        {**case_type.source, "version": following},
-        allow_unicode=True,
-        sort_keys=False,
-        width=LINE_WIDTH,
-    )
+    source = to_yaml({**case_type.source, "version": following})
     return TypeSource(
         code=request.code,
         version=case_type.definition.version,

@@ -9,7 +9,11 @@ import yaml
 
 from services.cases.catalogue.codes import code_for
 from services.cases.contract.operations.catalogue import GetCaseType
-from services.cases.contract.operations.publishing import CheckTypeVersion, PublishTypeVersion
+from services.cases.contract.operations.publishing import (
+    CheckTypeVersion,
+    GetTypeSource,
+    PublishTypeVersion,
+)
 from services.cases.contract.operations.type_drafts import (
     DiscardTypeDraft,
     GetSharedParts,
@@ -96,6 +100,16 @@ def test_editing_continues_from_a_scheduled_version(desk: Desk) -> None:
     assert desk.ask(later, ADMINISTRATOR).state == "scheduled"
     draft = _draft(desk)
     assert (draft.content["answer_weeks"], draft.saved_at, draft.changes) == (5, None, [])
+
+
+@pytest.mark.parametrize("title", ["= Unntak", "Unntak for {adresse}", "Om {appeal_weeks}"])
+def test_text_that_looks_like_a_number_reference_survives_export_and_import(
+    desk: Desk, title: str
+) -> None:
+    draft = _save(desk, title={"nb": title})
+    desk.ask(PublishTypeDraft(code=draft.code, seen=draft.version), ADMINISTRATOR)
+    source = desk.ask(GetTypeSource(code=draft.code), ADMINISTRATOR).source
+    assert desk.ask(PublishTypeVersion(source=source), ADMINISTRATOR).title["nb"] == title
 
 
 def test_yaml_in_bokmal_only_is_published_and_outdates_the_draft(desk: Desk) -> None:

@@ -45,6 +45,7 @@ from services.cases.reports import operations as reports
 from services.cases.reports import sweeps as reports_sweeps
 from services.cases.search import sweeps as search_sweeps
 from services.cases.search.operations import context, jobs, maps, overview, queue, reading
+from services.cases.sites import operations as sites
 from services.cases.standard_texts import operations as standard_texts
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
@@ -111,6 +112,7 @@ class CasesService:
     list_cases = expose(reading.list_cases, open_to=("firm", "staff"), autocommit=True)
     get_submissions = expose(deficiencies.get_submissions, open_to=("firm", "staff"))
     get_case_map = expose(maps.get_case_map, open_to=("firm", "staff"))
+    list_work_nearby = expose(sites.list_work_nearby, open_to=("staff",), autocommit=True)
     get_timeline = expose(reading.get_timeline, open_to=("firm", "staff"), autocommit=True)
     read_feed = expose(feed.read_feed, open_to=("firm", "staff"), autocommit=True)
     export_cases = expose(overview.export_cases, open_to=("firm", "staff"))

@@ -155,6 +155,14 @@ def test_this_week_has_orders(log_in: dict[str, Visitor], now: datetime) -> None
     assert {"sent", "accepted", "done"} <= {each["status"] for each in orders}
 
 
+def test_the_open_incident_has_a_trench_and_a_survey_beside_it(log_in: dict[str, Visitor]) -> None:
+    officer = log_in["duty_officer"]
+    [leak] = [each for each in every(officer, "/operator/incidents") if each["state"] != "resolved"]
+    nearby = officer.get(f"/operator/incidents/{leak['reference']}/nearby")
+    assert "Sildrebakken 20" in {site["case"]["place"] for site in nearby["sites"]}
+    assert nearby["surveys"][0]["metres"] == 0
+
+
 def test_seeding_the_demo_sends_no_messages(sent_at_start: list[dict[str, Any]]) -> None:
     assert sent_at_start == []
 

@@ -17,6 +17,8 @@ PLACED_LAT, PLACED_LON = (
     f"(CAST(form #>> '{{properties,0,{part}}}' AS double precision))" for part in ("lat", "lon")
 )
 """SQL for the coordinates of the case's first property, in degrees; null if it has none."""
+EXTENT = "form_extent(form)"
+"""SQL for the box around the form's properties and drawings; this service defines the function."""
 PLANNED_START = "(form ->> 'planned_start')"
 """SQL for the form's planned start date; null if the form has no such answer."""
 OWN_REFERENCE_FIELD, FITTER_FIELD = "own_reference", "responsible_name"
@@ -151,6 +153,15 @@ INDEXES = (
         "ix_case_planned_start",
         *("utility", text(PLANNED_START)),
         postgresql_where=TO_BE_BUILT,
+    ),
+    *(
+        Index(
+            f"ix_case_extent_{name}", text(EXTENT), postgresql_using="gist", postgresql_where=where
+        )
+        for name, where in (
+            ("unfinished", UNFINISHED),
+            ("completed", text("completed_on IS NOT NULL")),
+        )
     ),
     Index("ix_case_owing", "due_at", postgresql_where=OWING),
     Index("ix_case_without_firm", "utility", "firm_orgnr", postgresql_where=text("firm_id = ''")),

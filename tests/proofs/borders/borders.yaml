@@ -1546,6 +1546,8 @@
     GET /api/v1/operator/incidents/{reference}/log:
     GET /api/v1/operator/incidents/{reference}/log.csv:
     GET /api/v1/operator/incidents/{reference}/map:
+    GET /api/v1/operator/incidents/{reference}/nearby:
+    GET /api/v1/operator/incidents/{reference}/nearby/map:
 
 - rule: The duty centre hears no recording that the log of its incident does not name
   of: operator

@@ -22,6 +22,7 @@ waits:
 # last_step: how long ago the group's oldest and newest case took its last step.
 # types: used in turn.
 # answers: override those in forms.yaml.
+# address: a house in one of the streets of forms.yaml; otherwise chosen at random.
 groups:
   lapsed: {count: 1, last_step: [825, 825], types: [RORM], steps: [submit, assign, accept_notice],
            applicants: [oddvar@stikkledning.example], caseworkers: [tidligere@vann.example]}
@@ -49,6 +50,9 @@ groups:
   # After the approval
   ordered: {count: 16, last_step: [9, 1], types: [RORM, VMAL], steps: [submit, assign, accept_notice, order]}
   building: {count: 3, last_step: [22, 2], types: [RORM, SLAM], steps: [submit, assign, accept_notice, order, start]}
+  beside_the_leak: {count: 1, last_step: [1, 1], types: [RORM], address: Sildrebakken 20, steps: [submit, assign, accept_notice, start]}
+  surveyed_by_the_leak: {count: 1, last_step: [60, 60], types: [RORM], address: Sildrebakken 18,
+                         steps: [submit, assign, accept_notice, start, document, approve_documentation]}
   owing: {count: 2, last_step: [28, 4], types: [RORM, VMAL], steps: [submit, assign, accept_notice, start, complete]}
   to_check: {count: 4, last_step: [6, 1], types: [RORM, VMAL], steps: [submit, assign, accept_notice, document]}
   returned: {count: 2, last_step: [7, 2], types: [VMAL, RORM], steps: [submit, assign, accept_notice, document, return_documentation],

@@ -7,6 +7,7 @@ from typing import Annotated, Any, get_args
 
 from fastapi import Query, Request, Response
 
+from gateway.features.incidents.nearby import surroundings
 from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
@@ -58,6 +59,9 @@ async def show_incident(
     if incident.part_of:
         incident = await caller.call(GetIncident(reference=incident.part_of))
     values: dict[str, Any] = {"incident": incident, "on_duty": caller.actor.has("duty_officer")}
+    if part in ("", "naa"):
+        is_open = incident.state != "resolved"  # today's work says nothing about an old incident
+        values["nearby"] = await surroundings(request, caller, incident) if is_open else None
     if part in ("", "skjema"):
         values |= await _choices(request, caller, incident.reference)
     if part in PARTS:

@@ -8,6 +8,7 @@ from fastapi import Query, Request, Response
 from fastapi.responses import StreamingResponse
 
 from gateway.features.incidents.logbook import incident_log_csv, stream_logbook_csv
+from gateway.features.incidents.nearby import IncidentSurroundings, surroundings
 from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.features.incidents.recordings import fetch_recording
 from gateway.platform.api.bodies import PathId, from_body
@@ -17,7 +18,7 @@ from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
 from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
-from services.cases.contract.types.map import Point
+from services.cases.contract.types.map import CaseMap, Point
 from services.chassis.messages import Message
 from services.chassis.norway import Day
 from services.notify.contract.operations.closing import (
@@ -96,6 +97,21 @@ async def get_incident_map(caller: Staff, reference: PathId) -> IncidentMap:
         return IncidentMap(features=[])
     point, place = Point(coordinates=(found.lon, found.lat)), IncidentPlace(label=found.place)
     return IncidentMap(features=[IncidentFeature(geometry=point, properties=place)])
+
+
+@router.get(
+    "/operator/incidents/{reference}/nearby",
+    summary="List open trenches, today's shut-offs and recent surveys near an incident",
+)
+async def list_nearby_work(http: Request, caller: Staff, reference: PathId) -> IncidentSurroundings:
+    return await surroundings(http, caller, await caller.call(GetIncident(reference=reference)))
+
+
+@router.get(
+    "/operator/incidents/{reference}/nearby/map", summary="Get the work near an incident as GeoJSON"
+)
+async def get_nearby_work_map(http: Request, caller: Staff, reference: PathId) -> CaseMap:
+    return (await list_nearby_work(http, caller, reference)).as_map()
 
 
 @router.get(

@@ -89,6 +89,7 @@ class CasesService:
 
     list_type_drafts = expose(type_drafts.list_type_drafts, open_to="staff")
     get_shared_parts = expose(type_drafts.get_shared_parts, open_to="staff")
+    export_type_draft = expose(type_drafts.export_type_draft, open_to="staff")
     get_type_draft = expose(type_drafts.get_type_draft, open_to="staff")
     start_type_draft = expose(type_drafts.start_type_draft, open_to="staff")
     save_type_draft = expose(type_drafts.save_type_draft, open_to="staff")

@@ -7,7 +7,7 @@ from typing import Any
 
 import yaml
 
-from services.cases.contract.type_yaml import LITERAL_TAG
+from services.cases.catalogue.export import LITERAL_TAG
 
 Path = tuple[str | int, ...]
 

@@ -16,12 +16,12 @@ from gateway.ui.professions import profession_options
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.type_drafts import (
     DiscardTypeDraft,
+    ExportTypeDraft,
     GetSharedParts,
     GetTypeDraft,
     PublishTypeDraft,
     StartTypeDraft,
 )
-from services.cases.contract.type_yaml import to_yaml
 from services.cases.contract.types.enums import Topic
 from services.identity.contract.operations.trades import ListTrades
 
@@ -92,10 +92,9 @@ async def save_terms(request: Request, caller: Administrator, code: str) -> Resp
 @router.get("/katalog/{code}/rediger/yaml")
 async def export_draft(caller: Administrator, code: str) -> Response:
     """Download the draft as YAML, which the YAML page and the API can publish."""
-    draft = await caller.call(GetTypeDraft(code=code))
-    source = to_yaml(draft.content)
+    draft = await caller.call(ExportTypeDraft(code=code))
     headers = {"Content-Disposition": f'attachment; filename="{draft.code.lower()}.yaml"'}
-    return Response(source, media_type="application/yaml", headers=headers)
+    return Response(draft.source, media_type="application/yaml", headers=headers)
 
 
 @router.get("/katalog/{code}/rediger/publiser")

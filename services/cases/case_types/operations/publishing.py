@@ -8,6 +8,7 @@ from services.cases.case.locked_draft import LockedDraft
 from services.cases.case_types.store import old_forms, type_versions
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.comparison import changes, dropped
+from services.cases.catalogue.export import to_yaml
 from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.catalogue.files import read_type
@@ -19,7 +20,6 @@ from services.cases.contract.operations.publishing import (
     PublishTypeVersion,
     RenewDraft,
 )
-from services.cases.contract.type_yaml import to_yaml
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import FaultCode
 from services.cases.contract.types.publishing import (

@@ -11,12 +11,14 @@ from services.cases.case_types.store import type_drafts, type_versions
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.codes import code_for
 from services.cases.catalogue.comparison import changes, requires_renewal
+from services.cases.catalogue.export import to_yaml
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.catalogue.shared_parts import shared_parts
 from services.cases.contract.errors import InvalidForm, NoSuchCaseType
 from services.cases.contract.operations.publishing import LONGEST_SOURCE
 from services.cases.contract.operations.type_drafts import (
     DiscardTypeDraft,
+    ExportTypeDraft,
     GetSharedParts,
     GetTypeDraft,
     ListTypeDrafts,
@@ -31,6 +33,7 @@ from services.cases.contract.types.type_drafts import (
     TypeDraft,
     TypeDraftRow,
     TypeDrafts,
+    TypeDraftSource,
     TypeTrial,
 )
 from services.cases.domain.roles import ensure_role
@@ -81,6 +84,12 @@ def get_shared_parts(request: GetSharedParts, work: Work) -> SharedParts:
 def get_type_draft(request: GetTypeDraft, work: Work) -> TypeDraft:
     """Return a draft with its errors and changes. Raises RoleMissing, NoSuchCaseType."""
     return _view(work, _load(work, request.code))
+
+
+def export_type_draft(request: ExportTypeDraft, work: Work) -> TypeDraftSource:
+    """Return a draft as YAML. Raises RoleMissing, NoSuchCaseType."""
+    draft = get_type_draft(GetTypeDraft(code=request.code), work)
+    return TypeDraftSource(code=draft.code, source=to_yaml(draft.content))
 
 
 def start_type_draft(request: StartTypeDraft, work: Work) -> TypeDraft:

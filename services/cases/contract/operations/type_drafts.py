@@ -11,6 +11,7 @@ from services.cases.contract.types.type_drafts import (
     SharedParts,
     TypeDraft,
     TypeDrafts,
+    TypeDraftSource,
     TypeTrial,
 )
 from services.chassis.messages import Command, Edit, Nothing, Query
@@ -27,6 +28,12 @@ class GetSharedParts(Query[SharedParts]):
 
 class GetTypeDraft(Query[TypeDraft]):
     """Return a type's draft, or else its latest version as a draft. Raises NoSuchCaseType."""
+
+    code: str = Field(max_length=100)
+
+
+class ExportTypeDraft(Query[TypeDraftSource]):
+    """Return what `GetTypeDraft` does as YAML that can be imported. Raises NoSuchCaseType."""
 
     code: str = Field(max_length=100)
 

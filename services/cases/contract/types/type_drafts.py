@@ -80,3 +80,10 @@ class TypeTrial(Message):
     """The errors that a firm would get for a set of answers."""
 
     errors: list[FieldError]
+
+
+class TypeDraftSource(Message):
+    """A draft of a case type as YAML."""
+
+    code: str
+    source: str

@@ -16,6 +16,7 @@ from services.cases.contract.operations.publishing import (
 )
 from services.cases.contract.operations.type_drafts import (
     DiscardTypeDraft,
+    ExportTypeDraft,
     GetSharedParts,
     GetTypeDraft,
     ListTypeDrafts,
@@ -107,6 +108,8 @@ def test_text_that_looks_like_a_number_reference_survives_export_and_import(
     desk: Desk, title: str
 ) -> None:
     draft = _save(desk, title={"nb": title})
+    exported = desk.ask(ExportTypeDraft(code=draft.code), ADMINISTRATOR).source
+    assert desk.ask(CheckTypeVersion(source=exported), ADMINISTRATOR).faults == []
     desk.ask(PublishTypeDraft(code=draft.code, seen=draft.version), ADMINISTRATOR)
     source = desk.ask(GetTypeSource(code=draft.code), ADMINISTRATOR).source
     assert desk.ask(PublishTypeVersion(source=source), ADMINISTRATOR).title["nb"] == title

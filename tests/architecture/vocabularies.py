@@ -54,6 +54,7 @@ from services.cases.contract.types.legacy_cases import (
 from services.cases.contract.types.opinions import OpinionState
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.rules import TransferPolicy
+from services.cases.contract.types.sites import TrenchState
 from services.cases.contract.types.standard_texts import Placeholder, TextKind
 from services.cases.domain.guards import GUARDS
 from services.cases.domain.lifecycle import LIFECYCLES
@@ -221,6 +222,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "incident.state.": frozenset(get_args(IncidentState)),
     "incident.water.": of_field(ResolveIncident, "water"),
     "incident.step.": frozenset(get_args(IncidentStep)),
+    "digging.trench.": frozenset(get_args(TrenchState)),
     "invite.state.": frozenset(get_args(InvitationState)),
     "correction.field.": frozenset(get_args(CorrectedField)),
     "document_record.": frozenset(get_args(RecordKind)),

@@ -103,6 +103,24 @@ def test_phone_rings_with_one_component_stopped(
         until(lambda: rings(bed, f"2-{part}"), within=RECOVERY_SECONDS, what="the ring")
 
 
+def test_the_incident_page_works_with_the_cases_service_stopped(
+    bed: Description, people: ExitStack
+) -> None:
+    officer = come(bed, people, "operator")
+    officer.log_in(*STAFF["duty"])
+    place = {"address": "Ved brua", "lat": 60.39, "lon": 5.32}
+    body = {"place": place, "description": "Lekkasje ved nummer 2002.", "severity": 1}
+    with without(bed, "cases"):
+        reporter = {"name": "Ola Forbi", "phone": "+4790000055"}
+        sent = come(bed, people).post("/emergencies", body | {"reporter": reporter})
+        until(lambda: rings(bed, "2002"), within=RECOVERY_SECONDS, what="the ring")
+        url = f"http://127.0.0.1:{bed.port}/hendelser/{sent['reference']}"
+        page = httpx.get(url, headers=officer.headers(), timeout=20).raise_for_status().text
+        assert "Vi får ikke hentet arbeid i nærheten" in page
+        taken = officer.post(f"/operator/incidents/{sent['reference']}/actions/ack")
+        assert taken["state"] == "acknowledged"
+
+
 def test_with_the_lifeline_stopped_the_phone_rings(bed: Description, people: ExitStack) -> None:
     with without(bed, "lifeline"):
         report(come(bed, people), "3001")

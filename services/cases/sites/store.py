@@ -45,7 +45,7 @@ def orders_by_case(work: Work, cases: Sequence[Case]) -> dict[str, list[WorkOrde
     return found
 
 
-def list_surveyed(work: Work, at: Corner) -> Sequence[Row[tuple[Case, DeliveredItem]]]:
+def list_surveyed(work: Work, at: Corner) -> Sequence[Row[Case, DeliveredItem]]:
     """Return the recent surveys near a position, at most those of the nearest cases."""
     since = work.now - SURVEY_AGE
     is_recent = or_(UNFINISHED, Case.completed_on >= since.date())

@@ -84,6 +84,7 @@ nav:
       - HTTP API: api.md
       - From key to webhook: programmers-guide.md
       - Change feed: feed.md
+      - As-built data: as-built.md
       - Webhooks: webhooks.md
   - Develop:
       - Architecture: architecture.md

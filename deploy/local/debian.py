@@ -105,6 +105,8 @@ MAIL_SERVERS = (
     Package("dovecot-imapd", Path("/usr/lib/dovecot/imap").exists),
 )
 """For the tests against real mail servers; without them those are skipped."""
+GDAL = (Package("gdal-bin", lambda: shutil.which("ogrinfo") is not None),)
+"""GDAL, for the test that opens an as-built package."""
 STRACE = (_program("strace"),)
 """strace, for the test that checks that the file stores call fsync."""
 
@@ -127,6 +129,7 @@ def ensure_for_tests(*, system: bool) -> None:
     _install_optional()
     if system:
         install(TO_TEST)
+        _try_to_install(GDAL, "the test that opens an as-built package with GDAL is skipped")
         _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
         _install_mail_servers()
         _try_to_install(PROMTOOL, "tests of alarms are skipped")

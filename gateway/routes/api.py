@@ -13,6 +13,7 @@ from gateway.features.administration.staff_api import contacts, monitoring, util
 from gateway.features.api_keys import api as api_keys_api
 from gateway.features.api_keys import staff_api as api_keys_staff_api
 from gateway.features.archive import staff_api as archive_staff_api
+from gateway.features.as_built import api as as_built_api
 from gateway.features.calendar import api as calendar_api
 from gateway.features.case_rules import staff_api as case_rules_staff_api
 from gateway.features.case_types import api as case_types_api
@@ -97,6 +98,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     uploads.router,
     documents.router,
     surveys_api.router,
+    as_built_api.router,
     manual_api.router,
     news.router,
     news_readers.router,

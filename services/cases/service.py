@@ -9,7 +9,7 @@ from services.cases.case_rules import operations as case_rules
 from services.cases.case_types import startup
 from services.cases.case_types.operations import catalogue, publishing, type_drafts, utility_rules
 from services.cases.completion import sweeps as completion_sweeps
-from services.cases.completion.operations import completion, duties
+from services.cases.completion.operations import as_built, completion, duties
 from services.cases.completion.operations import letter as completion_letter
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
 from services.cases.contract.operations.privacy import (
@@ -228,6 +228,7 @@ class CasesService:
     get_order_rules = expose(order_rules.get_order_rules, open_to=("firm", "staff"))
     set_order_rules = expose(order_rules.set_order_rules, open_to="staff")
 
+    get_as_built_basis = expose(as_built.get_as_built_basis, open_to=("firm", "staff"))
     get_checklist = expose(completion.get_checklist, open_to=("firm", "staff"))
     list_owed_documentation = expose(completion.list_owed_documentation, open_to=("firm", "staff"))
     list_unchecked_documentation = expose(completion.list_unchecked_documentation, open_to="staff")

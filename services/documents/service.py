@@ -53,6 +53,7 @@ from services.chassis.transport import UnitOfWork, expose, listen, sweep
 from services.chassis.transport.batches import expose_batch
 from services.documents.access_requests.operations import answer, decisions, registration
 from services.documents.archive import operations as archive
+from services.documents.as_built import operations as as_built
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
@@ -131,6 +132,8 @@ class DocumentsService:
 
     check_survey = expose(surveys.check_survey, open_to="firm")
     get_survey_map = expose(surveys.get_survey_map, open_to=("firm", "staff"))
+    compare_survey = expose(as_built.compare_survey, open_to=("firm", "staff"))
+    open_as_built_package = expose(as_built.open_as_built_package, open_to=("firm", "staff"))
 
     list_legal_bases = expose(shielding.list_legal_bases, open_to="staff")
     shield_document = expose(shielding.shield_document, open_to="staff")

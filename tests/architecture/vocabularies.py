@@ -20,7 +20,9 @@ from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
 from gateway.platform.session.access import Audience
 from gateway.platform.texts import LANGUAGE_NAMES
+from gateway.ui import as_built
 from gateway.ui.audit_labels import key_of
+from services.cases.contract.types.as_built import PermitAspect
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.case_rules import CaseRuleKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
@@ -64,6 +66,11 @@ from services.chassis.messages.wording import TextRole
 from services.documents.catalogue import kinds
 from services.documents.contract.access_requests import Disclosure, Obstacle
 from services.documents.contract.archive import HandoverCause, HandoverState
+from services.documents.contract.as_built import (
+    ComparisonOutcome,
+    ComparisonReason,
+    SurveyFileProblem,
+)
 from services.documents.contract.journals import JournalView
 from services.documents.contract.stored_files import FileFault
 from services.documents.contract.surveys import SurveyFaultCode, SurveyObject
@@ -298,6 +305,12 @@ CLOSED: dict[str, frozenset[str]] = {
     "start.task.": frozenset(get_args(FirmTask)),
     "status.": frozenset(get_args(Status)),
     "stored_files.kind.": frozenset(get_args(FileFault)),
+    "as_built.aspect.": frozenset(get_args(PermitAspect)),
+    "as_built.file.": frozenset(get_args(SurveyFileProblem)),
+    "as_built.material.": frozenset(as_built.MATERIALS),
+    "as_built.outcome.": frozenset(get_args(ComparisonOutcome)),
+    "as_built.reason.": frozenset(get_args(ComparisonReason)),
+    "as_built.service.": frozenset(as_built.SERVICES),
     "survey.fault.": frozenset(get_args(SurveyFaultCode)),
     "survey.object.": frozenset(get_args(SurveyObject)),
     "utility.theme.": frozenset(get_args(Theme)),

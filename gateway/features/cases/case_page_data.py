@@ -14,6 +14,7 @@ from gateway.features.cases.dialogue import recent_messages
 from gateway.features.cases.progress import is_closed_unapproved, progress_steps
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
+from gateway.ui.as_built import AsBuilt, as_built_of
 from gateway.ui.case_type import fields_of, type_of
 from gateway.ui.form_answers import answers_by_step
 from services.cases.contract.operations.overview import MarkCaseSeen
@@ -37,6 +38,7 @@ class CasePageData:
     timeline: list[TimelineEntry]
     dialogue: Dialogue | None
     documents: list[DocumentView] | None
+    as_built: AsBuilt | None = None
 
     @property
     def values(self) -> dict[str, Any]:
@@ -63,6 +65,7 @@ class CasePageData:
                 if each.item in by_purpose and each.status != "approved"
             ],
             "by_id": by_id,
+            "as_built": self.as_built,
             "fields": fields_of(self.type),
             "steps": answers_by_step(self.type, self.case.values, by_id),
             "on_map": self._is_on_map,
@@ -141,7 +144,8 @@ async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
         recent_messages(caller, case_id),
         list_documents(caller, case_id),
     )
-    return CasePageData(case, await type_of(caller, case), timeline.items, dialogue, documents)
+    kind, as_built = await type_of(caller, case), await as_built_of(caller, case)
+    return CasePageData(case, kind, timeline.items, dialogue, documents, as_built)
 
 
 async def list_documents(caller: Caller, case_id: str) -> list[DocumentView] | None:

@@ -15,6 +15,7 @@ from services.cases.contract.events.completion import (
 from services.cases.contract.events.life import CaseAssigned
 from services.cases.contract.types.case_rules import RuleRef
 from services.cases.contract.types.parties import PersonRef
+from services.cases.domain.as_built import has_approved_survey
 from services.cases.domain.deadlines import lapses_at
 from services.cases.store import completion
 from services.chassis.messages import Actor
@@ -94,7 +95,8 @@ def _complete(
 def _close(case: LockedCase) -> None:
     system = Actor.system("cases", case.row.utility)
     case.apply("approve_documentation", facts={"reason": ""}, actor=system)
-    case.emit(DocumentationApproved, reason="", on_acceptance=True)
+    has_as_built = has_approved_survey(case.after_approval.checklist())
+    case.emit(DocumentationApproved, reason="", on_acceptance=True, has_as_built=has_as_built)
 
 
 def take_if_unassigned(case: LockedCase) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from sqlalchemy import update
 
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.events.completion import DocumentationApproved
 from services.cases.contract.events.documents import DocumentPutIn
 from services.cases.contract.events.orders import OrderEvent
 from services.cases.contract.types.feed import ChangeType
@@ -28,7 +29,9 @@ def record(work: Work, row: Case, event: CaseEvent) -> None:
     order_id = event.order.order_id if isinstance(event, OrderEvent) else None
     # Staff do not see a draft, but they do see the urgent orders on it.
     with_utility = row.submitted_at is not None or order_id is not None
-    _append(work, row, name, _readers(row, reach, with_utility=with_utility), order_id)
+    readers = _readers(row, reach, with_utility=with_utility)
+    has_as_built = isinstance(event, DocumentationApproved) and event.has_as_built
+    _append(work, row, name, readers, order_id, has_as_built=has_as_built)
 
 
 def record_access_ended(work: Work, row: Case, firm_id: str) -> None:
@@ -57,7 +60,13 @@ def _readers(row: Case, reach: Reach, *, with_utility: bool) -> list[str]:
 
 
 def _append(
-    work: Work, row: Case, name: ChangeType, readers: list[str], order_id: str | None = None
+    work: Work,
+    row: Case,
+    name: ChangeType,
+    readers: list[str],
+    order_id: str | None = None,
+    *,
+    has_as_built: bool = False,
 ) -> None:
     work.append(
         PendingChange(
@@ -74,5 +83,6 @@ def _append(
             status=row.status,
             own_reference="" if name == "case.disposed" else row.own_reference,
             order_id=order_id,
+            has_as_built=has_as_built,
         )
     )

@@ -55,4 +55,5 @@ def _next_item(work: Work, feed: Feed, change: PendingChange) -> FeedItem:
         status=status_for(feed.reader, change.status),
         own_reference=change.own_reference if feed.reader == change.applicant else "",
         order_id=change.order_id,
+        has_as_built=change.has_as_built,
     )

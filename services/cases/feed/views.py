@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.contract.types.as_built import package_path
 from services.cases.contract.types.feed import Change
 from services.cases.model import FeedItem
 
@@ -20,4 +21,5 @@ def change_view(item: FeedItem) -> Change:
         status=item.status,
         own_reference=item.own_reference,
         order_id=item.order_id,
+        as_built_url=package_path(item.subject_id) if item.has_as_built else None,
     )

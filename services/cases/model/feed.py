@@ -28,6 +28,7 @@ class _ChangeColumns:
     status: Mapped[Status] = mapped_column(Text)
     own_reference: Mapped[str]
     order_id: Mapped[str | None]
+    has_as_built: Mapped[bool] = mapped_column(default=False, server_default="false")
 
 
 class PendingChange(_ChangeColumns, Base):

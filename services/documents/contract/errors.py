@@ -57,6 +57,10 @@ class NotASurvey(Refusal):
     """Not a survey file, so there is nothing to show on a map."""
 
 
+class NoAsBuiltData(Refusal):
+    """The final documentation is not approved, or holds no survey that the caller may read."""
+
+
 class TooMuchForOnePdf(Refusal):
     """The case's documents are too large for one PDF and must be downloaded as a ZIP."""
 

@@ -19,12 +19,19 @@ from typing import Any, BinaryIO
 import magic
 from PIL import Image
 
-from services.documents.inspection import as_pdf, binding, office, page_pictures, redaction
+from services.documents.inspection import (
+    as_built,
+    as_pdf,
+    binding,
+    office,
+    page_pictures,
+    redaction,
+)
 from services.documents.inspection.inspect import inspect
 from services.documents.inspection.private_memory import keep_memory_private
 from services.documents.inspection.subject import Rejected, Subject
 from services.documents.inspection.whole import END_MARKER
-from services.documents.surveys import survey
+from services.documents.surveys import pipes, survey
 from services.documents.surveys.checks import Expected
 
 ACCEPTED = b"accepted"
@@ -69,6 +76,7 @@ def preload_parsers() -> None:
     magic.from_buffer(b"", mime=True)
     Image.init()
     survey.load()
+    pipes.spellings()
     page_pictures.load()
     office.load()
 
@@ -89,6 +97,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
                 _bind(opened, reply, **about)
             elif "redaction" in about:
                 _redact(opened, reply, about["redaction"])
+            elif "as_built" in about:
+                _read_as_built(opened, reply)
             else:
                 _inspect(Subject(opened, **about), reply)
         finally:
@@ -101,6 +111,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
 def _cpu_seconds(about: dict[str, Any]) -> int:
     if "redaction" in about:
         return CPU_SECONDS_TO_REDACT
+    if "as_built" in about:
+        return CPU_SECONDS + as_built.extra_cpu_seconds(about["as_built"])
     if "page" in about:
         return CPU_SECONDS_TO_DRAW.get(about["format"], CPU_SECONDS)
     survey_bytes: int = about["size"] if about.get("expected") else 0
@@ -149,6 +161,12 @@ def _bind(
 def _redact(file: BinaryIO, reply: int, job: dict[str, Any]) -> None:
     with os.fdopen(reply, "wb", closefd=False) as out:
         redaction.redact(file, out, **job)
+        out.write(END_MARKER)
+
+
+def _read_as_built(file: BinaryIO, reply: int) -> None:
+    with os.fdopen(reply, "wb", closefd=False) as out:
+        as_built.run(file, out)
         out.write(END_MARKER)
 
 

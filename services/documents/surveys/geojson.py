@@ -15,7 +15,7 @@ from typing import Any, TypeGuard
 
 from services.documents.surveys.objects import code_among
 from services.documents.surveys.reading import Line, Point, Reading
-from services.documents.surveys.systems import WGS84, from_free_text
+from services.documents.surveys.systems import WGS84, from_free_text, height_datum_of
 
 _DECODER = json.JSONDecoder(parse_int=float)
 """A decoder that reads integers as floats, since Python rejects integers with thousands of
@@ -149,25 +149,31 @@ def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None
     named = properties.items() if isinstance(properties, dict) else ()
     said = {name.upper(): value for name, value in named if isinstance(value, str)}
     code = code_among(said, (said.get("NAVN", ""), said.get("NAME", ""), layer))
-    _take_geometry(feature.get("geometry", feature), line, code, reading)
+    identity = {"id": feature["id"]} if "id" in feature else {}
+    attributes = reading.kept(identity | dict(named))
+    _take_geometry(
+        feature.get("geometry", feature), Line(line, code, [], attributes=attributes), reading
+    )
 
 
-def _take_geometry(geometry: Any, line: int, code: str, reading: Reading) -> None:
+def _take_geometry(geometry: Any, feature: Line, reading: Reading) -> None:
+    """Add a geometry's parts as objects with the line, code and attributes of `feature`."""
+    line = feature.line
     said = geometry if isinstance(geometry, dict) else {}
     kind, parts = said.get("type"), said.get("geometries")
     _take_system(said, line, reading)
     if kind == "GeometryCollection" and isinstance(parts, list) and parts:
         for part in parts:
-            _take_geometry(part, line, code, reading)
+            _take_geometry(part, feature, reading)
     elif isinstance(kind, str) and kind in _DEPTHS and said.get("coordinates") != []:
         for positions in _paths(said.get("coordinates"), _DEPTHS[kind]):
-            points = [point for each in positions if (point := _point(each, line, code))]
+            points = [point for each in positions if (point := _point(each, feature))]
             if not points or len(points) < len(positions):
                 reading.add_fault("bad_number", line)
             if kind.endswith("Point"):
                 reading.points.extend(points)
             elif points:
-                reading.lines.append(Line(line, code, points))
+                reading.lines.append(feature._replace(points=points))
     else:
         reading.add_fault("no_coordinates", line)
 
@@ -181,11 +187,11 @@ def _paths(coordinates: Any, depth: int) -> list[list[Any]]:
     return [path for each in coordinates for path in _paths(each, depth - 1)]
 
 
-def _point(position: Any, line: int, code: str) -> Point | None:
+def _point(position: Any, feature: Line) -> Point | None:
     values = position[:3] if isinstance(position, list) else []
     east, north, height, *_ = [*values, None, None, None]
     if _is_number(east) and _is_number(north) and (height is None or _is_number(height)):
-        return Point(line, east, north, height, code)
+        return Point(feature.line, east, north, height, feature.code, feature.attributes)
     return None
 
 
@@ -201,3 +207,4 @@ def _take_system(members: dict[str, Any], line: int, reading: Reading) -> None:
         named = f"EPSG:{code}".removesuffix(".0") if code else properties.get("name")
     if named and isinstance(named, str):
         reading.name_system(named, from_free_text(named), line)
+        reading.height_datum = reading.height_datum or height_datum_of(named)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 from services.documents.surveys.objects import code_among
 from services.documents.surveys.reading import Form, Line, Point, Reading, number
-from services.documents.surveys.systems import from_free_text, of_epsg
+from services.documents.surveys.systems import from_free_text, height_datum_of, of_epsg
 from services.documents.surveys.text import lines_of
 
 _START, _END = "[GMIFILE_ASCII]", "[END]"
@@ -30,6 +30,7 @@ class _Object:
     """The number of values on each following coordinate line, or 0 if none is expected."""
     height: float | None = None
     points: list[Point] = field(default_factory=list)
+    attributes: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass
@@ -60,13 +61,18 @@ class _GmiFile:
         done, self.current = self.current, None
         if done is None:
             return
+        attributes = self.reading.kept(done.attributes)
         if not done.points:
             self.reading.add_fault("no_coordinates", done.line)
         elif self.section == "[+P_]":
-            self.reading.points += [point._replace(code=done.code) for point in done.points]
+            self.reading.points += [
+                point._replace(code=done.code, attributes=attributes) for point in done.points
+            ]
         else:
             form: Form = "closed" if done.is_closed else "open"
-            self.reading.lines.append(Line(done.line, done.code, done.points, form))
+            self.reading.lines.append(
+                Line(done.line, done.code, done.points, form, attributes=attributes)
+            )
 
     def _take_property(self, name: str, value: str) -> None:
         if self.current is not None:
@@ -80,7 +86,11 @@ class _GmiFile:
     def _take_object_property(self, current: _Object, name: str, value: str) -> None:
         if name == "_FIELDVALUES":  # never quoted: a value may hold a lone inch mark
             names, values = self.fields.get(self.section, []), map(str.strip, value.split(";"))
-            current.code = code_among(dict(zip(names, values, strict=False)))
+            given = {name: value for name, value in zip(names, values, strict=False) if value}
+            current.code = code_among(given)
+            current.attributes |= given
+        elif name == "GUID":
+            current.attributes[name] = value
         elif name.startswith("/"):
             current.dimensions = _DIMENSIONS.get(name, 0)
             current.height = number(value) if name == "/XYH" else None
@@ -109,6 +119,8 @@ def read(text: str, reading: Reading) -> None:
     file.close_object()
     if file.section != _END:
         reading.add_fault("cut_off", len(lines))
+    heights = [f"EPSG {file.header.get(name, '')}" for name in ("COSYSVER_EPSG", "COSYS_EPSG")]
+    reading.height_datum = height_datum_of(" ".join([*file.header.values(), *heights]))
     code, words = file.header.get("COSYS_EPSG", "").lstrip("0"), file.header.get("COSYS", "")
     if code or words:
         reading.name_system(code or words, of_epsg(code) if code else from_free_text(words), 1)

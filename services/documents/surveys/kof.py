@@ -10,11 +10,12 @@ import re
 from dataclasses import dataclass, field
 
 from services.documents.surveys.reading import Form, Line, Point, Reading, number
-from services.documents.surveys.systems import from_free_text, of_sosi
+from services.documents.surveys.systems import from_free_text, height_datum_of, of_sosi
 from services.documents.surveys.text import lines_of
 
 _RECORD = re.compile(r" [0-9]{2}(?:[\s_]|$)")
 _CODE, _FIRST, _SECOND = slice(15, 23), slice(24, 36), slice(37, 48)
+_NAME = slice(4, 14)
 _HEIGHT, _CALCULATION = slice(49, 57), slice(58, 60)
 _GAPS = (23, 36, 48, 57)
 """The blank columns between the fields of a point record (05)."""
@@ -56,11 +57,13 @@ class _OpenLines:
             is_returning = self.program in _WAVE and crossing % 2
             lines[count - 1 - place if is_returning else place].append(point)
         forms: tuple[Form, Form] = ("arc", "circle") if self.program == _ARC else ("open", "closed")
-        return [
-            Line(self.line, next((p.code for p in points if p.code), ""), points, forms[is_closed])
-            for points in lines
-            if points
-        ]
+        return [_line(self.line, points, forms[is_closed]) for points in lines if points]
+
+
+def _line(at: int, points: list[Point], form: Form) -> Line:
+    names = [point.attributes["PUNKTNAVN"] for point in points if point.attributes]
+    code = next((point.code for point in points if point.code), "")
+    return Line(at, code, points, form, attributes={"PUNKTNAVN": names} if names else None)
 
 
 @dataclass
@@ -79,13 +82,15 @@ class _KofFile:
 
     def take_point(self, at: int, row: str) -> None:
         """Parse a point record, reporting `bad_number` if a coordinate is missing."""
-        parsed = _by_columns(row) or _by_words(row, is_east_first=self.is_east_first)
+        in_columns = _by_columns(row)
+        parsed = in_columns or _by_words(row, is_east_first=self.is_east_first)
         if parsed is None:
             self.reading.add_fault("bad_number", at)
             return
         first, second, height, code, calculation = parsed
         east, north = (first, second) if self.is_east_first else (second, first)
-        point = Point(at, east, north, height, code)
+        name = row[_NAME].strip() if in_columns else row.split()[1]
+        point = Point(at, east, north, height, code, self.reading.kept({"PUNKTNAVN": name}))
         if self.open is None or calculation == _SINGLE_POINT:
             self.reading.points.append(point)
         else:
@@ -186,6 +191,7 @@ def read(text: str, reading: Reading) -> None:
         kind = row[1:3]
         if kind == "00":
             remarked = remarked or from_free_text(row)
+            reading.height_datum = reading.height_datum or height_datum_of(row)
         elif kind == "01":
             file.take_header(at, row)
         elif kind == "05":

@@ -39,6 +39,8 @@ class Point(NamedTuple):
     height: float | None
     code: str = ""
     """The surveyor's object code."""
+    attributes: dict[str, Any] | None = None
+    """The object's attributes as written, if the reading keeps them."""
 
 
 class Line(NamedTuple):
@@ -50,6 +52,7 @@ class Line(NamedTuple):
     form: Form = "open"
     via: Point | None = None
     """The computed middle of an arc that the file gives as two points and a radius."""
+    attributes: dict[str, Any] | None = None
 
 
 class Surface(NamedTuple):
@@ -58,6 +61,7 @@ class Surface(NamedTuple):
     line: int
     code: str
     boundary: list[Line]
+    attributes: dict[str, Any] | None = None
 
 
 @dataclass
@@ -70,6 +74,10 @@ class Reading:
     """The name of an unsupported coordinate system, as written in the file."""
     stopped_early: bool = False
     """Whether the parser stopped at a fault, so that completeness cannot be checked."""
+    height_datum: str | None = None
+    """The height system that the file names, such as `NN2000`."""
+    keeps_attributes: bool = False
+    """Whether the objects get their attributes, which validation does not need."""
     points: list[Point] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
     surfaces: list[Surface] = field(default_factory=list)
@@ -84,6 +92,10 @@ class Reading:
             self.coordinate_system, self.unknown_system = epsg, "" if epsg else named
         elif epsg != self.coordinate_system:
             self.add_fault("systems_mixed", line)
+
+    def kept(self, attributes: dict[str, Any]) -> dict[str, Any] | None:
+        """Return an object's attributes if this reading keeps them."""
+        return attributes if self.keeps_attributes else None
 
     def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
         """Record a validation fault.

@@ -9,12 +9,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.documents.surveys.arcs import middle_by_radius
 from services.documents.surveys.objects import code_among
 from services.documents.surveys.reading import Form, Line, Point, Reading, Surface, number
-from services.documents.surveys.systems import is_geographic, of_sosi
+from services.documents.surveys.systems import height_datum_of, is_geographic, of_sosi
 from services.documents.surveys.text import lines_of
 
 _POINTS = frozenset({"PUNKT", "SVERM", "SYMBOL", "SIRKEL"})
@@ -48,6 +48,8 @@ class _Group:
     kind: str
     serial: str
     attributes: dict[str, str] = field(default_factory=dict)
+    written: dict[str, Any] | None = None
+    """Every attribute, with a list for one that is repeated; None unless the reading keeps them."""
     current: str = ""
     """The level-2 element that values on following lines belong to."""
     pending: list[float] = field(default_factory=list)
@@ -70,6 +72,7 @@ class _SosiFile:
         if level == 1:
             self.close_group()
             self.group = _Group(at, name.rstrip(":"), values[0].rstrip(":") if values else "")
+            self.group.written = self.reading.kept({})
         elif group := self.group:
             if level == 2:
                 self._end_coordinates(group, at)
@@ -81,6 +84,7 @@ class _SosiFile:
             elif level == 2 or (level and (group.kind == "HODE" or "ENHET" not in name)):
                 # In a data group a deeper ENHET belongs to an attribute, not to the coordinates.
                 group.attributes.setdefault(name, " ".join(values))
+                _keep(group.written, name, " ".join(values))
 
     def close_group(self) -> None:
         """Add the current SOSI group's object to the parse result."""
@@ -102,7 +106,7 @@ class _SosiFile:
             boundary = [self.by_serial[each] for each in serials if each in self.by_serial]
             if boundary:
                 code = code_among(group.attributes)
-                self.reading.surfaces.append(Surface(group.line, code, boundary))
+                self.reading.surfaces.append(Surface(group.line, code, boundary, group.written))
 
     def _take_coordinates(self, group: _Group, at: int, values: list[str]) -> None:
         numbers = [value for value in map(number, values) if value is not None]
@@ -130,6 +134,9 @@ class _SosiFile:
             self.reading.name_system(code, of_sosi(code), header.line)
         elif other := next((name for name in ("GEOSYS", "TRANSSYS") if name in said), None):
             self.reading.name_system(f"{other} {said[other]}", None, header.line)
+        datum = said.get("VERT-DATUM", "")
+        named = "".join(filter(str.isalnum, datum.partition(" ")[0][:20]))
+        self.reading.height_datum = height_datum_of(datum) or named or None
         north, east, *_ = [*said.get("ORIGO-NØ", "").split(), "0", "0"]
         self.origin = (number(north) or 0.0, number(east) or 0.0)
         unit = _unit(said, "ENHET")
@@ -148,7 +155,9 @@ class _SosiFile:
             # A symbol's further coordinates give its placement and direction on a map sheet.
             self.reading.points.extend(points[:1] if group.kind == "SYMBOL" else points)
         else:
-            line = Line(group.line, code, points, _LINES[group.kind], _via(group, points))
+            line = Line(
+                group.line, code, points, _LINES[group.kind], _via(group, points), group.written
+            )
             self.reading.lines.append(line)
             self.by_serial[group.serial] = line
 
@@ -167,7 +176,18 @@ class _SosiFile:
             height = common_height
             if len(numbers) == 3:
                 height = numbers[2] * (-depth_unit if name == "NØD" else height_unit)
-            yield Point(at, east, north, height, code)
+            yield Point(at, east, north, height, code, group.written)
+
+
+def _keep(written: dict[str, Any] | None, name: str, value: str) -> None:
+    if written is None or not value:
+        return
+    if name not in written:
+        written[name] = value
+    elif isinstance(written[name], list):
+        written[name].append(value)
+    else:
+        written[name] = [written[name], value]
 
 
 def _unit(attributes: dict[str, str], name: str) -> float | None:

@@ -76,6 +76,11 @@ _SOSI_CODES: dict[int, int] = {
     84: EUREF89,
     184: WGS84,
 }
+_HEIGHT_DATUMS = {
+    **dict.fromkeys(map(str, (5941, 5942, *range(5945, 5977))), "NN2000"),
+    **dict.fromkeys(map(str, (5776, *range(6144, 6177))), "NN54"),
+    **dict.fromkeys(("4937", "4979"), "ellipsoidal"),
+}
 _WORD = re.compile(r"[A-Z]+|[0-9]+")
 _LONGEST_REMARK = 1000
 
@@ -120,6 +125,21 @@ def from_free_text(text: str) -> int | None:
 def _zone(base: int, words: list[str]) -> int | None:
     zone = next(filter(str.isdecimal, words), "")
     return base + int(zone) if 0 < len(zone) <= 2 and base + int(zone) in SUPPORTED else None
+
+
+def height_datum_of(text: str) -> str | None:
+    """Return the height system named in free text or by an EPSG code: `NN2000`, `EPSG:5972`."""
+    words = _WORD.findall(text[:_LONGEST_REMARK].upper())
+    for word, following in zip(words, [*words[1:], ""], strict=False):
+        if word == "NN" and following in ("2000", "54", "1954"):
+            return "NN2000" if following == "2000" else "NN54"
+    codes = words[words.index("EPSG") :] if "EPSG" in words else []
+    return next((_HEIGHT_DATUMS[code] for code in codes if code in _HEIGHT_DATUMS), None)
+
+
+def shift_accuracy(epsg: int) -> float:
+    """Return the error in metres that the transformation from an old datum may add."""
+    return 3.0 if epsg - NGO in _NGO_AXES else 7.0 if epsg - ED50_UTM in UTM_ZONES else 0.0
 
 
 def is_geographic(epsg: int | None) -> bool:

@@ -1637,6 +1637,8 @@
   routes:
     GET /api/v1/cases/{case_id}/orders:
     GET /api/v1/cases/{case_id}/checklist:
+    GET /api/v1/cases/{case_id}/survey-comparison:
+    GET /api/v1/cases/{case_id}/as-built.zip:
     GET /api/v1/order-kinds/{kind}/windows: {query: "case_id={case_id}"}
 
 - rule: An order that nobody has placed is nobody's

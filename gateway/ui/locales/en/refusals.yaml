@@ -71,6 +71,7 @@ refusal:
   FileTypeNotAllowed: This file type cannot be used here.
   PartsMissing: Only part of the file was uploaded.
   NotAccepted: The file cannot be opened now.
+  NoAsBuiltData: The case has no approved survey to download.
   NotASurvey: The document is not a survey we can show on a map.
   UploadNotOpen: Files cannot be added to this case right now.
   EnoughPhotos: We cannot accept any more photos. Call the duty centre if anything has changed.

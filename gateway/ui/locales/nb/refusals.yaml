@@ -71,6 +71,7 @@ refusal:
   FileTypeNotAllowed: Denne filtypen kan ikke brukes her.
   PartsMissing: Hele filen har ikke kommet fram.
   NotAccepted: Filen kan ikke åpnes nå.
+  NoAsBuiltData: Saken har ingen godkjent innmåling å laste ned.
   NotASurvey: Dokumentet er ikke en innmåling vi kan vise på kart.
   UploadNotOpen: Saken tar ikke imot filer nå.
   EnoughPhotos: Vi har fått så mange bilder vi kan ta imot. Ring Vaktsentralen hvis noe har endret seg.

@@ -71,6 +71,7 @@ refusal:
   FileTypeNotAllowed: Denne filtypen kan ikkje brukast her.
   PartsMissing: Heile fila har ikkje kome fram.
   NotAccepted: Fila kan ikkje opnast no.
+  NoAsBuiltData: Saka har inga godkjend innmåling å laste ned.
   NotASurvey: Dokumentet er ikkje ei innmåling vi kan vise på kart.
   UploadNotOpen: Saka tek ikkje imot filer no.
   EnoughPhotos: Vi har fått så mange bilete vi kan ta imot. Ring Vaktsentralen om noko har endra seg.

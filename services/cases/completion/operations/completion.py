@@ -45,6 +45,7 @@ from services.cases.contract.types.completion import (
     UncheckedDocumentations,
 )
 from services.cases.contract.types.parties import CaseLink, PersonRef
+from services.cases.domain.as_built import has_approved_survey
 from services.cases.domain.deadlines import answer_within, local_day, remind_from
 from services.cases.domain.documentation import documentation_due, ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
@@ -307,7 +308,12 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     case.apply("approve_documentation", facts={"reason": request.reason})
     for row in completion.list_deliveries(work.session, case.row.id).values():
         _approve_delivered(row, work)
-    case.emit(DocumentationApproved, reason=request.reason, record=records.of_step(case.last_step))
+    case.emit(
+        DocumentationApproved,
+        reason=request.reason,
+        record=records.of_step(case.last_step),
+        has_as_built=has_approved_survey(case.after_approval.checklist()),
+    )
     completion_letter.order(case, closed_by=work.actor.name)
     LockedOrder.end_all(case, request.reason)
     return case.view()

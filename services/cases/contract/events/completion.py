@@ -94,9 +94,12 @@ class DocumentationReturned(CaseEvent):
 class DocumentationApproved(CaseEvent):
     """The utility approved the final documentation, which ends the case."""
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"has_as_built"})
     reason: str
     on_acceptance: bool = False
     """Whether accepting a notice of finished work closed the case; see `NoticeAccepted`."""
+    has_as_built: bool = False
+    """Whether the documentation holds a survey, so that the case has an as-built package."""
 
 
 class DocumentationReminded(CaseEvent):

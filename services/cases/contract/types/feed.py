@@ -62,6 +62,8 @@ class Change(Message):
     """The applicant firm's own reference; empty for every other reader."""
     order_id: str | None
     """The order that an `order.*` change is about."""
+    as_built_url: str | None = None
+    """The path of the as-built package, on a `case.documentation_approved` with a survey."""
 
 
 class ChangePage(Message):

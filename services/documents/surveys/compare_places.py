@@ -1,0 +1,104 @@
+"""Compare the surveyed route and connection point with the route that was drawn in the permit."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from services.documents.surveys.distances import farthest
+from services.documents.surveys.pipes import service_of
+from services.documents.surveys.placed import Placed
+from services.documents.surveys.systems import UTM, WGS84, shift_accuracy, transform
+
+Finding = dict[str, Any]
+"""The fields of `ComparisonFinding` in the contract."""
+_CONNECTIONS = ("pakobling", "gren")
+"""The kinds of object that mark a connection. A branch counts only if there is no tapping."""
+_PLANE = UTM + 33
+"""Distances in UTM zone 33 are within 0.5 % of true on the whole mainland."""
+
+
+class Surveyed(NamedTuple):
+    """An object with the file that it is in, and that file's coordinate system."""
+
+    document_id: str
+    system: int
+    object: Placed
+
+    @property
+    def source(self) -> Finding:
+        """Where the object is written."""
+        return {"document_id": self.document_id, "line": self.object.line}
+
+    @property
+    def is_pipe(self) -> bool:
+        """Whether the object is a pipe of a kind that a permit can list."""
+        return self.object.kind == "ledning" and service_of(self.object.code) != "drain"
+
+    @property
+    def path(self) -> list[complex]:
+        """The object's vertices in metres."""
+        return _in_metres([vertex[:2] for vertex in self.object.paths[0]])
+
+
+def not_comparable(reason: str, **facts: Any) -> Finding:
+    """Return the finding that something cannot be compared."""
+    return {"outcome": "not_comparable", "reason": reason, **facts}
+
+
+def compare_route(permit: Mapping[str, Any], objects: Sequence[Surveyed]) -> list[Finding]:
+    """Check that every pipe follows the route, and that the whole route has a pipe."""
+    route = _route(permit)
+    pipes = [each for each in objects if each.is_pipe and len(each.object.paths[0]) > 1]
+    if not route or not pipes:
+        return [not_comparable("not_surveyed" if route else "not_in_permit")]
+    paths = [each.path for each in pipes]
+    tolerance = permit["route_tolerance_m"] + max(shift_accuracy(each.system) for each in pipes)
+    astray, index = farthest(paths, route)
+    if round(astray, 1) > tolerance:
+        return [_measured(astray, tolerance, reason="off_route", **pipes[index].source)]
+    uncovered, _ = farthest(route, paths)
+    if round(uncovered, 1) > tolerance:
+        return [_measured(uncovered, tolerance, reason="route_not_covered")]
+    return [_measured(max(astray, uncovered), tolerance)]
+
+
+def compare_connection(permit: Mapping[str, Any], objects: Sequence[Surveyed]) -> list[Finding]:
+    """Check that every connection is at an end of the route.
+
+    A main has connections and manholes along its length, so only the nearest one must be.
+    """
+    ends = [end for path in _route(permit) for end in (path[0], path[-1])]
+    if not ends:
+        return [not_comparable("not_in_permit")]
+    if permit["is_main"]:
+        found = [each for each in objects if each.object.kind in (*_CONNECTIONS, "kum")]
+    else:
+        by_kind = ([each for each in objects if each.object.kind == k] for k in _CONNECTIONS)
+        found = next(filter(None, by_kind), [])
+    if not found:
+        return [not_comparable("not_surveyed")]
+    measured = [(_to_nearest(each.path, ends), each) for each in found]
+    distance, chosen = (min if permit["is_main"] else max)(measured, key=lambda pair: pair[0])
+    tolerance = permit["connection_tolerance_m"] + shift_accuracy(chosen.system)
+    return [_measured(distance, tolerance, **chosen.source)]
+
+
+def _to_nearest(path: Sequence[complex], ends: Sequence[complex]) -> float:
+    return min(abs(vertex - end) for vertex in path for end in ends)
+
+
+def _measured(distance: float, tolerance: float, **facts: Any) -> Finding:
+    """Judge the distance as it is shown, so that 2.0 m never fails a tolerance of 2 m."""
+    shown = round(distance, 1)
+    outcome = "difference" if shown > tolerance else "match"
+    return {"outcome": outcome, "distance_m": shown, "tolerance_m": tolerance, **facts}
+
+
+def _route(permit: Mapping[str, Any]) -> list[list[complex]]:
+    return [_in_metres([(each["lon"], each["lat"]) for each in line]) for line in permit["route"]]
+
+
+def _in_metres(degrees: Sequence[tuple[float, float]]) -> list[complex]:
+    axes = [each[0] for each in degrees], [each[1] for each in degrees]
+    return list(map(complex, *transform(WGS84, _PLANE, axes)))

@@ -1,0 +1,36 @@
+# How surveyors write a pipe's service, dimension and material. Names are compared in upper case, without punctuation.
+
+# codes: beginnings of pipe codes (`VL`, `SPP`). words: parts of object types (`Spillvannsledning`). The first match wins.
+# The forms cannot list drains, so they are exported but not compared.
+services:
+  foul: {codes: [SP], words: [SPILLVANN, SPILLVATN]}
+  storm: {codes: [OV], words: [OVERVANN, OVERVATN]}
+  combined: {codes: [AF], words: [FELLES]}
+  drain: {codes: [DR], words: [DRENS]}
+  water: {codes: [VL], words: [VANN, VASS, VATN]}
+
+# Attribute names, the most specific first.
+dimension_fields: [UTVENDIGDIAMETER, YTREDIAMETER, DIAMETERYTRE, DIMENSJON, RØRDIMENSJON, DIM, DIMENSION, DIAMETER,
+                   NOMINELLDIAMETER, DN]
+inner_dimension_fields: [INNVENDIGDIAMETER, INDREDIAMETER, DIAMETERINDRE]
+# An attribute that says whether the dimension is the inner or the outer diameter, and its values for inner.
+side_field: INNVENDIGUTVENDIG
+inner_sides: [ID, I, INNVENDIG]
+material_fields: [MATERIAL, MATERIALE, MATERIALTYPE, RØRMATERIALE, LEDNINGSMATERIALE, KONSTRUKSJONSMATERIALE, MATR, MAT]
+
+# In an object code (`SP 160PE`), a number without Ø, DN or mm is a dimension only if it is one of these.
+usual_dimensions: [15, 18, 20, 22, 25, 28, 32, 35, 40, 42, 50, 54, 63, 75, 90, 100, 110, 125, 140, 150, 160, 180, 200,
+                   225, 250, 280, 300, 315, 355, 400, 450, 500, 560, 600, 630, 710, 800, 900, 1000, 1200, 1400, 1600]
+
+# The first six are the forms' `pipe_material` choices. A grade or class after the name is ignored: PE100 RC is PE.
+materials:
+  pe: [PE, PEH, PEL, PEM, PEHD, HDPE, LDPE, PERC, POLYETYLEN, POLYETEN, POLYETHYLENE]
+  pvc: [PVC, PVCU, UPVC, POLYVINYLKLORID]
+  pp: [PP, PPHM, PPMD, POLYPROPYLEN, POLYPROPYLENE]
+  copper: [CU, MCU, KOBBER, KOPAR, KOPPER, COPPER]
+  ductile_iron: [SJK, DUKTIL, DUKTILT, DUCTILE, SEIGJERN]
+  concrete: [BET, BTG, BETONG, CONCRETE]
+  grey_iron: [SJG, GRÅTT]
+  steel: [MST, MGA, STÅL, GALVANISERT, STEEL]
+  grp: [GRP, GUP, GLASSFIBER]
+  pex: [PEX]

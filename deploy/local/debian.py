@@ -128,8 +128,7 @@ def ensure_for_tests(*, system: bool) -> None:
     """Install what the tests use besides `TO_RUN`; `system` adds a browser and more servers."""
     _install_optional()
     if system:
-        install(TO_TEST)
-        _try_to_install(GDAL, "the test that opens an as-built package with GDAL is skipped")
+        install(TO_TEST + GDAL)
         _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
         _install_mail_servers()
         _try_to_install(PROMTOOL, "tests of alarms are skipped")

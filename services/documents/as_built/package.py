@@ -141,5 +141,5 @@ def _photo_feature(each: Included) -> dict[str, Any]:
 
 
 def _text(path: str, content: dict[str, Any]) -> PackagedFile:
-    text = json.dumps(content, ensure_ascii=False, indent=2) + "\n"
+    text = json.dumps(content, ensure_ascii=False, indent=2)
     return PackagedFile(path=path, size=len(text.encode()), text=text)

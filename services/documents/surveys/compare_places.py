@@ -8,14 +8,12 @@ from typing import Any, NamedTuple
 from services.documents.surveys.distances import farthest
 from services.documents.surveys.pipes import service_of
 from services.documents.surveys.placed import Placed
-from services.documents.surveys.systems import UTM, WGS84, shift_accuracy, transform
+from services.documents.surveys.systems import NTM, NTM_ZONES, WGS84, shift_accuracy, transform
 
 Finding = dict[str, Any]
 """The fields of `ComparisonFinding` in the contract."""
 _CONNECTIONS = ("pakobling", "gren")
 """The kinds of object that mark a connection. A branch counts only if there is no tapping."""
-_PLANE = UTM + 33
-"""Distances in UTM zone 33 are within 0.5 % of true on the whole mainland."""
 
 
 class Surveyed(NamedTuple):
@@ -35,10 +33,9 @@ class Surveyed(NamedTuple):
         """Whether the object is a pipe of a kind that a permit can list."""
         return self.object.kind == "ledning" and service_of(self.object.code) != "drain"
 
-    @property
-    def path(self) -> list[complex]:
-        """The object's vertices in metres."""
-        return _in_metres([vertex[:2] for vertex in self.object.paths[0]])
+    def path(self, permit: Mapping[str, Any]) -> list[complex]:
+        """Return the object's vertices in metres, in the same plane as the permit's route."""
+        return _in_metres(permit, [vertex[:2] for vertex in self.object.paths[0]])
 
 
 def not_comparable(reason: str, **facts: Any) -> Finding:
@@ -52,7 +49,7 @@ def compare_route(permit: Mapping[str, Any], objects: Sequence[Surveyed]) -> lis
     pipes = [each for each in objects if each.is_pipe and len(each.object.paths[0]) > 1]
     if not route or not pipes:
         return [not_comparable("not_surveyed" if route else "not_in_permit")]
-    paths = [each.path for each in pipes]
+    paths = [each.path(permit) for each in pipes]
     tolerance = permit["route_tolerance_m"] + max(shift_accuracy(each.system) for each in pipes)
     astray, index = farthest(paths, route)
     if round(astray, 1) > tolerance:
@@ -78,7 +75,7 @@ def compare_connection(permit: Mapping[str, Any], objects: Sequence[Surveyed]) -
         found = next(filter(None, by_kind), [])
     if not found:
         return [not_comparable("not_surveyed")]
-    measured = [(_to_nearest(each.path, ends), each) for each in found]
+    measured = [(_to_nearest(each.path(permit), ends), each) for each in found]
     distance, chosen = (min if permit["is_main"] else max)(measured, key=lambda pair: pair[0])
     tolerance = permit["connection_tolerance_m"] + shift_accuracy(chosen.system)
     return [_measured(distance, tolerance, **chosen.source)]
@@ -96,9 +93,14 @@ def _measured(distance: float, tolerance: float, **facts: Any) -> Finding:
 
 
 def _route(permit: Mapping[str, Any]) -> list[list[complex]]:
-    return [_in_metres([(each["lon"], each["lat"]) for each in line]) for line in permit["route"]]
+    return [
+        _in_metres(permit, [(each["lon"], each["lat"]) for each in line])
+        for line in permit["route"]
+    ]
 
 
-def _in_metres(degrees: Sequence[tuple[float, float]]) -> list[complex]:
+def _in_metres(permit: Mapping[str, Any], degrees: Sequence[tuple[float, float]]) -> list[complex]:
+    """Project to the NTM zone of the route, where the scale is true."""
+    zone = min(NTM_ZONES[-1], max(NTM_ZONES[0], int(permit["route"][0][0]["lon"])))
     axes = [each[0] for each in degrees], [each[1] for each in degrees]
-    return list(map(complex, *transform(WGS84, _PLANE, axes)))
+    return list(map(complex, *transform(WGS84, NTM + zone, axes)))

@@ -26,7 +26,7 @@ from services.cases.contract.operations import (
     sent_letters,
 )
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.completion import ReturnedItem
+from services.cases.contract.types.completion import ReturnedItem, TakenAt
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.enums import Outcome
 from services.chassis import clock
@@ -146,7 +146,10 @@ class CaseSteps:
                 self._send(completion.DeliverItem, self.firm, item=item.item, text=TEXTS["met"])
             elif item.required or item.kind == "INNMALING":
                 file = self._upload(item.kind, item.label["nb"])
-                self._send(completion.DeliverItem, self.firm, item=item.item, document_ids=[file])
+                site = self.form.site
+                photo = TakenAt(document_id=file, at=clock.now(), lat=site.lat, lon=site.lon)
+                files = {"document_ids": [file], "taken": [photo] if item.on_site else []}
+                self._send(completion.DeliverItem, self.firm, item=item.item, **files)
         self.complete()
 
     def return_documentation(self) -> None:

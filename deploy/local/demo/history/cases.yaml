@@ -51,6 +51,8 @@ groups:
   building: {count: 3, last_step: [22, 2], types: [RORM, SLAM], steps: [submit, assign, accept_notice, order, start]}
   owing: {count: 2, last_step: [28, 4], types: [RORM, VMAL], steps: [submit, assign, accept_notice, start, complete]}
   to_check: {count: 4, last_step: [6, 1], types: [RORM, VMAL], steps: [submit, assign, accept_notice, document]}
+  built_otherwise: {count: 1, last_step: [2, 2], types: [SAN], answers: {title: Tilknytning med avvik i innmålingen, built_otherwise: true},
+                    steps: [submit, assign, propose, decide, start, document], applicants: [admin@rorlegger.example]}
   returned: {count: 2, last_step: [7, 2], types: [VMAL, RORM], steps: [submit, assign, accept_notice, document, return_documentation],
              applicants: [montor@rorlegger.example, jonas@muffeogkran.example]}
   appealed: {count: 2, last_step: [12, 3], types: [MIDL, VANNPOST], steps: [submit, assign, propose refused, decide, appeal]}

@@ -9,9 +9,9 @@ from random import Random
 
 import pikepdf
 from PIL import Image, ImageDraw, ImageFilter
-from pyproj import Transformer
 
-from deploy.local.demo.history.forms import Form, Site
+from deploy.local.demo.history.forms import Form
+from deploy.local.demo.history.surveys import survey
 
 DRAWINGS = {"SITUASJONSPLAN", "LEDNINGSKART", "MALSATT_SKISSE", "BUNNLEDNINGSPLAN", "OVERVANNSPLAN"}
 A4_LANDSCAPE = (842, 595)
@@ -34,7 +34,7 @@ def make_file(kind: str, label: str, form: Form) -> File:
     if kind == "FOTO":
         return File(f"{stem}.jpg", _trench(form.site.bnr % PICTURES))
     if kind == "INNMALING":
-        return File(f"{stem}.sos", _survey(form.site))
+        return File(f"{stem}.sos", survey(form))
     if kind in DRAWINGS:
         return File(f"{stem}.pdf", _pdf(A4_LANDSCAPE, _plan(label, form)))
     return File(f"{stem}.pdf", _pdf(A4, _report(label, form)))
@@ -133,22 +133,3 @@ def _trench(variant: int) -> bytes:
     out = io.BytesIO()
     picture.filter(ImageFilter.GaussianBlur(1)).save(out, "JPEG", quality=70)
     return out.getvalue()
-
-
-@cache
-def _to_utm() -> Transformer:
-    return Transformer.from_crs(4258, 25832, always_xy=True)
-
-
-def _survey(site: Site) -> bytes:
-    """Generate a SOSI survey of a manhole and a pipe, in centimetres of EUREF89 UTM zone 32."""
-    east, north = (round(metres * 100) for metres in _to_utm().transform(site.lon, site.lat))
-    pipe = [f"{north + 450 * n} {east + 310 * n} {2210 + 12 * n}" for n in range(4)]
-    lines = [
-        *(".HODE", "..TEGNSETT UTF-8", "..TRANSPAR", "...KOORDSYS 22", "...ORIGO-NØ 0 0"),
-        *("...ENHET 0.01", "..SOSI-VERSJON 4.5"),
-        *(".PUNKT 1:", "..OBJTYPE Kum", "..NØH", f"{north} {east} 2395"),
-        *(".KURVE 2:", "..OBJTYPE Vannledning", "..NØH", *pipe),
-        ".SLUTT\n",
-    ]
-    return "\n".join(lines).encode()

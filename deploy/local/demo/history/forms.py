@@ -15,10 +15,13 @@ from services.cases.catalogue.files import read_types
 from services.cases.catalogue.form_check import Values, condition_holds, required
 from services.cases.contract.types.catalogue import FieldView
 from services.chassis.messages import Actor
+from services.chassis.norway.utm import to_utm32, utm
 
 CONTENT = read_content("forms")
 PLOT = 0.0004
 """The side of a plot, in degrees."""
+ROUTE = ((0.0, 0.0), (4.0, -6.0), (4.0, -17.0))
+"""The service pipes from the house to the main, in metres east and north of the site."""
 
 
 @cache
@@ -37,6 +40,11 @@ class Site:
     lat: float
     lon: float
     owner: str
+
+    @property
+    def in_metres(self) -> tuple[float, float]:
+        """The easting and northing in UTM zone 32."""
+        return to_utm32(self.lat, self.lon)
 
     @classmethod
     def pick(cls, dice: Random) -> Site:
@@ -109,6 +117,10 @@ class Form:
             case "area":
                 corners = ((0, 0), (0, 2 * PLOT), (PLOT, 2 * PLOT), (PLOT, 0))
                 return [[{"lat": site.lat + up, "lon": site.lon + east} for up, east in corners]]
+            case "line":
+                x, y = site.in_metres
+                degrees = (utm(32).to_degrees(x + east, y + north) for east, north in ROUTE)
+                return [[{"lat": lat, "lon": lon} for lat, lon in degrees]]
             case "yes_no":
                 return False
             case "choice":

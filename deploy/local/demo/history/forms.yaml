@@ -15,7 +15,7 @@ given_names: [Astrid, Bjørn, Camilla, Einar, Fatima, Håkon, Ingrid, Kjetil, Li
 surnames: [Aasheim, Brekkan, Dalsvik, Engelund, Fossmark, Grønlien, Holmefjell, Lyngvik, Nesbakk, Solvang, Tangerud, Ødegard]
 
 # Optional questions that every case answers.
-always: [own_reference]
+always: [route, own_reference]
 
 defaults:
   own_reference: "Ordre {site.gnr}{site.bnr}"

@@ -9,9 +9,10 @@ from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.platform.texts import texts
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
-from services.cases.contract.types.as_built import SURVEY_KIND, AsBuiltBasis, package_path
+from services.cases.contract.types.as_built import SURVEY_KIND, package_path
 from services.cases.contract.types.case import CaseView
 from services.chassis.i18n import Language, show_number
+from services.chassis.messages.as_built import AsBuiltBasis
 from services.documents.contract.as_built import ComparisonFinding, SurveyComparison
 from services.documents.contract.operations.as_built import CompareSurvey
 

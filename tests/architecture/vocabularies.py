@@ -22,7 +22,6 @@ from gateway.platform.session.access import Audience
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui import as_built
 from gateway.ui.audit_labels import key_of
-from services.cases.contract.types.as_built import PermitAspect
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.case_rules import CaseRuleKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
@@ -61,6 +60,7 @@ from services.cases.domain.guards import GUARDS
 from services.cases.domain.lifecycle import LIFECYCLES
 from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
 from services.chassis.messages import Kind
+from services.chassis.messages.as_built import PermitAspect
 from services.chassis.messages.diagnosis import CheckState
 from services.chassis.messages.wording import TextRole
 from services.documents.catalogue import kinds

@@ -141,6 +141,7 @@ def test_a_wrong_survey_is_flagged_corrected_and_exported(
         desk.log_in(*STAFF["caseworker"])
         desk.open(f"/saker/{case_id}")
         expect(desk.page.locator("#samsvar")).to_contain_text("ligger 6,0 m fra")
+        expect(desk.page.get_by_role("link", name="Se avvikene")).to_be_visible()
         look(desk.page, "as-built-checker")
         assert caseworker.refused("GET", f"/cases/{case_id}/as-built.zip") == (409, "NoAsBuiltData")
 

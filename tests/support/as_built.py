@@ -8,7 +8,7 @@ from functools import cache
 
 from pyproj import Transformer
 
-from services.cases.contract.types.as_built import Permit
+from services.chassis.messages.as_built import Permit
 from tests.support.surveys import EAST, NORTH, Measured, geojson, gmi, kof, sosi
 
 CORNERS = ((EAST, NORTH), (EAST + 10, NORTH), (EAST + 10, NORTH + 12))

@@ -17,7 +17,7 @@ from gateway.platform.session import Caller, SignedIn
 from gateway.platform.state import gateway_of
 from gateway.ui.as_built import compare_survey
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
-from services.cases.contract.types.as_built import AsBuiltBasis
+from services.chassis.messages.as_built import AsBuiltBasis
 from services.chassis.objects import ObjectStore
 from services.documents.contract.as_built import AsBuiltPackage, SurveyComparison
 from services.documents.contract.operations.as_built import OpenAsBuiltPackage

@@ -10,7 +10,7 @@ import yaml
 
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import Values
-from services.cases.contract.types.as_built import Permit, PermitAspect, PermittedPipe
+from services.chassis.messages.as_built import Permit, PermitAspect, PermittedPipe, RouteVertex
 
 
 @cache
@@ -28,7 +28,7 @@ def permit_of(kind: CaseType, form: Values, revised: dict[PermitAspect, str]) ->
         pipes=rows or _summarised_pipes(shown),
         largest_only=not rows,
         route=[
-            corners
+            [RouteVertex(lat=each.lat, lon=each.lon) for each in corners]
             for field, corners in kind.drawings(form)
             if field.name == fields["route"] and field.type == "line"
         ],

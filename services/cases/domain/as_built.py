@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Literal
 
-from services.cases.contract.types.as_built import PHOTO_KIND, SURVEY_KIND, AsBuiltFile
+from services.cases.contract.types.as_built import PHOTO_KIND, SURVEY_KIND
 from services.cases.contract.types.completion import Checklist, ChecklistItem
+from services.chassis.messages.as_built import AsBuiltFile
 from services.chassis.messages.photos import Taken
 
 _ROLES: dict[str, Literal["survey", "photo"]] = {SURVEY_KIND: "survey", PHOTO_KIND: "photo"}

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from services.cases.contract.types.as_built import AsBuiltBasis
 from services.chassis.db.work import Work
+from services.chassis.messages.as_built import AsBuiltBasis
 from services.documents.as_built.package import Included, assemble
 from services.documents.as_built.parsing import compare_files
 from services.documents.contract.as_built import AsBuiltPackage, SurveyComparison

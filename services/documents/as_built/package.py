@@ -9,8 +9,8 @@ from datetime import datetime
 from pathlib import PurePath
 from typing import Any
 
-from services.cases.contract.types.as_built import AsBuiltBasis, AsBuiltFile
 from services.chassis.ids import new_id
+from services.chassis.messages.as_built import AsBuiltBasis, AsBuiltFile
 from services.chassis.messages.photos import Taken
 from services.chassis.objects import content_key
 from services.documents.as_built.parsing import convert

@@ -15,8 +15,8 @@ from typing import Any, BinaryIO
 
 from pydantic import ValidationError
 
-from services.cases.contract.types.as_built import Permit
 from services.chassis.messages import Busy
+from services.chassis.messages.as_built import Permit
 from services.chassis.objects import content_key
 from services.documents.catalogue import kinds
 from services.documents.contract.as_built import ConvertedSurvey, SurveyComparison

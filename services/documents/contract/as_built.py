@@ -7,8 +7,8 @@ from typing import Literal
 
 from pydantic import Field
 
-from services.cases.contract.types.as_built import PermitAspect
 from services.chassis.messages import Message
+from services.chassis.messages.as_built import PermitAspect
 
 ComparisonOutcome = Literal["match", "difference", "not_comparable"]
 ComparisonReason = Literal[

@@ -7,12 +7,12 @@ from datetime import datetime
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.permit import permit_of, revised_aspects
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
-from services.cases.contract.types.as_built import AsBuiltBasis, PermitAspect
 from services.cases.domain.as_built import list_files
 from services.cases.domain.transitions.base import APPEALED_OR_CLOSED, APPROVED, IN_FORCE
 from services.cases.model import Case
 from services.cases.store import cases
 from services.chassis.db.work import Work
+from services.chassis.messages.as_built import AsBuiltBasis, PermitAspect
 
 
 def get_as_built_basis(request: GetAsBuiltBasis, work: Work) -> AsBuiltBasis:

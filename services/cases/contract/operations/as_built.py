@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from services.cases.contract.types.as_built import AsBuiltBasis
 from services.chassis.messages import Query
+from services.chassis.messages.as_built import AsBuiltBasis
 
 
 class GetAsBuiltBasis(Query[AsBuiltBasis]):

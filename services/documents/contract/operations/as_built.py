@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.cases.contract.types.as_built import AsBuiltBasis
 from services.chassis.messages import Query
+from services.chassis.messages.as_built import AsBuiltBasis
 from services.documents.contract.as_built import AsBuiltPackage, SurveyComparison
 
 

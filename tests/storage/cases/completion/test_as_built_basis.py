@@ -15,9 +15,9 @@ from services.cases.contract.operations.completion import (
 )
 from services.cases.contract.operations.endings import CloseCase, ReopenCase
 from services.cases.contract.operations.feed import ReadFeed
-from services.cases.contract.types.as_built import AsBuiltBasis, PermittedPipe
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.completion import TakenAt
+from services.chassis.messages.as_built import AsBuiltBasis, PermittedPipe
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, OTHER_STAFF, STRANGER
 from tests.support.as_built import ROUTE, WATER, permit

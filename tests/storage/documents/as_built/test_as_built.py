@@ -9,8 +9,8 @@ from zipfile import ZipFile
 import pytest
 
 from gateway.features.as_built.api import zipped
-from services.cases.contract.types.as_built import AsBuiltBasis, AsBuiltFile
 from services.chassis.messages import Actor
+from services.chassis.messages.as_built import AsBuiltBasis, AsBuiltFile
 from services.chassis.messages.photos import Taken
 from services.chassis.objects import ObjectStore
 from services.documents.contract.errors import NoAsBuiltData, NotAccepted

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from services.cases.contract.types.as_built import Permit
+from services.chassis.messages.as_built import Permit
 from services.documents.contract.as_built import ComparisonFinding, SurveyComparison
 from services.documents.surveys.comparison import compare
 from services.documents.surveys.distances import farthest
@@ -204,7 +204,8 @@ def test_only_a_main_may_have_connections_along_its_length() -> None:
 def test_the_largest_distance_between_long_lines() -> None:
     straight = [complex(x, 0) for x in range(0, 2001, 10)]
     winding = [complex(x, 7 if x == 1234 else sin(x)) for x in range(2001)]
-    assert farthest([straight[:2], winding], [straight]) == (pytest.approx(7), 1)
+    distance, path = farthest([straight[:2], winding], [straight])
+    assert (round(distance, 3), path) == (7, 1)
 
 
 @pytest.mark.parametrize("format", WRITERS)
@@ -212,7 +213,11 @@ def test_features_have_degrees_heights_and_the_height_datum(format: str) -> None
     placed = place(survey(format), format, 25832)
     (line,) = [feature_of(each, placed, {}) for each in placed.objects if each.kind == "ledning"]
     assert line["geometry"]["coordinates"][0] == pytest.approx(moved(EAST, NORTH), abs=1e-8)
-    expected = {"source_crs": "EPSG:25832", "height_datum": "NN2000", "heights": [10.0] * 3}
+    expected: dict[str, Any] = {
+        "source_crs": "EPSG:25832",
+        "height_datum": "NN2000",
+        "heights": [10.0] * 3,
+    }
     expected |= {"service": "water", "dimension_mm": 32, "material": "pe"}
     assert expected.items() <= line["properties"].items()
 

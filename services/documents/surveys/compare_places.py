@@ -63,13 +63,13 @@ def compare_route(permit: Mapping[str, Any], objects: Sequence[Surveyed]) -> lis
 def compare_connection(permit: Mapping[str, Any], objects: Sequence[Surveyed]) -> list[Finding]:
     """Check that every connection is at an end of the route.
 
-    A main has connections and manholes along its length, so only the nearest one must be.
+    A main has service connections along its length, so only the nearest one must be.
     """
     ends = [end for path in _route(permit) for end in (path[0], path[-1])]
     if not ends:
         return [not_comparable("not_in_permit")]
     if permit["is_main"]:
-        found = [each for each in objects if each.object.kind in (*_CONNECTIONS, "kum")]
+        found = [each for each in objects if each.object.kind in _CONNECTIONS]
     else:
         by_kind = ([each for each in objects if each.object.kind == k] for k in _CONNECTIONS)
         found = next(filter(None, by_kind), [])

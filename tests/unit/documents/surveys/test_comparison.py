@@ -201,6 +201,11 @@ def test_only_a_main_may_have_connections_along_its_length() -> None:
     assert outcomes(compared(*files, against=permit(is_main=True)))["connection"] == "match"
 
 
+def test_a_manhole_at_the_other_end_does_not_hide_a_displaced_connection() -> None:
+    files = survey(displaced=6), sosi([("KUM", *CORNERS[0], 9.0)], []).encode()
+    assert outcomes(compared(*files, against=permit(is_main=True)))["connection"] == "difference"
+
+
 def test_the_largest_distance_between_long_lines() -> None:
     straight = [complex(x, 0) for x in range(0, 2001, 10)]
     winding = [complex(x, 7 if x == 1234 else sin(x)) for x in range(2001)]

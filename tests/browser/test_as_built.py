@@ -130,7 +130,6 @@ def test_a_wrong_survey_is_flagged_corrected_and_exported(
         expect(phone.page.locator("main")).to_contain_text(
             "tillatelsen: dimensjon, tilknytningspunkt."
         )
-        look(phone.page, "as-built-warning")
         phone.page.get_by_role("link", name="Se avvikene").click()
         expect(phone.page.locator("#samsvar")).to_contain_text("Tillatt 32 mm. Innmålt 40 mm.")
         look(phone.page, "as-built-firm")

@@ -67,6 +67,7 @@ nav:
       - Staff case page: behaviour/case-page.md
       - The firm's case page: behaviour/firm-case-page.md
       - Standard texts: behaviour/standard-texts.md
+      - The property page: properties.md
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
       - Access requests: access-requests.md

@@ -49,6 +49,8 @@ from gateway.features.orders import staff_api as orders_staff_api
 from gateway.features.orders.api import order_actions, orders
 from gateway.features.problem_reports import api as problem_reports_api
 from gateway.features.problem_reports import staff_api as problem_reports_staff_api
+from gateway.features.properties import api as properties_api
+from gateway.features.properties import staff_api as properties_staff_api
 from gateway.features.public_files import api as public_files_api
 from gateway.features.public_files import staff_api as public_files_staff_api
 from gateway.features.public_journal import staff_api as public_journal_staff_api
@@ -94,6 +96,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     duties.router,
     messages.router,
     parties.router,
+    properties_api.router,
     uploads.router,
     documents.router,
     surveys_api.router,
@@ -150,6 +153,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     fees_staff_api.router,
     letters.router,
     case_context.router,
+    properties_staff_api.router,
     reports_staff_api.router,
     monitoring.router,
     problem_reports_staff_api.router,

@@ -15,6 +15,7 @@ from gateway.features.notifications import pages as notifications_pages
 from gateway.features.offline import pages as offline_pages
 from gateway.features.practice import pages as practice_pages
 from gateway.features.problem_reports import pages as problem_reports_pages
+from gateway.features.properties import pages as properties_pages
 from gateway.features.public_journal import pages as public_journal_pages
 from gateway.features.reference import pages as reference_pages
 from gateway.ui import assets
@@ -34,6 +35,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     offline_pages.router,
     manual_pages.router,
     problem_reports_pages.router,
+    properties_pages.router,
     public_journal_pages.router,
     reference_pages.router,
     releases.router,

@@ -94,6 +94,7 @@ ENTRIES = (
         count="firms",
         counted_for=("firm_registrar",),
     ),
+    Entry("/eiendommer", "property_page.menu", (), STAFF_READERS),
     Entry("/rapporter", "report.menu", ("approver",), STAFF_READERS, covers=("/statistikk",)),
     Entry("/ansatte", "staff.title", ("auditor",)),
     Entry("/brukere", "users.title", ("firm_registrar", "administrator"), ("auditor",)),

@@ -41,6 +41,7 @@ from services.cases.opinions import sweeps as opinions_sweeps
 from services.cases.opinions.operations import opinions, units
 from services.cases.orders.operations import calendar, order_rules, orders, urgent_orders
 from services.cases.parties.operations import corrections, parties, transfer_case
+from services.cases.properties import operations as properties
 from services.cases.reports import operations as reports
 from services.cases.reports import sweeps as reports_sweeps
 from services.cases.search import sweeps as search_sweeps
@@ -129,6 +130,9 @@ class CasesService:
 
     list_cases_on_property = expose(
         context.list_cases_on_property, open_to="staff", autocommit=True
+    )
+    get_property_history = expose(
+        properties.get_property_history, open_to=("firm", "staff"), autocommit=True
     )
     report_presence = expose(context.report_presence, open_to="staff")
 

@@ -15,6 +15,7 @@ from gateway.features.cases.main_action import BY_STATUS, PREPARE_APPEAL
 from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
 from gateway.features.problem_reports.portal_status import TASKS
+from gateway.features.properties.timeline import PropertyEventKind
 from gateway.features.reports import sections, tables
 from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
@@ -53,6 +54,7 @@ from services.cases.contract.types.legacy_cases import (
 )
 from services.cases.contract.types.opinions import OpinionState
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
+from services.cases.contract.types.properties import MeterEvent
 from services.cases.contract.types.rules import TransferPolicy
 from services.cases.contract.types.standard_texts import Placeholder, TextKind
 from services.cases.domain.guards import GUARDS
@@ -103,6 +105,7 @@ from services.notify.contract.types.incidents import (
 )
 from services.notify.contract.types.issues import IssueState, WhichIssues
 from services.notify.contract.types.on_call import DutyLine
+from services.notify.contract.types.property_incidents import IncidentMatch
 from services.notify.contract.types.public_notices import PublicNoticeKind
 from services.notify.contract.types.roster import FlawView
 from services.notify.contract.types.seminars import SeminarState
@@ -278,6 +281,9 @@ CLOSED: dict[str, frozenset[str]] = {
     | {"status", "change_too_late", "work_was_done", "no_time", "no_crew", "nobody_to_tell"}
     | {"too_late_to_undo", "followed", "no_inspection", "not_approved", "looked_at"},
     "way.step.": frozenset(STEPS),
+    "property_page.event.": frozenset(get_args(PropertyEventKind)),
+    "property_page.matched_by.": frozenset(get_args(IncidentMatch)),
+    "property_page.meter.": frozenset(get_args(MeterEvent)),
     "work.item.": frozenset(get_args(ItemStatus)),
     "refusal_kind.": frozenset(get_args(Kind)),
     "registry.": of_field(RegistryAnswer, "warnings"),

@@ -18,6 +18,7 @@ from tests.bench import (
     legacy_import,
     logins,
     pages,
+    properties,
     renames,
     rpc,
     start,
@@ -38,7 +39,7 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
     "renames": renames.measure,
     "import": legacy_import.measure,
 }
-NAMES = ("surveys", *ON_A_SYSTEM, *growing.MEASURED, "users")
+NAMES = ("surveys", *ON_A_SYSTEM, *growing.MEASURED, "property", "users")
 ALIASES = {
     "S1": "rpc",
     "S2": "submit",
@@ -67,7 +68,9 @@ def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
             yield name, measure(Description.read())
     if grown := set(wanted) & set(growing.MEASURED):  # last, because it fills the databases
         yield from growing.measure(Description.read(), grown).items()
-    if "users" in wanted:  # reuses those cases
+    if "property" in wanted:  # reuses those cases
+        yield "property", properties.measure(Description.read())
+    if "users" in wanted:  # reuses them too
         yield "users", users.measure(Description.read())
 
 

@@ -16,10 +16,10 @@ from urllib.parse import quote
 from deploy.local.description import Description
 from gateway.features.cases.queue_tabs import TABS
 from gateway.settings import Portal
-from tests.bench.many_cases import STREETS
 from tests.bench.people import Person, logged_in
 from tests.bench.plain_http import PlainHttp
 from tests.bench.report import Result, quantile
+from tests.bench.town import STREETS
 
 Found = dict[tuple[str, str], list[float]]
 """Latencies in milliseconds by user and kind of request."""

@@ -1,8 +1,9 @@
 """Bulk-load synthetic cases directly into the cases database.
 
 The distribution resembles several years of use: 2 % open cases, one firm with 5 % of all, two
-thousand other firms, several zones, forty caseworkers and repeated addresses. A fifth of the cases
-have a message, and open cases have the proposal or deficiency letter that their status implies.
+thousand other firms, several zones, forty caseworkers and the properties of `town`. 1.5 % are
+approved or under construction. A fifth of the cases have a message, and open cases have the
+proposal or deficiency letter that their status implies.
 """
 
 from __future__ import annotations
@@ -23,22 +24,22 @@ from services.cases.catalogue.files import read_types
 from services.cases.model import Case, CaseHistory, CaseMessage, Letter
 from services.cases.model.base import Json
 from services.chassis import clock
+from tests.bench import town
 
-STREETS = (
-    *("Eksempelveien", "Vannverksgata", "Kumlokkvegen", "Grøftebråtet", "Stikkledningen"),
-    *("Muffesvingen", "Ventilgata", "Hydrantveien", "Trykkstøtet", "Brønnsgården"),
-    *("Sluseveien", "Spillvannsgata", "Overvannsløkka", "Målerveien", "Tæringsbakken"),
-    *("Pumpekroken", "Røraksen", "Sandfangsveien", "Tanksvingen", "Åpningsgata"),
-)
 TITLES = ("Ny stikkledning", "Bytte av vannmåler", "Lekkasje i kjeller", "Omlegging av spillvann")
 OWNERS = ("Per Eier", "Kari Grunneier", "Borettslaget Åpningen", "Muffe Eiendom AS 311153056")
 TYPES = (("RORM", "decision", "notice"), ("FORH", "statement", "statement"))
 RARE_TYPE = ("PASL-FETT", "decision", "application")
+TRENCH_TYPE = ("SAN", "decision", "application")
 OPEN = ("received", "in_progress", "information_requested", "supplemented", "awaiting_approval")
 ENDED = ("approved", "approved_with_conditions", "refused", "withdrawn")
 ZONES = ("nord", "sor", "fordeling")
 WORKERS, FIRMS = 40, 2000
 OPEN_SHARE, GIANT_SHARE, RARE_SHARE = 0.02, 0.05, 0.002
+APPROVED = ("approved", "approved_with_conditions")
+BUILT_WITHIN, STARTED_AFTER = timedelta(days=60), timedelta(days=30)
+"""The ages at which an approved case is closed, and at which it is under construction."""
+METER_EVERY = 8
 CHUNK = 20_000
 COLUMNS = [column for column in Case.__table__.columns if column.computed is None]
 HISTORY = list(CaseHistory.__table__.columns)
@@ -197,9 +198,11 @@ def _case(crowd: Crowd, number: int) -> dict[str, Any]:
     worker = dice.randrange(WORKERS)
     age = timedelta(minutes=dice.randrange(60 * 24 * (60 if is_open else 2000)))
     at = clock.now() - age
-    gnr, bnr = dice.randrange(1, 400), dice.randrange(1, 900)
-    address = f"{dice.choice(STREETS)} {dice.randrange(1, 200)}"
-    place = {"kommunenr": "4601", "gnr": gnr, "bnr": bnr, "fnr": 0, "snr": 0, "address": address}
+    if status in APPROVED and age > STARTED_AFTER:
+        status = "closed" if age > BUILT_WITHIN else "under_construction"
+    if lifecycle == "statement" and status in {*APPROVED, "under_construction"}:
+        code, lifecycle, class_ = TRENCH_TYPE
+    places = town.pick_places(dice)
     return {
         "id": f"0bench{number:026d}",
         "utility": crowd.utility,
@@ -228,19 +231,34 @@ def _case(crowd: Crowd, number: int) -> dict[str, Any]:
         if status == "awaiting_approval"
         else None,
         "zone": dice.choice(ZONES),
-        "place": address,
-        "property_text": f"{address} 4601-{gnr}/{bnr} {gnr}/{bnr} gnr. {gnr} bnr. {bnr}",
+        "place": places[0]["address"],
+        "property_text": town.property_text(places),
         "urgent": False,
         "client_text": OWNERS[number % len(OWNERS)],
-        "form": {"properties": [place], "description": "Graving i vei. " * 20},
+        "form": _form(code, number, places, at),
         "created_at": at,
         "updated_at": at,
         "submitted_at": at,
         "received_at": at,
         "complete_at": at,
+        "started_at": at + STARTED_AFTER if status == "under_construction" else None,
         "expected_by": at + timedelta(weeks=3) if is_open else None,
         "due_at": at + timedelta(weeks=3) if status == "information_requested" else None,
     }
+
+
+def _form(code: str, number: int, places: list[dict[str, Any]], at: datetime) -> dict[str, Any]:
+    """Return the answers: a separator, a meter or a trench, depending on the type."""
+    form = {"properties": places, "description": "Graving i vei. " * 20}
+    if code == RARE_TYPE[0]:
+        return {**form, "separator_make": "Fettfang NS4", "separator_size": 4}
+    start = (at + STARTED_AFTER).date().isoformat()
+    if code == TRENCH_TYPE[0]:
+        return {**form, "route": [town.route_from(places[0])], "planned_start": start}
+    if code == "RORM" and number % METER_EVERY == 0:
+        meter = {"meter_work": "new", "new_meter_number": f"B{number:08d}"}
+        return {**form, "work_kind": "water_meter", **meter}
+    return form
 
 
 @cache

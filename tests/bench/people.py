@@ -22,10 +22,13 @@ class Person:
 
 
 def logged_in(
-    bed: Description, portal: Portal, firm_person: tuple[str, str] = FIRM_ADMIN
+    bed: Description,
+    portal: Portal,
+    firm_person: tuple[str, str] = FIRM_ADMIN,
+    role: str = "caseworker",
 ) -> Person:
-    """Log in as a firm user (by default its administrator) or as a caseworker."""
-    email, mobile = firm_person if portal == "contractor" else STAFF["caseworker"]
+    """Log in as a firm user (by default its administrator) or as staff with the role."""
+    email, mobile = firm_person if portal == "contractor" else STAFF[role]
     with Visitor(bed, portal, compares=False) as visitor:
         visitor.log_in_anew(email, mobile)
         headers = {n: v for n, v in visitor.headers().items() if n not in IGNORED}

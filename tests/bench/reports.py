@@ -35,7 +35,9 @@ SELECT id, 1, utility, codes[1 + floor(random() * cardinality(codes))], day,
     CASE WHEN status = 'information_requested' THEN day END,
     CASE WHEN ended AND status <> 'withdrawn' THEN days <= 28 END
 FROM (
-    SELECT id, utility, status, ball = 'nobody' AS ended, CAST(received_at AS date) AS day,
+    SELECT id, utility, ball = 'nobody' AS ended, CAST(received_at AS date) AS day,
+        CASE WHEN status IN ('closed', 'under_construction') THEN 'approved' ELSE status END
+            AS status,
         least(current_date - CAST(received_at AS date),
             CAST(-20 * ln(1 - random()) AS integer)) AS days
     FROM "case" WHERE id LIKE '0bench%') AS generated,

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sqlalchemy import ColumnElement, and_, false, select
+from sqlalchemy import ColumnElement, and_, false, select, type_coerce
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session
 
 from services.cases.contract.errors import CaseNotFound
@@ -13,6 +14,7 @@ from services.cases.model import Case, KnownFirm, PreviousFirm
 from services.cases.store.access import is_firm_reader
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
+from services.chassis.norway import Property
 
 
 def save(work: Work, case: Case, snapshot: CaseView) -> None:
@@ -47,11 +49,16 @@ def get(work: Work, case_id: str) -> PreviousFirm:
     return previous
 
 
-def list_own(session: Session, actor: Actor) -> Sequence[PreviousFirm]:
-    """Return the snapshots of all cases transferred from the actor's firm, latest first."""
-    return session.scalars(
-        select(PreviousFirm).where(_is_own(actor)).order_by(PreviousFirm.until.desc())
-    ).all()
+def list_own(session: Session, actor: Actor, on: Property | None = None) -> Sequence[PreviousFirm]:
+    """Return the snapshots of the cases transferred from the actor's firm, latest first.
+
+    With `on`, only the snapshots that name that gnr/bnr.
+    """
+    own = select(PreviousFirm).where(_is_own(actor))
+    if on is not None:
+        plot = on.model_dump(include={"kommunenr", "gnr", "bnr"})
+        own = own.where(type_coerce(PreviousFirm.snapshot, JSONB).contains({"properties": [plot]}))
+    return session.scalars(own.order_by(PreviousFirm.until.desc())).all()
 
 
 def move_to(session: Session, firm: KnownFirm, into: str, rows: Sequence[Case]) -> None:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from services.chassis.messages import Actor, RoleMissing
+from services.notify.contract.types.property_incidents import INCIDENT_READER_ROLES
 
 DUTY = ("duty_officer", "administrator")
 """The roles that handle incidents and manage the duty number and the on-call roster."""
-INCIDENT_READERS = (*DUTY, "auditor")
+INCIDENT_READERS = INCIDENT_READER_ROLES
 SCREEN = "screen"
 """The only role of a wall display, on which no person is logged in."""
 NOTICE_AUTHORS = ("duty_officer", "zone_operator", "administrator")

@@ -1535,6 +1535,35 @@
     POST /skjermer/{screen_id}/avslutt: {form: {}}
     DELETE /api/v1/operator/screens/{screen_id}:
 
+- rule: Everybody may search for a property
+  of: both
+  in: [firm, foreign, staff, neighbour]
+  403: [key]
+  routes:
+    GET /eiendommer: {query: "q=164/123"}
+
+- rule: Those who read cases see their own part of a property
+  of: both
+  in: [firm, foreign, readers, neighbour]
+  else: 403
+  routes:
+    GET /eiendommer/{key}: {with: {key: property}}
+
+- rule: A firm and its machine read their own part of a property
+  of: contractor
+  in: [firm, foreign, key]
+  routes:
+    GET /api/v1/properties/{key}: {with: {key: property}}
+    GET /api/v1/properties/{key}/map: {with: {key: property}}
+
+- rule: Staff who read cases read their utility's part of a property
+  of: operator
+  in: [readers, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/properties/{key}: {with: {key: property}}
+    GET /api/v1/operator/properties/{key}/map: {with: {key: property}}
+
 - rule: The duty centre and the auditor read an incident of their utility
   of: operator
   in: [duty_officer, administrator, auditor]

@@ -51,6 +51,7 @@ def objects_of(town: Town) -> Objects:
         "session_id": town.spare["spare_session"],
         "name": "pipe_map",
         "key": "work",
+        "property": "4601-164-123",
         "text_id": "basis-terms",  # cannot be retired, so the requests change nothing
         "text_kind": "reason",
         "message": "case_received",

@@ -54,6 +54,6 @@ def _open(script: Script, people: People, group: dict[str, Any], code: str) -> C
     applicants = [people[email] for email in group.get("applicants", PLAN["applicants"])]
     allowed = [each for each in applicants if each.professions & set(kind.definition.professions)]
     variant = {**dice.choice(CONTENT["types"][code]), **group.get("answers", {})}
-    form = Form(kind, variant, Site.pick(dice), dice.choice(allowed))
+    form = Form(kind, variant, Site.pick(dice, group.get("address", "")), dice.choice(allowed))
     caseworker = people[dice.choice(group.get("caseworkers", PLAN["caseworkers"]))]
     return CaseSteps(script, people, form, caseworker)

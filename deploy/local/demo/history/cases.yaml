@@ -21,6 +21,7 @@ waits:
 # steps: methods of CaseSteps, with an argument after a space.
 # last_step: how long ago the group's oldest and newest case took its last step.
 # types: used in turn.
+# address: puts the cases on one property.
 # answers: override those in forms.yaml.
 groups:
   lapsed: {count: 1, last_step: [825, 825], types: [RORM], steps: [submit, assign, accept_notice],
@@ -45,6 +46,14 @@ groups:
   dismissed: {count: 2, last_step: [150, 25], types: [VANNPOST, MIDL], steps: [submit, assign, propose dismissed, decide]}
   withdrawn: {count: 4, last_step: [200, 15], types: [VMAL, FORH-DEL, VANNPOST, VAKART], steps: [submit, assign, withdraw]}
   unanswered: {count: 2, last_step: [120, 20], types: [FORH-BRUK, VMAL], steps: [submit, assign, ask, close_unanswered]}
+
+  # One property with a history: /eiendommer/4601-41-132, where incidents.yaml has a main break
+  cafe_pipe: {count: 1, last_step: [160, 160], types: [RORM], address: &cafe Ternesvingen 12, applicants: [montor@rorlegger.example],
+              answers: {title: Reparasjon av stikkledning, work_kind: repair},
+              steps: [submit, assign, accept_notice, order, start, document, approve_documentation]}
+  cafe_separator: {count: 1, last_step: [95, 95], types: [PASL-FETT], address: *cafe, steps: [submit, assign, propose, decide]}
+  cafe_meter: {count: 1, last_step: [35, 35], types: [VMAL], address: *cafe, applicants: [jonas@muffeogkran.example],
+               answers: {<<: *swap, old_meter_number: "68104471", new_meter_number: "77002268"}, steps: [submit, accept_notice]}
 
   # After the approval
   ordered: {count: 16, last_step: [9, 1], types: [RORM, VMAL], steps: [submit, assign, accept_notice, order]}

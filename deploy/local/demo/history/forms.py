@@ -39,9 +39,13 @@ class Site:
     owner: str
 
     @classmethod
-    def pick(cls, dice: Random) -> Site:
-        """Choose a house in one of the streets."""
+    def pick(cls, dice: Random, address: str = "") -> Site:
+        """Choose a house in one of the streets, or return the one at `address`."""
         street, number = dice.choice(CONTENT["streets"]), dice.randint(1, 48)
+        if address:
+            name, _, house = address.rpartition(" ")
+            street = next(each for each in CONTENT["streets"] if each["name"] == name)
+            number = int(house)
         return cls(
             address=f"{street['name']} {number}",
             gnr=street["gnr"],

@@ -77,6 +77,8 @@ contractor:
   /foresporsler: foresporsler
   /foresporsler/overta: foresporsler
   /saker/{case_id}/kart: finne-saker
+  /eiendommer: finne-saker#alt-pa-en-eiendom
+  /eiendommer/{key}: finne-saker#alt-pa-en-eiendom
   /saker/{case_id}/kvittering: finne-saker#nar-far-vi-svar
   /saker/{case_id}/oppsummering: sende-inn#se-over-og-send
   /saker/{case_id}/plikter/{duty_id}: plikter
@@ -225,6 +227,8 @@ operator:
   /saker/{case_id}/dokumenter/{document_id}/sladd: dokumenter#skjerm-et-dokument
   /saker/{case_id}/dokumenter/{document_id}: dokumenter#skjerm-et-dokument
   /saker/{case_id}/kart: saksbehandling
+  /eiendommer: finne-i-koen#alt-pa-en-eiendom
+  /eiendommer/{key}: finne-i-koen#alt-pa-en-eiendom
   /saker/{case_id}/rett-foretak: saksbehandling#rett-eller-bytt-foretak
   /saker/{case_id}/versjoner: saksbehandling
   /saker/{case_id}/uttalelser: uttalelser

@@ -12,6 +12,12 @@ from services.chassis.db.base import SortedId
 from services.notify.contract.types.incidents import IncidentCause, IncidentState, LogKind
 from services.notify.directory.base import Base
 
+GNR, BNR = (f"(report #>> '{{place,{part}}}')" for part in ("gnr", "bnr"))
+LAT, LON = (f"(CAST(report #>> '{{place,{part}}}' AS double precision))" for part in ("lat", "lon"))
+CASE_ID = "(facts ->> 'case_id')"
+ADDRESS_KEY = "lower(replace(split_part(report #>> '{place,address}', ',', 1), ' ', ''))"
+"""SQL for the street and house number, in lower case and without spaces."""
+
 
 class Incident(Base):
     """An emergency report and its handling. `escalate_at` is when the next phone is paged."""
@@ -19,6 +25,10 @@ class Incident(Base):
     __tablename__ = "incident"
     __table_args__ = (
         Index("ix_incident_list", "utility", "reported_at"),
+        Index("ix_incident_plot", "utility", text(GNR), text(BNR)),
+        Index("ix_incident_case", "utility", text(CASE_ID)),
+        Index("ix_incident_address", "utility", text(ADDRESS_KEY)),
+        Index("ix_incident_position", "utility", text(LAT), text(LON)),
         Index(
             "ix_incident_escalate",
             "escalate_at",

@@ -1,0 +1,75 @@
+"""The property search and the property page, in both portals."""
+
+from __future__ import annotations
+
+import re
+
+from fastapi import Request, Response
+
+from gateway.features.addresses.search import find_local
+from gateway.features.properties.overview import KEY_PATTERN, read_property
+from gateway.platform.addresses.models import AddressAnswer, AddressQuery
+from gateway.platform.addresses.search_text import CadastralNumber, parse
+from gateway.platform.refusals import PageNotFound
+from gateway.platform.session import Caller, SignedIn
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import shared_pages
+from services.cases.contract.operations.zones import GetServiceArea
+
+router = shared_pages()
+KEY = re.compile(KEY_PATTERN)
+LONGEST_QUERY = 100
+
+
+@router.get("/eiendommer")
+async def find_property(request: Request, caller: SignedIn, q: str = "") -> Response:
+    """Open the property that a gnr/bnr or an address names, or list the candidates."""
+    text = " ".join("".join(each if each.isprintable() else " " for each in q).split())
+    typed = parse(text[:LONGEST_QUERY])
+    if KEY.fullmatch(text):
+        return redirect(f"/eiendommer/{text}")
+    found: dict[str, str] = {}
+    is_only, fault = False, "unreadable" if text else ""
+    if isinstance(typed, CadastralNumber):
+        found = await _by_number(caller, typed)
+        is_only = len(found) == 1
+        fault = "no_municipality" if typed.gnr and typed.bnr else "unreadable"
+    elif typed:
+        answer = await find_local(request, caller, AddressQuery(q=text[:LONGEST_QUERY], local=True))
+        found = _by_address(answer)
+        is_only = answer.exact
+        fault = "register_unavailable" if answer.source == "unavailable" else "no_address"
+    if found and is_only:
+        return redirect(f"/eiendommer/{next(iter(found))}")
+    return await page(
+        request, caller, "shared/find_property.html", q=q, found=found, fault="" if found else fault
+    )
+
+
+@router.get("/eiendommer/{key}")
+async def show_property(request: Request, caller: SignedIn, key: str) -> Response:
+    """Show everything on a property that the caller may see."""
+    if not KEY.fullmatch(key):
+        raise PageNotFound
+    view = await read_property(request, caller, key)
+    return await page(request, caller, "shared/property.html", view=view)
+
+
+async def _by_number(caller: Caller, typed: CadastralNumber) -> dict[str, str]:
+    """Return the number's key in each municipality that it may be in, without an address."""
+    within = [typed.kommunenr] if typed.kommunenr else await _municipalities(caller)
+    keys = (f"{kommunenr}-{typed.gnr}-{typed.bnr}" for kommunenr in within)
+    return {key: "" for key in keys if KEY.fullmatch(key)}
+
+
+async def _municipalities(caller: Caller) -> list[str]:
+    return (await caller.call(GetServiceArea())).municipalities
+
+
+def _by_address(answer: AddressAnswer) -> dict[str, str]:
+    """Map the key of each property among the hits to its first address."""
+    found: dict[str, str] = {}
+    for hit in answer.items:
+        key = hit.property.plot.replace("/", "-")
+        found.setdefault(key, ", ".join(filter(None, (hit.address, hit.town))))
+    return found

@@ -1,0 +1,1 @@
+"""The history of one property, read from its cases. Owns no table; imports `search`."""

@@ -1,0 +1,67 @@
+"""The operation that reads a property's history."""
+
+from __future__ import annotations
+
+from services.cases.contract.operations.properties import GetPropertyHistory
+from services.cases.contract.readers import FIRM_READERS, STAFF_READERS
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.map import Corner
+from services.cases.contract.types.properties import PropertyHistory
+from services.cases.properties import store, views
+from services.cases.store import case_types, previous_firms
+from services.cases.store.access import side_of
+from services.chassis.db.work import Work
+from services.chassis.messages import RoleMissing
+from services.chassis.norway import Property
+
+
+def get_property_history(request: GetPropertyHistory, work: Work) -> PropertyHistory:
+    """Return what the cases that the caller may see say about a property.
+
+    A case that was transferred from the caller's firm contributes only its summary and address,
+    from the snapshot. Raises RoleMissing.
+    """
+    if side_of(work.actor) == "nobody":
+        roles = FIRM_READERS if work.actor.audience == "contractor" else STAFF_READERS
+        raise RoleMissing(needs=roles[0])
+    session, asked = work.session, Property(**dict(request))
+    found, total = store.list_cases(work, asked.plot)
+    cases = [
+        views.TypedCase(row, keys, case_types.get(session, row.type, row.type_version))
+        for row, keys in found
+    ]
+    former = _transferred(work, asked, besides={case.row.id for case in cases})
+    named = [place for case in cases for place in case.type.properties(case.row.form)]
+    named += [place for snapshot in former for place in snapshot.properties]
+    places = [place for place in named if place.plot == asked.plot]
+    points = dict.fromkeys((place.lat, place.lon) for place in places)
+    rows = [*(views.case_of(case.row) for case in cases), *map(views.former_case_of, former)]
+    return PropertyHistory(
+        key=f"{asked.kommunenr}-{asked.gnr}-{asked.bnr}",
+        **dict(request),
+        addresses=_distinct([place.address for place in places if place.address]),
+        positions=[Corner(lat=lat, lon=lon) for lat, lon in points if lat and lon is not None],
+        cases=sorted(rows, key=lambda row: row.submitted_at or row.created_at, reverse=True),
+        total=total + len(former),
+        meters=views.meters(cases),
+        separators=views.separators(session, cases),
+        orders=views.orders(session, cases),
+        surveys=views.surveys(session, cases),
+        drawings=list(views.drawings(cases)),
+    )
+
+
+def _transferred(work: Work, asked: Property, besides: set[str]) -> list[CaseView]:
+    """Return the firm's snapshots that name the property, whatever the cases name today."""
+    if side_of(work.actor) != "firm":
+        return []
+    on_plot = previous_firms.list_own(work.session, work.actor, on=asked)
+    return [each.view() for each in on_plot if each.case_id not in besides]
+
+
+def _distinct(addresses: list[str]) -> list[str]:
+    """Drop the addresses that repeat an earlier one in another letter case."""
+    first: dict[str, str] = {}
+    for address in addresses:
+        first.setdefault(address.casefold(), address)
+    return list(first.values())

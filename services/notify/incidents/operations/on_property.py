@@ -1,0 +1,39 @@
+"""The operation that lists a property's incidents."""
+
+from __future__ import annotations
+
+from services.chassis.db.work import Work
+from services.notify.contract.operations.property_incidents import ListPropertyIncidents
+from services.notify.contract.types.emergencies import EmergencyReport
+from services.notify.contract.types.property_incidents import (
+    IncidentMatch,
+    PropertyIncident,
+    PropertyIncidents,
+)
+from services.notify.domain.access import INCIDENT_READERS, ensure_role
+from services.notify.incidents.model.incidents import Incident
+from services.notify.incidents.store import on_property
+from services.notify.incidents.texts import describe_place
+
+
+def list_property_incidents(request: ListPropertyIncidents, work: Work) -> PropertyIncidents:
+    """List the utility's incidents on a property, open or resolved. Raises RoleMissing."""
+    ensure_role(work.actor, *INCIDENT_READERS)
+    found = on_property.list_matching(work.session, work.actor.utility, request)
+    return PropertyIncidents(items=[_view(incident, match) for incident, match in found])
+
+
+def _view(incident: Incident, match: IncidentMatch) -> PropertyIncident:
+    report = EmergencyReport.model_validate(incident.report)
+    return PropertyIncident(
+        reference=incident.reference,
+        reported_at=incident.reported_at,
+        severity=incident.severity,
+        state=incident.state,
+        cause=incident.cause,
+        place=describe_place(report.place, "nb"),
+        description=report.description,
+        lat=report.place.lat,
+        lon=report.place.lon,
+        matched_by=match,
+    )

@@ -155,6 +155,16 @@ def test_this_week_has_orders(log_in: dict[str, Visitor], now: datetime) -> None
     assert {"sent", "accepted", "done"} <= {each["status"] for each in orders}
 
 
+def test_one_property_has_every_kind_of_record(log_in: dict[str, Visitor]) -> None:
+    path = "/properties/4601-41-132"
+    view = log_in["duty_officer"].get(f"/operator{path}")
+    parts = ("cases", "meters", "separators", "orders", "surveys", "incidents")
+    assert [part for part in parts if not view[part]] == []
+    drawn = log_in["duty_officer"].get(f"/operator{path}/map")["features"]
+    assert {each["properties"]["kind"] for each in drawn} >= {"property", "survey", "incident"}
+    assert 0 < log_in["firm_admin"].get(path)["total"] < view["total"]
+
+
 def test_seeding_the_demo_sends_no_messages(sent_at_start: list[dict[str, Any]]) -> None:
     assert sent_at_start == []
 

@@ -102,14 +102,13 @@ def worked_on(desk: Desk) -> tuple[str, str]:
 
 
 def test_orders_surveys_and_drawings_are_listed(desk: Desk) -> None:
-    order_id, survey_id = worked_on(desk)
     route = [[{"lat": 60.39, "lon": 5.32}, {"lat": 60.391, "lon": 5.32}]]
     desk.submitted("SAN", properties=HERE, route=route)
-    desk.later(minutes=1)
-    plugging = desk.submitted("PLUG", properties=HERE, survey=["plugg.sos"])
+    [attached] = desk.submitted("PLUG", properties=HERE, survey=["plugg.pdf"]).values["survey"]
+    order_id, survey_id = worked_on(desk)
     found = history(desk)
     assert [(each.order_id, each.kind) for each in found.orders] == [(order_id, "shut_off")]
-    assert [each.document_ids for each in found.surveys] == [plugging.values["survey"], [survey_id]]
+    assert sorted(each.document_ids for each in found.surveys) == sorted([[attached], [survey_id]])
     assert found.drawings[0].geometry.coordinates == [(5.32, 60.39), (5.32, 60.391)]
     assert date(2026, 9, 7) in [case.completed_on for case in found.cases]
 

@@ -61,4 +61,4 @@ def test_only_the_utilitys_incident_readers_get_them(watch: Desk) -> None:
     reported(watch, 1, gnr=16, bnr=12)
     assert len(watch.ask(ASKED, staff("auditor")).items) == 1
     assert watch.ask(ASKED, staff("duty_officer", utility=OTHER_UTILITY)).items == []
-    assert watch.refused(ASKED, staff("caseworker")).code == "RoleMissing"
+    assert watch.refused(ASKED, staff("caseworker")) == "RoleMissing"

@@ -32,9 +32,16 @@ def day(number: int) -> datetime:
 
 CASE: dict[str, Any] = {
     **LINK,
-    "type": "RORM", "type_title": TITLE, "title": "<b>Ny ledning</b>", "status": "closed",
-    "noted": False, "firm": {"firm_id": "f", "name": "Muffe AS", "orgnr": "311153056"},
-    "created_at": day(1), "submitted_at": day(2), "decided_at": day(3), "started_at": day(5),
+    "type": "RORM",
+    "type_title": TITLE,
+    "title": "<b>Ny ledning</b>",
+    "status": "closed",
+    "noted": False,
+    "firm": {"firm_id": "f", "name": "Muffe AS", "orgnr": "311153056"},
+    "created_at": day(1),
+    "submitted_at": day(2),
+    "decided_at": day(3),
+    "started_at": day(5),
     "completed_on": day(5).date(),
 }
 ORDER = {"order_id": "o1", "number": "B-1", "case": LINK, "kind": "shut_off", "kind_title": TITLE}
@@ -43,8 +50,13 @@ SEPARATOR = {"case": LINK, "type_title": TITLE, "status": "approved", "make": "F
 DUTIES = [{"label": TITLE, "due_at": day(20), "answered_at": at} for at in (None, day(8))]
 HISTORY = PropertyHistory.model_validate(
     {
-        "key": "4601-16-12", "kommunenr": "4601", "gnr": 16, "bnr": 12, "total": 1,
-        "addresses": ["Storgata 1"], "positions": [{"lat": 60.39, "lon": 5.32}],
+        "key": "4601-16-12",
+        "kommunenr": "4601",
+        "gnr": 16,
+        "bnr": 12,
+        "total": 1,
+        "addresses": ["Storgata 1"],
+        "positions": [{"lat": 60.39, "lon": 5.32}],
         "cases": [CASE],
         "meters": [{**METER, "reports": [{"case": LINK, "event": "fitted", "at": day(2)}]}],
         "separators": [{**SEPARATOR, "duties": DUTIES}],
@@ -55,9 +67,16 @@ HISTORY = PropertyHistory.model_validate(
     }
 )
 INCIDENT = {
-    "reference": "A-000001", "reported_at": day(6), "severity": 1, "state": "resolved",
-    "cause": None, "place": "Storgata 1", "description": "Vann i veien",
-    "lat": 60.3901, "lon": 5.32, "matched_by": "address",
+    "reference": "A-000001",
+    "reported_at": day(6),
+    "severity": 1,
+    "state": "resolved",
+    "cause": None,
+    "place": "Storgata 1",
+    "description": "Vann i veien",
+    "lat": 60.3901,
+    "lon": 5.32,
+    "matched_by": "address",
 }
 INCIDENTS = PropertyIncidents.model_validate({"items": [INCIDENT]})
 

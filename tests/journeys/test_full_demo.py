@@ -162,6 +162,7 @@ def test_one_property_has_every_kind_of_record(log_in: dict[str, Visitor]) -> No
     assert [part for part in parts if not view[part]] == []
     drawn = log_in["duty_officer"].get(f"/operator{path}/map")["features"]
     assert {each["properties"]["kind"] for each in drawn} >= {"property", "survey", "incident"}
+    assert "Gnr. 41 bnr. 132" in page(log_in["duty_officer"], "/eiendommer?q=ternesvingen+12")
     assert 0 < log_in["firm_admin"].get(path)["total"] < view["total"]
 
 

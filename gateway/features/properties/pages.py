@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 
 from fastapi import Request, Response
@@ -9,16 +10,25 @@ from fastapi import Request, Response
 from gateway.features.addresses.search import find_local
 from gateway.features.properties.overview import KEY_PATTERN, read_property
 from gateway.platform.addresses.models import AddressAnswer, AddressQuery
-from gateway.platform.addresses.search_text import CadastralNumber, parse
+from gateway.platform.addresses.search_text import (
+    CadastralNumber,
+    StreetAddress,
+    parse,
+    parse_street,
+)
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, SignedIn
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import shared_pages
+from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.contract.operations.zones import GetServiceArea
+from services.chassis.norway import Property
 
 router = shared_pages()
 KEY = re.compile(KEY_PATTERN)
 LONGEST_QUERY = 100
+MAX_SEARCHED = 8
+"""How many cases are read to find the property at an address."""
 
 
 @router.get("/eiendommer")
@@ -36,8 +46,9 @@ async def find_property(request: Request, caller: SignedIn, q: str = "") -> Resp
         fault = "no_municipality" if typed.gnr and typed.bnr else "unreadable"
     elif typed:
         answer = await find_local(request, caller, AddressQuery(q=text[:LONGEST_QUERY], local=True))
-        found = _by_address(answer)
-        is_only = answer.exact
+        known = {} if answer.exact else await _from_cases(caller, typed, text[:LONGEST_QUERY])
+        found = known or _by_address(answer)
+        is_only = answer.exact or len(known) == 1
         fault = "register_unavailable" if answer.source == "unavailable" else "no_address"
     if found and is_only:
         return redirect(f"/eiendommer/{next(iter(found))}")
@@ -66,10 +77,31 @@ async def _municipalities(caller: Caller) -> list[str]:
     return (await caller.call(GetServiceArea())).municipalities
 
 
+async def _from_cases(caller: Caller, typed: StreetAddress, text: str) -> dict[str, str]:
+    """Return the properties that the caller's cases have at an address.
+
+    This finds an address that Kartverket does not have yet, and works while it is unavailable.
+    """
+    if typed.number is None:
+        return {}
+    rows = (await caller.call(ListCases(q=text.partition(",")[0], limit=MAX_SEARCHED))).items
+    there = [row for row in rows if typed.is_same_house(parse_street(row.place))]
+    cases = await asyncio.gather(*(caller.call(GetCase(case_id=row.case_id)) for row in there))
+    return {
+        _key_of(place): place.address
+        for case in cases
+        for place in case.properties
+        if typed.is_same_house(parse_street(place.address))
+    }
+
+
+def _key_of(place: Property) -> str:
+    return f"{place.kommunenr}-{place.gnr}-{place.bnr}"
+
+
 def _by_address(answer: AddressAnswer) -> dict[str, str]:
     """Map the key of each property among the hits to its first address."""
     found: dict[str, str] = {}
     for hit in answer.items:
-        key = hit.property.plot.replace("/", "-")
-        found.setdefault(key, ", ".join(filter(None, (hit.address, hit.town))))
+        found.setdefault(_key_of(hit.property), ", ".join(filter(None, (hit.address, hit.town))))
     return found

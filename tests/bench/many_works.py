@@ -13,6 +13,7 @@ from deploy.local.description import Description
 from tests.bench import town
 
 INCIDENTS = 20_000
+"""Resolved incidents with positions; `reference` gives the reference of each."""
 ADD_ORDERS = """
 INSERT INTO work_order (id, utility, number, case_id, firm_id, firm, kind, status, urgent, place,
     zone, crew, starts_at, ends_at, details, wasted_trips, log, created_at)
@@ -39,9 +40,12 @@ ON CONFLICT DO NOTHING
 ADD_INCIDENTS = """
 INSERT INTO incident (reference, utility, reported_at, severity, report, source, source_count,
     state, rung_steps, texted_steps, resolved_at, facts, created_at)
-SELECT 'BENCH-' || n, %(utility)s, at, 2, report, '', 1, 'resolved', 0, 0, at, '{}', at
+SELECT reference, %(utility)s, at, 2, report || jsonb_build_object(
+        'reference', reference, 'utility', %(utility)s, 'reported_at', at, 'severity', 2),
+    '', 1, 'resolved', 0, 0, at, '{}', at
 FROM jsonb_array_elements(%(reports)s) WITH ORDINALITY AS reports (report, n),
-    LATERAL (SELECT now() - n * interval '2 hours' AS at) AS times
+    LATERAL (SELECT now() - n * interval '2 hours' AS at,
+        'A-Z' || translate(lpad(CAST(n AS text), 5, '0'), '01', 'XY') AS reference) AS made
 ON CONFLICT DO NOTHING
 """
 
@@ -52,6 +56,11 @@ def add(bed: Description, utility: str) -> None:
     _run(bed, "cases", (ADD_ORDERS, ADD_SURVEYS, "VACUUM (ANALYZE) work_order, delivered_item"))
     values = {"utility": utility, "reports": reports}
     _run(bed, "notify", (ADD_INCIDENTS, "VACUUM (ANALYZE) incident"), values)
+
+
+def reference(number: int) -> str:
+    """Return the reference of a generated incident, numbered from 1."""
+    return "A-Z" + f"{number:05d}".translate(str.maketrans("01", "XY"))
 
 
 def _report(number: int) -> dict[str, Any]:

@@ -46,6 +46,7 @@ ROUTES: dict[ApiScope, tuple[str, ...]] = {
         "GET /api/v1/cases/{case_id}/orders",
         "GET /api/v1/calendar",
         "GET /api/v1/duties",
+        "GET /api/v1/properties/{key}",
         "GET /api/v1/owed-documentation",
         "GET /api/v1/order-kinds",
         "GET /api/v1/order-kinds/{kind}/windows",

@@ -1554,6 +1554,12 @@
   in: [firm, foreign, key]
   routes:
     GET /api/v1/properties/{key}: {with: {key: property}}
+
+- rule: A firm's people see their own part of a property's map
+  of: contractor
+  in: [firm, foreign]
+  403: [key]
+  routes:
     GET /api/v1/properties/{key}/map: {with: {key: property}}
 
 - rule: Staff who read cases read their utility's part of a property

@@ -16,8 +16,7 @@ from gateway.platform.session import Caller
 from gateway.platform.state import gateway_of
 from services.cases.contract.operations.properties import GetPropertyHistory
 from services.cases.contract.operations.zones import GetServiceArea
-from services.cases.contract.types.map import Corner
-from services.cases.contract.types.properties import PropertyHistory
+from services.cases.contract.types.properties import PropertyHistory, PropertyPosition
 from services.notify.contract.operations.property_incidents import (
     MAX_ADDRESSES,
     MAX_CASES,
@@ -74,7 +73,7 @@ async def _with_registered_addresses(request: Request, history: PropertyHistory)
     with suppress(TimeoutError, ValidationError):
         async with asyncio.timeout(MAX_WAIT):
             hits = (await gateway_of(request).addresses.find(query)).items
-        points = [Corner(lat=hit.lat, lon=hit.lon) for hit in hits if hit.lat and hit.lon]
+        points = [PropertyPosition(lat=hit.lat, lon=hit.lon) for hit in hits if hit.lat and hit.lon]
         addresses = list(dict.fromkeys(hit.address for hit in hits if hit.address))
         found = {"addresses": addresses, "positions": history.positions or points}
         return history.model_copy(update=found)

@@ -5,8 +5,7 @@ from __future__ import annotations
 from services.cases.contract.operations.properties import GetPropertyHistory
 from services.cases.contract.readers import FIRM_READERS, STAFF_READERS
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.map import Corner
-from services.cases.contract.types.properties import PropertyHistory
+from services.cases.contract.types.properties import PropertyHistory, PropertyPosition
 from services.cases.properties import store, views
 from services.cases.store import case_types, previous_firms
 from services.cases.store.access import side_of
@@ -40,7 +39,9 @@ def get_property_history(request: GetPropertyHistory, work: Work) -> PropertyHis
         key=f"{asked.kommunenr}-{asked.gnr}-{asked.bnr}",
         **dict(request),
         addresses=_distinct([place.address for place in places if place.address]),
-        positions=[Corner(lat=lat, lon=lon) for lat, lon in points if lat and lon is not None],
+        positions=[
+            PropertyPosition(lat=lat, lon=lon) for lat, lon in points if lat and lon is not None
+        ],
         cases=sorted(rows, key=lambda row: row.submitted_at or row.created_at, reverse=True),
         total=total + len(former),
         meters=views.meters(cases),

@@ -6,12 +6,20 @@ from datetime import date, datetime
 from typing import Literal
 
 from services.cases.contract.types.enums import ItemStatus, OrderKind, OrderStatus, Status, Texts
-from services.cases.contract.types.map import Corner, LineString, Polygon
+from services.cases.contract.types.map import LineString, Polygon
 from services.cases.contract.types.parties import CaseLink, FirmRef
 from services.chassis.messages import Message
+from services.chassis.norway import Latitude, Longitude
 
 MeterEvent = Literal["fitted", "removed", "mentioned"]
 """What a case reports about a meter; `mentioned` if it names the meter without changing it."""
+
+
+class PropertyPosition(Message):
+    """A point on a property, in degrees."""
+
+    lat: Latitude
+    lon: Longitude
 
 
 class PropertyCase(Message):
@@ -114,7 +122,7 @@ class PropertyHistory(Message):
     gnr: int
     bnr: int
     addresses: list[str] = []
-    positions: list[Corner] = []
+    positions: list[PropertyPosition] = []
     cases: list[PropertyCase] = []
     """At most 500; the other lists cover these cases."""
     total: int = 0

@@ -106,7 +106,9 @@ class NotifyService:
     reopen_incident = expose(closing.reopen_incident, open_to="staff")
     list_incidents = expose(reading.list_incidents, open_to="staff")
     get_incident = expose(reading.get_incident, open_to="staff")
-    list_property_incidents = expose(on_property.list_property_incidents, open_to="staff")
+    list_property_incidents = expose(
+        on_property.list_property_incidents, open_to="staff", autocommit=True
+    )
     record_step = expose(handling.record_step, open_to="staff")
     write_incident_log = expose(handling.write_incident_log, open_to="staff")
     remove_photo = expose(handling.remove_photo, open_to="staff")

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Query
+from services.chassis.messages import OneLine, Query
 from services.chassis.norway import Latitude, Longitude
 from services.notify.contract.types.property_incidents import PropertyIncidents
 
@@ -22,7 +22,7 @@ class ListPropertyIncidents(Query[PropertyIncidents]):
     gnr: int = Field(ge=1, le=99_999)
     bnr: int = Field(ge=1, le=99_999)
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(default=[], max_length=MAX_CASES)
-    addresses: list[Annotated[str, Field(max_length=200)]] = Field(
+    addresses: list[Annotated[str, Field(max_length=200), OneLine]] = Field(
         default=[], max_length=MAX_ADDRESSES
     )
     positions: list[tuple[Latitude, Longitude]] = Field(default=[], max_length=MAX_POSITIONS)

@@ -6,7 +6,21 @@ from collections.abc import Sequence
 from math import cos, radians
 from typing import get_args
 
-from sqlalchemy import ColumnElement, Double, and_, case, false, func, literal_column, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Double,
+    Text,
+    and_,
+    any_,
+    case,
+    false,
+    func,
+    literal,
+    literal_column,
+    or_,
+    select,
+)
+from sqlalchemy.dialects.postgresql import ARRAY
 from sqlalchemy.orm import Session
 
 from services.notify.contract.operations.property_incidents import ListPropertyIncidents
@@ -34,7 +48,7 @@ def list_matching(
     addresses = {_address_key(each) for each in wanted.addresses} - {""}
     conditions = (
         and_(literal_column(GNR) == str(wanted.gnr), literal_column(BNR) == str(wanted.bnr)),
-        literal_column(CASE_ID).in_(wanted.case_ids) if wanted.case_ids else false(),
+        literal_column(CASE_ID) == any_(literal(wanted.case_ids, ARRAY(Text))),
         literal_column(ADDRESS_KEY).in_([func.lower(each) for each in addresses])
         if addresses
         else false(),

@@ -161,6 +161,15 @@ def test_the_open_incident_has_a_trench_and_a_survey_beside_it(log_in: dict[str,
     nearby = officer.get(f"/operator/incidents/{leak['reference']}/nearby")
     assert "Sildrebakken 20" in {site["case"]["place"] for site in nearby["sites"]}
     assert nearby["surveys"][0]["metres"] == 0
+def test_one_property_has_every_kind_of_record(log_in: dict[str, Visitor]) -> None:
+    path = "/properties/4601-41-132"
+    view = log_in["duty_officer"].get(f"/operator{path}")
+    parts = ("cases", "meters", "separators", "orders", "surveys", "incidents")
+    assert [part for part in parts if not view[part]] == []
+    drawn = log_in["duty_officer"].get(f"/operator{path}/map")["features"]
+    assert {each["properties"]["kind"] for each in drawn} >= {"property", "survey", "incident"}
+    assert "Gnr. 41 bnr. 132" in page(log_in["duty_officer"], "/eiendommer?q=ternesvingen+12")
+    assert 0 < log_in["firm_admin"].get(path)["total"] < view["total"]
 
 
 def test_seeding_the_demo_sends_no_messages(sent_at_start: list[dict[str, Any]]) -> None:

@@ -73,6 +73,7 @@ nav:
       - Archive: archive.md
       - Public journal: public-journal.md
       - Retention of cases: retention.md
+      - Shut-offs and alerts to residents: shut-offs.md
       - Wording of letters and messages: wording.md
       - Fees: fees.md
       - Rules and opinions: behaviour/rules.md

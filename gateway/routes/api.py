@@ -54,6 +54,7 @@ from gateway.features.public_files import staff_api as public_files_staff_api
 from gateway.features.public_journal import staff_api as public_journal_staff_api
 from gateway.features.public_notices import api as public_notices_api
 from gateway.features.public_notices import staff_api as public_notices_staff_api
+from gateway.features.public_notices import subscription_api
 from gateway.features.reports import staff_api as reports_staff_api
 from gateway.features.retention import staff_api as retention_staff_api
 from gateway.features.seminars import api as seminars_api
@@ -103,6 +104,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     freezes_api.router,
     public_files_api.router,
     public_notices_api.router,
+    subscription_api.router,
     seminars_api.router,
     incidents_api.router,
     problem_reports_api.router,

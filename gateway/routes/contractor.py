@@ -19,6 +19,7 @@ from gateway.features.news import contractor as news_contractor
 from gateway.features.offline import contractor as offline_contractor
 from gateway.features.orders import contractor as orders_contractor
 from gateway.features.public_notices import contractor as public_notices_contractor
+from gateway.features.public_notices import subscription_pages
 from gateway.features.quick_form import contractor as quick_form_contractor
 from gateway.features.seminars import contractor as seminars_contractor
 from gateway.features.surveys import contractor as surveys_contractor
@@ -29,6 +30,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     offline_contractor.router,
     news_contractor.router,
     public_notices_contractor.router,
+    subscription_pages.router,
     seminars_contractor.router,
     login_contractor.router,
     find_firm.router,

@@ -269,7 +269,7 @@ class CasesService:
     get_notices = expose(freezes.get_notices, open_to="public")
 
     list_zones = expose(zones.list_zones, open_to="staff", autocommit=True)
-    get_service_area = expose(zones.get_service_area, open_to=("firm", "staff"))
+    get_service_area = expose(zones.get_service_area, open_to=("public", "firm", "staff"))
     set_zone = expose(zones.set_zone, open_to="staff")
     set_zone_contact = expose(zones.set_zone_contact, open_to="staff")
     route_case = expose(zones.route_case, open_to="staff")

@@ -37,6 +37,7 @@ from services.identity.login.operations import (
     oidc,
     passwordless,
     passwords,
+    send_limits,
     sessions,
     step_up,
 )
@@ -161,6 +162,9 @@ class IdentityService:
 
     ask_password_reset = expose(passwords.ask_password_reset, open_to="public")
     reset_password = expose(passwords.reset_password, open_to="public")
+    claim_resident_message = expose(
+        send_limits.claim_resident_message, open_to=("public", "firm", "staff")
+    )
 
     get_staff_login = expose(oidc.get_staff_login, open_to="public")
     begin_provider_login = expose(oidc.begin_provider_login, open_to="public")

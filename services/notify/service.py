@@ -55,7 +55,7 @@ from services.notify.privacy.personal_data import RECORDS
 from services.notify.problem_reports import operations as problem_reports
 from services.notify.problem_reports import sweeps as problem_reports_sweeps
 from services.notify.public_notices import sweeps as public_notices_sweeps
-from services.notify.publishing.operations import public_files, public_notices
+from services.notify.publishing.operations import public_files, public_notices, subscriptions
 from services.notify.seminars import sweeps as seminars_sweeps
 from services.notify.seminars.operations import invitations, remarks, seminars, sign_ups
 from services.notify.webhooks import operations as webhooks
@@ -170,6 +170,14 @@ class NotifyService:
     write_public_notice = expose(public_notices.write_public_notice, open_to="staff")
     publish_public_notice = expose(public_notices.publish_public_notice, open_to="staff")
     discard_public_notice = expose(public_notices.discard_public_notice, open_to="staff")
+    get_order_notice = expose(public_notices.get_order_notice, open_to="staff")
+    subscribe_to_address = expose(
+        subscriptions.subscribe_to_address, open_to=("public", "firm", "staff")
+    )
+    confirm_subscription = expose(
+        subscriptions.confirm_subscription, open_to=("public", "firm", "staff")
+    )
+    end_subscriptions = expose(subscriptions.end_subscriptions, open_to=("public", "firm", "staff"))
 
     list_seminars = expose(seminars.list_seminars, open_to=("public", "firm", "staff"))
     get_seminar = expose(seminars.get_seminar, open_to=("public", "firm", "staff"))
@@ -268,6 +276,10 @@ class NotifyService:
     escalate_incidents = sweep(incidents_sweeps.escalate_incidents, every=2)
     try_the_alarm = sweep(incidents_sweeps.try_the_alarm, every=30)
     ring_for_notices = sweep(public_notices_sweeps.ring_for_notices, every=30)
+    alert_subscribers = sweep(public_notices_sweeps.alert_subscribers, every=5)
+    purge_unconfirmed_subscriptions = sweep(
+        public_notices_sweeps.purge_unconfirmed_subscriptions, every=3600
+    )
     tell_coming_shifts = sweep(on_call_sweeps.tell_coming_shifts, every=3600)
     mail_news = sweep(news_sweeps.mail_news, every=10)
     send_digests = sweep(delivery_sweeps.send_digests, every=30)

@@ -184,6 +184,19 @@
     - POST /nyheter/bekreft/{secret}
     - GET /nyheter/avslutt/{secret}
     - POST /nyheter/avslutt/{secret}
+- why: Residents subscribe without an account; a code or a link's secret is the proof
+  routes:
+    - POST /api/v1/address-subscriptions
+    - POST /api/v1/address-subscriptions/{subscription_id}/confirm
+    - DELETE /api/v1/address-subscriptions/{secret}
+    - GET /adressevarsel
+    - POST /adressevarsel
+    - GET /adressevarsel/bekreft/{subscription_id}
+    - POST /adressevarsel/bekreft/{subscription_id}
+    - GET /adressevarsel/bekreft/{subscription_id}/{secret}
+    - POST /adressevarsel/bekreft/{subscription_id}/{secret}
+    - GET /adressevarsel/stopp/{secret}
+    - POST /adressevarsel/stopp/{secret}
 - why: A link in an invitation to a seminar, or the mail program's own button; its secret is the proof
   routes:
     - DELETE /api/v1/seminar-invitations/{secret}

@@ -1,4 +1,4 @@
 """Public notices about the water supply, such as closures and boil-water notices.
 
-Imports the `home` feature.
+Imports the `addresses` and `home` features.
 """

@@ -11,6 +11,7 @@ from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, operator
 from services.notify.contract.operations.public_notices import (
     DiscardPublicNotice,
+    GetOrderNotice,
     ListPublicNotices,
     PublishPublicNotice,
     WritePublicNotice,
@@ -70,3 +71,12 @@ async def publish_public_notice(
 async def discard_public_notice(caller: Writer, notice_id: PathId) -> Response:
     await caller.call(DiscardPublicNotice(notice_id=notice_id))
     return Response(status_code=204)
+
+
+@router.get(
+    "/operator/orders/{order_id}/public-notice",
+    summary="Get the draft or latest public notice of a shut-off order",
+)
+async def get_order_notice(caller: Writer, order_id: PathId) -> PublicNotices:
+    """`items` is empty if the utility has no notice for such an order."""
+    return await caller.call(GetOrderNotice(order_id=order_id))

@@ -35,6 +35,7 @@ from services.cases.domain.statuses import ENDED
 from services.cases.domain.water import Water
 from services.cases.model import WorkOrder
 from services.cases.orders.order_book import Booked, OrderBook
+from services.cases.orders.outages import outages_of
 from services.cases.store import cases, dialogue, fees, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -316,6 +317,9 @@ class LockedOrder(VisibleOrder):
             firm=row.firm,
             contact=row.contact,
         )
+        if row.kind in {"shut_off", "turn_on"}:
+            placed = orders.list_of_case(self.work.session, row.case_id)
+            facts["outages"] = outages_of(placed, self.case.type.properties(self.case.row.form))
         self.case.emit(event, order=order, **facts)
 
     @property

@@ -20,10 +20,10 @@ from services.identity.settings import identity_settings
 RETENTION = timedelta(days=1)
 log = logger(__name__)
 DAY = timedelta(days=1)
-Cause = Literal["stranger", "named", "owner"]
+Cause = Literal["stranger", "named", "owner", "resident"]
 """Who triggered a message: an anonymous client (`stranger`), an authenticated user writing to an
-unverified recipient (`named`), or one writing to themselves (`owner`). Each has separate limits, so
-that none can exhaust another's.
+unverified recipient (`named`), one writing to themselves (`owner`), or an anonymous subscriber to
+public notices (`resident`). Each has separate limits, so that none can exhaust another's.
 """
 
 
@@ -113,7 +113,8 @@ def ensure_due(work: Work, free_at: datetime) -> None:
 
 def _budget(cause: Cause) -> int:
     found = identity_settings()
-    return found.sends_day_before_password if cause == "stranger" else found.sends_day
+    is_anonymous = cause in {"stranger", "resident"}
+    return found.sends_day_before_password if is_anonymous else found.sends_day
 
 
 def _per_receiver() -> list[Limit]:

@@ -1,4 +1,4 @@
-"""Public notices about the water supply: their rules, wording, storage and approval.
+"""Public notices about the water supply: their rules, wording, approval and subscribers.
 
 May import on_call, delivery and the features below them. Its operations are in publishing.
 """

@@ -1,11 +1,11 @@
-"""The table of public notices."""
+"""Tables of public notices, the shut-offs that they follow, and their subscribers."""
 
 from __future__ import annotations
 
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Index, Text, text
+from sqlalchemy import Double, Index, Text, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
@@ -28,6 +28,7 @@ class PublicNotice(Base):
             "incident",
             postgresql_where=text("incident IS NOT NULL"),
         ),
+        Index("ix_public_notice_alert", "alert_at", postgresql_where=text("alert_at IS NOT NULL")),
     )
 
     notice_id: Mapped[SortedId] = mapped_column(primary_key=True)
@@ -60,3 +61,54 @@ class PublicNotice(Base):
     written_at: Mapped[datetime | None]
     """When the notice's text was last edited."""
     created_at: Mapped[datetime]
+    order_id: Mapped[str | None]
+    """The shut-off order that the first notice was drafted from."""
+    alert_at: Mapped[datetime | None]
+    """When the next subscribers are due to be alerted; None when all have been."""
+    alerted_upto: Mapped[str | None]
+    """The id of the last subscription that was processed."""
+
+
+class ShutOff(Base):
+    """The latest known state of a shut-off order, copied from the events of cases."""
+
+    __tablename__ = "shut_off"
+
+    order_id: Mapped[str] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    revision: Mapped[int]
+    """The case's revision."""
+    phase: Mapped[str]
+    starts_at: Mapped[datetime | None]
+    ends_at: Mapped[datetime | None]
+    """The order's times as last applied. A notice differs from them where staff have edited it."""
+    matter: Mapped[str | None]
+    """The id of the first notice, which may be a draft or have been discarded."""
+    to_firms: Mapped[bool]
+    """Whether staff chose to mail the notice to firms; automatic updates do the same."""
+
+
+class Subscription(Base):
+    """A resident's subscription to the notices about one address."""
+
+    __tablename__ = "address_subscription"
+    __table_args__ = (
+        Index("ix_address_subscription_position", "utility", "lat"),
+        Index("ix_address_subscription_recipient", "recipient_key"),
+    )
+
+    subscription_id: Mapped[SortedId] = mapped_column(primary_key=True)
+    utility: Mapped[str]
+    recipient_key: Mapped[str]
+    """A keyed hash of the utility and the recipient, shared by the recipient's subscriptions."""
+    mobile: Mapped[str]
+    email: Mapped[str]
+    """Exactly one of `mobile` and `email` is not empty."""
+    language: Mapped[str]
+    address: Mapped[str]
+    lat: Mapped[float] = mapped_column(Double)
+    lon: Mapped[float] = mapped_column(Double)
+    code_hash: Mapped[str]
+    wrong_codes: Mapped[int]
+    asked_at: Mapped[datetime]
+    confirmed_at: Mapped[datetime | None]

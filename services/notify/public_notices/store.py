@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, and_, func, literal, or_, select, tuple_
 from sqlalchemy.orm import Session
 
 from services.notify.contract.types.public_notices import WhichNotices
-from services.notify.public_notices.model import PublicNotice
+from services.notify.public_notices.model import PublicNotice, ShutOff
 
 Found = tuple[PublicNotice, bool]
 _IS_PUBLIC = PublicNotice.published_at.is_not(None)
@@ -91,3 +91,35 @@ def _holds(at: datetime) -> ColumnElement[bool]:
     """Return the SQL condition for notices that are in effect at `at`."""
     until = PublicNotice.shown_until
     return and_(_IS_LATEST, or_(until.is_(None), until > at))
+
+
+def lock_publishing(session: Session, utility: str) -> None:
+    """Serialise a utility's publications with the updates from its orders. Lock this first."""
+    key = func.hashtextextended(f"public-notices:{utility}", 0)
+    session.execute(select(func.pg_advisory_xact_lock(key)))
+
+
+def shut_off(session: Session, utility: str, order_id: str | None) -> ShutOff | None:
+    """Return the stored state of one of the utility's shut-off orders, or None."""
+    found = session.get(ShutOff, order_id) if order_id else None
+    return found if found is not None and found.utility == utility else None
+
+
+def current_id(session: Session, matter: str | None) -> str | None:
+    """Return the id of a disruption's latest published notice, or else of its first draft."""
+    is_current = or_(_IS_LATEST, and_(~_IS_PUBLIC, PublicNotice.follows.is_(None)))
+    found = select(PublicNotice.notice_id).where(PublicNotice.matter == matter, is_current)
+    return session.scalar(found) if matter else None
+
+
+def holding(session: Session, utility: str, at: datetime) -> Sequence[PublicNotice]:
+    """Return the utility's notices that are in effect."""
+    found = select(PublicNotice).where(PublicNotice.utility == utility, _holds(at))
+    return session.scalars(found.order_by(PublicNotice.notice_id)).all()
+
+
+def lock_to_alert(session: Session, at: datetime, first: Collection[str]) -> PublicNotice | None:
+    """Lock and return a notice whose subscribers are due an alert, preferring the kinds `first`."""
+    due = select(PublicNotice).where(PublicNotice.alert_at <= at)
+    ordered = due.order_by(PublicNotice.kind.not_in(first), PublicNotice.alert_at)
+    return session.scalar(ordered.limit(1).with_for_update(skip_locked=True))

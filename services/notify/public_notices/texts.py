@@ -28,10 +28,12 @@ def write(
     ends_at: datetime | None,
     *,
     boiling: Sequence[str] = (),
+    postponed: bool = False,
 ) -> Words:
     """Generate a notice's text, excluding the author's own note.
 
-    `boiling` lists areas where water must still be boiled, which is added to the lead.
+    `boiling` lists areas where water must still be boiled, which is added to the lead. `postponed`
+    words a cancellation as one that a new time will follow.
     """
     values = {
         language: {
@@ -44,7 +46,7 @@ def write(
     }
 
     def say(part: str) -> dict[str, str]:
-        key = f"public_notice.{kind}.{part}"
+        key = f"public_notice.{'closure_postponed' if postponed else kind}.{part}"
         return {each: word(key, each, **values[each]).strip() for each in LANGUAGES}
 
     lead = say("lead")

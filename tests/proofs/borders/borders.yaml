@@ -1372,6 +1372,7 @@
   else: 403
   routes:
     GET /api/v1/operator/public-notices:
+    GET /api/v1/operator/orders/{order_id}/public-notice:
     POST /api/v1/operator/public-notices: {body: {kind: boil_water, area: Grensegata}}
     GET /driftsmeldinger:
     GET /driftsmeldinger/ny:

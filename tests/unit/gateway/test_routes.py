@@ -68,6 +68,9 @@ OPEN_TO_STRANGERS = {
     "POST /api/v1/news-subscriptions",
     "POST /api/v1/news-subscriptions/{secret}/confirm",  # authenticated by the emailed secret
     "DELETE /api/v1/news-subscriptions/{secret}",
+    "POST /api/v1/address-subscriptions",
+    "POST /api/v1/address-subscriptions/{subscription_id}/confirm",
+    "DELETE /api/v1/address-subscriptions/{secret}",
     "GET /api/v1/status",
     "POST /api/v1/issues",
     "GET /api/v1/issues/{reference}/{secret}",

@@ -13,7 +13,7 @@ from contextlib import closing
 from datetime import datetime
 from pathlib import Path
 
-from deploy.local.demo.history import case_handling, cases, incidents, news, prices
+from deploy.local.demo.history import case_handling, cases, incidents, news, prices, shut_offs
 from deploy.local.demo.history.cluster import Cluster
 from deploy.local.demo.history.jobs import set_clock
 from deploy.local.demo.history.people import FOUNDED, LAST_YEAR, People
@@ -66,6 +66,7 @@ def create_history(cluster: Cluster, data: DataFolder) -> None:
     cluster.start()
     stories = [people.story(), sweeps(timeline), news.story(timeline, people)]
     stories += [case_handling.story(timeline, people), prices.story(timeline, people)]
+    stories += shut_offs.stories(timeline, people)
     for story in (*stories, *cases.stories(timeline, people), *incidents.stories(timeline, people)):
         timeline.add(story)
     timeline.run()

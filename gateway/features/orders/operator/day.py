@@ -10,6 +10,7 @@ from typing import Annotated
 from fastapi import Query, Request, Response
 
 from gateway.features.orders.contacts import contacts_of, number_to_call, route_url
+from gateway.features.orders.notices import drafts_from_orders
 from gateway.features.orders.operator.orders import WAITING, all_orders
 from gateway.platform.session import Caller, operator
 from gateway.ui.page import page
@@ -35,12 +36,13 @@ async def show_day(
     `lag` is a crew's name. It filters the jobs, except those that have no crew yet.
     """
     today = clock.today()
-    confirmed, finished, waiting, water_off, zones = await asyncio.gather(
+    confirmed, finished, waiting, water_off, zones, notice_drafts = await asyncio.gather(
         all_orders(caller, status=CONFIRMED, zone=sone),
         all_orders(caller, status=FINISHED, from_=today, to=today, zone=sone),
         all_orders(caller, status=WAITING, zone=sone),
         all_orders(caller, water_off=True, zone=sone),
         caller.call(ListZones(outlines=False)),
+        drafts_from_orders(caller),
     )
     days: defaultdict[date, list[OrderView]] = defaultdict(list)
     for order in (*confirmed, *finished):
@@ -63,6 +65,7 @@ async def show_day(
         upcoming=upcoming,
         waiting=waiting,
         water_off=water_off,
+        notice_drafts=notice_drafts,
         contacts=await contacts_of(caller, [*jobs, *overdue, *upcoming]),
         number_to_call=number_to_call,
         route_url=route_url,

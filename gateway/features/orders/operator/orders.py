@@ -11,6 +11,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.cases.operator.case import case_page
 from gateway.features.orders.contacts import contacts_of, number_to_call, route_url
+from gateway.features.orders.notices import notice_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, operator
 from gateway.ui.agenda import WORKING_DAYS, Week
@@ -126,6 +127,7 @@ async def show_order(request: Request, caller: Staff, order_id: str) -> Response
         caller,
         "operator/order.html",
         order=order,
+        notices=await notice_of(caller, order),
         crews=crews,
         contact=(await contacts_of(caller, [order])).get(order.order_id),
         number_to_call=number_to_call,

@@ -32,6 +32,7 @@ field:
   orgnr_invalid: Enter a valid nine-digit organisation number.
   phone_invalid: Enter a valid phone number.
   mobile_invalid: Enter an eight-digit Norwegian mobile number.
+  mobile_or_email: Give either a mobile number or an email address.
   picture_not_shown: Only images that belong to the page can be shown. Add the image under “Images and attachments”.
   differs_from_announced: The content does not match what was declared.
   document_rejected: The file was rejected. Remove it, and attach one that can be opened.

@@ -80,6 +80,10 @@ refusal:
   IncidentNotFound: We cannot find the incident.
   NewsNotFound: We cannot find the news article.
   NewsReaderNotFound: This address is not subscribed to our news. The link may be out of date.
+  SubscriptionNotFound: The code or link is invalid or has expired.
+  SubscriptionCodeWrong: The code is wrong.
+  TooManySubscriptions: You can follow at most ten addresses with one number or email.
+  ShutOffNotConfirmed: The order has no confirmed time. Confirm the time before you publish.
   DeliveryNotFound: We cannot find the message.
   NotSentAgain: The message cannot be sent again.
   MessageNotFound: The portal does not send this type of message.

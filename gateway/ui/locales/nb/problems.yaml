@@ -32,6 +32,7 @@ field:
   orgnr_invalid: Skriv et gyldig organisasjonsnummer, ni siffer.
   phone_invalid: Skriv et gyldig telefonnummer.
   mobile_invalid: Skriv et norsk mobilnummer, åtte siffer.
+  mobile_or_email: Oppgi enten mobilnummer eller e-post.
   picture_not_shown: Bare bilder som hører til siden, kan vises. Legg bildet til under «Bilder og vedlegg».
   differs_from_announced: Innholdet er et annet enn det som ble varslet.
   document_rejected: Filen ble avvist. Fjern den, og legg ved en som kan åpnes.

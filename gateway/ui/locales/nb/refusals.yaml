@@ -80,6 +80,10 @@ refusal:
   IncidentNotFound: Vi finner ikke hendelsen.
   NewsNotFound: Vi finner ikke nyheten.
   NewsReaderNotFound: Adressen får ikke nyheter fra oss. Lenken kan være gammel.
+  SubscriptionNotFound: Koden eller lenken er ugyldig eller for gammel.
+  SubscriptionCodeWrong: Koden er feil.
+  TooManySubscriptions: Du kan følge høyst ti adresser med samme nummer eller e-post.
+  ShutOffNotConfirmed: Bestillingen har ingen bekreftet tid. Bekreft tiden før du publiserer.
   DeliveryNotFound: Vi finner ikke meldingen.
   NotSentAgain: Meldingen kan ikke sendes på nytt.
   MessageNotFound: Portalen sender ingen slik melding.

@@ -32,6 +32,7 @@ field:
   orgnr_invalid: Skriv eit gyldig organisasjonsnummer, ni siffer.
   phone_invalid: Skriv eit gyldig telefonnummer.
   mobile_invalid: Skriv eit norsk mobilnummer, åtte siffer.
+  mobile_or_email: Oppgi anten mobilnummer eller e-post.
   picture_not_shown: Berre bilete som høyrer til sida, kan visast. Legg biletet til under «Bilete og vedlegg».
   differs_from_announced: Innhaldet er eit anna enn det som vart varsla.
   document_rejected: Fila vart avvist. Fjern ho, og legg ved ei som kan opnast.

@@ -80,6 +80,10 @@ refusal:
   IncidentNotFound: Vi finn ikkje hendinga.
   NewsNotFound: Vi finn ikkje nyhendet.
   NewsReaderNotFound: Adressa får ikkje nyhende frå oss. Lenkja kan vere gammal.
+  SubscriptionNotFound: Koden eller lenkja er ugyldig eller for gammal.
+  SubscriptionCodeWrong: Koden er feil.
+  TooManySubscriptions: Du kan følgje høgst ti adresser med same nummer eller e-post.
+  ShutOffNotConfirmed: Bestillinga har inga stadfesta tid. Stadfest tida før du publiserer.
   DeliveryNotFound: Vi finn ikkje meldinga.
   NotSentAgain: Meldinga kan ikkje sendast på nytt.
   MessageNotFound: Portalen sender inga slik melding.

@@ -10,6 +10,10 @@ contractor:
   /brukere/{person_id}: brukere#hva-rollene-betyr
   /driftsmeldinger: folge-med#er-vannet-stengt
   /driftsmeldinger/{notice_id}: folge-med#er-vannet-stengt
+  /adressevarsel: folge-med#er-vannet-stengt
+  /adressevarsel/bekreft/{subscription_id}: folge-med#er-vannet-stengt
+  /adressevarsel/bekreft/{subscription_id}/{secret}: folge-med#er-vannet-stengt
+  /adressevarsel/stopp/{secret}: folge-med#er-vannet-stengt
   /fagdager: fagdager
   /fagdager/invitasjoner/avslutt/{secret}: fagdager
   /fagdager/{slug}: fagdager

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import ClassVar, Literal
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.types.enums import OrderKind, OrderStatus, Texts
@@ -35,11 +36,35 @@ class OrderWindow(Message):
     ends_at: datetime
 
 
+OutagePhase = Literal["requested", "confirmed", "postponed", "cancelled", "off", "restored"]
+
+
+class Outage(Message):
+    """The interruption of supply that a shut-off order causes, until the water is turned on."""
+
+    order_id: str
+    """The shut-off order."""
+    phase: OutagePhase
+    starts_at: datetime | None
+    """The start of the order's window, or when the water was shut off; None if unscheduled."""
+    ends_at: datetime | None
+    """The end of the turn-on order's window; None if there is none."""
+    end_confirmed: bool
+    """Whether the zone has accepted the turn-on order."""
+    lat: float | None
+    lon: float | None
+    radius_metres: int
+
+
 class OrderEvent(CaseEvent):
     """Base class of work order events."""
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"outages"})
+
     order: OrderFacts
     reason: str = ""
+    outages: list[Outage] = []
+    """The state of all the case's shut-offs, in events about a shut-off or turn-on order."""
 
 
 class OrderPlaced(OrderEvent):

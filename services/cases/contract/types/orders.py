@@ -17,6 +17,8 @@ from services.chassis.norway import ClockTime, Day, LeadTime
 
 Answered = Literal["yes", "not_needed"]
 Asked = Literal["permit", "fee", "affected"]
+DEFAULT_RADIUS = 100
+"""Metres around the property that a shut-off is assumed to affect."""
 FOR_WORK: frozenset[OrderKind] = frozenset({"shut_off", "tapping", "connection"})
 """Order kinds that are prerequisites for the firm's work, and so are not needed once it is
 complete.
@@ -92,6 +94,8 @@ class Affected(Message):
 
     who: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     told_by: Literal["firm", "utility"] = "firm"
+    radius_metres: int = Field(default=DEFAULT_RADIUS, ge=10, le=2000)
+    """How far from the property customers lose water; the first area of the public notice."""
 
 
 class OrderDetails(Message):

@@ -77,3 +77,9 @@ class DiscardPublicNotice(Command[Nothing]):
     """Delete a draft notice. Raises RoleMissing, PublicNoticeNotFound."""
 
     notice_id: str
+
+
+class GetOrderNotice(Query[PublicNotices]):
+    """Get a shut-off order's draft or latest notice; empty if it has none. Raises RoleMissing."""
+
+    order_id: str = Field(max_length=64)

@@ -56,6 +56,10 @@ class NoticeDesk(Message):
     """The kinds of notice that can follow this one."""
     may_release: list[Colleague] = []
     """The colleagues who were asked to release a draft that needs a second person."""
+    order_id: str | None = None
+    """The shut-off order that the notice follows."""
+    subscribers: int | None = None
+    """How many subscribers a draft would be sent to; only set when one draft is requested."""
 
 
 class PublicNoticeView(Message):
@@ -89,3 +93,9 @@ class PublicNotices(Message):
 
     items: list[PublicNoticeView]
     next: str | None = None
+
+
+class PendingSubscription(Message):
+    """A subscription to an address that awaits confirmation."""
+
+    subscription_id: str

@@ -27,7 +27,9 @@ OPTIONAL = frozenset(
     {"utility", "number", "type", "place", "firm", "orgnr", "by", "kind", "order", "received"}
 )
 """Placeholders that only give context. A link, deadline, outcome or reason cannot be left out."""
-_SECURITY_AND_ALARMS = frozenset({"standing_changed", "mail_paused", "notice_waits"})
+_SECURITY_AND_ALARMS = frozenset(
+    {"standing_changed", "mail_paused", "notice_waits", "public_notice_alert"}
+)
 """Fixed messages that are listed under a topic with editable ones."""
 
 

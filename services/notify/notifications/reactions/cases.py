@@ -41,6 +41,7 @@ from services.notify.notifications.case_events import (
 )
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
 from services.notify.notifications.work_events import WORK_NOTIFICATIONS, orderer, zone
+from services.notify.publishing.shut_offs import follow_order
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
 for _notification in (*NOTIFICATIONS, *WORK_NOTIFICATIONS, *REQUEST_NOTIFICATIONS):
@@ -84,6 +85,8 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
         page_for_order(work, event)
     if isinstance(event, orders.UrgentOrderRegistered | urgent_work.ApplicationOwed):
         link_to_incident(work, event)
+    if isinstance(event, orders.OrderEvent):
+        follow_order(work, event)
     for notification in _NOTIFICATIONS_BY_EVENT.get(type(event), ()):
         if notification.when(event):
             _notify(notification, event, work)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime
 
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -14,32 +13,28 @@ from services.notify.contract.errors import (
     PublicNoticeOvertaken,
     SecondPersonNeeded,
 )
-from services.notify.contract.events.public_notices import PublicNoticePublished
 from services.notify.contract.operations.public_notices import (
     DiscardPublicNotice,
+    GetOrderNotice,
     GetPublicNotice,
     ListPublicNotices,
     PublishPublicNotice,
     WritePublicNotice,
 )
+from services.notify.contract.subscription_errors import ShutOffNotConfirmed
 from services.notify.contract.types.incidents import Colleague
 from services.notify.contract.types.public_notices import (
     NoticeDesk,
-    PublicNoticeKind,
     PublicNotices,
     PublicNoticeView,
 )
-from services.notify.delivery import links
-from services.notify.delivery.enqueue import queue_message
-from services.notify.directory import store as contacts
-from services.notify.directory.store import Recipient
 from services.notify.domain.access import NOTICE_AUTHORS, ensure_role, may_write_notices
-from services.notify.incidents.locked_incident import find_incident, write_log
-from services.notify.public_notices import approval, store
+from services.notify.incidents.locked_incident import find_incident
+from services.notify.public_notices import alerts, approval, store
 from services.notify.public_notices.model import PublicNotice
-from services.notify.public_notices.rules import RULES, fits, follow_ups, shown_until, times
-from services.notify.public_notices.texts import Words, write
-from services.notify.settings import notice_lists
+from services.notify.public_notices.rules import RULES, fits, follow_ups, times
+from services.notify.publishing.release import chain_of, release, words_for
+from services.notify.publishing.shut_offs import SCHEDULED
 
 
 def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices:
@@ -74,9 +69,19 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
     reader = work.actor if writes else None
     if reader and found[0].published_at is None:
         asked = approval.releasers(work.session, found[0])
-        return PublicNotices(items=[_view(*found, reader, asked)])
+        return PublicNotices(items=[_view(*found, reader, asked, alerts.count(work, found[0]))])
     matter = store.published_of(work.session, request.utility, found[0].matter, work.now)
     return PublicNotices(items=[_view(row, holds, reader) for row, holds in matter])
+
+
+def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
+    """Return a shut-off order's draft or latest notice, if it has one. Raises RoleMissing."""
+    ensure_role(work.actor, *NOTICE_AUTHORS)
+    session, utility = work.session, work.actor.utility
+    order = store.shut_off(session, utility, request.order_id)
+    notice_id = store.current_id(session, order.matter) if order else None
+    found = store.get(session, utility, notice_id, work.now) if notice_id else None
+    return PublicNotices(items=[_view(*found, work.actor)] if found else [])
 
 
 def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeView:
@@ -95,7 +100,7 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     if not fits(request.kind, before, correction=draft.correction):
         raise PublicNoticeMisplaced
     starts_at, ends_at = times(request.kind, request.starts_at, request.ends_at, work.now)
-    words = _words(work, request.kind, request.area, starts_at, ends_at)
+    words = words_for(work, request.kind, request.area, starts_at, ends_at)
     draft.kind, draft.area, draft.starts_at, draft.ends_at = (
         request.kind,
         request.area,
@@ -109,7 +114,7 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     draft.written_by, draft.writer_id = work.actor.name, work.actor.user_id
     work.session.add(draft)
     facts = {"kind": draft.kind, "area": draft.area}
-    work.record("public_notice_written", chain=_chain(draft), facts=facts)
+    work.record("public_notice_written", chain=chain_of(draft), facts=facts)
     if RULES[draft.kind].two_persons:
         approval.ask(work, draft)
     return _view(draft, False, work.actor)
@@ -118,33 +123,29 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
 def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNoticeView:
     """Publish and mail a draft, superseding the previous notice about the same disruption.
 
-    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, and
-    InvalidRequest if its end time has passed.
+    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded,
+    ShutOffNotConfirmed, and InvalidRequest if its end time has passed.
     """
     ensure_role(work.actor, *NOTICE_AUTHORS)
+    store.lock_publishing(work.session, work.actor.utility)
     draft = _draft(work, request.notice_id)
     if draft.revision != request.revision:
         raise PublicNoticeOvertaken
     if RULES[draft.kind].two_persons and draft.writer_id == work.actor.user_id:
         raise SecondPersonNeeded
     times(draft.kind, draft.starts_at, draft.ends_at, work.now)
-    if _words(work, draft.kind, draft.area, draft.starts_at, draft.ends_at).lead != draft.lead:
+    if words_for(work, draft.kind, draft.area, draft.starts_at, draft.ends_at).lead != draft.lead:
         raise PublicNoticeOvertaken
-    if draft.follows:
-        before = _published(work, draft.follows)
-        if before.followed_at is not None:
-            raise PublicNoticeOvertaken
-        before.followed_at = work.now
-    draft.published_at, draft.released_by = work.now, work.actor.name
-    draft.shown_until = shown_until(draft.kind, draft.ends_at, work.now)
-    _send_by_mail(work, draft, to_firms=request.to_firms)
-    view = _view(draft, True, work.actor)
-    if draft.incident:
-        title = view.title["nb"]
-        write_log(work, draft.incident, "tell_public", by=work.actor.name, at=work.now, text=title)
-    content = view.model_dump(exclude={"published_at", "holds", "desk"})
-    work.emit(PublicNoticePublished(**content))
-    return view
+    before = _published(work, draft.follows) if draft.follows else None
+    if before and before.followed_at is not None:
+        raise PublicNoticeOvertaken
+    if order := store.shut_off(work.session, draft.utility, draft.order_id):
+        if before is None and order.phase not in SCHEDULED:
+            raise ShutOffNotConfirmed
+        order.to_firms = request.to_firms
+    draft.released_by = work.actor.name
+    release(work, draft, before, to_firms=request.to_firms)
+    return _view(draft, True, work.actor)
 
 
 def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
@@ -155,7 +156,7 @@ def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
     ensure_role(work.actor, *NOTICE_AUTHORS)
     draft = _draft(work, request.notice_id)
     work.session.delete(draft)
-    work.record("public_notice_discarded", chain=_chain(draft), facts={"kind": draft.kind})
+    work.record("public_notice_discarded", chain=chain_of(draft), facts={"kind": draft.kind})
     return Nothing()
 
 
@@ -190,55 +191,17 @@ def _new_draft(request: WritePublicNotice, work: Work) -> PublicNotice:
         shown_until=None,
         followed_at=None,
         incident=before.incident if before else None,
+        order_id=before.order_id if before else None,
         created_at=work.now,
     )
 
 
-def _words(
-    work: Work,
-    kind: PublicNoticeKind,
-    area: str,
-    starts_at: datetime | None,
-    ends_at: datetime | None,
-) -> Words:
-    """Generate the notice's text. A "water is back" notice also lists current boil-water areas."""
-    boiling = (
-        store.areas_to_boil(work.session, work.actor.utility, work.now)
-        if kind == "water_back"
-        else []
-    )
-    return write(kind, area, starts_at, ends_at, boiling=boiling)
-
-
-def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
-    """Mail the notice to the utility's external mailing lists and, optionally, its approved
-    firms.
-    """
-    utility = notice.utility
-    lists = [Recipient(f"list:{each}", "nb", email=each) for each in notice_lists(utility)]
-    firms = contacts.approved_firms(work.session, utility) if to_firms else []
-    queue_message(
-        work,
-        "public_notice",
-        [*lists, *firms],
-        lambda language: {
-            "title": notice.title[language],
-            "lead": notice.lead[language],
-            "advice": notice.advice[language],
-            "note": notice.note.get(language) or notice.note.get("nb", ""),
-            "link": links.contractor(f"/driftsmeldinger/{notice.notice_id}"),
-        },
-        about=notice.notice_id,
-    )
-
-
-def _chain(notice: PublicNotice) -> str:
-    """Return the key under which the notice's audit log entries are grouped."""
-    return f"public_notice:{notice.notice_id}"
-
-
 def _view(
-    notice: PublicNotice, holds: bool, writer: Actor | None, may_release: Sequence[Colleague] = ()
+    notice: PublicNotice,
+    holds: bool,
+    writer: Actor | None,
+    may_release: Sequence[Colleague] = (),
+    subscribers: int | None = None,
 ) -> PublicNoticeView:
     """Return the view of a notice, with the staff-only fields if `writer` is given."""
     return PublicNoticeView(
@@ -256,11 +219,13 @@ def _view(
         advice=notice.advice,
         published_at=notice.published_at,
         holds=holds,
-        desk=_desk(notice, writer, may_release) if writer else None,
+        desk=_desk(notice, writer, may_release, subscribers) if writer else None,
     )
 
 
-def _desk(notice: PublicNotice, writer: Actor, may_release: Sequence[Colleague]) -> NoticeDesk:
+def _desk(
+    notice: PublicNotice, writer: Actor, may_release: Sequence[Colleague], subscribers: int | None
+) -> NoticeDesk:
     is_last = notice.published_at is not None and notice.followed_at is None
     return NoticeDesk(
         revision=notice.revision,
@@ -271,4 +236,6 @@ def _desk(notice: PublicNotice, writer: Actor, may_release: Sequence[Colleague])
         may_be_followed=is_last,
         follow_ups=follow_ups(notice.kind) if is_last else [],
         may_release=list(may_release),
+        order_id=notice.order_id,
+        subscribers=subscribers,
     )

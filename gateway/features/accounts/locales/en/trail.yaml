@@ -39,6 +39,7 @@ trail:
     on_call: On-call list
     news: News article
     news_readers: News by email
+    subscriptions: Alerts to residents
     preferences: Notifications
     public_files: Images and attachments
     public_notice: Public notice
@@ -163,6 +164,8 @@ trail:
     public_notice_published: Public notice published
     public_notice_discarded: Draft public notice discarded
     news_confirmed: News subscription confirmed
+    subscription_confirmed: Resident subscribed to alerts
+    subscription_ended: Resident unsubscribed from alerts
     news_ended: News subscription cancelled
     news_written: News article written
     note_written: Internal note written

@@ -39,6 +39,7 @@ trail:
     on_call: Vaktliste
     news: Nyhet
     news_readers: Nyheter på e-post
+    subscriptions: Varsel til innbyggere
     preferences: Varsler
     public_files: Bilder og vedlegg
     public_notice: Driftsmelding
@@ -163,6 +164,8 @@ trail:
     public_notice_published: Driftsmelding publisert
     public_notice_discarded: Utkast til driftsmelding forkastet
     news_confirmed: Nyheter på e-post bekreftet
+    subscription_confirmed: Innbygger meldt på varsel
+    subscription_ended: Innbygger meldt av varsel
     news_ended: Nyheter på e-post avsluttet
     news_written: Nyhet skrevet
     note_written: Internt notat skrevet

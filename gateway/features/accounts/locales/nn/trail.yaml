@@ -39,6 +39,7 @@ trail:
     on_call: Vaktliste
     news: Nyhende
     news_readers: Nyhende på e-post
+    subscriptions: Varsel til innbyggjarar
     preferences: Varsel
     public_files: Bilete og vedlegg
     public_notice: Driftsmelding
@@ -163,6 +164,8 @@ trail:
     public_notice_published: Driftsmelding publisert
     public_notice_discarded: Utkast til driftsmelding forkasta
     news_confirmed: Nyhende på e-post stadfesta
+    subscription_confirmed: Innbyggjar meld på varsel
+    subscription_ended: Innbyggjar meld av varsel
     news_ended: Nyhende på e-post avslutta
     news_written: Nyhende skrive
     note_written: Internt notat skrive

@@ -1,5 +1,8 @@
 sent_message:
   news_wanted: Link to confirm news subscription
+  public_notice_alert: Public notice to a resident
+  public_notice_code: Code to confirm water alerts
+  public_notice_link: Link to confirm water alerts
   news_post: News article
   digest: Email digest about cases
   reply_unread: Email reply not read

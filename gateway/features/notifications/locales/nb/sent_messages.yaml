@@ -1,5 +1,8 @@
 sent_message:
   news_wanted: Lenke for å bekrefte nyheter på e-post
+  public_notice_alert: Driftsmelding til innbygger
+  public_notice_code: Kode for å bekrefte varsel om vannet
+  public_notice_link: Lenke for å bekrefte varsel om vannet
   news_post: Nyhet
   digest: Samlet e-post om saker
   reply_unread: Svar på en e-post ikke lest

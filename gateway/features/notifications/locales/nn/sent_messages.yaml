@@ -1,5 +1,8 @@
 sent_message:
   news_wanted: Lenkje for å stadfeste nyhende på e-post
+  public_notice_alert: Driftsmelding til innbyggjar
+  public_notice_code: Kode for å stadfeste varsel om vatnet
+  public_notice_link: Lenkje for å stadfeste varsel om vatnet
   news_post: Nyhende
   digest: Samla e-post om saker
   reply_unread: Svar på ein e-post ikkje lese

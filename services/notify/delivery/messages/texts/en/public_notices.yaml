@@ -56,3 +56,8 @@ public_notice:
       Make sure that drains and gratings around your home are clear.
       Stay away from rivers, streams and flooded roads.
       Call 110 if anyone is in danger.
+  corrected: "Corrected: {title}"
+  closure_postponed:
+    title: "The shut-off is postponed: {area}"
+    lead: "The water will not be shut off as announced. We will announce the new time."
+    advice: "You do not need to do anything now."

@@ -56,3 +56,8 @@ public_notice:
       Se til at sluk og rister rundt huset er åpne.
       Hold deg unna elver, bekker og vann som står i veien.
       Ring 110 hvis noen er i fare.
+  corrected: "Rettet: {title}"
+  closure_postponed:
+    title: "Stengingen er utsatt: {area}"
+    lead: "Vannet blir ikke stengt som varslet. Vi sier fra når ny tid er klar."
+    advice: "Du trenger ikke gjøre noe nå."

@@ -56,3 +56,8 @@ public_notice:
       Sjå til at sluk og rister rundt huset er opne.
       Hald deg unna elver, bekker og vatn som står i vegen.
       Ring 110 om nokon er i fare.
+  corrected: "Retta: {title}"
+  closure_postponed:
+    title: "Stenginga er utsett: {area}"
+    lead: "Vatnet blir ikkje stengt som varsla. Vi seier frå når ny tid er klar."
+    advice: "Du treng ikkje gjere noko no."

@@ -1,0 +1,59 @@
+"""Two accepted shut-offs: one that was announced and then moved, and one with a waiting draft."""
+
+from __future__ import annotations
+
+from datetime import time
+
+from deploy.local.demo.history.case_steps import CaseSteps
+from deploy.local.demo.history.forms import CONTENT, Form, Site, case_types
+from deploy.local.demo.history.people import People
+from deploy.local.demo.history.timeline import Script, Story, Timeline, read_content
+from services.cases.contract.operations.orders import AcceptOrder, MoveOrder, PlaceOrder
+from services.cases.contract.types.orders import Affected, OrderDetails, WantedTime
+from services.notify.contract.operations.public_notices import GetOrderNotice, PublishPublicNotice
+
+TYPE = "RORM"
+
+
+def stories(timeline: Timeline, people: People) -> list[Story]:
+    """Return the two scenarios."""
+    return [
+        _story(Script(timeline, "shut-off:announced"), people, ahead=6, announced=True),
+        _story(Script(timeline, "shut-off:drafted"), people, ahead=8, announced=False),
+    ]
+
+
+def _story(script: Script, people: People, *, ahead: int, announced: bool) -> Story:
+    timeline, plan, kind = script.timeline, read_content("cases"), case_types()[TYPE]
+    yield timeline.at(4, 9)
+    applicants = (people[email] for email in plan["applicants"])
+    firm = next(each for each in applicants if each.professions & set(kind.definition.professions))
+    site = Site.pick(script.dice)
+    form = Form(kind, CONTENT["types"][TYPE][0], site, firm)
+    steps = CaseSteps(script, people, form, people[plan["caseworkers"][0]])
+    steps.submit()
+    yield timeline.at(3, 9)
+    steps.assign()
+    steps.accept_notice()
+    details = OrderDetails(
+        description="Ny stoppekran skal monteres på stikkledningen.",
+        on_site=f"{firm.name}, 900 00 051",
+        affected=Affected(who=f"Naboene til {site.address}", told_by="utility"),
+    )
+    wanted = WantedTime(day=timeline.day(-ahead))
+    placing = PlaceOrder(
+        case_id=steps.case.case_id, kind="shut_off", wanted=wanted, details=details
+    )
+    order_id, zone = script.call(placing, firm).order_id, people.staff("zone_operator")[0]
+    script.call(AcceptOrder(order_id=order_id), zone)
+    if not announced:
+        return
+    yield timeline.at(2, 9)
+    timeline.cluster.settle()
+    for notice in script.call(GetOrderNotice(order_id=order_id), zone).items:
+        # A resumed run must repeat the call, which is answered from its idempotency key.
+        matter = PublishPublicNotice(notice_id=notice.matter, revision=1, to_firms=False)
+        script.call(matter, zone)
+    yield timeline.at(1, 10)
+    later = WantedTime(day=timeline.day(-ahead - 1), from_=time(8), to=time(10))
+    script.call(MoveOrder(order_id=order_id, wanted=later, reason="Laget er opptatt."), zone)

@@ -1,0 +1,13 @@
+order_notice:
+  radius: Kor langt frå eigedommen blir vatnet borte?
+  radius_help: Eit overslag er nok. Vi kontrollerer området før vi varslar naboane.
+  metres: "{metres} meter"
+  within: "Inntil {metres} meter frå eigedommen"
+  draft: Driftsmeldinga er ikkje publisert
+  published: Driftsmeldinga er publisert
+  unpublished: Stengingar som ikkje er varsla
+  awaits_time: Meldinga blir oppdatert når du stadfestar tida.
+  none: Stenginga har inga driftsmelding enno. Utkastet er klart nokre sekund etter at tida er stadfesta.
+  review: Utkastet er laga frå ei bestilling. Kontroller området og tida. Etter publisering følgjer meldinga bestillinga av seg sjølv.
+  follows: Meldinga blir oppdatert når bestillinga blir flytta, avlyst eller utført.
+  order: Sjå bestillinga

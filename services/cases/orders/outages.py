@@ -1,0 +1,53 @@
+"""Derive each interruption of supply from a case's shut-off and turn-on orders."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.cases.contract.events.orders import Outage, OutagePhase
+from services.cases.contract.types.orders import DEFAULT_RADIUS
+from services.cases.domain.order_moves import ABANDONED, HOLDS_A_CREW
+from services.cases.model import WorkOrder
+from services.chassis.norway import Property
+
+
+def outages_of(placed: Sequence[WorkOrder], properties: Sequence[Property]) -> list[Outage]:
+    """Return one outage per shut-off order, centred on the first property with a position."""
+    site = next((each for each in properties if each.lat and each.lon), None)
+    turn_ons = [each for each in placed if each.kind == "turn_on"]
+    return [_outage(each, turn_ons, site) for each in placed if each.kind == "shut_off"]
+
+
+def _outage(order: WorkOrder, turn_ons: Sequence[WorkOrder], site: Property | None) -> Outage:
+    starts_at = order.changed_at if order.status == "done" else order.starts_at
+    ends = [
+        (each.ends_at, each.status != "sent")
+        for each in turn_ons
+        if each.status in HOLDS_A_CREW
+        and each.ends_at
+        and each.ends_at > (starts_at or each.created_at)
+    ]
+    ends_at, end_confirmed = min(ends) if ends else (None, False)
+    affected = order.details.affected
+    return Outage(
+        order_id=order.id,
+        phase=_phase(order, turn_ons),
+        starts_at=starts_at,
+        ends_at=ends_at,
+        end_confirmed=end_confirmed,
+        lat=site.lat if site else None,
+        lon=site.lon if site else None,
+        radius_metres=affected.radius_metres if affected else DEFAULT_RADIUS,
+    )
+
+
+def _phase(order: WorkOrder, turn_ons: Sequence[WorkOrder]) -> OutagePhase:
+    """A shut-off order that is done means that the water is off, not that it is back."""
+    if order.status == "done":
+        done = (each.changed_at for each in turn_ons if each.status == "done")
+        return "restored" if any(at >= order.changed_at for at in done) else "off"
+    if order.status in ABANDONED:
+        return "cancelled"
+    if order.status == "postponed":
+        return "postponed"
+    return "requested" if order.status == "sent" else "confirmed"

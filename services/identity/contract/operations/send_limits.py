@@ -1,0 +1,19 @@
+"""Requests that apply the limits on codes and links to messages of other services."""
+
+from __future__ import annotations
+
+from pydantic import Field
+
+from services.chassis.messages import Command, Email, Nothing
+from services.chassis.norway import Mobile
+
+
+class ClaimResidentMessage(Command[Nothing]):
+    """Count a subscription's confirmation message against the limits (public).
+
+    The gateway calls this before it asks notify to send the message. Raises TooManySends.
+    """
+
+    mobile: Mobile | None = None
+    email: Email | None = None
+    client_address: str = Field(max_length=64)

@@ -1,0 +1,5 @@
+audience: person
+urgency: code
+channels: [sms]
+secret: code
+values: [until]

@@ -1,0 +1,1 @@
+sms: "{code} er koden for å få varsel om vatnet frå {utility}. Gyldig til {until}. Ikkje del han."

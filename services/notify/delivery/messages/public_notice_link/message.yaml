@@ -1,0 +1,5 @@
+audience: person
+urgency: code
+channels: [email]
+secret: token
+values: [link, until]

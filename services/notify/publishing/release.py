@@ -1,0 +1,79 @@
+"""Publish a notice on every channel, whether staff released it or an order caused it."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from services.chassis.db.work import Work
+from services.notify.contract.events.public_notices import PublicNoticePublished
+from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.delivery import links
+from services.notify.delivery.enqueue import queue_message
+from services.notify.directory import store as contacts
+from services.notify.directory.store import Recipient
+from services.notify.incidents.locked_incident import write_log
+from services.notify.public_notices import alerts, store
+from services.notify.public_notices.model import PublicNotice
+from services.notify.public_notices.rules import shown_until
+from services.notify.public_notices.texts import Words, write
+from services.notify.settings import notice_lists
+
+
+def release(
+    work: Work, notice: PublicNotice, before: PublicNotice | None, *, to_firms: bool
+) -> None:
+    """Publish a notice that supersedes `before`; mail it, and start alerting its subscribers."""
+    if before:
+        before.followed_at = work.now
+    notice.published_at = work.now
+    notice.shown_until = shown_until(notice.kind, notice.ends_at, work.now)
+    _send_by_mail(work, notice, to_firms=to_firms)
+    alerts.begin(work, notice)
+    if notice.incident:
+        title = notice.title["nb"]
+        write_log(work, notice.incident, "tell_public", by=work.actor.name, at=work.now, text=title)
+    content = {name: getattr(notice, name) for name in PublicNoticePublished.model_fields}
+    work.emit(PublicNoticePublished(**content))
+
+
+def words_for(
+    work: Work,
+    kind: PublicNoticeKind,
+    area: str,
+    starts_at: datetime | None,
+    ends_at: datetime | None,
+) -> Words:
+    """Generate the notice's text. A "water is back" notice also lists current boil-water areas."""
+    boiling = (
+        store.areas_to_boil(work.session, work.actor.utility, work.now)
+        if kind == "water_back"
+        else []
+    )
+    return write(kind, area, starts_at, ends_at, boiling=boiling)
+
+
+def _send_by_mail(work: Work, notice: PublicNotice, *, to_firms: bool) -> None:
+    """Mail the notice to the utility's external mailing lists and, optionally, its approved
+    firms.
+    """
+    utility = notice.utility
+    lists = [Recipient(f"list:{each}", "nb", email=each) for each in notice_lists(utility)]
+    firms = contacts.approved_firms(work.session, utility) if to_firms else []
+    queue_message(
+        work,
+        "public_notice",
+        [*lists, *firms],
+        lambda language: {
+            "title": notice.title[language],
+            "lead": notice.lead[language],
+            "advice": notice.advice[language],
+            "note": notice.note.get(language) or notice.note.get("nb", ""),
+            "link": links.contractor(f"/driftsmeldinger/{notice.notice_id}"),
+        },
+        about=notice.notice_id,
+    )
+
+
+def chain_of(notice: PublicNotice) -> str:
+    """Return the key under which the notice's audit log entries are grouped."""
+    return f"public_notice:{notice.notice_id}"

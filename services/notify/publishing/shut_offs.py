@@ -1,0 +1,175 @@
+"""Keep a public notice in step with its shut-off order.
+
+An accepted order creates a draft, which staff review and publish. After that, changes of the order
+are published automatically. They change only the kind and the times: the area and the note remain
+as staff approved them, and no text from the firm is used.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from services.cases.contract.events.orders import OrderEvent, Outage
+from services.chassis.db.work import Work
+from services.chassis.ids import new_id
+from services.notify.contract.types.public_notices import PublicNoticeKind
+from services.notify.public_notices import areas, store
+from services.notify.public_notices.model import PublicNotice, ShutOff
+from services.notify.public_notices.rules import RULES
+from services.notify.public_notices.texts import write
+from services.notify.publishing.release import chain_of, release, words_for
+
+SCHEDULED = frozenset({"confirmed", "off"})
+"""The phases in which the order has a time that may be announced."""
+DEFAULT_DURATION = timedelta(hours=4)
+"""The assumed length of a shut-off that has no turn-on order."""
+AUTHOR = "Entreprenørportalen"
+Times = tuple[datetime | None, datetime | None]
+
+
+def follow_order(work: Work, event: OrderEvent) -> None:
+    """Apply the shut-offs in an event, unless a later revision of the case has been applied."""
+    utility = work.actor.utility
+    if event.outages:
+        store.lock_publishing(work.session, utility)
+    for outage in event.outages:
+        order = store.shut_off(work.session, utility, outage.order_id)
+        if order is None:
+            order = ShutOff(
+                order_id=outage.order_id, utility=utility, revision=0, phase="", to_firms=False
+            )
+            work.session.add(order)
+        if event.revision > order.revision:
+            order.revision = event.revision
+            _apply(work, order, outage, areas.street_of(event.place) or event.order.number)
+
+
+def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
+    notice_id = store.current_id(work.session, order.matter)
+    notice = store.lock(work.session, order.utility, notice_id) if notice_id else None
+    is_public = notice is not None and notice.published_at is not None
+    was, applied = order.phase, (order.starts_at, order.ends_at)
+    order.phase = outage.phase
+    if outage.phase in SCHEDULED:
+        order.starts_at = outage.starts_at
+        if outage.end_confirmed or not is_public:
+            order.ends_at = outage.ends_at
+    if (was, applied) == (order.phase, (order.starts_at, order.ends_at)):
+        return
+    if notice is None or (is_public and notice.writer_id and RULES[notice.kind].ends_matter):
+        # If staff have discarded or ended the notice, only a new time is a reason to ask again.
+        is_moved = outage.phase == "confirmed" and applied[0] != order.starts_at
+        if outage.phase in SCHEDULED and (was not in SCHEDULED or is_moved):
+            _draft(work, order, outage, area)
+    elif is_public:
+        _follow_up(work, order, notice, applied)
+    else:
+        _update_draft(work, order, notice, applied)
+
+
+def _draft(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
+    notice_id = order.matter = new_id()
+    draft = _new_notice(work, order, notice_id, area)
+    draft.shapes = areas.around(outage.lat, outage.lon, outage.radius_metres)
+    _write(work, draft, _first_kind(order), _times(work, order, draft, (None, None)))
+    work.session.add(draft)
+    facts = {"kind": draft.kind, "area": draft.area}
+    work.record("public_notice_written", chain=chain_of(draft), facts=facts)
+
+
+def _update_draft(work: Work, order: ShutOff, draft: PublicNotice, applied: Times) -> None:
+    """Give a draft the new times. One that staff have edited waits for a postponed order."""
+    if order.phase in SCHEDULED:
+        _write(work, draft, _first_kind(order), _times(work, order, draft, applied))
+    elif order.phase in {"cancelled", "restored"} or not draft.writer_id:
+        order.matter = None
+        work.session.delete(draft)
+        work.record("public_notice_discarded", chain=chain_of(draft), facts={"kind": draft.kind})
+
+
+def _follow_up(work: Work, order: ShutOff, latest: PublicNotice, applied: Times) -> None:
+    """Publish what has changed. A time that the firm has only requested is not announced."""
+    published = store.published_of(work.session, order.utility, latest.matter, work.now)
+    ongoing = next((each for each, _ in published if not RULES[each.kind].ends_matter), latest)
+    kind: PublicNoticeKind
+    times: Times = (None, None)
+    if order.phase == "requested":
+        return
+    if order.phase in SCHEDULED:
+        times = _times(work, order, ongoing, applied)
+        kind = "changed_time" if _first_kind(order) == "planned_closure" else "acute_closure"
+        is_now_off = kind == "acute_closure" and latest.kind != kind
+        is_same = latest is ongoing and times == (latest.starts_at, latest.ends_at)
+        # A crew that reports its work after the announced end has usually turned the water on.
+        end = times[1] or ongoing.ends_at
+        if (is_same and not is_now_off) or (end and end <= work.now):
+            return
+    else:
+        kind = "water_back" if order.phase == "restored" else "closure_cancelled"
+    notice = _new_notice(work, order, new_id(), latest.area)
+    notice.follows, notice.shapes, notice.incident = (
+        latest.notice_id,
+        latest.shapes,
+        latest.incident,
+    )
+    notice.note = {} if RULES[kind].ends_matter else ongoing.note
+    _write(work, notice, kind, times, postponed=order.phase == "postponed")
+    if notice.lead != latest.lead:
+        work.session.add(notice)
+        release(work, notice, latest, to_firms=order.to_firms)
+
+
+def _first_kind(order: ShutOff) -> PublicNoticeKind:
+    is_planned = order.phase == "confirmed" and order.starts_at is not None
+    return "planned_closure" if is_planned else "acute_closure"
+
+
+def _times(work: Work, order: ShutOff, notice: PublicNotice, applied: Times) -> Times:
+    """Return the times that the order has changed, and the notice's own for the others.
+
+    Without a new end from a turn-on order, a shut-off that is moved retains its length.
+    """
+    has_moved = order.starts_at != applied[0]
+    start = (order.starts_at if has_moved else notice.starts_at) or work.now
+    end = order.ends_at if order.ends_at != applied[1] and order.ends_at else notice.ends_at
+    if _first_kind(order) == "acute_closure":
+        return start, end if end and end > max(start, work.now) else None
+    if end is None or end <= start or (has_moved and order.ends_at is None):
+        known = notice.starts_at and notice.ends_at and notice.ends_at - notice.starts_at
+        end = start + (known or DEFAULT_DURATION)
+    return start, end
+
+
+def _new_notice(work: Work, order: ShutOff, notice_id: str, area: str) -> PublicNotice:
+    """Return a notice without text. Its empty `writer_id` means that no person has edited it."""
+    return PublicNotice(
+        notice_id=notice_id,
+        utility=order.utility,
+        matter=order.matter,
+        order_id=order.order_id,
+        correction=False,
+        area=area,
+        note={},
+        revision=0,
+        written_by=AUTHOR,
+        writer_id="",
+        created_at=work.now,
+    )
+
+
+def _write(
+    work: Work,
+    notice: PublicNotice,
+    kind: PublicNoticeKind,
+    times: Times,
+    *,
+    postponed: bool = False,
+) -> None:
+    """Set the kind and times, and regenerate the text. The revision voids an open preview."""
+    if postponed:
+        words = write(kind, notice.area, *times, postponed=True)
+    else:
+        words = words_for(work, kind, notice.area, *times)
+    notice.kind, (notice.starts_at, notice.ends_at) = kind, times
+    notice.title, notice.lead, notice.advice = words.title, words.lead, words.advice
+    notice.revision, notice.written_at = notice.revision + 1, work.now

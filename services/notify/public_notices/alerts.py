@@ -74,7 +74,7 @@ def count(work: Work, notice: PublicNotice) -> int:
 
 
 def _reach(work: Work, notice: PublicNotice) -> list[areas.Ring]:
-    """Return the notice's polygons and the previous ones, whose residents must learn of a change."""
+    """Return the notice's polygons and the previous ones, whose residents need the update."""
     published = store.published_of(work.session, notice.utility, notice.matter, work.now)
     earlier = (each.shapes for each, _ in published if each is not notice and each.shapes)
     return [*notice.shapes, *next(earlier, [])]

@@ -73,3 +73,5 @@ class GetServiceArea(Query[ServiceArea]):
     """Return the utility's municipalities, and which of the given properties it does not serve."""
 
     properties: list[Property] = Field(default=[], max_length=200)
+    utility: str = ""
+    """The utility that an anonymous caller asks about."""

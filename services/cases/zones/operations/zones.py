@@ -31,7 +31,7 @@ def list_zones(request: ListZones, work: Work) -> Zones:
 
 def get_service_area(request: GetServiceArea, work: Work) -> ServiceArea:
     """Return the utility's municipalities, and which of the given properties it does not serve."""
-    session, utility = work.session, work.actor.utility
+    session, utility = work.session, work.actor.utility or request.utility
     return ServiceArea(
         municipalities=zones.list_municipalities(session, utility),
         outside=zones.list_unserved(session, utility, request.properties),

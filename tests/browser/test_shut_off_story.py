@@ -1,0 +1,139 @@
+"""A shut-off from the firm's order to the neighbour's phone."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from datetime import date
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import expect
+
+from deploy.local.description import Description
+from services.chassis.i18n import show_date
+from tests.browser.conftest import Enter, Window
+from tests.browser.maps import SIZES, look
+from tests.journeys.cases import decided, sent_in
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.phones import Phones
+from tests.journeys.visitor import Visitor
+from tests.support import seeded
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+PHONE = SIZES[0]
+NEIGHBOUR = "Grøftebråtet 2"
+FOREMAN, FOREMANS_PHONE = "Frode Formann", "900 00 077"
+
+
+@dataclass(frozen=True)
+class Trench:
+    """An approved case and its position."""
+
+    case_id: str
+    lat: float = 60.4512
+    lon: float = 5.4613
+
+
+def test_a_shut_off_reaches_the_neighbour(bed: Description, enter: Enter, phones: Phones) -> None:
+    trench = approved_trench(bed)
+    mobile = subscribe(enter(viewport=PHONE, java_script_enabled=False), phones)
+    order, day = order_shut_off(enter(viewport=PHONE), trench)
+    zone = enter("operator", viewport=PHONE)
+    zone.log_in(*STAFF["zone"])
+
+    seen = phones.ids(mobile)
+    accept_and_publish(zone, order)
+    announced = phones.next_to(mobile, seen, holding="Vannet blir stengt: Grøftebråtet")["body"]
+    assert show_date(day, "nb", "full") in announced
+    assert FOREMAN not in announced
+
+    move(zone, order, "14:40", "15:00")
+    moved = phones.next_to(mobile, seen, holding="Ny tid for stengingen: Grøftebråtet")["body"]
+    assert "fra kl. 14:40" in moved
+
+
+def approved_trench(bed: Description) -> Trench:
+    """Create an approved plumbing notice on the property next to the neighbour's."""
+    numbers = {"kommunenr": "4601", "gnr": 301, "bnr": 11}
+    site = {**numbers, "address": "Grøftebråtet 1", "lat": Trench.lat, "lon": Trench.lon}
+    with (
+        Visitor(bed) as firm,
+        Visitor(bed, "operator") as caseworker,
+        Visitor(bed, "operator") as approver,
+    ):
+        firm.log_in(*FIRM_ADMIN)
+        caseworker.log_in(*STAFF["caseworker"])
+        approver.log_in(*STAFF["approver"])
+        case_id = str(sent_in(firm, "RORM", properties=[site])["case_id"])
+        decided(caseworker, approver, case_id, "approved")
+    return Trench(case_id)
+
+
+def subscribe(resident: Window, phones: Phones) -> str:
+    """Subscribe to the neighbouring address by SMS, and return the mobile number."""
+    mobile, page = seeded.mobile(), resident.page
+    resident.open("/driftsmeldinger")
+    resident.press("Få varsel om vannet")
+    page.get_by_label("Adresse").fill(NEIGHBOUR)
+    resident.press("Finn adressen")
+    expect(page.get_by_role("radio", name=NEIGHBOUR)).to_be_checked()
+    page.get_by_label("Mobilnummer eller e-post").fill(mobile)
+    look(page, "subscribe")
+    with phones.code_to(mobile) as code:
+        resident.press("Meld meg på")
+        page.get_by_label("Kode").fill(code())
+    look(page, "subscribe-code")
+    resident.press("Bekreft")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Du er påmeldt")
+    return mobile
+
+
+def order_shut_off(firm: Window, trench: Trench) -> tuple[str, date]:
+    """Order the first free shut-off, and return the order's path and day."""
+    page = firm.page
+    firm.log_in(*FIRM_ADMIN)
+    firm.open(f"/saker/{trench.case_id}/bestill?type=shut_off")
+    window = page.locator("[name=window]:enabled").first
+    window.check(force=True)
+    day = date.fromisoformat(window.input_value().partition("T")[0])
+    page.fill("[name=affected]", "Grøftebråtet 1 til 4")
+    page.select_option("[name=radius_metres]", "200")
+    page.fill("[name=on_site]", f"{FOREMAN} {FOREMANS_PHONE}")
+    look(page, "shut-off-form")
+    page.click("main form [type=submit]:has-text('Send')")
+    page.wait_for_url("**/bestillinger/*")
+    return urlsplit(page.url).path, day
+
+
+def accept_and_publish(zone: Window, order: str) -> None:
+    """Accept the order, and publish the notice that it drafts."""
+    zone.open(order)
+    zone.press("Bekreft tiden")
+    draft = zone.page.get_by_role("link", name="Vannet blir stengt: Grøftebråtet")
+
+    def is_drafted() -> bool:
+        zone.open(order)
+        return draft.count() > 0
+
+    until(is_drafted, what="the draft on the order")
+    look(zone.page, "order-with-draft")
+    path = str(draft.get_attribute("href"))
+    zone.open("/dagens-jobber")
+    look(zone.page, "day-with-draft")
+    zone.page.click(f"main a[href='{path}']")
+    expect(zone.page.locator("main")).to_contain_text(re.compile("SMS eller e-post: [1-9]"))
+    look(zone.page, "draft-from-order")
+    zone.page.get_by_label("alle godkjente foretak").uncheck()
+    zone.press("Publiser nå")
+
+
+def move(zone: Window, order: str, begins: str, ends: str) -> None:
+    """Give the order other hours on the same day."""
+    zone.open(order)
+    zone.press("Gi ny tid")
+    zone.page.fill("[name=from]", begins)
+    zone.page.fill("[name=to]", ends)
+    zone.page.click("details[open] [type=submit]")
+    expect(zone.page.locator("main .lead")).to_contain_text(begins)

@@ -1,0 +1,96 @@
+"""Helpers for shut-off events, and for residents who subscribe near the shut-off."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from services.cases.contract.events.orders import OrderProgressed, Outage
+from services.chassis import clock
+from services.chassis.clock import OSLO
+from services.chassis.db.transaction import begin
+from services.notify.contract.operations.public_notices import GetOrderNotice
+from services.notify.contract.operations.subscriptions import (
+    ConfirmSubscription,
+    SubscribeToAddress,
+)
+from services.notify.contract.types.public_notices import PublicNoticeView
+from services.notify.public_notices.sweeps import alert_subscribers
+from tests.storage.notify.case_events import happened
+from tests.storage.notify.desk import SYSTEM, UTILITY, Desk
+from tests.storage.notify.notifications.test_work_news import order
+from tests.storage.notify.public_notices.test_public_notices import SONJA
+
+LAT, LON = 60.39, 5.32
+OLA = "+4799900050"
+
+
+def at(day: int, hour: int) -> datetime:
+    """Return an hour in Oslo on a day in March 2031, when the 3rd is a Monday."""
+    return datetime(2031, 3, day, hour, tzinfo=OSLO)
+
+
+def set_time(desk: Desk, instant: datetime) -> None:
+    """Move the clock to the instant."""
+    desk.later(seconds=(instant - clock.now() + timedelta(seconds=1)).total_seconds())
+
+
+def changed(revision: int, phase: str = "confirmed", **own: Any) -> OrderProgressed:
+    """Build an event about a shut-off on Thursday at 08:00 that has no turn-on order."""
+    facts = {
+        "order_id": "order-1",
+        "phase": phase,
+        "starts_at": at(6, 8),
+        "ends_at": None,
+        "end_confirmed": False,
+        "lat": LAT,
+        "lon": LON,
+        "radius_metres": 100,
+    }
+    outage = Outage(**{**facts, **own})
+    return happened(OrderProgressed, revision=revision, order=order(), outages=[outage])
+
+
+def notices(desk: Desk) -> list[PublicNoticeView]:
+    """Return the order's draft or latest notice, if it has one."""
+    return desk.ask(GetOrderNotice(order_id="order-1"), SONJA).items
+
+
+def asking(**own: Any) -> SubscribeToAddress:
+    """Build Ola's request for an address 90 m north of the shut-off."""
+    facts = {"utility": UTILITY, "address": "Storgata 3", "lat": LAT + 0.0008, "lon": LON}
+    return SubscribeToAddress(**{**facts, "mobile": None if "email" in own else OLA, **own})
+
+
+def ask(desk: Desk, **own: Any) -> ConfirmSubscription:
+    """Request a subscription, and return the confirmation that its SMS or mail allows."""
+    pending = desk.ask(asking(**own))
+    desk.deliver()
+    if "email" in own:
+        link = desk.post.mails.pop()[1].text.partition(f"/{pending.subscription_id}/")
+        code = link[2].split()[0]
+    else:
+        code = desk.telephone.texts.pop()[1][:6]
+    return ConfirmSubscription(subscription_id=pending.subscription_id, code=code)
+
+
+def subscribe(desk: Desk, **own: Any) -> None:
+    """Request and confirm a subscription."""
+    desk.ask(ask(desk, **own))
+
+
+def queue_alerts() -> None:
+    """Run the periodic task until it has nothing more to do."""
+    busy = 1
+    while busy:
+        with begin(SYSTEM) as work:
+            busy = alert_subscribers(work)
+
+
+def texts(desk: Desk) -> list[str]:
+    """Send what is due, and return the new SMS."""
+    queue_alerts()
+    desk.deliver()
+    sent = [text for _, text in desk.telephone.texts]
+    desk.telephone.texts.clear()
+    return sent

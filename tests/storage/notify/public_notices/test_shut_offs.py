@@ -1,0 +1,188 @@
+"""A shut-off order drafts its public notice, and the published notice follows the order."""
+
+from __future__ import annotations
+
+from itertools import permutations
+from typing import Any
+
+import pytest
+
+from services.notify.contract.operations.public_notices import (
+    DiscardPublicNotice,
+    GetOrderNotice,
+    GetPublicNotice,
+    WritePublicNotice,
+)
+from services.notify.contract.types.public_notices import PublicNoticeView
+from tests.storage.notify.case_events import FIRM_EMAIL
+from tests.storage.notify.desk import UTILITY, Desk, staff
+from tests.storage.notify.public_notices.residents import (
+    at,
+    changed,
+    notices,
+    set_time,
+    subscribe,
+    texts,
+)
+from tests.storage.notify.public_notices.test_public_notices import (
+    NEIGHBOUR,
+    SONJA,
+    publish,
+    release,
+    shown,
+    tell,
+)
+
+
+@pytest.fixture
+def drafted(known: Desk) -> Desk:
+    """Monday noon, with a subscriber and an accepted shut-off."""
+    set_time(known, at(3, 12))
+    subscribe(known)
+    known.hear(changed(10))
+    return known
+
+
+@pytest.fixture
+def announced(drafted: Desk) -> Desk:
+    """The same, after the notice was published and sent."""
+    publish(drafted, notices(drafted)[0], SONJA)
+    assert len(texts(drafted)) == 1
+    return drafted
+
+
+def edit(desk: Desk, **own: Any) -> PublicNoticeView:
+    """Edit the order's draft."""
+    (draft,) = notices(desk)
+    kept = draft.model_dump(include={"notice_id", "kind", "area", "shapes", "starts_at", "ends_at"})
+    return desk.ask(WritePublicNotice(**{**kept, **own}), SONJA)
+
+
+def test_accepted_order_drafts_a_notice_that_only_staff_see(drafted: Desk) -> None:
+    (draft,) = notices(drafted)
+    assert (draft.starts_at, draft.ends_at) == (at(6, 8), at(6, 12))
+    assert draft.title["nb"] == "Vannet blir stengt: Storgata"
+    assert set(draft.lead) == {"nb", "nn", "en"}
+    assert shown(drafted) == texts(drafted) == []
+    asked = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
+    desk = drafted.ask(asked, SONJA).items[0].desk
+    assert desk
+    assert (desk.order_id, desk.subscribers) == ("order-1", 1)
+    of_order = GetOrderNotice(order_id="order-1")
+    assert drafted.ask(of_order, NEIGHBOUR).items == []
+    assert drafted.refused(of_order, staff("caseworker")) == "RoleMissing"
+
+
+def test_urgent_order_without_time_or_position_drafts_an_acute_notice(known: Desk) -> None:
+    known.hear(changed(1, "requested"))
+    assert notices(known) == []
+    known.hear(changed(2, starts_at=None, lat=None, lon=None))
+    (draft,) = notices(known)
+    assert (draft.kind, draft.shapes, draft.ends_at) == ("acute_closure", [], None)
+
+
+def test_move_retains_what_staff_wrote(drafted: Desk) -> None:
+    note = {"nb": "Vanntank ved skolen."}
+    previewed = edit(drafted, area="Storgata og Torget", note=note, ends_at=at(6, 15))
+    drafted.hear(changed(11, starts_at=at(7, 8)))
+    assert drafted.refused(release(previewed), SONJA) == "PublicNoticeOvertaken"
+    first = publish(drafted, notices(drafted)[0], SONJA)
+    assert (first.starts_at, first.ends_at) == (at(7, 8), at(7, 15))
+    texts(drafted)
+    drafted.hear(changed(12, starts_at=at(10, 10)))
+    (moved,) = notices(drafted)
+    assert (moved.kind, moved.starts_at, moved.ends_at) == ("changed_time", at(10, 10), at(10, 17))
+    assert (moved.area, moved.note, moved.shapes) == (first.area, note, first.shapes)
+    (text,) = texts(drafted)
+    assert "mandag 10. mars" in text
+    assert [to for to, _ in drafted.post.mails] == [FIRM_EMAIL] * 2
+
+
+def test_edited_draft_waits_for_a_postponed_order(drafted: Desk) -> None:
+    edited = edit(drafted, area="Torget")
+    drafted.hear(changed(11, "postponed"))
+    assert drafted.refused(release(edited), SONJA) == "ShutOffNotConfirmed"
+    drafted.hear(changed(12, starts_at=at(7, 8)))
+    assert [(each.area, each.starts_at) for each in notices(drafted)] == [("Torget", at(7, 8))]
+    drafted.hear(changed(13, "cancelled"))
+    assert shown(drafted, "drafts", SONJA) == texts(drafted) == []
+
+
+def test_discarded_draft_returns_only_with_a_new_time(drafted: Desk) -> None:
+    drafted.ask(DiscardPublicNotice(notice_id=notices(drafted)[0].notice_id), SONJA)
+    drafted.hear(changed(11, ends_at=at(6, 14)))
+    assert notices(drafted) == []
+    drafted.hear(changed(12, starts_at=at(7, 8)))
+    assert shown(drafted, "drafts", SONJA) == ["planned_closure"]
+
+
+def test_notice_that_staff_ended_is_not_revived(announced: Desk) -> None:
+    follows = notices(announced)[0].notice_id
+    tell(announced, WritePublicNotice(follows=follows, kind="closure_cancelled", area="Storgata"))
+    assert len(texts(announced)) == 1, "the follow-up has no shapes, and uses the earlier ones"
+    announced.hear(changed(11, starts_at=at(7, 8)))
+    assert shown(announced) == ["closure_cancelled"]
+    assert shown(announced, "drafts", SONJA) == ["planned_closure"]
+
+
+def test_postponing_rescheduling_and_cancelling_send_one_message_each(announced: Desk) -> None:
+    steps = [
+        (changed(11), []),
+        (changed(12, "postponed"), ["Stengingen er utsatt"]),
+        (changed(13, "requested", starts_at=at(7, 8)), []),
+        (changed(14, "postponed"), []),
+        (changed(15, starts_at=at(7, 8)), ["Ny tid for stengingen"]),
+        (changed(16, "requested", starts_at=at(7, 8)), []),
+        (changed(17, starts_at=at(7, 8)), []),
+        (changed(18, "cancelled"), ["Stengingen er avlyst"]),
+    ]
+    for event, expected in steps:
+        announced.hear(event)
+        announced.hear(event)
+        assert [text.split(": ")[1] for text in texts(announced)] == expected, event.revision
+
+
+def test_water_is_back_only_when_the_turn_on_is_done(announced: Desk) -> None:
+    announced.hear(changed(11, ends_at=at(6, 14)))
+    assert texts(announced) == [], "the zone has not accepted the turn-on"
+    turn_on = {"ends_at": at(6, 14), "end_confirmed": True}
+    announced.hear(changed(12, **turn_on))
+    assert "til kl. 14:00" in texts(announced)[0]
+    set_time(announced, at(6, 9))
+    announced.hear(changed(13, "off", starts_at=at(6, 9), **turn_on))
+    assert "Vannet er stengt: Storgata" in texts(announced)[0]
+    assert notices(announced)[0].ends_at == at(6, 14)
+    announced.hear(changed(14, "restored"))
+    assert "Vannet er tilbake: Storgata" in texts(announced)[0]
+    assert shown(announced) == ["water_back"]
+
+
+def test_shut_off_reported_after_the_announced_end_is_not_announced(announced: Desk) -> None:
+    set_time(announced, at(6, 15))
+    announced.hear(changed(11, "off", starts_at=at(6, 15)))
+    assert texts(announced) == []
+
+
+@pytest.mark.parametrize("arrival", list(permutations(range(3))))
+def test_latest_revision_wins_in_any_order(announced: Desk, arrival: tuple[int, ...]) -> None:
+    events = [
+        changed(11, starts_at=at(7, 8)),
+        changed(12, "postponed"),
+        changed(13, starts_at=at(10, 8)),
+    ]
+    for index in (*arrival, *arrival):
+        announced.hear(events[index])
+    (notice,) = notices(announced)
+    assert (notice.kind, notice.starts_at, notice.ends_at) == (
+        "changed_time",
+        at(10, 8),
+        at(10, 12),
+    )
+    (text,) = texts(announced)
+    assert "mandag 10. mars" in text
+
+
+def test_acceptance_that_arrives_after_the_cancellation_drafts_nothing(known: Desk) -> None:
+    known.hear(changed(11, "cancelled"))
+    known.hear(changed(10))
+    assert shown(known, "drafts", SONJA) == []

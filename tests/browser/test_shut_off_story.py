@@ -80,11 +80,9 @@ def subscribe(resident: Window, phones: Phones) -> str:
     resident.press("Finn adressen")
     expect(page.get_by_role("radio", name=NEIGHBOUR)).to_be_checked()
     page.get_by_label("Mobilnummer eller e-post").fill(mobile)
-    look(page, "subscribe")
     with phones.code_to(mobile) as code:
         resident.press("Meld meg på")
         page.get_by_label("Kode").fill(code())
-    look(page, "subscribe-code")
     resident.press("Bekreft")
     expect(page.get_by_role("heading", level=1)).to_have_text("Du er påmeldt")
     return mobile

@@ -7,6 +7,9 @@ applicants: [admin@rorlegger.example, montor@rorlegger.example, montor@rorlegger
 caseworkers: [saksbehandler@vann.example, saksbehandler@vann.example, saksbehandler@vann.example, saksbehandler2@vann.example,
               saksbehandler2@vann.example, godkjenner@vann.example, godkjenner2@vann.example]
 
+# The type of the cases in shut_offs.py.
+shut_off_type: RORM
+
 # The shortest and the longest wait before a step.
 waits:
   otherwise: [1, 3]

@@ -12,7 +12,7 @@ from services.cases.contract.operations.orders import AcceptOrder, MoveOrder, Pl
 from services.cases.contract.types.orders import Affected, OrderDetails, WantedTime
 from services.notify.contract.operations.public_notices import GetOrderNotice, PublishPublicNotice
 
-TYPE = "RORM"
+PLAN = read_content("cases")
 
 
 def stories(timeline: Timeline, people: People) -> list[Story]:
@@ -24,13 +24,14 @@ def stories(timeline: Timeline, people: People) -> list[Story]:
 
 
 def _story(script: Script, people: People, *, ahead: int, announced: bool) -> Story:
-    timeline, plan, kind = script.timeline, read_content("cases"), case_types()[TYPE]
+    timeline, code = script.timeline, PLAN["shut_off_type"]
+    kind = case_types()[code]
     yield timeline.at(4, 9)
-    applicants = (people[email] for email in plan["applicants"])
+    applicants = (people[email] for email in PLAN["applicants"])
     firm = next(each for each in applicants if each.professions & set(kind.definition.professions))
     site = Site.pick(script.dice)
-    form = Form(kind, CONTENT["types"][TYPE][0], site, firm)
-    steps = CaseSteps(script, people, form, people[plan["caseworkers"][0]])
+    form = Form(kind, CONTENT["types"][code][0], site, firm)
+    steps = CaseSteps(script, people, form, people[PLAN["caseworkers"][0]])
     steps.submit()
     yield timeline.at(3, 9)
     steps.assign()
@@ -51,9 +52,8 @@ def _story(script: Script, people: People, *, ahead: int, announced: bool) -> St
     yield timeline.at(2, 9)
     timeline.cluster.settle()
     for notice in script.call(GetOrderNotice(order_id=order_id), zone).items:
-        # A resumed run must repeat the call, which is answered from its idempotency key.
-        matter = PublishPublicNotice(notice_id=notice.matter, revision=1, to_firms=False)
-        script.call(matter, zone)
+        draft = PublishPublicNotice(notice_id=notice.matter, revision=1, to_firms=False)
+        script.call(draft, zone)
     yield timeline.at(1, 10)
     later = WantedTime(day=timeline.day(-ahead - 1), from_=time(8), to=time(10))
     script.call(MoveOrder(order_id=order_id, wanted=later, reason="Laget er opptatt."), zone)

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from pydantic import Field
 
-from services.chassis.messages import Command, Email, Nothing
+from services.chassis.messages import Command, Email, Nothing, OneLine
 from services.chassis.norway import Mobile
 
 
@@ -16,4 +18,4 @@ class ClaimResidentMessage(Command[Nothing]):
 
     mobile: Mobile | None = None
     email: Email | None = None
-    client_address: str = Field(max_length=64)
+    client_address: Annotated[str, Field(max_length=64), OneLine]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from datetime import timedelta
+from typing import Any
 
 from services.chassis.db.work import Work
 from services.chassis.i18n import show_datetime, show_time
@@ -102,7 +103,7 @@ def confirm_subscription(request: ConfirmSubscription, work: Work) -> Nothing:
         work.session.delete(each)
     row.confirmed_at = work.now
     alerts.catch_up(work, row)
-    _record(work, "subscription_confirmed", row.utility)
+    work.record("subscription_confirmed", **_anonymous(row.utility))
     return Nothing()
 
 
@@ -112,7 +113,7 @@ def end_subscriptions(request: EndSubscriptions, work: Work) -> Nothing:
     if key is None:
         raise SubscriptionNotFound
     if own := subscribers.lock_all(work.session, key):
-        _record(work, "subscription_ended", own[0].utility)
+        work.record("subscription_ended", **_anonymous(own[0].utility))
         subscribers.erase(work.session, own)
     return Nothing()
 
@@ -125,6 +126,6 @@ def _hash(subscription_id: str, code: str) -> str:
     return keyed_hash("subscription", f"{subscription_id}:{code}")
 
 
-def _record(work: Work, tag: str, utility: str) -> None:
-    """Write an audit entry that identifies nobody, because the audit log is never erased."""
-    work.record(tag, chain=f"subscriptions:{utility}", facts={}, utility=utility, by=Actor())
+def _anonymous(utility: str) -> dict[str, Any]:
+    """Return audit log arguments that identify nobody, because the audit log is never erased."""
+    return {"chain": f"subscriptions:{utility}", "facts": {}, "utility": utility, "by": Actor()}

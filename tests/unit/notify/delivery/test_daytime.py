@@ -83,6 +83,7 @@ def test_only_security_and_on_call_messages_are_sent_at_night() -> None:
         "password_changed",
         "phone_release_asked",
         "phone_released",
+        "public_notice_alert",  # held until morning before it is queued, unless it is urgent
         "report_received",
         "report_taken",
         "shift_given",

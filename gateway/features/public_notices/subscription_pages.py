@@ -17,6 +17,7 @@ from gateway.platform.session import Caller, Public
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
+from services.chassis.messages import InvalidRequest
 from services.notify.contract.operations.subscriptions import (
     ConfirmSubscription,
     EndSubscriptions,
@@ -56,7 +57,7 @@ async def ask(request: Request, caller: Public, adresse: Annotated[str, Query()]
     values = {"utility": caller.utility, "language": caller.language}
     values |= {"address": address, "lat": lat, "lon": lon}
     values["email" if "@" in recipient else "mobile"] = recipient
-    asked = validate(SubscribeToAddress, values)
+    asked = _validate(values)
     pending = await subscribe(with_idempotency_key(caller, form), asked)
     if asked.mobile:
         return redirect(f"/adressevarsel/bekreft/{pending.subscription_id}")
@@ -106,6 +107,18 @@ async def end(request: Request, caller: Public, secret: str) -> Response:
     """End all of the recipient's subscriptions."""
     await submit(request, caller, EndSubscriptions, secret=secret)
     return await _step(request, caller, "ended")
+
+
+def _validate(values: dict[str, str]) -> SubscribeToAddress:
+    """Validate the form, with one error for the address although it has three parts."""
+    try:
+        return validate(SubscribeToAddress, values)
+    except InvalidRequest as refusal:
+        by_field = {
+            "address" if each.field in {"lat", "lon"} else each.field: each
+            for each in refusal.errors
+        }
+        raise InvalidRequest(errors=list(by_field.values())) from None
 
 
 async def _step(request: Request, caller: Caller, step: str) -> Response:

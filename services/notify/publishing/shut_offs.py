@@ -21,6 +21,10 @@ from services.notify.publishing.release import chain_of, release, words_for
 
 SCHEDULED = frozenset({"confirmed", "off"})
 """The phases in which the order has a time that may be announced."""
+FOLLOWED = frozenset(
+    {"planned_closure", "acute_closure", "changed_time", "closure_cancelled", "water_back"}
+)
+"""The kinds that an order may update. Staff can turn a draft into another, such as boil-water."""
 DEFAULT_DURATION = timedelta(hours=4)
 """The assumed length of a shut-off that has no turn-on order."""
 AUTHOR = "Entreprenørportalen"
@@ -55,6 +59,8 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
         if outage.end_confirmed or not is_public:
             order.ends_at = outage.ends_at
     if (was, applied) == (order.phase, (order.starts_at, order.ends_at)):
+        return
+    if notice is not None and notice.kind not in FOLLOWED:
         return
     if notice is None or (is_public and notice.writer_id and RULES[notice.kind].ends_matter):
         # If staff have discarded or ended the notice, only a new time is a reason to ask again.

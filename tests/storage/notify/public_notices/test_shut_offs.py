@@ -125,6 +125,12 @@ def test_notice_that_staff_ended_is_not_revived(announced: Desk) -> None:
     assert shown(announced, "drafts", SONJA) == ["planned_closure"]
 
 
+def test_order_never_ends_a_boil_water_notice(drafted: Desk) -> None:
+    publish(drafted, edit(drafted, kind="boil_water"))
+    drafted.hear(changed(11, "restored"))
+    assert shown(drafted) == ["boil_water"]
+
+
 def test_postponing_rescheduling_and_cancelling_send_one_message_each(announced: Desk) -> None:
     steps = [
         (changed(11), []),

@@ -48,6 +48,8 @@ async def test_mobile_leads_to_the_code_and_email_to_a_receipt(
 async def test_nothing_is_sent_abroad_or_over_the_limit(client: AsyncClient, bus: Bus) -> None:
     foreign = await client.post("/adressevarsel", data={**FORM, "recipient": "+46701740605"})
     assert "Skriv et norsk mobilnummer" in foreign.text
+    unchosen = await client.post("/adressevarsel", data={**FORM, "address": ""})
+    assert unchosen.text.count('href="#f-address"') == 1
     bus.answer(ClaimResidentMessage, TooManySends(retry_after=60))
     assert (await client.post("/adressevarsel", data=FORM)).status_code == 429
     assert (await client.post("/api/v1/address-subscriptions", json=BODY)).status_code == 429

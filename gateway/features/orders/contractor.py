@@ -85,7 +85,6 @@ async def _on_site(caller: Caller, case: CaseView) -> str:
 FIELDS = {
     "wanted": "window",
     "turn_on": "window_on",
-    "details.affected.radius_metres": "radius_metres",
     "details.affected": "affected",
     "details.permit": "permit",
     "details.fee": "fee",
@@ -114,6 +113,7 @@ async def place_order(
         wanted=_wanted(form, "window"),
         urgent=form.text("urgent") == "yes",
         details=_details(form),
+        radius_metres=form.text("radius_metres") or None,
         turn_on=_wanted(form, "window_on"),
     )
     return redirect(f"/bestillinger/{order.order_id}")
@@ -136,8 +136,6 @@ def _details(form: PostedForm) -> dict[str, Any]:
 def _answers(form: PostedForm) -> dict[str, Any]:
     """Read an order's prerequisites from the form: permit, fee and affected residents."""
     affected = {"who": form.text("affected"), "told_by": form.text("told_by", "firm")}
-    if radius := form.text("radius_metres"):
-        affected["radius_metres"] = radius
     answers: dict[str, Any] = {name: form.text(name) for name in ("permit", "fee")}
     answers["affected"] = affected if affected["who"] else None
     return {name: answer for name, answer in answers.items() if answer}

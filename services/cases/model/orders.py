@@ -61,6 +61,8 @@ class WorkOrder(Base):
     ends_at: Mapped[datetime | None]
     earliest: Mapped[date | None]
     details: Mapped[OrderDetails] = mapped_column(Json(OrderDetails))
+    radius_metres: Mapped[int | None]
+    """How far from the property a shut-off reaches, if the firm has stated it."""
     wasted_trips: Mapped[int] = mapped_column(default=0)
     log: Mapped[list[OrderEntry]] = mapped_column(Json(list[OrderEntry]), default=list)
     created_at: Mapped[datetime]

@@ -102,6 +102,7 @@ class LockedOrder(VisibleOrder):
             crew="",
             earliest=None,
             details=request.details,
+            radius_metres=None,
             wasted_trips=0,
             log=[],
             created_at=work.now,

@@ -28,7 +28,6 @@ def _outage(order: WorkOrder, turn_ons: Sequence[WorkOrder], site: Property | No
         and each.ends_at > (starts_at or each.created_at)
     ]
     ends_at, end_confirmed = min(ends) if ends else (None, False)
-    affected = order.details.affected
     return Outage(
         order_id=order.id,
         phase=_phase(order, turn_ons),
@@ -37,7 +36,7 @@ def _outage(order: WorkOrder, turn_ons: Sequence[WorkOrder], site: Property | No
         end_confirmed=end_confirmed,
         lat=site.lat if site else None,
         lon=site.lon if site else None,
-        radius_metres=affected.radius_metres if affected else DEFAULT_RADIUS,
+        radius_metres=order.radius_metres or DEFAULT_RADIUS,
     )
 
 

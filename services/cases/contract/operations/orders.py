@@ -13,6 +13,7 @@ from services.cases.contract.types.orders import (
     OrderDetails,
     Orders,
     OrderView,
+    Radius,
     WantedTime,
 )
 from services.chassis.messages import Command, Lines, Query
@@ -33,6 +34,11 @@ class PlaceOrder(Command[OrderView]):
     """The requested time window; required unless the order is urgent."""
     urgent: bool = False
     details: OrderDetails = OrderDetails()
+    radius_metres: Radius | None = None
+    """For a shut-off, how far from the property customers lose water (default 100).
+
+    It gives the area of the draft public notice.
+    """
     turn_on: WantedTime | None = None
     """For a shut-off, when to turn the water back on.
 

@@ -17,6 +17,7 @@ from services.chassis.norway import ClockTime, Day, LeadTime
 
 Answered = Literal["yes", "not_needed"]
 Asked = Literal["permit", "fee", "affected"]
+Radius = Annotated[int, Field(ge=10, le=2000)]
 DEFAULT_RADIUS = 100
 """Metres around the property that a shut-off is assumed to affect."""
 FOR_WORK: frozenset[OrderKind] = frozenset({"shut_off", "tapping", "connection"})
@@ -94,8 +95,6 @@ class Affected(Message):
 
     who: Annotated[str, Field(min_length=3, max_length=2000), Lines]
     told_by: Literal["firm", "utility"] = "firm"
-    radius_metres: int = Field(default=DEFAULT_RADIUS, ge=10, le=2000)
-    """How far from the property customers lose water; the first area of the public notice."""
 
 
 class OrderDetails(Message):
@@ -162,6 +161,8 @@ class OrderView(Message):
     crew: str
     """Name of the assigned crew; empty if the zone has not assigned a crew."""
     details: OrderDetails
+    radius_metres: int | None = None
+    """How far from the property customers lose water, if the firm has stated it."""
     wasted_trips: int = 0
     told_wrong_time: bool = False
     """Whether affected residents were given a different time, so the firm must notify them

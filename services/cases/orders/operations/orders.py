@@ -119,6 +119,8 @@ def _place(case: LockedCase, request: PlaceOrder) -> LockedOrder:
     _ensure_answered(book.rule, request.details, urgent=request.urgent, time_missing=time_missing)
     booked = book.take_for_firm(request.wanted) if request.wanted and not request.urgent else None
     order = LockedOrder.place(case, request, order_rules.next_number(setup, work.now))
+    if request.kind == "shut_off":
+        order.row.radius_metres = request.radius_metres
     if booked:
         order.book(booked)
         order.row.earliest = book.earliest

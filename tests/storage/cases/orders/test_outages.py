@@ -13,7 +13,6 @@ from services.cases.contract.operations.orders import (
 )
 from services.cases.contract.operations.zones import GetServiceArea
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.orders import Affected, OrderDetails
 from services.chassis.messages import Actor
 from services.chassis.norway import at_local_time
 from tests.storage.cases.desk import Desk
@@ -27,8 +26,7 @@ def outages(desk: Desk) -> list[Outage]:
 
 
 def test_outage_lasts_from_the_shut_off_to_the_turn_on(desk: Desk, approved: CaseView) -> None:
-    details = OrderDetails(affected=Affected(who="Hele gata", radius_metres=200))
-    off = desk.ask(ordering(approved).model_copy(update={"details": details}), FIRM)
+    off = desk.ask(ordering(approved).model_copy(update={"radius_metres": 200}), FIRM)
     on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     (asked,) = outages(desk)
     assert (asked.order_id, asked.phase, asked.radius_metres) == (off.order_id, "requested", 200)

@@ -6,7 +6,7 @@ the same URL (RFC 8058).
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
 
@@ -41,7 +41,12 @@ async def show_form(
         for hit in placed
         if hit.served
     ]
-    values = {"text": text, "found": found, "options": options, "is_outside": bool(placed)}
+    values: dict[str, Any] = {
+        "text": text,
+        "found": found,
+        "options": options,
+        "is_outside": bool(placed),
+    }
     return await page(request, caller, "contractor/subscribe.html", **values)
 
 

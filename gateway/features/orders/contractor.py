@@ -113,6 +113,7 @@ async def place_order(
         wanted=_wanted(form, "window"),
         urgent=form.text("urgent") == "yes",
         details=_details(form),
+        radius_metres=form.text("radius_metres") or None,
         turn_on=_wanted(form, "window_on"),
     )
     return redirect(f"/bestillinger/{order.order_id}")

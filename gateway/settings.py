@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, BaseModel, Field, model_validator
 
+from services.chassis.outbound import normalise_origin
 from services.chassis.settings import ProcessSettings
 
 Portal = Literal["contractor", "operator"]
@@ -58,6 +59,13 @@ class TileService(BaseModel, frozen=True, extra="forbid"):
         return "/".join(self.url.split("/")[:3])
 
 
+class InternalTargets(BaseModel, frozen=True, extra="ignore", hide_input_in_errors=True):
+    """The keys of `WEBHOOK_TARGETS` that also allow a WMS. Only notify reads the others."""
+
+    utility: tuple[Annotated[str, AfterValidator(normalise_origin)], ...] = ()
+    ca: str = ""
+
+
 class HeartbeatMonitor(BaseModel, frozen=True, extra="forbid"):
     """An external monitor that raises an alarm when its URL is no longer requested."""
 
@@ -99,7 +107,7 @@ class GatewaySettings(ProcessSettings):
     build: str = ""
     """Release identifier sent to browsers. If empty, it is a hash of the gateway's files."""
     upload_key: str = ""
-    """Secret key that signs the URLs of upload parts."""
+    """Secret key that signs the URLs of upload parts, and encrypts the addresses of WMS layers."""
     object_store: str = ""
     spool_dir: str = ""
     """Folder where emergency reports are stored until notify has them; shared with the lifeline."""
@@ -133,6 +141,7 @@ class GatewaySettings(ProcessSettings):
     """Timeout of an address search, in seconds; at most 3."""
     map_tiles: TileService = TileService()
     """Background map: 256 px Web Mercator tiles, fetched by users' browsers."""
+    webhook_targets: InternalTargets = InternalTargets()
     strangers_reads_at_once: int = Field(default=120, gt=0)
     """Burst of anonymous read requests allowed per client address."""
     strangers_reads_a_minute: int = Field(default=30, gt=0)

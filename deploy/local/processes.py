@@ -221,6 +221,7 @@ PROCESSES: tuple[Process, ...] = (
             "UPLOAD_KEY",
             "ADDRESSES_URL",
             "MAP_TILES",
+            "WEBHOOK_TARGETS",
             "OBJECT_STORE",
             *LIFELINE,
             "HEARTBEAT",

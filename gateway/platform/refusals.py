@@ -137,3 +137,9 @@ class ReportNotKept(GatewayRefusal):
     """An emergency report could not be written to disk; the user must call the duty centre."""
 
     kind = "unavailable"
+
+
+class MapServiceFailed(GatewayRefusal):
+    """The WMS of a map layer did not deliver a picture."""
+
+    kind = "unavailable"

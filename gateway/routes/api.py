@@ -41,6 +41,8 @@ from gateway.features.login import staff_api as login_staff_api
 from gateway.features.login.api import factors, passwords, sessions, step_up
 from gateway.features.manual import api as manual_api
 from gateway.features.manual import staff_api as manual_staff_api
+from gateway.features.map_layers import api as map_layers_api
+from gateway.features.map_layers import staff_api as map_layers_staff_api
 from gateway.features.news import staff_api as news_staff_api
 from gateway.features.news.api import news, news_readers
 from gateway.features.on_call import staff_api as on_call_staff_api
@@ -97,6 +99,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     uploads.router,
     documents.router,
     surveys_api.router,
+    map_layers_api.router,
     manual_api.router,
     news.router,
     news_readers.router,
@@ -129,6 +132,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     inactivity.router,
     screens.router,
     zones_staff_api.router,
+    map_layers_staff_api.router,
     today_staff_api.router,
     case_rules_staff_api.router,
     opinions_staff_api.router,

@@ -38,6 +38,7 @@ from gateway.features.imports.operator import legacy_cases, user_import
 from gateway.features.incidents.operator import board, incident, incidents, phoned_report
 from gateway.features.login import operator as login_operator
 from gateway.features.manual import operator as manual_operator
+from gateway.features.map_layers import operator as map_layers_operator
 from gateway.features.news import operator as news_operator
 from gateway.features.notifications import operator as notifications_operator
 from gateway.features.on_call.operator import escalation, rosters
@@ -110,6 +111,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     units.router,
     reports_operator.router,
     fees_operator.router,
+    map_layers_operator.router,
     contacts.router,
     monitoring.router,
     problem_reports_operator.router,

@@ -37,7 +37,7 @@ class ShownField:
 
 def read_step(form: PostedForm, step: StepView) -> Values:
     """Return a step's posted values; None clears a field. The cases service validates them."""
-    return {view.name: read_field(form, view) for view in step.fields}
+    return {view.name: read_field(form, view) for view in step.fields if not view.touches}
 
 
 def read_field(form: PostedForm, view: FieldView) -> Any:

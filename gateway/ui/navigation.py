@@ -120,6 +120,7 @@ ENTRIES = (
             "/fakturagrunnlag",
             "/feilmeldinger",
             "/import",
+            "/kartlag",
             "/katalog",
             "/kontaktpunkter",
             "/meldinger",

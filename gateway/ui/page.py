@@ -14,6 +14,7 @@ from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.compression import compress
 from gateway.ui.forms import refused_form
+from gateway.ui.layer_source import layer_source
 from gateway.ui.manual.shipped import section_for_route
 from gateway.ui.on_call import on_call_now
 from gateway.ui.releases import unread_releases
@@ -97,6 +98,7 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         "unread_releases": unread_releases(request),
         "build": gateway.settings.build_id,
         "map_tiles": gateway.settings.map_tiles,
+        "layer_source": layer_source,
         "contractor_url": gateway.portals.url_of("contractor", caller.utility),
         "problem": refused.problem if refused else None,
         "typed": refused.typed if refused else None,

@@ -35,6 +35,9 @@ from services.cases.freezes.operations import exemptions, freezes
 from services.cases.journal import sweeps as journal_sweeps
 from services.cases.legacy_import import operations as legacy_import
 from services.cases.legacy_import import sweeps as legacy_import_sweeps
+from services.cases.map_layers import sweeps as map_layers_sweeps
+from services.cases.map_layers.operations import layers
+from services.cases.map_layers.operations import reading as layer_reading
 from services.cases.messages import operations as messages
 from services.cases.messages import sweeps as messages_sweeps
 from services.cases.opinions import sweeps as opinions_sweeps
@@ -220,6 +223,17 @@ class CasesService:
     postpone_order = expose(orders.postpone_order, open_to="staff")
     report_wasted_trip = expose(orders.report_wasted_trip, open_to="staff")
 
+    list_map_layers = expose(layers.list_map_layers, open_to="staff")
+    start_layer_import = expose(layers.start_layer_import, open_to="staff")
+    add_layer_objects = expose(layers.add_layer_objects, open_to="staff")
+    finish_layer_import = expose(layers.finish_layer_import, open_to="staff")
+    save_wms_layer = expose(layers.save_wms_layer, open_to="staff")
+    remove_map_layer = expose(layers.remove_map_layer, open_to="staff")
+    get_layer_map = expose(layer_reading.get_layer_map, open_to="staff", autocommit=True)
+    get_wms_access = expose(layer_reading.get_wms_access, open_to="staff", autocommit=True)
+    get_case_pipes = expose(layer_reading.get_case_pipes, open_to="firm")
+    get_case_picture_access = expose(layer_reading.get_case_picture_access, open_to="firm")
+
     get_price_list = expose(fees.get_price_list, open_to="staff")
     add_price = expose(fees.add_price, open_to="staff")
     remove_price = expose(fees.remove_price, open_to="staff")
@@ -348,6 +362,7 @@ class CasesService:
     repair_handling_rounds = sweep(reports_sweeps.repair_handling_rounds, every=600, pace=60)
     update_cases = sweep(updates_sweeps.update_cases, every=30, pace=0.5, yields=4)
     extend_feeds = sweep(feed_sweeps.extend_feeds, every=1, pace=0.5)
+    purge_map_imports = sweep(map_layers_sweeps.purge_map_imports, every=60, pace=0.5)
     purge_feeds = sweep(feed_sweeps.purge_feeds, every=3600, pace=1)
     restate_journals = sweep(journal_sweeps.restate_journals, every=60, pace=0.2, yields=2)
     bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)

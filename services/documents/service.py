@@ -68,6 +68,7 @@ from services.documents.journal import opening
 from services.documents.journal import sweeps as journal_sweeps
 from services.documents.journal.operations import corrections, journal, shielding
 from services.documents.letters.operations import drafts, manual, wording
+from services.documents.map_layers import operations as map_layers
 from services.documents.previews import sweeps as previews_sweeps
 from services.documents.previews.operations import case_pdf, surveys
 from services.documents.previews.operations import pages as operations_pages
@@ -112,6 +113,8 @@ class DocumentsService:
     list_public_journal = expose(
         public_journal.list_public_journal, open_to=("public", "firm", "staff")
     )
+
+    read_layer_file = expose(map_layers.read_layer_file, open_to="staff")
 
     list_retention_rules = expose(retention.list_retention_rules, open_to="staff")
     propose_retention_rule = expose(retention.propose_retention_rule, open_to="staff")

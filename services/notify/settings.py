@@ -8,8 +8,8 @@ from typing import Annotated, Literal
 from pydantic import AfterValidator, BaseModel, Field, SecretStr
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
+from services.chassis.outbound import normalise_origin
 from services.notify.domain.text_pace import TextPace
-from services.notify.domain.webhook_targets import normalise_origin
 from services.notify.domain.weekly_test import WeeklyTest
 
 IMPLICIT_TLS_PORT = 465
@@ -211,8 +211,8 @@ class AllowedTargets(BaseModel, frozen=True, extra="forbid", hide_input_in_error
     """Webhook receivers that need not be public HTTPS addresses."""
 
     utility: tuple[Origin, ...] = ()
-    """Origins for the utilities' own webhooks, such as `https://gis.intern.example:8443`. Scheme,
-    host and port must match exactly.
+    """Origins for the utilities' own webhooks and WMS layers, such as
+    `https://gis.intern.example:8443`. Scheme, host and port must match exactly.
     """
     firms: tuple[Origin, ...] = ()
     """Origins for firms' webhooks. Every firm can then send requests to any path there."""

@@ -28,7 +28,7 @@ async def read_answers(
     A form that was filled in offline or without JavaScript has only the address or position.
     """
     fields = page_fields(case_type)
-    values = {view.name: read_field(form, view) for view in fields}
+    values = {view.name: read_field(form, view) for view in fields if not view.touches}
     drop_file(values, form.text("go"))
     if pressed := await press_row_button(request, caller, form, fields):
         return {**values, pressed.name: filled_rows(pressed.rows)}

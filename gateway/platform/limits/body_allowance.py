@@ -9,6 +9,7 @@ from starlette.types import Scope
 
 from gateway.platform.refusals import BodyTooLarge
 from services.chassis import clock
+from services.documents.contract.operations.map_layers import MAX_LAYER_BYTES
 from services.documents.contract.parts import MOST_PHOTO_BYTES
 
 KIBIBYTE = 1024
@@ -27,8 +28,10 @@ ALLOWED = "body_allowed"
 _FILES = {
     "/api/v1/survey-checks": PART_LIMIT + 4 * KIBIBYTE,
     "/api/v1/operator/imports/file": FORM_LIMIT,
+    "/api/v1/operator/map-layers/file": MAX_LAYER_BYTES + 4 * KIBIBYTE,
+    "/kartlag/fil": MAX_LAYER_BYTES + 4 * KIBIBYTE,
 }
-"""Body size limits of the API routes that accept a whole file, including multipart overhead."""
+"""Body size limits of the routes that accept a whole file, including multipart overhead."""
 PHOTO_LIMIT = MOST_PHOTO_BYTES + 4 * KIBIBYTE
 """Body size limit for an incident photo; also applies to anonymous clients."""
 
@@ -65,7 +68,7 @@ def limit_of(scope: Scope) -> int:
         return PART_LIMIT if _is_part(scope) else _FILES.get(path, JSON_LIMIT)
     if path.startswith("/hooks/"):
         return ANONYMOUS_LIMIT
-    return FORM_LIMIT if _is_multipart(scope) else JSON_LIMIT
+    return _FILES.get(path, FORM_LIMIT) if _is_multipart(scope) else JSON_LIMIT
 
 
 def _is_part(scope: Scope) -> bool:

@@ -10,6 +10,7 @@ from datetime import datetime
 from typing import Any, Self, TypeVar
 
 from services.cases.case import changes, obligations, records
+from services.cases.case.map_answers import with_map_answers
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
 from services.cases.contract.events.case_event import CaseEvent
@@ -260,6 +261,7 @@ class LockedCase(VisibleCase):
 
     def set_form(self, form: dict[str, Any], unfinished: dict[str, Any] | None = None) -> None:
         """Replace all form answers and update the derived list and search columns."""
+        form = with_map_answers(self.work.session, self.row, self.type, form)
         self.row.form, self.row.unfinished = form, unfinished or {}
         self.row.answers_text = self.type.free_text(form)
         self.row.urgent = self.type.is_urgent(form)

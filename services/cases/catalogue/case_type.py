@@ -93,6 +93,11 @@ class CaseType:
         """The names of the fields that hold files."""
         return [name for name, field in self.fields.items() if field.type == "attachment"]
 
+    @cached_property
+    def map_fields(self) -> dict[str, str]:
+        """The fields that the server answers from the map, each with the code of its layer."""
+        return {name: field.touches for name, field in self.fields.items() if field.touches}
+
     def _first_of(self, kind: FieldType) -> str:
         return next((name for name, field in self.fields.items() if field.type == kind), "")
 

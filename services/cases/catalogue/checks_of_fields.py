@@ -68,6 +68,8 @@ def _type_specific_keys(field: FieldView, source: Any, path: Path) -> Iterator[F
         yield fault("kind_misplaced", source, path)
     if (field.type == "case") != bool(field.refers_to):
         yield fault("refers_misplaced", source, path)
+    if field.touches and (field.type != "yes_no" or "columns" in path):
+        yield fault("touches_misplaced", source, path)
 
 
 def _limits(field: FieldView, source: Any, path: Path) -> Iterator[Fault]:

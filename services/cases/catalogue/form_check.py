@@ -63,10 +63,13 @@ def find_problems(definition: CaseTypeDefinition, shown: Values) -> Iterator[Fie
     """Yield the missing required answers, then the failed cross-field rules."""
     for step in definition.steps:
         for field in step.fields:
+            if field.touches:
+                continue
             if field.name not in shown and required(field, shown):
                 yield FieldProblem(field=field.name, code="required", step=step.key)
             elif field.type == "rows" and field.name in shown:
                 yield from _missing_in_rows(field, shown[field.name], step.key)
+    yield from _unplaced(definition, shown)
     for name, rule in violated_rules(definition.rules, shown):
         yield FieldProblem(
             field=name,
@@ -74,6 +77,14 @@ def find_problems(definition: CaseTypeDefinition, shown: Values) -> Iterator[Fie
             step=definition.step_of(name),
             facts={"says": rule.says},
         )
+
+
+def _unplaced(definition: CaseTypeDefinition, shown: Values) -> Iterator[FieldProblem]:
+    """Yield a problem if a required answer from the map lacks the position of a property."""
+    if any(field.touches and required(field, shown) for field in definition.fields()):
+        for name in (field.name for field in definition.fields() if field.type == "properties"):
+            if any(None in (each.get("lat"), each.get("lon")) for each in shown.get(name, [])):
+                yield FieldProblem(field=name, code="place_on_map", step=definition.step_of(name))
 
 
 def _missing_in_rows(field: FieldView, rows: list[Values], step: str) -> Iterator[FieldProblem]:

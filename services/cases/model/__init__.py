@@ -26,6 +26,7 @@ from services.cases.model.legacy_cases import (
     StagedCase,
 )
 from services.cases.model.letters import Letter, LetterItem, PreparedLetter, Submission
+from services.cases.model.map_layers import MapLayer, MapObject, UnusedImport
 from services.cases.model.opinions import Opinion, Unit
 from services.cases.model.orders import OrderSetup, WorkOrder
 from services.cases.model.overview import CaseSeen, QueueLayout, SavedView
@@ -82,6 +83,8 @@ __all__ = [
     "Letter",
     "LetterItem",
     "MailAnswer",
+    "MapLayer",
+    "MapObject",
     "MessageNotice",
     "MessageReading",
     "Opinion",
@@ -98,6 +101,7 @@ __all__ = [
     "Submission",
     "TakeoverAttempt",
     "Unit",
+    "UnusedImport",
     "UtilityRules",
     "UtilityText",
     "WorkOrder",

@@ -24,7 +24,7 @@ from services.documents.inspection.inspect import inspect
 from services.documents.inspection.private_memory import keep_memory_private
 from services.documents.inspection.subject import Rejected, Subject
 from services.documents.inspection.whole import END_MARKER
-from services.documents.surveys import survey
+from services.documents.surveys import layer, survey
 from services.documents.surveys.checks import Expected
 
 ACCEPTED = b"accepted"
@@ -38,12 +38,15 @@ The largest legitimate photo (progressive, 80 megapixels, 30 MB) takes two secon
 CPU_SECONDS_TO_DRAW = {"heic": 15, "tiff": 15}
 """Higher CPU limits for rendering. A 48-megapixel HEIC or an A0 scan takes about five seconds."""
 CPU_SECONDS_TO_REDACT = 40
+CPU_SECONDS_FOR_LAYER = 120
 SURVEY_BYTES_PER_SECOND = 2 * 1024 * 1024
 """A survey gets one extra CPU second per this many bytes. Parsing is about twice that fast."""
 NICENESS = 10
 """A low CPU priority, so that malicious files cannot slow down request handling."""
 MEMORY = 640 * 1024 * 1024
 """A child's address space limit in bytes. The largest legitimate photo needs nearly all of it."""
+LAYER_MEMORY = 1536 * 1024 * 1024
+"""The same for a map layer, which only an administrator can upload."""
 
 
 def main() -> None:
@@ -82,11 +85,13 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
             if "pdf_of" in about:  # converters must open files, so they have their own sandbox
                 _convert(opened, reply, about["pdf_of"])
                 return
-            confine(_cpu_seconds(about))
+            confine(_cpu_seconds(about), LAYER_MEMORY if "layer" in about else MEMORY)
             if "page" in about:
                 _write(reply, _draw(opened, **about))
             elif "parts" in about:
                 _bind(opened, reply, **about)
+            elif "layer" in about:
+                _read_layer(opened, reply, about["layer"])
             elif "redaction" in about:
                 _redact(opened, reply, about["redaction"])
             else:
@@ -99,6 +104,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
 
 
 def _cpu_seconds(about: dict[str, Any]) -> int:
+    if "layer" in about:
+        return CPU_SECONDS_FOR_LAYER
     if "redaction" in about:
         return CPU_SECONDS_TO_REDACT
     if "page" in about:
@@ -152,6 +159,12 @@ def _redact(file: BinaryIO, reply: int, job: dict[str, Any]) -> None:
         out.write(END_MARKER)
 
 
+def _read_layer(file: BinaryIO, reply: int, kind: str) -> None:
+    gc.disable()  # as for a survey
+    for line in layer.layer_lines(file.read(), kind):
+        _write(reply, f"{line}\n".encode())
+
+
 def _verdict(subject: Subject) -> bytes:
     """Return `accepted`, a rejection reason, or the class name of an unexpected exception."""
     try:
@@ -183,14 +196,14 @@ def _write(reply: int, data: bytes) -> None:
         data = data[os.write(reply, data) :]
 
 
-def confine(cpu_seconds: int = CPU_SECONDS) -> None:
+def confine(cpu_seconds: int = CPU_SECONDS, memory: int = MEMORY) -> None:
     """Limit this process's CPU time and memory, and forbid opening files or sockets.
 
     The process also cannot write to regular files that are already open.
     """
     os.closerange(0, 3)
     resource.setrlimit(resource.RLIMIT_CPU, (cpu_seconds, cpu_seconds + 1))
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
+    resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
     for none in (resource.RLIMIT_FSIZE, resource.RLIMIT_CORE, resource.RLIMIT_NOFILE):
         resource.setrlimit(none, (0, 0))
 

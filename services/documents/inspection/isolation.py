@@ -65,7 +65,9 @@ class ForkServer:
             self.close()
             raise RuntimeError("the fork server failed to start")
 
-    def answer(self, request: bytes, file: BinaryIO, out: IO[bytes], max_bytes: int) -> None:
+    def answer(
+        self, request: bytes, file: BinaryIO, out: IO[bytes], max_bytes: int, seconds: float = 0
+    ) -> None:
         """Send a request and copy the child's reply, up to the byte limit, to `out`.
 
         Nothing is written if the child crashed. Raises InspectionFailed on timeout and OSError if
@@ -79,7 +81,7 @@ class ForkServer:
                     socket.send_fds(self._requests, [request], fds)
             finally:
                 os.close(writing)
-            _copy_to_end(reply, out, max_bytes)
+            _copy_to_end(reply, out, max_bytes, seconds or DEADLINE_SECONDS)
 
     def close(self) -> None:
         """Kill the server and any running child."""
@@ -89,9 +91,9 @@ class ForkServer:
         self.process.wait()
 
 
-def _copy_to_end(reply: io.FileIO, out: IO[bytes], max_bytes: int) -> None:
+def _copy_to_end(reply: io.FileIO, out: IO[bytes], max_bytes: int, seconds: float) -> None:
     """Copy the reply, draining it until the child exits so that the server is free again."""
-    received, deadline = 0, clock.monotonic() + DEADLINE_SECONDS
+    received, deadline = 0, clock.monotonic() + seconds
     while select.select([reply], [], [], max(0.0, deadline - clock.monotonic()))[0]:
         more = reply.read(CHUNK)
         if not more:
@@ -158,11 +160,16 @@ def read_isolated(about: dict[str, Any], file: BinaryIO) -> bytes:
     return received.getvalue()
 
 
-def copy_isolated(about: dict[str, Any], file: BinaryIO, out: IO[bytes], max_bytes: int) -> None:
-    """Run a request in a sandboxed process and stream its reply to `out`."""
+def copy_isolated(
+    about: dict[str, Any], file: BinaryIO, out: IO[bytes], max_bytes: int, seconds: float = 0
+) -> None:
+    """Run a request in a sandboxed process and stream its reply to `out`.
+
+    `seconds` replaces the default timeout.
+    """
     server = _take_server()
     try:
-        server.answer(json.dumps(about).encode(), file, out, max_bytes)
+        server.answer(json.dumps(about).encode(), file, out, max_bytes, seconds)
     except BaseException:
         server.close()
         raise

@@ -150,6 +150,8 @@ def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None
     said = {name.upper(): value for name, value in named if isinstance(value, str)}
     code = code_among(said, (said.get("NAVN", ""), said.get("NAME", ""), layer))
     _take_geometry(feature.get("geometry", feature), line, code, reading)
+    shape = feature.get("geometry", feature)
+    reading.end_object(dict(named), str(shape.get("type")) if isinstance(shape, dict) else "")
 
 
 def _take_geometry(geometry: Any, line: int, code: str, reading: Reading) -> None:

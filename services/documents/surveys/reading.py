@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
@@ -98,6 +99,9 @@ class Reading:
     def add_notice(self, code: str, **facts: Any) -> None:
         """Add a finding about the whole file that does not fail the survey."""
         self.faults.append(Fault(None, code, facts, severity="notice"))
+
+    def end_object(self, attributes: Mapping[str, Any], kind: str) -> None:
+        """Mark the end of a GeoJSON feature or SOSI group of the given type; a subclass hook."""
 
     def ordered_faults(self) -> list[Fault]:
         """Return the faults, with whole-file faults first and the rest by line number."""

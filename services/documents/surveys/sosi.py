@@ -94,6 +94,7 @@ class _SosiFile:
             self.surfaces.append(group)
         elif group.kind in _POINTS or group.kind in _LINES:
             self._add_object(group)
+            self.reading.end_object(group.attributes, group.kind)
 
     def resolve_surfaces(self) -> None:
         """Resolve surfaces' boundaries. Runs last, as a surface may refer to later curves."""
@@ -103,6 +104,7 @@ class _SosiFile:
             if boundary:
                 code = code_among(group.attributes)
                 self.reading.surfaces.append(Surface(group.line, code, boundary))
+            self.reading.end_object(group.attributes, group.kind)
 
     def _take_coordinates(self, group: _Group, at: int, values: list[str]) -> None:
         numbers = [value for value in map(number, values) if value is not None]

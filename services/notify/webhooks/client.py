@@ -15,10 +15,9 @@ from functools import lru_cache
 from http import HTTPStatus
 from threading import Timer
 
-from services.chassis import clock
+from services.chassis import clock, outbound
+from services.chassis.outbound import Target, TargetRefused
 from services.notify.contract.types.webhooks import WebhookFailure
-from services.notify.domain import webhook_targets
-from services.notify.domain.webhook_targets import Target, TargetRefused
 from services.notify.settings import allowed_targets
 from services.notify.webhooks.rules import Outcome
 
@@ -77,13 +76,13 @@ def post(url: str, firm_id: str, headers: Mapping[str, str], body: bytes) -> Out
 def _post(
     url: str, allowed: Sequence[str], headers: Mapping[str, str], body: bytes, deadline: float
 ) -> int:
-    target = webhook_targets.check(url, allowed)
+    target = outbound.check(url, allowed)
     is_listed = target.origin in allowed
     try:
         addresses = resolve(target.host, target.port)
     except (OSError, UnicodeError):
         raise _Failed("name_not_found") from None
-    if not is_listed and not all(map(webhook_targets.is_public, addresses)):
+    if not is_listed and not all(map(outbound.is_public, addresses)):
         raise _Failed("target_not_allowed")
     request = _request(target, headers, body)
     with _connect_any(addresses, target.port, deadline) as plain, plain.dup() as handle:

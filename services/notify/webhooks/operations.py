@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import get_args
 
 from services.cases.contract.types.feed import ChangeType
+from services.chassis import outbound
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -37,7 +38,6 @@ from services.notify.contract.webhook_errors import (
     WebhookFirmNotApproved,
     WebhookPaused,
 )
-from services.notify.domain import webhook_targets
 from services.notify.webhooks import client, queue, rules, store
 from services.notify.webhooks.model import Webhook
 from services.notify.webhooks.views import delivery_view, webhook_view
@@ -196,8 +196,8 @@ def _ensure_firm_approved(work: Work) -> None:
 def _ensure_valid(request: CreateWebhook, actor: Actor) -> None:
     errors = []
     try:
-        webhook_targets.check(request.url, client.allowed_origins(actor.firm_id))
-    except webhook_targets.TargetRefused as refused:
+        outbound.check(request.url, client.allowed_origins(actor.firm_id))
+    except outbound.TargetRefused as refused:
         errors.append(FieldError(field="url", code=refused.code))
     if not set(request.types) <= set(get_args(ChangeType)):
         errors.append(FieldError(field="types", code="webhook_type_unknown"))

@@ -9,12 +9,12 @@ from typing import Any
 from services.cases.contract.types.feed import Change
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
+from services.chassis.outbound import parse
 from services.chassis.wake import wake
 from services.notify.contract.types.webhooks import PauseReason
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.directory import store as contacts
-from services.notify.domain.webhook_targets import parse
 from services.notify.webhooks import rules, store
 from services.notify.webhooks.model import Webhook, WebhookDelivery
 

@@ -50,6 +50,7 @@ MENU = (
     MenuEntry(
         "/regler", "case_rules.title", "case_rules.lead", ("caseworker", "administrator", "auditor")
     ),
+    MenuEntry("/kartlag", "layers.title", "layers.lead", ("administrator",)),
     MenuEntry("/priser", "fees.prices", "fees.prices_lead", ("administrator",)),
     MenuEntry("/fakturagrunnlag", "fees.basis", "fees.basis_lead", ("administrator",)),
     MenuEntry("/enheter", "units.title", "units.lead", ("administrator",)),

@@ -14,8 +14,11 @@ Preview = list[tuple[StepView, list[ShownField]]]
 
 
 def steps_of(content: Part) -> list[StepView]:
-    """Return a draft's steps."""
-    return [StepView.model_validate(step) for step in content["steps"]]
+    """Return a draft's steps. An answer from the map is chosen by hand, to try both outcomes."""
+    return [
+        StepView.model_validate({**step, "fields": [{**f, "touches": ""} for f in step["fields"]]})
+        for step in content["steps"]
+    ]
 
 
 def answerable(content: Part) -> list[FieldView]:

@@ -34,7 +34,7 @@ MOST_ITEMS = 100
 LONGEST_UNIT = 20
 TYPE_KEYS = (
     "choices", "columns", "unit", "whole", "minimum", "maximum", "max_length", "kind", "accept",
-    "fewest", "most", "refers_to",
+    "fewest", "most", "refers_to", "touches",
 )  # fmt: skip
 """Keys that belong to particular field types."""
 
@@ -124,6 +124,9 @@ def apply(question: Question, controls: Controls, parts: SharedParts) -> None:
         put(field, "required", controls.one_of("q.required", ("yes", "no")) == "yes")
         controls.ensure_valid()
         return
+    if kind == "yes_no" and "q.touches" in controls.form.data:
+        offered = ["", before.get("touches", ""), *parts.map_areas]
+        put(field, "touches", controls.one_of("q.touches", offered))
     put(field, "help", controls.texts("q.help", required=False, long=True))
     _conditions(question, controls)
     controls.ensure_valid()

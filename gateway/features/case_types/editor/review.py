@@ -171,6 +171,8 @@ class Review:
     def facts(self, field: Part, content: Part | None = None) -> list[str]:
         """Describe a field's type, whether it is required, and its conditions."""
         facts = [self._text(f"type_editor.type.{field['type']}")]
+        if field.get("touches"):
+            facts.append(f"{self._text('type_editor.from_map')}: {field['touches']}")
         if field.get("required"):
             facts.append(self._text("change.now_required"))
         for key, text in (

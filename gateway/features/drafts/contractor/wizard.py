@@ -18,7 +18,7 @@ from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import type_of
-from gateway.ui.form_fields import answered_rows, read_step
+from gateway.ui.form_fields import answered_rows, condition_holds, read_step
 from gateway.ui.forms import FAILURES, PostedForm, problem_for, read_form, with_idempotency_key
 from gateway.ui.page import redirect
 from gateway.ui.routes import contractor_pages
@@ -67,6 +67,8 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
         problem = problem_for(caller, failure)
         return await step_page(request, caller, here, problem=problem, typed=values)
     here = DraftStep(saved.case, here.type, here.step)
+    if wanted == "next" and _has_new_questions(here, form):
+        wanted = "stay"
     if saved.others and saved.others.conflicts:
         return await conflict_page(request, caller, here, saved.others.conflicts)
     typed = saved.unseen(values)
@@ -77,6 +79,16 @@ async def save_step(request: Request, caller: Contractor, case_id: str, key: str
     if wanted == "next":
         return await _go_on(request, caller, here, lookup, form.all("confirmed_warnings"))
     return redirect("/saker?vis=kladder" if wanted == "later" else here.url)
+
+
+def _has_new_questions(here: DraftStep, form: PostedForm) -> bool:
+    """Return whether an answer from the map now shows a question that the posted page hid."""
+    fields, now = here.step.fields, here.case.values
+    before = {**now, **{view.name: form.text(view.name) for view in fields if view.touches}}
+    return any(
+        condition_holds(view.shown_when, now) and not condition_holds(view.shown_when, before)
+        for view in fields
+    )
 
 
 async def _go_on(

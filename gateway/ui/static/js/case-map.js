@@ -18,7 +18,7 @@ function showFeature(status, { kind, case_id: id, number, label, drawn, code }) 
 async function draw(box) {
   const status = box.parentElement.querySelector("[data-chosen]");
   try {
-    const [{ featureMap }, ...drawings] = await Promise.all([import("./map.js"), ...box.dataset.drawings.split(" ").map(fetchJson)]);
+    const [{ featureMap }, ...drawings] = await Promise.all([import("./map.js"), ...box.dataset.drawings.split(" ").filter(Boolean).map(fetchJson)]);
     featureMap(box, drawings, (facts) => showFeature(status, facts));
   } catch {
     box.hidden = box.parentElement.querySelector("[data-with-map]").hidden = true;

@@ -3,8 +3,9 @@ import {
   Circle, Feature, Fill, fromLonLat, GeoJSON, Graticule, interactions, Map, Point, Stroke, Style,
   TileLayer, toLonLat, VectorLayer, VectorSource, View, XYZ, Zoom,
 } from "./openlayers.js";
+import { addUtilityLayers } from "./map-layers.js";
 
-const NORWAY = [15, 65], COUNTRY = 4, TOWN = 14, HOUSE = 17, DEEPEST = 20, DEEPEST_TILES = 18;
+const NORWAY = [15, 65], COUNTRY = 4, TOWN = 14, STREET = 16, HOUSE = 17, DEEPEST = 20, DEEPEST_TILES = 18;
 
 function background(box) {
   const grid = new Graticule({ showLabels: true, wrapX: false, strokeStyle: new Stroke({ color: "#00000040" }) });
@@ -31,13 +32,17 @@ export function marked(colour, radius = 9) {
 // Create a map. It takes scroll and drag input only when focused, so the page can be scrolled past it.
 export function drawMap(box, layers) {
   const begin = box.dataset.centre ? box.dataset.centre.split(",").map(Number).reverse() : null;
-  return new Map({
+  const below = background(box);
+  for (const layer of below) layer.set("background", true);
+  const map = new Map({
     target: box,
-    layers: [...background(box), ...layers],
+    layers: [...below, ...layers],
     view: new View({ center: fromLonLat(begin ?? NORWAY), zoom: begin ? TOWN : COUNTRY, maxZoom: DEEPEST, enableRotation: false }),
     controls: [new Zoom({ zoomInTipLabel: box.dataset.nearer, zoomOutTipLabel: box.dataset.farther })],
     interactions: interactions({ onFocusOnly: true, altShiftDragRotate: false, pinchRotate: false }),
   });
+  if (box.dataset.layers) addUtilityLayers(map, box);
+  return map;
 }
 
 export function fitTo(map, source) {
@@ -82,9 +87,10 @@ export function featureMap(box, drawings, choose) {
   const isNear = (feature) => feature.get("kind") === "nearby";
   const around = layer(isNear, near), mine = layer((feature) => !isNear(feature), own);
   const map = drawMap(box, [around, mine]);
-  fitTo(map, mine.getSource());
+  if (mine.getSource().isEmpty()) map.getView().setZoom(box.dataset.centre ? STREET : COUNTRY);
+  else fitTo(map, mine.getSource());
   map.on("click", ({ pixel }) => {
     const [pressed] = map.getFeaturesAtPixel(pixel, { hitTolerance: 8 });
-    if (pressed) choose(pressed.getProperties());
+    if (pressed && !pressed.get("layer_id")) choose(pressed.getProperties());
   });
 }

@@ -31,7 +31,7 @@ from services.cases.contract.types.publishing import (
 )
 from services.cases.domain.roles import ensure_role
 from services.cases.model import CaseTypeVersion
-from services.cases.store import case_types
+from services.cases.store import case_types, map_objects
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
 
@@ -91,7 +91,7 @@ def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
     session, utility, code = work.session, work.actor.utility, case_type.definition.code
     current = case_types.find_newest(session, utility, code, work.now)
     return TypeReport(
-        faults=_number_faults(work, case_type),
+        faults=[*_number_faults(work, case_type), *_layer_faults(work, case_type)],
         code=code,
         version=case_type.definition.version,
         edition=type_versions.edition_of(session, utility, code, case_type.definition.version),
@@ -120,7 +120,7 @@ def publish(work: Work, case_type: CaseType, valid_from: datetime | None) -> Typ
     valid_from = valid_from or work.now
     if valid_from < work.now:
         raise InstantPassed(errors=[FieldError(field="valid_from", code="instant_passed")])
-    faults = _number_faults(work, case_type)
+    faults = [*_number_faults(work, case_type), *_layer_faults(work, case_type)]
     if faults:
         raise refusal(faults)
     session, utility = work.session, work.actor.utility
@@ -142,6 +142,17 @@ def publish(work: Work, case_type: CaseType, valid_from: datetime | None) -> Typ
     )
     newest = case_types.find_newest(session, utility, row.code, work.now)
     return _version_row(work, row, newest)
+
+
+def _layer_faults(work: Work, case_type: CaseType) -> list[Fault]:
+    """Return an error for each `touches` that names no uploaded layer of areas."""
+    fields = case_type.map_fields
+    known = map_objects.imported_areas(work.session, work.actor.utility, [*fields.values()])
+    return [
+        Fault(code="unknown_layer", place=name, line=None, facts={"name": code})
+        for name, code in fields.items()
+        if code not in known
+    ]
 
 
 def _number_faults(work: Work, case_type: CaseType) -> list[Fault]:

@@ -35,7 +35,7 @@ from services.cases.contract.types.type_drafts import (
 )
 from services.cases.domain.roles import ensure_role
 from services.cases.model import CaseTypeDraft
-from services.cases.store import case_types
+from services.cases.store import case_types, map_objects
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, Nothing, version_of
 
@@ -75,7 +75,8 @@ def get_shared_parts(request: GetSharedParts, work: Work) -> SharedParts:
     """Return the parts that the editor offers. Raises RoleMissing."""
     del request
     ensure_role(work.actor, "administrator")
-    return shared_parts()
+    areas = map_objects.names_of_areas(work.session, work.actor.utility)
+    return shared_parts().model_copy(update={"map_areas": areas})
 
 
 def get_type_draft(request: GetTypeDraft, work: Work) -> TypeDraft:

@@ -65,6 +65,12 @@ class FieldView(Message):
     """Maximum number of rows in a repeating group; `fewest` is the minimum."""
     refers_to: Referable | None = None
     """For a field of type `case`, the stage that the referenced case must have reached."""
+    touches: str = ""
+    """For a field of type `yes_no`, the code of an uploaded map layer of areas.
+
+    The server answers whether a property or drawing touches one, and ignores a client's answer.
+    If the field is `required`, every property needs coordinates.
+    """
 
 
 class FormRule(Message):

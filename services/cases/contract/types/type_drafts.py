@@ -74,6 +74,8 @@ class SharedParts(Message):
     appeal_bodies: list[Choice]
     first_steps: list[dict[str, Any]]
     """The steps that a new case type starts with."""
+    map_areas: dict[str, str] = {}
+    """The names of the utility's uploaded layers of areas, by code."""
 
 
 class TypeTrial(Message):

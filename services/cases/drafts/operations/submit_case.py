@@ -32,6 +32,8 @@ def submit_case(request: SubmitCase, work: Work) -> CaseView:
     row = case.row
     if request.version is not None and row.status == "draft":
         case.ensure_version(request.version)
+    if row.status == "draft" and case.type.map_fields:  # a layer may have changed since the save
+        case.set_form(row.form, row.unfinished)
     if request.confirmed_warnings is not None:
         case.ensure_open("submit")  # errors take priority over warnings
         answer_warnings.ensure_confirmed(case, request.confirmed_warnings)

@@ -12,7 +12,7 @@ import pytest
 import trustme
 from pydantic import ValidationError
 
-from services.notify.domain.webhook_targets import TargetRefused, check, is_public
+from services.chassis.outbound import TargetRefused, check, is_public
 from services.notify.settings import AllowedTargets
 from services.notify.webhooks import client
 from services.notify.webhooks.rules import Outcome

@@ -1,4 +1,4 @@
-"""Which URLs and addresses a webhook may be sent to: the guard against request forgery (SSRF)."""
+"""Which URLs a webhook or a WMS may have: the guard against request forgery (SSRF)."""
 
 from __future__ import annotations
 

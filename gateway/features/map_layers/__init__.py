@@ -1,0 +1,1 @@
+"""The utility's map layers: their administration, and the data that maps load."""

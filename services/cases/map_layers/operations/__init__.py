@@ -1,0 +1,1 @@
+"""Operations that maintain and read map layers."""

@@ -74,6 +74,7 @@ nav:
       - Public journal: public-journal.md
       - Retention of cases: retention.md
       - Wording of letters and messages: wording.md
+      - Map layers: map-layers.md
       - Fees: fees.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.map_layers import PIPE_STATUSES
 from services.chassis.messages import Actor
 
 
@@ -12,7 +11,6 @@ def layer_source(actor: Actor, case: object) -> str:
     """Return the URL of the layers, or nothing if the cases service would refuse the user."""
     if actor.audience == "operator":
         return "/api/v1/operator/map-features" if actor.has(*STAFF_READERS) else ""
-    if not isinstance(case, CaseView) or case.standing != "applicant" or not actor.firm_approved:
-        return ""
-    status = case.appeal.status_before if case.appeal and case.status == "appealed" else case.status
-    return f"/api/v1/cases/{case.case_id}/pipes" if status in PIPE_STATUSES else ""
+    if isinstance(case, CaseView) and case.sees_pipes:
+        return f"/api/v1/cases/{case.case_id}/pipes"
+    return ""

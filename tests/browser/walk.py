@@ -220,6 +220,9 @@ EDITOR = (
 )
 REGISTRAR = ("/foretak/import",)
 ADMINISTRATOR = (
+    "/kartlag",
+    "/kartlag/fil",
+    "/kartlag/wms",
     "/priser",
     "/fakturagrunnlag",
     "/ordlyd",

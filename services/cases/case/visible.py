@@ -28,7 +28,7 @@ from services.cases.contract.types.publishing import NewerVersion
 from services.cases.domain import lifecycle, time_limits
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.statuses import BEING_HANDLED
-from services.cases.domain.transitions.base import IN_FORCE
+from services.cases.domain.transitions.base import APPROVED, BUILDING, IN_FORCE
 from services.cases.domain.water import Water
 from services.cases.model import Absence, Case, WorkOrder, Zone
 from services.cases.store import (
@@ -82,6 +82,14 @@ class VisibleCase(GuardedCase):
             raise NotYourPart(standing=standing)
         if self.row.status != "draft":
             raise ActionNotOpen(action=action, status=self.row.status, reason="status")
+
+    @property
+    def sees_pipes(self) -> bool:
+        """Whether the actor is the applicant firm of approved work that has not ended."""
+        row, actor = self.row, self.actor
+        is_working = row.work_status in (*APPROVED, *BUILDING) and bool(self.type.definition.work)
+        is_applicant = access.access_level_of(row, actor) == "applicant"
+        return is_working and is_applicant and actor.firm_approved
 
     def view(self, *, same_related: bool = False) -> CaseView:
         """Build the view for the case page. A proposed decision is shown to staff only.
@@ -144,6 +152,7 @@ class VisibleCase(GuardedCase):
             sequence=row.version,
             parties=[applicant, *(self._other_parties() if related.parties else ())],
             standing=access.access_level_of(row, self.actor),
+            sees_pipes=self.sees_pipes,
             contact=row.contact,
             exemptions=self._exemptions() if related.exemptions else [],
             continues=cases.get_link(session, row.continues),

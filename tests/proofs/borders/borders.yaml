@@ -781,6 +781,44 @@
     GET /api/v1/operator/invoice-basis:
     GET /api/v1/operator/invoice-basis.csv:
 
+- rule: Staff who read cases see the map layers
+  of: operator
+  in: [readers, neighbour]
+  else: 403
+  routes:
+    GET /kartlag:
+    GET /api/v1/operator/map-layers:
+    GET /api/v1/operator/map-features: {query: "bbox=5.32,60.39,5.33,60.40"}
+    GET /api/v1/operator/map-layers/{layer_id}/picture: {with: {layer_id: event_id}}
+
+- rule: Administrators add and replace map layers
+  of: operator
+  in: [administrator, neighbour]
+  else: 403
+  routes:
+    GET /kartlag/fil:
+    GET /kartlag/wms:
+    POST /kartlag/fil: {form: {}}
+    POST /kartlag/wms: {form: {}}
+    POST /api/v1/operator/map-layers/file: {body: {}}
+    POST /api/v1/operator/map-layers/wms: {body: {}}
+
+- rule: Administrators remove map layers; an unknown one is not found
+  of: operator
+  404: [administrator, neighbour]
+  else: 403
+  routes:
+    POST /kartlag/{layer_id}/fjern: {form: {}, with: {layer_id: event_id}}
+    DELETE /api/v1/operator/map-layers/{layer_id}: {with: {layer_id: event_id}}
+
+- rule: A firm gets no pipes around another firm's case, or around its own draft
+  of: contractor
+  403: [firm, key]
+  404: [foreign]
+  routes:
+    GET /api/v1/cases/{case_id}/pipes: {with: {case_id: draft}}
+    GET /api/v1/cases/{case_id}/pipes/{layer_id}/{number}: {with: {case_id: draft, layer_id: event_id, number: first_picture}}
+
 - rule: Administrators add prices and waive charges
   of: operator
   in: [administrator, neighbour]

@@ -16,6 +16,7 @@ from pathlib import Path
 from deploy.local.demo.history import case_handling, cases, incidents, news, prices
 from deploy.local.demo.history.cluster import Cluster
 from deploy.local.demo.history.jobs import set_clock
+from deploy.local.demo.history.map_layers import story as map_layers_story
 from deploy.local.demo.history.people import FOUNDED, LAST_YEAR, People
 from deploy.local.demo.history.timeline import Story, Timeline
 from deploy.local.demo.world import write_accounts
@@ -66,6 +67,7 @@ def create_history(cluster: Cluster, data: DataFolder) -> None:
     cluster.start()
     stories = [people.story(), sweeps(timeline), news.story(timeline, people)]
     stories += [case_handling.story(timeline, people), prices.story(timeline, people)]
+    stories.append(map_layers_story(timeline, people))
     for story in (*stories, *cases.stories(timeline, people), *incidents.stories(timeline, people)):
         timeline.add(story)
     timeline.run()

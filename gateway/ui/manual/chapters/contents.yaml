@@ -59,4 +59,4 @@ operator:
   running:
     title: {nb: Administrasjon, nn: Administrasjon, en: Administration}
     roles: [administrator, auditor]
-    chapters: [ta-i-bruk, ansatte, sakstyper, sakstype-format, soner, regler, ordlyd, priser-og-faktura, egne-systemer, nedetid, drift, feilmeldinger, sporing]
+    chapters: [ta-i-bruk, ansatte, sakstyper, sakstype-format, soner, kartlag, regler, ordlyd, priser-og-faktura, egne-systemer, nedetid, drift, feilmeldinger, sporing]

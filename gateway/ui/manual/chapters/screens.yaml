@@ -183,6 +183,9 @@ operator:
   /logg-inn/mobil: ansatt#logg-inn
   /meld-feil: feilmeldinger
   /meld-feil/{reference}/{secret}: feilmeldinger
+  /kartlag: kartlag
+  /kartlag/fil: kartlag
+  /kartlag/wms: kartlag
   /priser: priser-og-faktura#prisliste
   /fakturagrunnlag: priser-og-faktura#fakturagrunnlag
   /ordlyd: ordlyd

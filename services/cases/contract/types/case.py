@@ -212,6 +212,8 @@ class CaseView(CaseRow):
     """The earlier case whose work this case takes over."""
     follows: CaseLink | None = None
     """The case that the form refers to, if the caller may see it."""
+    sees_pipes: bool = False
+    """Whether the caller is the applicant firm, and may now get the pipes around the case."""
     exemptions: list[ExemptionView] = []
     """Active freeze exemptions for the case or its firm."""
     former_until: datetime | None = None

@@ -12,14 +12,6 @@ from services.chassis.messages import Message, Refusal
 
 PIPE_METRES = 50
 """How far from its approved case a firm sees pipes."""
-PIPE_STATUSES = (
-    "approved",
-    "approved_with_conditions",
-    "under_construction",
-    "completion_reported",
-    "documentation_returned",
-)
-"""Statuses of the work in which the firm sees them."""
 
 LayerKind = Literal["pipes", "areas"]
 PipeNetwork = Literal["water", "sewage", "stormwater", "combined", "other"]
@@ -35,7 +27,7 @@ class MapLayerNotFound(Refusal):
 
 
 class PipesNotAvailable(Refusal):
-    """The case is not approved, or has ended."""
+    """The case has no approved work, the work has ended, or the firm is not approved."""
 
     kind = "forbidden"
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.case.guarded import GuardedCase
 from services.cases.case.map_answers import shapes_of
+from services.cases.case.visible import VisibleCase
 from services.cases.contract.operations.map_layers import (
     GetCasePictureAccess,
     GetCasePipes,
@@ -16,7 +16,6 @@ from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map_layers import (
     PIPE_METRES,
-    PIPE_STATUSES,
     LayerFeature,
     LayerMap,
     MapLayerNotFound,
@@ -27,7 +26,7 @@ from services.cases.domain.map_geometry import Surroundings
 from services.cases.domain.roles import ensure_role
 from services.cases.map_layers import store, views
 from services.cases.model import MapLayer
-from services.cases.store import access, cases, map_objects
+from services.cases.store import access, map_objects
 from services.chassis.db.work import Work
 
 MAX_OBJECTS = 2000
@@ -102,12 +101,12 @@ def get_case_picture_access(request: GetCasePictureAccess, work: Work) -> WmsAcc
 
 def _surroundings(work: Work, case_id: str) -> Surroundings:
     """Return where the firm may see pipes. The form of an approved case cannot be changed."""
-    row = cases.get(work, case_id)
-    if (standing := access.access_level_of(row, work.actor)) != "applicant":
+    case = VisibleCase.load(work, case_id)
+    if (standing := access.access_level_of(case.row, work.actor)) != "applicant":
         raise NotYourPart(standing=standing)
-    if row.work_status not in PIPE_STATUSES or not work.actor.firm_approved:
+    if not case.sees_pipes:
         raise PipesNotAvailable
-    shapes = shapes_of(GuardedCase(work, row).type, row.form)
+    shapes = shapes_of(case.type, case.row.form)
     return Surroundings((shape.path for shape in shapes), PIPE_METRES)
 
 

@@ -1,0 +1,94 @@
+"""A form asks a question because the case touches an area. The case type is the demo's."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from deploy.local.demo.history.map_layers import CASE_TYPE
+from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
+from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm, SubmitCase
+from services.cases.contract.operations.map_layers import RemoveMapLayer
+from services.cases.contract.operations.publishing import CheckTypeVersion, PublishTypeVersion
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.deficiencies import Answer, MissingItem
+from services.cases.contract.types.map_layers import LayerObject, MapLayerView
+from services.chassis import clock
+from tests.storage.cases.desk import Desk
+from tests.storage.cases.map_layers.layers import AREAS, imported, place
+from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
+from tests.support.map_layers import corner, square
+
+SOURCE = CASE_TYPE.read_text(encoding="utf-8")
+TOUCHES = "in_protection_zone"
+
+
+@pytest.fixture
+def layer(desk: Desk) -> MapLayerView:
+    zone = imported(desk, LayerObject(paths=[square(0, 0, 100), square(0, 0, 10)]), **AREAS)
+    desk.ask(PublishTypeVersion(source=SOURCE), ADMINISTRATOR)
+    return zone
+
+
+def draft(desk: Desk, **values: Any) -> CaseView:
+    case = desk.ask(CreateCase(type="GRAV"), FIRM)
+    return desk.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
+
+
+def problems(desk: Desk, case: CaseView) -> list[tuple[str, str]]:
+    found = desk.ask(CheckCase(case_id=case.case_id), FIRM).problems
+    return [(each.field, each.code) for each in found]
+
+
+@pytest.mark.usefixtures("layer")
+def test_the_server_answers_from_the_property_and_the_route(desk: Desk) -> None:
+    across, beside = ([[corner(-300, north), corner(300, north)]] for north in (90, 110))
+    for values, touches in (
+        ({"properties": place(50)}, True),
+        ({"properties": place(0)}, False),  # in the hole
+        ({"properties": place(300), "route": across}, True),
+        ({"properties": place(300), "route": beside}, False),
+    ):
+        case = draft(desk, **values, **{TOUCHES: not touches})
+        assert case.values[TOUCHES] is touches
+        assert problems(desk, case) == [("spill_measures", "required")] * touches
+
+
+def test_a_property_must_be_placed_but_a_missing_layer_blocks_nobody(
+    desk: Desk, layer: MapLayerView
+) -> None:
+    unplaced = draft(desk, properties=[{"kommunenr": "4601", "gnr": 1, "bnr": 1}])
+    assert problems(desk, unplaced) == [("properties", "place_on_map")]
+    desk.ask(RemoveMapLayer(layer_id=layer.layer_id), ADMINISTRATOR)
+    case = draft(desk, properties=place(50))
+    assert (TOUCHES in case.values, problems(desk, case)) == (False, [])
+    faults = desk.ask(CheckTypeVersion(source=SOURCE), ADMINISTRATOR).faults
+    assert "unknown_layer" in [fault.code for fault in faults]
+
+
+def test_a_layer_change_reaches_drafts_but_not_submitted_cases(
+    desk: Desk, layer: MapLayerView
+) -> None:
+    sent, waiting = (draft(desk, properties=place(300)) for _ in range(2))
+    desk.ask(SubmitCase(case_id=sent.case_id), FIRM)
+    imported(desk, LayerObject(paths=[square(300, 0, 50)]), layer_id=layer.layer_id, **AREAS)
+    refusal = desk.refused(SubmitCase(case_id=waiting.case_id), FIRM)
+    assert [error.field for error in refusal.errors] == ["spill_measures"]
+    assert corrected(desk, sent, "place_description", "Bak huset").values[TOUCHES] is False
+    assert corrected(desk, sent, TOUCHES, "yes").values[TOUCHES] is False
+    assert corrected(desk, sent, "properties", place(310)).values[TOUCHES] is True
+
+
+def corrected(desk: Desk, case: CaseView, field: str, value: Any) -> CaseView:
+    letter = RequestInformation(
+        case_id=case.case_id,
+        missing=[MissingItem(code="correct_field", target=field, text="Rett svaret")],
+        due_on=clock.today() + timedelta(weeks=3),
+        severity="minor",
+        sure=True,
+    )
+    [item] = desk.ask(letter, CASEWORKER).deficiencies[-1].items
+    answer = Answer(item_id=item.item_id, value=value)
+    return desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)

@@ -1,0 +1,112 @@
+"""Reading the pipes and areas of a map layer."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+
+from services.documents.surveys.layer import layer_lines
+from tests.support.map_layers import at, collection, feature, square
+
+HEAD = """.HODE
+..TEGNSETT ISO8859-10
+..TRANSPAR
+...KOORDSYS 22
+...ORIGO-NØ 6700000 297000
+...ENHET 1
+"""
+PIPES = f"""{HEAD}.KURVE 1:
+..OBJTYPE Avløpsledning
+..TEMA SP
+..DIMENSJON 160
+..MATERIALE "PVC U"
+..NØ
+0 0
+0 100
+.PUNKT 2:
+..OBJTYPE Kum
+..NØ
+0 0
+.SLUTT
+"""
+AREAS = f"""{HEAD}.FLATE 9:
+..NAVN "Blåtjørn"
+..REF :1 :-2 (:3)
+..NØ
+5 5
+.KURVE 1:
+..NØ
+0 0 0 100 100 100
+.KURVE 2:
+..NØ
+0 0 100 0 100 100
+.KURVE 3:
+..NØ
+40 40 40 60 60 60 40 40
+.SLUTT
+"""
+LINE = feature("LineString", [at(0, 0), at(10, 0)])
+IN_METRES = feature("LineString", [[297000, 6700000], [297100, 6700000]])
+SWAPPED = feature("LineString", [[6700000, 297000], [6700000, 297100]])
+
+
+def sosi(text: str) -> bytes:
+    return text.encode("iso8859-10")
+
+
+def read(content: bytes, kind: str) -> tuple[dict[str, Any], list[dict[str, Any]]]:
+    outcome, *batches = map(json.loads, filter(None, layer_lines(content, kind)))
+    return outcome, [each for batch in batches for each in batch]
+
+
+def test_a_sosi_pipe_has_its_attributes_and_degrees() -> None:
+    outcome, [pipe] = read(sosi(PIPES), "pipes")
+    [[start, _]] = pipe.pop("paths")
+    assert outcome == {"objects": 1, "skipped": 1}
+    assert pipe == {"name": "SP", "network": "sewage", "dimension": "160", "material": "PVC U"}
+    assert start == pytest.approx([5.316, 60.385], abs=0.002)
+    [same] = read(collection(IN_METRES, crs="urn:ogc:def:crs:EPSG::25832"), "pipes")[1]
+    assert same["paths"][0][0] == start
+
+
+def test_a_sosi_surface_is_assembled_from_its_curves() -> None:
+    outcome, [area] = read(sosi(AREAS), "areas")
+    assert (outcome["skipped"], area["name"]) == (0, "Blåtjørn")
+    assert [len(ring) for ring in area["paths"]] == [5, 4]
+
+
+def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
+    lines = [[at(0, 0), at(9, 0)], [at(0, 5), at(9, 5)]]
+    polygons = [[square(0, 0, 50), square(0, 0, 20)], [square(0, 0, 5)], [square(200, 0, 5)]]
+    content = collection(
+        feature("MultiLineString", lines, tema="Vannledning", dim=110, material="PE"),
+        feature("MultiPolygon", polygons, navn="Sone"),
+        {"type": "Feature", "properties": None, "geometry": None},
+    )
+    outcome, pipes = read(content, "pipes")
+    assert outcome == {"objects": 2, "skipped": 2}
+    assert {(each["network"], each["dimension"]) for each in pipes} == {("water", "110")}
+    assert [len(each["paths"]) for each in read(content, "areas")[1]] == [2, 1, 1]
+
+
+@pytest.mark.parametrize(
+    ("content", "kind", "fault"),
+    [
+        (b"PK\x03\x04", "pipes", "format"),
+        (collection(LINE)[:-9], "pipes", "cut_off"),
+        (collection(feature("LineString", [["x", 1], [2, 3]])), "pipes", "damaged"),
+        (collection(IN_METRES), "pipes", "no_system"),
+        (collection(IN_METRES, crs="EPSG:3006"), "pipes", "unknown_system"),
+        (collection(SWAPPED, crs="EPSG:25832"), "pipes", "outside_norway"),
+        (collection(LINE), "areas", "no_areas"),
+        (sosi(AREAS), "pipes", "no_pipes"),
+        (sosi(AREAS.replace(" :-2", "")), "areas", "open_area"),
+        (sosi(PIPES.replace("...ENHET 1\n", "")), "pipes", "no_unit"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_an_unusable_file_is_refused_with_the_cause(content: bytes, kind: str, fault: str) -> None:
+    outcome, objects = read(content, kind)
+    assert (outcome["fault"], objects) == (fault, [])

@@ -1,0 +1,112 @@
+"""The WMS client, against a server on loopback."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Iterator
+
+import pytest
+
+from gateway.features.map_layers.wms import client
+from gateway.features.map_layers.wms.protocol import Connection, WmsFailed
+from gateway.features.map_layers.wms.sealing import seal, unseal
+from gateway.settings import InternalTargets
+from tests.support.map_layers import Wms, exception_report, serving_wms
+
+
+@pytest.fixture
+def wms() -> Iterator[Wms]:
+    with serving_wms() as served:
+        yield served
+
+
+def connect(wms: Wms, **changes: object) -> Connection:
+    url = f"{wms.origin}/wms?map=va.map&request=GetCapabilities&version=1.0.0"
+    wanted = Connection.model_validate({"url": url, "layers": ["vann"], **changes})
+    return asyncio.run(client.connect(wanted, InternalTargets(utility=(wms.origin,))))
+
+
+def failure(wms: Wms, **changes: object) -> WmsFailed:
+    with pytest.raises(WmsFailed) as failed:
+        connect(wms, **changes)
+    return failed.value
+
+
+@pytest.mark.parametrize(
+    ("version", "system", "bbox"),
+    [
+        ("1.3.0", "EPSG:4326", (60, 5, 61, 6)),
+        ("1.3.0", "EPSG:4258", (60, 5, 61, 6)),
+        ("1.3.0", "CRS:84", (5, 60, 6, 61)),
+        ("1.1.1", "EPSG:4326", (5, 60, 6, 61)),
+        ("1.3.0", "EPSG:3857", (556597.45, 8399737.89, 667916.94, 8625823.20)),
+    ],
+)
+def test_the_box_has_the_axis_order_of_the_negotiated_version(
+    wms: Wms, version: str, system: str, bbox: tuple[float, ...]
+) -> None:
+    wms.version, wms.system = version, system
+    allowed = InternalTargets(utility=(wms.origin,))
+    png = asyncio.run(client.get_picture(connect(wms), allowed, (5, 60, 6, 61), (20, 10)))
+    asked = wms.requests[-1]
+    assert tuple(map(float, asked["BBOX"].split(","))) == pytest.approx(bbox, abs=0.01)
+    assert (asked["MAP"], asked["TRANSPARENT"], png[1:4]) == ("va.map", "TRUE", b"PNG")
+
+
+def test_credentials_are_sent_and_stored_encrypted(wms: Wms) -> None:
+    wms.authorization = "Basic dmE6aGVtbWVsaWc="
+    assert failure(wms).code == "wms_credentials"
+    connection = connect(wms, username="va", password="hemmelig")
+    sealed = seal(connection, "key", "fjordby")
+    assert unseal(sealed, "key", "fjordby") == connection
+    for key, utility in (("other", "fjordby"), ("key", "vestvik")):
+        with pytest.raises(WmsFailed):
+            unseal(sealed, key, utility)
+
+
+def test_the_administrator_learns_what_the_server_lacks(wms: Wms) -> None:
+    assert failure(wms, layers=["avlop"]).facts == {"name": "avlop", "names": "vann"}
+    wms.system = "EPSG:25832"
+    assert failure(wms).code == "wms_system"
+    wms.canned = (200, exception_report("LayerNotDefined"))
+    assert failure(wms).facts == {"text": "LayerNotDefined Refused"}
+
+
+@pytest.mark.parametrize(
+    ("status", "body", "code"),
+    [
+        (200, b"<html><body>Logg inn</body></html>", "wms_not_wms"),
+        (200, b'<!DOCTYPE a [<!ENTITY b "c">]><WMS_Capabilities version="1.3.0"/>', "wms_not_wms"),
+        (400, exception_report("InvalidFormat"), "wms_exception"),
+        (302, b"", "wms_status"),
+        (200, b" " * 2000, "wms_too_large"),
+    ],
+    ids=("html", "entity", "exception", "redirect", "large"),
+)
+def test_a_bad_response_is_named(
+    wms: Wms, monkeypatch: pytest.MonkeyPatch, status: int, body: bytes, code: str
+) -> None:
+    monkeypatch.setattr(client, "MAX_RESPONSE_BYTES", 1000)
+    wms.canned = (status, body)
+    assert (failure(wms).code, len(wms.requests)) == (code, 1)
+
+
+def test_a_slow_server_times_out(wms: Wms, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(client, "TIMEOUT_SECONDS", 0.05)
+    monkeypatch.setattr(wms, "answer", lambda *_: time.sleep(0.5) or (200, b""))
+    assert failure(wms).code == "wms_timeout"
+
+
+def test_an_internal_address_needs_the_allow_list(wms: Wms) -> None:
+    with pytest.raises(WmsFailed, match="wms_not_public"):
+        asyncio.run(client.connect(Connection(url=wms.origin, layers=["vann"]), InternalTargets()))
+    assert wms.requests == []
+
+
+def test_a_name_must_resolve_to_public_addresses() -> None:
+    async def resolve() -> None:
+        await client.PublicResolver().resolve("localhost", 443)
+
+    with pytest.raises(WmsFailed, match="wms_not_public"):
+        asyncio.run(resolve())

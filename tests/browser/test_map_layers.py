@@ -101,7 +101,10 @@ def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
         canvas(page).click(position={"x": box["width"] / 2 + 45, "y": box["height"] / 2 - 25})
         expect(legend.get_by_role("status")).to_have_text("Vann, VL, 150 mm, <b>SJK")
         look(page, "layers-firm")
-    assert len(administrator.get("/operator/map-layers")["items"]) == 2
+        wms.canned = (500, b"")
+        _, layer = administrator.get("/operator/map-layers")["items"]
+        picture = f"/operator/map-layers/{layer['layer_id']}/picture?bbox=5,60,6,61"
+        assert administrator.refused("GET", picture) == (503, "MapServiceFailed")
 
 
 def test_a_route_across_an_area_triggers_a_question(
@@ -119,7 +122,7 @@ def test_a_route_across_an_area_triggers_a_question(
                 "version": case["version"],
                 "values": {"properties": [PROPERTY | corner(0, 0)]},
             }
-            client.did("PATCH", f"/cases/{case['case_id']}", json=saved)
+            client.did("PATCH", f"/cases/{case['case_id']}/form", json=saved)
         firm = enter(java_script_enabled=scripts, viewport=SIZES[0])
         firm.log_in(*FIRM_ADMIN)
         firm.open(f"/saker/{case['case_id']}/skjema/details")

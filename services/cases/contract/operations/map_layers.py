@@ -63,7 +63,7 @@ class SaveWmsLayer(Edit[MapLayerView], LayerTerms):
     looked_up = frozenset({"connection"})
 
     wms_layers: Annotated[str, Field(min_length=1, max_length=500), OneLine]
-    connection: str = Field(max_length=8000)
+    connection: Annotated[str, Field(max_length=8000), OneLine]
     """See `WmsAccess.connection`."""
 
 

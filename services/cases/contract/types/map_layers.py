@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from services.cases.contract.types.map import LineString, Polygon, Position
-from services.chassis.messages import Message, Refusal
+from services.chassis.messages import Message, OneLine, Refusal
 
 PIPE_METRES = 50
 """How far from its approved case a firm sees pipes."""
@@ -17,6 +17,7 @@ LayerKind = Literal["pipes", "areas"]
 PipeNetwork = Literal["water", "sewage", "stormwater", "combined", "other"]
 Bounds = tuple[float, float, float, float]
 """West, south, east and north, in WGS 84 degrees."""
+LayerText = Annotated[str, Field(max_length=100), OneLine]
 LayerPath = Annotated[list[Position], Field(min_length=2)]
 
 
@@ -37,10 +38,10 @@ class LayerObject(Message):
 
     paths: list[LayerPath] = Field(min_length=1)
     """A pipe's one line, or an area's closed outer ring followed by its holes."""
-    name: str = Field(default="", max_length=100)
+    name: LayerText = ""
     network: PipeNetwork = "other"
-    dimension: str = Field(default="", max_length=100)
-    material: str = Field(default="", max_length=100)
+    dimension: LayerText = ""
+    material: LayerText = ""
 
 
 class LayerSummary(Message):

@@ -10,6 +10,7 @@ import pytest
 from deploy.local.demo.history.map_layers import CASE_TYPE
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
 from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm, SubmitCase
+from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.map_layers import RemoveMapLayer
 from services.cases.contract.operations.publishing import CheckTypeVersion, PublishTypeVersion
 from services.cases.contract.types.case import CaseView
@@ -73,6 +74,7 @@ def test_a_layer_change_reaches_drafts_but_not_submitted_cases(
 ) -> None:
     sent, waiting = (draft(desk, properties=place(300)) for _ in range(2))
     desk.ask(SubmitCase(case_id=sent.case_id), FIRM)
+    desk.ask(AssignCase(case_id=sent.case_id), CASEWORKER)
     imported(desk, LayerObject(paths=[square(300, 0, 50)]), layer_id=layer.layer_id, **AREAS)
     refusal = desk.refused(SubmitCase(case_id=waiting.case_id), FIRM)
     assert [error.field for error in refusal.errors] == ["spill_measures"]

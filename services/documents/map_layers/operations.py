@@ -49,7 +49,7 @@ def _outcome(result: BinaryIO) -> LayerReading:
     result.seek(max(0, result.tell() - 2))
     is_complete = result.read() == b"\n\n"
     result.seek(0)
-    outcome = json.loads(result.readline(CHUNK)) if is_complete else {"fault": "too_large"}
+    outcome: Any = json.loads(result.readline(CHUNK)) if is_complete else {"fault": "too_large"}
     if outcome.get("fault") in get_args(LayerFault):
         raise _refusal(outcome["fault"], **outcome.get("facts", {}))
     return LayerReading.model_validate(outcome)

@@ -33,7 +33,7 @@ def story(timeline: Timeline, people: People) -> Story:
     administrator = people.staff("administrator")[0]
     zone = LayerObject(paths=[[*ZONE, ZONE[0]]], name="Brønnen i Eksempelveien")
     layers: list[tuple[str, LayerKind, list[LayerObject]]] = [
-        ("Ledninger", "pipes", list(_pipes())),
+        ("Ledninger", "pipes", [*_pipes(), *_along_drawn_street()]),
         ("Sikringssoner", "areas", [zone]),
     ]
     for name, kind, objects in layers:
@@ -65,3 +65,11 @@ def _pipes() -> Iterator[LayerObject]:
                     facts = {"name": name, "dimension": dimension, "material": material}
                     main = [(lon, lat), (lon + PLOT * 2.5, lat)]
                     yield LayerObject(paths=[main], network=network, **facts)
+
+
+def _along_drawn_street() -> Iterator[LayerObject]:
+    """Lay the mains along Eksempelveien as the sandbox's map and address search have it."""
+    for place, (name, network, dimension, material) in enumerate(MAINS):
+        lon = 5.3219 - place * PLOT / 6
+        facts = {"name": name, "dimension": dimension, "material": material}
+        yield LayerObject(paths=[[(lon, 60.3905), (lon, 60.3938)]], network=network, **facts)

@@ -81,7 +81,7 @@ class ForkServer:
                     socket.send_fds(self._requests, [request], fds)
             finally:
                 os.close(writing)
-            _copy_to_end(reply, out, max_bytes, seconds or DEADLINE_SECONDS)
+            _copy_to_end(reply, out, max_bytes, seconds)
 
     def close(self) -> None:
         """Kill the server and any running child."""
@@ -91,9 +91,9 @@ class ForkServer:
         self.process.wait()
 
 
-def _copy_to_end(reply: io.FileIO, out: IO[bytes], max_bytes: int, seconds: float) -> None:
+def _copy_to_end(reply: io.FileIO, out: IO[bytes], max_bytes: int, seconds: float = 0) -> None:
     """Copy the reply, draining it until the child exits so that the server is free again."""
-    received, deadline = 0, clock.monotonic() + seconds
+    received, deadline = 0, clock.monotonic() + (seconds or DEADLINE_SECONDS)
     while select.select([reply], [], [], max(0.0, deadline - clock.monotonic()))[0]:
         more = reply.read(CHUNK)
         if not more:

@@ -76,6 +76,7 @@ nav:
       - Retention of cases: retention.md
       - Shut-offs and alerts to residents: shut-offs.md
       - Wording of letters and messages: wording.md
+      - Map layers: map-layers.md
       - Fees: fees.md
       - Rules and opinions: behaviour/rules.md
       - Messages: behaviour/messages.md

@@ -121,6 +121,7 @@ ENTRIES = (
             "/fakturagrunnlag",
             "/feilmeldinger",
             "/import",
+            "/kartlag",
             "/katalog",
             "/kontaktpunkter",
             "/meldinger",

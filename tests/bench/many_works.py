@@ -37,6 +37,10 @@ SELECT id, 'survey', 'approved', '', '[]', '[]', received_at + interval '55 days
 FROM "case" WHERE id LIKE '0bench%' AND status = 'closed' AND type = 'RORM' AND right(id, 1) = '3'
 ON CONFLICT DO NOTHING
 """
+COMPLETE_SURVEYED = """
+UPDATE "case" SET completed_on = delivered_at FROM delivered_item
+WHERE case_id = id AND id LIKE '0bench%' AND completed_on IS NULL
+"""
 ADD_INCIDENTS = """
 INSERT INTO incident (reference, utility, reported_at, severity, report, source, source_count,
     state, rung_steps, texted_steps, resolved_at, facts, created_at)
@@ -53,7 +57,11 @@ ON CONFLICT DO NOTHING
 def add(bed: Description, utility: str) -> None:
     """Add the rows that are missing, and update the planner's statistics."""
     reports = json.dumps([_report(number) for number in range(INCIDENTS)])
-    _run(bed, "cases", (ADD_ORDERS, ADD_SURVEYS, "VACUUM (ANALYZE) work_order, delivered_item"))
+    _run(
+        bed,
+        "cases",
+        (ADD_ORDERS, ADD_SURVEYS, COMPLETE_SURVEYED, "VACUUM (ANALYZE) work_order, delivered_item"),
+    )
     values = {"utility": utility, "reports": reports}
     _run(bed, "notify", (ADD_INCIDENTS, "VACUUM (ANALYZE) incident"), values)
 

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from random import Random
 
 from deploy.local.description import Description
-from tests.bench import many_users, many_works, town
+from tests.bench import many_pipes, many_users, many_works, town
 from tests.bench.growing import demo_crowd
 from tests.bench.many_cases import copy_cases
 from tests.bench.people import logged_in
@@ -30,6 +30,15 @@ def _key(dice: Random) -> str:
     is_large = dice.random() < 1 / 3
     gnr, bnr = dice.choice(town.LARGE) if is_large else map(dice.choice, (town.GNRS, town.BNRS))
     return f"{town.KOMMUNENR}-{gnr}-{bnr}"
+
+
+def _nearby(dice: Random) -> str:
+    reference = many_works.reference(dice.randint(1, many_works.INCIDENTS))
+    return f"/api/v1/operator/incidents/{reference}/nearby"
+
+
+def _pipes(dice: Random) -> str:
+    return many_pipes.lookup_path(dice.uniform(-3000, 3000), dice.uniform(-3000, 3000))
 
 
 @dataclass(frozen=True)
@@ -47,6 +56,8 @@ LOOKUPS = (
     Lookup("property API, staff", lambda dice: f"/api/v1/operator/properties/{_key(dice)}"),
     Lookup("property page, firm", lambda dice: f"/eiendommer/{_key(dice)}", by_firm=True),
     Lookup("property API, firm", lambda dice: f"/api/v1/properties/{_key(dice)}", by_firm=True),
+    Lookup("work near an incident", _nearby),
+    Lookup("pipes in a 300 m square", _pipes),
 )
 
 
@@ -57,10 +68,15 @@ def measure(bed: Description) -> list[Result]:
     if stored < size:
         copy_cases(bed.superuser_url, "cases", crowd, stored, size)
     many_works.add(bed, crowd.utility)
+    many_pipes.copy_pipes(bed.superuser_url, "cases", crowd.utility)
     staff = logged_in(bed, "operator", role="duty").headers
     firm = logged_in(bed, "contractor").headers
     cases = asyncio.run(_cases_on_a_large_property(PlainHttp(bed.port, staff)))
-    scale = f"{max(stored, size):,} cases, {cases} on a large property"
+    sites, pipes = asyncio.run(_found_nearby(PlainHttp(bed.port, staff)))
+    scale = (
+        f"{max(stored, size):,} cases ({cases} on a large property, {sites} near an incident) "
+        f"and {many_pipes.COUNT:,} pipes ({pipes} in a square)"
+    )
     return [
         _result(each, asyncio.run(_series(each, bed.port, firm if each.by_firm else staff)), scale)
         for each in LOOKUPS
@@ -80,6 +96,17 @@ async def _cases_on_a_large_property(http: PlainHttp) -> int:
     return int(sum(view["total"] for view in views) / len(views))
 
 
+async def _found_nearby(http: PlainHttp) -> tuple[int, int]:
+    """Return the mean number of sites and surveys near an incident, and of pipes in a square."""
+    dice = Random(0)
+    near = [json.loads((await http.ask("GET", _nearby(dice))).body) for _ in range(20)]
+    pipes = json.loads((await http.ask("GET", _pipes(dice))).body)["features"]
+    await http.close()
+    assert pipes
+    assert all(any(each[part] for each in near) for part in ("sites", "surveys"))
+    return sum(len(each["sites"] + each["surveys"]) for each in near) // len(near), len(pipes)
+
+
 async def _series(lookup: Lookup, port: int, headers: dict[str, str]) -> list[float]:
     http, dice, took = PlainHttp(port, headers), Random(lookup.name), []
     for _ in range(WARM_UP + ROUNDS):
@@ -87,6 +114,7 @@ async def _series(lookup: Lookup, port: int, headers: dict[str, str]) -> list[fl
         answer = await http.ask("GET", path)
         took.append((time.perf_counter() - started) * 1000)
         assert answer.status == 200, (path, answer.body[:200])
+        assert b'"state":"unavailable"' not in answer.body, path
     await http.close()
     return took[WARM_UP:]
 

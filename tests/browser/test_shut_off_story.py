@@ -1,4 +1,4 @@
-"""A shut-off from the firm's order to the neighbour's phone."""
+"""A shut-off from the firm's order to the neighbour's phone and the duty officer's screen."""
 
 from __future__ import annotations
 
@@ -36,7 +36,9 @@ class Trench:
     lon: float = 5.4613
 
 
-def test_a_shut_off_reaches_the_neighbour(bed: Description, enter: Enter, phones: Phones) -> None:
+def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman(
+    bed: Description, enter: Enter, phones: Phones
+) -> None:
     trench = approved_trench(bed)
     mobile = subscribe(enter(viewport=PHONE, java_script_enabled=False), phones)
     order, day = order_shut_off(enter(viewport=PHONE), trench)
@@ -53,6 +55,35 @@ def test_a_shut_off_reaches_the_neighbour(bed: Description, enter: Enter, phones
     moved = phones.next_to(mobile, seen, holding="Ny tid for stengingen: Grøftebråtet")["body"]
     assert "fra kl. 14:40" in moved
 
+    duty = enter("operator", viewport={"width": 390, "height": 664})  # less the browser's bars
+    duty.log_in(*STAFF["duty"])
+    duty.open(f"/hendelser/{leak_beside(bed, trench)}")
+    call = duty.page.locator("#naermeste").get_by_role("link", name=f"Ring {FOREMAN}")
+    look(duty.page, "incident-beside-trench")
+    expect(call).to_be_in_viewport(ratio=1)
+    expect(call).to_have_attribute("href", "tel:+47" + FOREMANS_PHONE.replace(" ", ""))
+    expect(duty.page.locator("#naermeste")).to_contain_text("Graving pågår, 22 m unna")
+    duty.page.locator("form[action$='/kvitter'] [type=submit]").click()
+    expect(duty.page.locator("form[action$='/kvitter']")).to_have_count(0)
+
+
+def leak_beside(bed: Description, trench: Trench) -> str:
+    """Start the work, report a leak beside it, and return the incident's reference."""
+    with Visitor(bed) as firm, Visitor(bed, address="127.0.44.9") as passer_by:
+        firm.log_in(*FIRM_ADMIN)
+        firm.act(trench.case_id, "report_start")
+        report = {
+            "place": {"address": NEIGHBOUR, "lat": trench.lat + 0.0002, "lon": trench.lon},
+            "description": "Det fosser vann opp av grøfta.",
+            "severity": 2,
+            "reporter": {"name": "Ola Forbi", "phone": "+4790000055"},
+        }
+        reference = str(passer_by.post("/emergencies", report)["reference"])
+    with Visitor(bed, "operator") as duty:
+        duty.log_in(*STAFF["duty"])
+        until(lambda: duty.ask("GET", f"/operator/incidents/{reference}").is_success, what="it")
+    return reference
+
 
 def approved_trench(bed: Description) -> Trench:
     """Create an approved plumbing notice on the property next to the neighbour's."""
@@ -66,7 +97,7 @@ def approved_trench(bed: Description) -> Trench:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         approver.log_in(*STAFF["approver"])
-        case_id = str(sent_in(firm, "RORM", properties=[site])["case_id"])
+        case_id = str(sent_in(firm, "RORM", properties=[site], work_kind="repair")["case_id"])
         decided(caseworker, approver, case_id, "approved")
     return Trench(case_id)
 

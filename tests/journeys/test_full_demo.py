@@ -161,6 +161,8 @@ def test_the_open_incident_has_a_trench_and_a_survey_beside_it(log_in: dict[str,
     nearby = officer.get(f"/operator/incidents/{leak['reference']}/nearby")
     assert "Sildrebakken 20" in {site["case"]["place"] for site in nearby["sites"]}
     assert nearby["surveys"][0]["metres"] == 0
+
+
 def test_one_property_has_every_kind_of_record(log_in: dict[str, Visitor]) -> None:
     path = "/properties/4601-41-132"
     view = log_in["duty_officer"].get(f"/operator{path}")

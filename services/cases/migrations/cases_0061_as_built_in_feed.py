@@ -3,7 +3,7 @@
 from alembic import op
 
 revision = "cases_0061"
-down_revision = "cases_0057"
+down_revision = "cases_0060"
 branch_labels = None
 depends_on = None
 

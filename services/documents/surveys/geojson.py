@@ -154,6 +154,8 @@ def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None
     _take_geometry(
         feature.get("geometry", feature), Line(line, code, [], attributes=attributes), reading
     )
+    shape = feature.get("geometry", feature)
+    reading.end_object(dict(named), str(shape.get("type")) if isinstance(shape, dict) else "")
 
 
 def _take_geometry(geometry: Any, feature: Line, reading: Reading) -> None:

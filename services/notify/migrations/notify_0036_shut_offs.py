@@ -3,7 +3,7 @@
 from alembic import op
 
 revision = "notify_0036"
-down_revision = "notify_0034"
+down_revision = "notify_0035"
 branch_labels = None
 depends_on = None
 

@@ -131,12 +131,12 @@ ingress:
   tlsSecret: ""
   # The defaults are for ingress-nginx; docs/kubernetes.md lists what any controller must allow.
   annotations:
-    nginx.ingress.kubernetes.io/proxy-body-size: 65m
+    nginx.ingress.kubernetes.io/proxy-body-size: 101m
     nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
     nginx.ingress.kubernetes.io/proxy-buffering: "off"
     nginx.ingress.kubernetes.io/proxy-buffer-size: 16k
     nginx.ingress.kubernetes.io/proxy-connect-timeout: "2"
-    nginx.ingress.kubernetes.io/proxy-read-timeout: "120"
+    nginx.ingress.kubernetes.io/proxy-read-timeout: "330"
 
 # Denies all traffic to and from the release's pods, except what each process needs. Peers are written as in a NetworkPolicy.
 networkPolicy:

@@ -53,4 +53,4 @@ def names_of_areas(session: Session, utility: str) -> dict[str, str]:
     uploaded = select(MapLayer.code, MapLayer.name).where(
         MapLayer.utility == utility, MapLayer.kind == "areas", MapLayer.import_id.is_not(None)
     )
-    return dict(session.execute(uploaded.order_by(MapLayer.name)).tuples().all())
+    return dict(session.execute(uploaded.order_by(MapLayer.name)).all())

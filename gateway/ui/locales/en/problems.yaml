@@ -60,6 +60,7 @@ field:
   literal_error: Choose one of the options.
   enum: Choose one of the options.
   list_type: A list is required here.
+  tuple_type: A list is required here.
   dict_type: An object is required here.
   model_type: An object is required here.
   model_attributes_type: An object is required here.

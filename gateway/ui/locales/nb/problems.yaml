@@ -60,6 +60,7 @@ field:
   literal_error: Velg et av alternativene.
   enum: Velg et av alternativene.
   list_type: Her kreves en liste.
+  tuple_type: Her kreves en liste.
   dict_type: Her kreves et objekt.
   model_type: Her kreves et objekt.
   model_attributes_type: Her kreves et objekt.

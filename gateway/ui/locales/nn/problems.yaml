@@ -60,6 +60,7 @@ field:
   literal_error: Vel eitt av alternativa.
   enum: Vel eitt av alternativa.
   list_type: Her trengst ei liste.
+  tuple_type: Her trengst ei liste.
   dict_type: Her trengst eit objekt.
   model_type: Her trengst eit objekt.
   model_attributes_type: Her trengst eit objekt.

@@ -49,6 +49,8 @@ SAID: dict[str, Any] = {
     "approved": True,
     "freeze_id": "x",
     "unit_id": "x",
+    "layer_id": "x",
+    "number": 0,
     "opinion_id": "x",
     "question": "Kapasitet?",
     "answer": "Ja",

@@ -24,7 +24,6 @@ waits:
 # steps: methods of CaseSteps, with an argument after a space.
 # last_step: how long ago the group's oldest and newest case took its last step.
 # types: used in turn.
-# address: puts the cases on one property.
 # answers: override those in forms.yaml.
 # address: a house in one of the streets of forms.yaml; otherwise chosen at random.
 groups:

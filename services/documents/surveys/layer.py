@@ -156,6 +156,8 @@ def _system_of(reading: Reading) -> int:
 
 def _select(reading: _LayerReading, kind: str) -> tuple[list[_Object], int]:
     """Return one object for each line or polygon of the wanted kind, and the number left out."""
+    if line := reading.dangling.get("TRASE" if kind == "pipes" else "FLATE"):
+        raise Unusable("damaged" if kind == "pipes" else "open_area", line=line)
     chosen, skipped = list[_Object](), reading.without_lines
     for each in reading.objects:
         if each.line in reading.boundaries:

@@ -83,6 +83,8 @@ class Reading:
     lines: list[Line] = field(default_factory=list)
     surfaces: list[Surface] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
+    dangling: dict[str, int] = field(default_factory=dict)
+    """By SOSI group type, the line of the first group that refers to one that the file lacks."""
     _counts: Counter[str] = field(default_factory=Counter)
 
     def name_system(self, named: str, epsg: int | None, line: int) -> None:

@@ -55,6 +55,12 @@ class _Group:
     pending: list[float] = field(default_factory=list)
     coordinates: list[tuple[int, str, list[float]]] = field(default_factory=list)
     references: list[str] = field(default_factory=list)
+    """The values of `..REF`: serial numbers, with those of each hole in parentheses."""
+
+    def serials(self, *, with_holes: bool) -> list[str]:
+        """Return the serial numbers of the groups that this one refers to."""
+        text = " ".join(self.references)
+        return _REFERENCE.findall(text if with_holes else text.partition("(")[0])
 
 
 @dataclass
@@ -80,7 +86,7 @@ class _SosiFile:
             if level <= 2 and group.current in _DIMENSIONS:
                 self._take_coordinates(group, at, values)
             elif level <= 2 and group.current == "REF":
-                group.references += _REFERENCE.findall(" ".join(values))
+                group.references += values
             elif level == 2 or (level and (group.kind == "HODE" or "ENHET" not in name)):
                 # In a data group a deeper ENHET belongs to an attribute, not to the coordinates.
                 group.attributes.setdefault(name, " ".join(values))
@@ -101,10 +107,17 @@ class _SosiFile:
             self.reading.end_object(group.attributes, group.kind)
 
     def resolve_surfaces(self) -> None:
-        """Resolve surfaces' boundaries. Runs last, as a surface may refer to later curves."""
+        """Resolve surfaces' boundaries. Runs last, as a surface may refer to later curves.
+
+        A reference to another surface, such as an island, means that surface's outer boundary.
+        """
+        outlines = {group.serial: group.serials(with_holes=False) for group in self.surfaces}
         for group in self.surfaces:
-            serials = dict.fromkeys(group.references)
+            named = dict.fromkeys(group.serials(with_holes=True))
+            serials = dict.fromkeys(part for each in named for part in outlines.get(each, [each]))
             boundary = [self.by_serial[each] for each in serials if each in self.by_serial]
+            if len(boundary) < len(serials):
+                self.reading.dangling.setdefault(group.kind, group.line)
             if boundary:
                 code = code_among(group.attributes)
                 self.reading.surfaces.append(Surface(group.line, code, boundary, group.written))

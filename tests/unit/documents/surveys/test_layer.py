@@ -77,6 +77,12 @@ def test_a_sosi_surface_is_assembled_from_its_curves() -> None:
     assert [len(ring) for ring in area["paths"]] == [5, 4]
 
 
+def test_a_hole_that_names_a_surface_is_that_surfaces_outline() -> None:
+    island = ".FLATE 8:\n..REF :3\n(:4)\n.KURVE 4:\n..NØ\n42 50 42 55 45 55 42 50\n.SLUTT"
+    _, areas = read(sosi(AREAS.replace("(:3)", "(:8)").replace(".SLUTT", island)), "areas")
+    assert [[len(ring) for ring in each["paths"]] for each in areas] == [[5, 4], [4, 4]]
+
+
 def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
     lines = [[at(0, 0), at(9, 0)], [at(0, 5), at(9, 5)]]
     polygons = [[square(0, 0, 50), square(0, 0, 20)], [square(0, 0, 5)], [square(200, 0, 5)]]
@@ -103,6 +109,9 @@ def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
         (collection(LINE), "areas", "no_areas"),
         (sosi(AREAS), "pipes", "no_pipes"),
         (sosi(AREAS.replace(" :-2", "")), "areas", "open_area"),
+        (sosi(AREAS.replace(":1 :-2", ":7")), "areas", "open_area"),
+        (sosi(AREAS.replace(":1 :-2 (:3)", ":7")), "areas", "open_area"),
+        (sosi(PIPES.replace(".SLUTT", ".TRASE 5:\n..REF :1 :7\n.SLUTT")), "pipes", "damaged"),
         (sosi(PIPES.replace("...ENHET 1\n", "")), "pipes", "no_unit"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",

@@ -63,8 +63,14 @@ def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman
     expect(call).to_be_in_viewport(ratio=1)
     expect(call).to_have_attribute("href", "tel:+47" + FOREMANS_PHONE.replace(" ", ""))
     expect(duty.page.locator("#naermeste")).to_contain_text("Graving pågår, 22 m unna")
-    duty.page.locator("form[action$='/kvitter'] [type=submit]").click()
-    expect(duty.page.locator("form[action$='/kvitter']")).to_have_count(0)
+    acknowledge = duty.page.get_by_role("button", name="Jeg tar den")
+    expect(acknowledge).to_be_in_viewport(ratio=1)
+    above, below = call.bounding_box(), acknowledge.bounding_box()
+    assert above
+    assert below
+    assert above["y"] + above["height"] <= below["y"]
+    acknowledge.click()
+    expect(acknowledge).to_have_count(0)
 
 
 def leak_beside(bed: Description, trench: Trench) -> str:
@@ -74,7 +80,7 @@ def leak_beside(bed: Description, trench: Trench) -> str:
         firm.act(trench.case_id, "report_start")
         report = {
             "place": {"address": NEIGHBOUR, "lat": trench.lat + 0.0002, "lon": trench.lon},
-            "description": "Det fosser vann opp av grøfta.",
+            "description": "Det fosser vann opp av grøfta, ned mot kjelleren til naboen. " * 3,
             "severity": 2,
             "reporter": {"name": "Ola Forbi", "phone": "+4790000055"},
         }

@@ -2,6 +2,7 @@ public_notices:
   title: Public notices
   lead: Water shut-offs, boil-water notices and flood warnings.
   none: No public notices.
+  planned: Planned
   holds: In force now
   over: Ended
   corrected: Corrected

@@ -2,6 +2,7 @@ public_notices:
   title: Driftsmeldinger
   lead: Stengt vann, kokevarsel og fare for flom.
   none: Ingen driftsmeldinger.
+  planned: Planlagt
   holds: Gjelder nå
   over: Avsluttet
   corrected: Rettet

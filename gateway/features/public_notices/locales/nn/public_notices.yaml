@@ -2,6 +2,7 @@ public_notices:
   title: Driftsmeldingar
   lead: Stengt vatn, kokevarsel og fare for flaum.
   none: Ingen driftsmeldingar.
+  planned: Planlagd
   holds: Gjeld no
   over: Avslutta
   corrected: Retta

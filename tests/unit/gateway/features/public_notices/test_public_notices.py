@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from xml.etree import ElementTree
 
 import pytest
 from httpx import AsyncClient
 
+from services.chassis import clock
 from services.notify.contract.events.public_notices import PublicNoticePublished
 from services.notify.contract.operations.public_notices import GetPublicNotice, ListPublicNotices
 from services.notify.contract.types.public_notices import Corner, PublicNotices, PublicNoticeView
@@ -60,6 +61,25 @@ async def test_front_page_shows_active_notices_and_renders_without_them(
     bus.tell(PublicNoticePublished(**facts))
     assert 'href="/driftsmeldinger/1"' in (await client.get("/")).text
     assert {call.request.which for call in bus.of(ListPublicNotices)} == {"holding"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "hours", "label"),
+    [
+        ("planned_closure", 48, "Planlagt"),
+        ("changed_time", 48, "Planlagt"),
+        ("planned_closure", -1, "Gjelder nå"),
+        ("boil_water", 1, "Gjelder nå"),
+    ],
+)
+async def test_a_shut_off_is_labelled_as_planned_until_it_starts(
+    client: AsyncClient, bus: Bus, kind: str, hours: int, label: str
+) -> None:
+    changes = {"kind": kind, "starts_at": clock.now() + timedelta(hours=hours)}
+    published = notice("1", "Storgata").model_copy(update=changes)
+    bus.answer(GetPublicNotice, PublicNotices(items=[published]))
+    page = (await client.get("/driftsmeldinger/1")).text
+    assert [each for each in ("Planlagt", "Gjelder nå") if each in page] == [label]
 
 
 async def test_corrected_notice_is_marked_below_its_correction(

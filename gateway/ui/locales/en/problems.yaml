@@ -64,6 +64,11 @@ field:
   dict_type: An object is required here.
   model_type: An object is required here.
   model_attributes_type: An object is required here.
+  bad_interval: The end date cannot be before the start date, and the period can be at most ten years.
+  base64: The content is not valid base64.
+  cursor_invalid: The cursor is invalid. Pass the value from the previous response unchanged, or start again without it.
+  no_letter: This action has no letter.
+  not_set_up: You have not set up this method. Choose another.
   date_type: Enter a valid date.
   date_parsing: Enter a valid date. Check the year.
   date_from_datetime_parsing: Enter a valid date.

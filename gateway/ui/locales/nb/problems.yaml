@@ -64,6 +64,11 @@ field:
   dict_type: Her kreves et objekt.
   model_type: Her kreves et objekt.
   model_attributes_type: Her kreves et objekt.
+  bad_interval: Sluttdatoen kan ikke være før startdatoen, og perioden kan være høyst ti år.
+  base64: Innholdet er ikke gyldig base64.
+  cursor_invalid: Markøren er ugyldig. Bruk verdien fra forrige svar uendret, eller start på nytt uten den.
+  no_letter: Denne handlingen har ikke noe brev.
+  not_set_up: Du har ikke satt opp denne metoden. Velg en annen.
   date_type: Skriv en gyldig dato.
   date_parsing: Skriv en gyldig dato. Sjekk årstallet.
   date_from_datetime_parsing: Skriv en gyldig dato.

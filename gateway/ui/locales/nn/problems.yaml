@@ -64,6 +64,11 @@ field:
   dict_type: Her trengst eit objekt.
   model_type: Her trengst eit objekt.
   model_attributes_type: Her trengst eit objekt.
+  bad_interval: Sluttdatoen kan ikkje vere før startdatoen, og perioden kan vere høgst ti år.
+  base64: Innhaldet er ikkje gyldig base64.
+  cursor_invalid: Markøren er ugyldig. Bruk verdien frå førre svar uendra, eller start på nytt utan han.
+  no_letter: Denne handlinga har ikkje noko brev.
+  not_set_up: Du har ikkje sett opp denne metoden. Vel ein annan.
   date_type: Skriv ein gyldig dato.
   date_parsing: Skriv ein gyldig dato. Sjekk årstalet.
   date_from_datetime_parsing: Skriv ein gyldig dato.

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import importlib
+import re
 from collections.abc import Iterator
 from typing import Any, get_args
 
 import pytest
 from pydantic import ValidationError
 
+from deploy.local.paths import ROOT
 from gateway.platform.texts import texts
 from services.chassis.i18n import LANGUAGES, Language
 from services.chassis.messages import Kind, Refusal, Request
@@ -73,6 +75,14 @@ def test_every_contract_field_error_has_a_message() -> None:
             except ValidationError as problem:
                 found |= {error["type"] for error in problem.errors(include_url=False)}
     assert {"extra_forbidden", "literal_error", "string_too_long"} <= found
+    assert sorted(code for code in found if not texts().has(f"field.{code}")) == []
+
+
+def test_every_field_error_in_the_source_has_a_message() -> None:
+    files = [file for folder in ("services", "gateway") for file in (ROOT / folder).rglob("*.py")]
+    raised = re.compile(r'FieldError\([^()]*?code="(\w+)"')
+    found = {code for file in files for code in raised.findall(file.read_text())}
+    assert "cursor_invalid" in found
     assert sorted(code for code in found if not texts().has(f"field.{code}")) == []
 
 

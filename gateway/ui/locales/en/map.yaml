@@ -17,6 +17,7 @@ map:
   position_wrong: "Enter the coordinates like this: 60.39130, 5.32210."
   choose: This case is red, and other open cases are blue. Select a point for details.
   not_fetched: The map is not available right now.
+  of_site: Map of the site
   around: Larger map with nearby cases
   here: Case location
   nearby: Other open cases nearby

@@ -17,6 +17,7 @@ map:
   position_wrong: 'Skriv koordinatene slik: 60.39130, 5.32210.'
   choose: Saken er rød, og andre åpne saker er blå. Trykk på et punkt for å se hva det er.
   not_fetched: Kartet kan ikke hentes nå.
+  of_site: Kart over arbeidsstedet
   around: Større kart, og andre saker i nærheten
   here: Saken gjelder
   nearby: Andre åpne saker i nærheten

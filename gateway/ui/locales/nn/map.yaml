@@ -17,6 +17,7 @@ map:
   position_wrong: 'Skriv koordinatane slik: 60.39130, 5.32210.'
   choose: Saka er raud, og andre opne saker er blå. Trykk på eit punkt for å sjå kva det er.
   not_fetched: Kartet kan ikkje hentast no.
+  of_site: Kart over arbeidsstaden
   around: Større kart, og andre saker i nærleiken
   here: Saka gjeld
   nearby: Andre opne saker i nærleiken

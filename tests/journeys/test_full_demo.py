@@ -26,7 +26,9 @@ from services.chassis.clock import OSLO
 from services.chassis.db import audit, inbox
 from services.chassis.db.tables import AuditHead
 from services.identity.contract.types.enums import StaffRole
+from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 
 LONGEST = timedelta(minutes=30)
 pytestmark = [pytest.mark.system, pytest.mark.timeout(LONGEST.total_seconds())]
@@ -172,6 +174,18 @@ def test_one_property_has_every_kind_of_record(log_in: dict[str, Visitor]) -> No
     assert {each["properties"]["kind"] for each in drawn} >= {"property", "survey", "incident"}
     assert "Gnr. 41 bnr. 132" in page(log_in["duty_officer"], "/eiendommer?q=ternesvingen+12")
     assert 0 < log_in["firm_admin"].get(path)["total"] < view["total"]
+
+
+def test_a_resident_can_subscribe_to_the_announced_shut_off(
+    demo: Description, log_in: dict[str, Visitor]
+) -> None:
+    house = log_in["firm_admin"].get("/addresses", params={"q": "Kumlokkvegen 4"})["items"][0]
+    phones, mobile = Phones(demo.sandbox_url), seeded.mobile()
+    wanted = {name: house[name] for name in ("address", "lat", "lon")} | {"mobile": mobile}
+    with Visitor(demo) as resident, phones.code_to(mobile) as code:
+        pending = resident.post("/address-subscriptions", wanted)["subscription_id"]
+        resident.post(f"/address-subscriptions/{pending}/confirm", {"code": code()})
+    assert "Kumlokkvegen" in phones.next_to(mobile, set(), holding="Ny tid")["body"]
 
 
 def test_seeding_the_demo_sends_no_messages(sent_at_start: list[dict[str, Any]]) -> None:

@@ -7,8 +7,8 @@ applicants: [admin@rorlegger.example, montor@rorlegger.example, montor@rorlegger
 caseworkers: [saksbehandler@vann.example, saksbehandler@vann.example, saksbehandler@vann.example, saksbehandler2@vann.example,
               saksbehandler2@vann.example, godkjenner@vann.example, godkjenner2@vann.example]
 
-# The type of the cases in shut_offs.py.
-shut_off_type: RORM
+# The cases in shut_offs.py. Their streets are in the sandbox's address register, so a visitor can subscribe there.
+shut_offs: {type: RORM, announced: Kumlokkvegen 2, drafted: Vannverksgata 3}
 
 # The shortest and the longest wait before a step.
 waits:

@@ -24,12 +24,12 @@ def stories(timeline: Timeline, people: People) -> list[Story]:
 
 
 def _story(script: Script, people: People, *, ahead: int, announced: bool) -> Story:
-    timeline, code = script.timeline, PLAN["shut_off_type"]
+    timeline, code = script.timeline, PLAN["shut_offs"]["type"]
     kind = case_types()[code]
     yield timeline.at(4, 9)
     applicants = (people[email] for email in PLAN["applicants"])
     firm = next(each for each in applicants if each.professions & set(kind.definition.professions))
-    site = Site.pick(script.dice)
+    site = Site.pick(script.dice, PLAN["shut_offs"]["announced" if announced else "drafted"])
     form = Form(kind, CONTENT["types"][code][0], site, firm)
     steps = CaseSteps(script, people, form, people[PLAN["caseworkers"][0]])
     steps.submit()

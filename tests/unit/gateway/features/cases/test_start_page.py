@@ -109,3 +109,5 @@ async def test_only_waiting_requests_are_listed(client: AsyncClient, bus: Bus) -
     page = await opened(client, "/saker")
     assert re.findall(r'href="/foresporsler#f-(\w+)"', page) == ["waiting"]
     assert "Sluk AS ber om å overta saken." in page
+    update = await client.get("/saker", headers={**by_cookie("kari"), "HX-Request": "true"})
+    assert "Sluk AS ber om å overta saken." in update.text

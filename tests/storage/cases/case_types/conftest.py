@@ -31,6 +31,7 @@ REQUESTS = (
     type_drafts.ListTypeDrafts,
     type_drafts.GetSharedParts,
     type_drafts.GetTypeDraft,
+    type_drafts.ExportTypeDraft,
     type_drafts.StartTypeDraft,
     type_drafts.SaveTypeDraft,
     type_drafts.DiscardTypeDraft,

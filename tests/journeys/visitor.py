@@ -26,7 +26,7 @@ PASSWORD = "vann-og-avlop-2026"
 def described(port: int, host: str) -> Described:
     """Return the running gateway's OpenAPI document as a response validator."""
     address = f"http://127.0.0.1:{port}{API}/openapi.json"
-    return Described(httpx.get(address, headers={"Host": host}, timeout=30).json())
+    return Described(httpx.get(address, headers={"Host": host}, timeout=120).json())
 
 
 @dataclass

@@ -120,7 +120,9 @@ def test_plumbing_notice(firm: Window, inputs: dict[str, Path]) -> None:
 
 
 def test_meter_swap(firm: Window, inputs: dict[str, Path]) -> None:
-    page, keys = firm.page, Keyboard(firm.page)
+    """The barcode reader loads late, and its result must not take the focus from the button."""
+    page, keys, held = firm.page, Keyboard(firm.page), []
+    page.route(re.compile("barcode-search"), lambda route: held.append(route))  # noqa: PLW0108 - Playwright cannot wrap a built-in
     firm.open("/saker")
     keys.press(page.locator('main a[href$="/rask"]').first, "**/rask")
     page.wait_for_selector("form[data-quick][data-ready]")
@@ -130,5 +132,13 @@ def test_meter_swap(firm: Window, inputs: dict[str, Path]) -> None:
     keys.fill("[name=old_meter_reading]", "842")
     keys.fill("[name=new_meter_number]", seeded.digits(8))
     keys.fill("[name=owner_name]", "Tora Tastatur")
-    keys.press_button("Send inn", "**/kvittering")
+    send = page.get_by_role("button", name="Send inn")
+    scanning = page.locator("[data-scans=old_meter_number] [data-scanned]")
+    keys.focus(send)
+    expect(scanning).not_to_be_empty(timeout=30_000)
+    for route in held:
+        route.continue_()
+    expect(scanning).to_be_empty(timeout=30_000)
+    expect(send).to_be_focused()
+    keys.press(send, "**/kvittering")
     expect(page.locator(".receipt .big")).to_contain_text("VA-")

@@ -45,8 +45,13 @@ async function scan(form, camera, photo) {
   } else {
     status.textContent = field.value ? "" : form.dataset.notRead;
   }
-  const isElsewhere = document.activeElement.matches("input:not([type=file]), textarea, select");
-  if (!isElsewhere) focusNext(form, camera.querySelector("input"));
+}
+
+// Whether the user is typing, or has gone to another control while the photo was processed.
+function hasMovedOn(camera, focusedBefore) {
+  const focused = document.activeElement;
+  if (focused.matches("input:not([type=file]), textarea, select")) return true;
+  return focused !== focusedBefore && focused !== document.body && !camera.contains(focused);
 }
 
 async function take(form, camera) {
@@ -56,11 +61,13 @@ async function take(form, camera) {
     if (taken.has(input)) setFile(input, taken.get(input));
     return;
   }
+  const focused = document.activeElement;
   const { file, name } = await smaller(photo);
   setFile(input, new File([file], name, { type: file.type }));
   form.dispatchEvent(new Event("change", { bubbles: true }));
   await showPhoto(camera);
   await scan(form, camera, photo); // at full resolution, since a barcode is a small part of the photo
+  if (!hasMovedOn(camera, focused)) focusNext(form, input);
 }
 
 // Returns an object whose `idle()` resolves when no photo is being processed.

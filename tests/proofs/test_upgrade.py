@@ -1,7 +1,7 @@
 """Data written by a release is intact in this version, in place and from a backup.
 
 The system tests upgrade the latest release. With `UPGRADE` set, as in `make proofs`, every release
-is upgraded, and the latest one is also rolled back to its backup.
+is upgraded and restored from its backup, and the latest one is also rolled back to it.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ from deploy.local.testbed import Testbed
 from tests.journeys.visitor import Visitor
 from tests.proofs import upgrade_data as data
 from tests.proofs.test_backup import make
-from tests.releases.snapshot import Snapshot, recorded
+from tests.releases.snapshot import recorded
 from tests.releases.source import RELEASES, runnable
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 FULL_PROOF = "UPGRADE" in os.environ
 
 
@@ -46,12 +46,12 @@ class Before:
 def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: Path) -> None:
     old, backups = runnable(release, tmp_path / release), tmp_path / "backups"
     backups.mkdir()
-    offers = recorded(release)
-    has_backups, is_latest = "make backup" in offers, release == RELEASES[-1]
+    has_backups = FULL_PROOF and "make backup" in recorded(release)
+    is_latest = release == RELEASES[-1]
 
     with Testbed(release=old) as bed:
         with data.users(bed.here) as clients:
-            before = write_and_read(clients, offers)
+            before = write_and_read(clients, release)
             if has_backups:
                 make("backup", bed.data, backups, release=old)
             if is_latest:
@@ -73,9 +73,9 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
             assert_backup_restores(bed, backups, old, before, later)
 
 
-def write_and_read(clients: data.Users, offers: Snapshot) -> Before:
+def write_and_read(clients: data.Users, release: str) -> Before:
     """Create test data in the old release; record its API responses, audit log and cookies."""
-    stored = data.write(clients, offers)
+    stored = data.write(clients, release)
     responses = data.read_back(clients, stored)
     audit_log = data.audit_log(clients["administrator"])
     assert {entry["service"] for entry in audit_log.values()} >= {"cases", "documents", "identity"}

@@ -18,7 +18,7 @@ from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import accepted, approve, read, register, the_letter
 from tests.journeys.test_parties_api import BOTH_SAID
 from tests.journeys.visitor import Visitor
-from tests.releases.snapshot import Snapshot
+from tests.releases.snapshot import recorded
 from tests.storage.documents.letters.test_letters import words_of
 from tests.support.surveys import EAST, NORTH, kof
 from tests.support.waiting import until
@@ -35,7 +35,8 @@ INVALID_ANSWERS = {
     "planned_start": "0026-03-01",
     "owner_email": INVALID_ADDRESS,
 }
-"""Accepted by the releases up to dbf6a527, and refused as new input since."""
+LENIENT_RELEASES = ("94db7612", "dbf6a527")
+"""The releases that accepted these values. Later ones store them only as unfinished answers."""
 FIRM_PATHS = (
     *("/me", "/firm", "/firm/users", "/firm/invitations", "/firm/api-keys"),
     *("/saved-views", "/former-cases"),
@@ -72,14 +73,15 @@ def users(system: Description, cookies: Cookies | None = None) -> Iterator[Users
         yield clients
 
 
-def write(clients: Users, offers: Snapshot) -> Stored:
+def write(clients: Users, release: str) -> Stored:
     """Store cases in several states, including values that later releases refuse or migrate."""
     firm, caseworker = clients["firm"], clients["caseworker"]
-    stored = Stored()
+    stored, offers = Stored(), recorded(release)
     key = {"name": "Fagsystem", "scopes": ["cases:read"]}
     stored.api_key = firm.post("/firm/api-keys", key)["secret"]
-    firm.post("/firm/invitations", {"email": INVALID_ADDRESS, "roles": ["reader"]})
-    firm.did("PATCH", "/firm", json={"emails": {"invoice": INVALID_ADDRESS}})
+    address = INVALID_ADDRESS if release in LENIENT_RELEASES else "per@firma.example"
+    firm.post("/firm/invitations", {"email": address, "roles": ["reader"]})
+    firm.did("PATCH", "/firm", json={"emails": {"invoice": address}})
     side = "waiting_on" if "waiting_on" in offers["schema CaseFilters"] else "ball"
     firm.post("/saved-views", {"name": "Hos oss", "filters": {side: "firm"}})
 
@@ -90,7 +92,7 @@ def write(clients: Users, offers: Snapshot) -> Stored:
     stored.cases["draft"] = draft["case_id"]
 
     for name in ("decided", "deficient", "transferred"):
-        stored.cases[name] = received(firm, owner_email=INVALID_ADDRESS)
+        stored.cases[name] = received(firm, owner_email=address)
     decided(caseworker, clients["approver"], stored.cases["decided"], "approved")
     letter(firm, stored.cases["decided"], "decision")
     firm.post(f"/cases/{stored.cases['decided']}/messages", {"text": "Når kan vi starte?"})

@@ -9,11 +9,11 @@ import venv
 from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[2]
-RELEASES = ("94db7612", "dbf6a527")
+RELEASES = ("94db7612", "dbf6a527", "96500ebe")
 """One commit per data format, oldest first."""
 PYTHON_PACKAGES_ONLY = """
 
-def prepare(*, for_tests):
+def prepare(*_, **__):
     venv.ensure(for_tests=False)
 """
 

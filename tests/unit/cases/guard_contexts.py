@@ -6,10 +6,10 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from services.cases.contract.types.enums import AppealState, Status
+from services.cases.contract.types.enums import Status
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
-from services.cases.domain.transitions.base import By, LifecycleName, Transition
+from services.cases.domain.transitions.base import By, LifecycleName
 from services.chassis.messages import Actor
 
 NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
@@ -48,17 +48,6 @@ def open_context(lifecycle: LifecycleName, status: Status, by: By) -> GuardConte
         duties_open=True,
         water_left_off=True,
     )
-
-
-OPENS: dict[str, AppealState] = {"appeal_late": "late", "appeal_sent_on": "sent_on"}
-"""Appeal guards that need a different appeal state from the default."""
-
-
-def open_for(move: Transition, lifecycle: LifecycleName, status: Status) -> GuardContext:
-    """Return a context in which every guard of the transition `move` passes."""
-    now = open_context(lifecycle, status, move.by)
-    states = [OPENS[guard] for guard in move.guards if guard in OPENS]
-    return replace(now, appeal=states[0]) if states else now
 
 
 def closed(guard: str, now: GuardContext) -> GuardContext:

@@ -6,6 +6,7 @@ import ast
 import subprocess
 import sys
 import tomllib
+from functools import cache
 from importlib.metadata import files, packages_distributions
 from pathlib import Path
 
@@ -67,10 +68,15 @@ def providers(module: str) -> set[str]:
     names: set[str] = set(DISTRIBUTIONS.get(module.split(".", maxsplit=1)[0], ()))
     while len(names) > 1 and "." in module:
         paths = {module.replace(".", "/") + end for end in (".py", "/__init__.py")}
-        if owners := {name for name in names if paths & set(map(str, files(name) or ()))}:
+        if owners := {name for name in names if paths & files_of(name)}:
             return owners
         module = module.rpartition(".")[0]
     return names
+
+
+@cache
+def files_of(distribution: str) -> set[str]:
+    return set(map(str, files(distribution) or ()))
 
 
 def modules_of(place: str) -> list[str]:
@@ -93,6 +99,7 @@ def test_dependencies_are_declared() -> None:
     assert imported("tests") - known == set()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("image", IMAGES)
 def test_an_image_loads_with_only_its_own_packages(image: str) -> None:
     kept = with_requirements(members(PYPROJECT, image))

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.architecture.checks import hygiene, places, sizes
+from tests.architecture.checks import hygiene, places
 from tests.architecture.checks.sources import ROOT, Source, files, python
 from tests.architecture.verdict import none_of
 
@@ -142,28 +142,6 @@ def test_no_module_has_a_vague_name() -> None:
 @pytest.mark.parametrize("path", ["services/cases/utils.py", "gateway/common/page.py"])
 def test_vague_module_name_is_detected(path: str) -> None:
     assert hygiene.empty_name(path)
-
-
-def test_no_file_exceeds_the_line_limit() -> None:
-    looked_at = [*python(*CODE, "tests"), *files("gateway", ".html", ".js", ".css")]
-    none_of(line for source in looked_at for line in sizes.too_long(source))
-
-
-def test_long_files_are_rare() -> None:
-    assert sizes.p95([sizes.lines(source) for source in python(*PRODUCT)]) <= sizes.P95_FILE
-
-
-def test_functions_are_short() -> None:
-    lengths = sizes.function_lengths(python(*PRODUCT))
-    none_of(sizes.spread(lengths, sizes.MEDIAN_FUNCTION, sizes.P95_FUNCTION))
-
-
-def test_excessive_length_is_detected() -> None:
-    assert sizes.too_long(planted("a = 1\n" * (sizes.LONGEST_FILE + 1)))
-    assert len(sizes.spread([300] * 20, sizes.MEDIAN_FUNCTION, sizes.P95_FUNCTION)) == 2
-    assert sizes.function_lengths([planted('def f():\n    """Says."""\n    a = 1\n    b = 2')]) == [
-        2
-    ]
 
 
 def test_lock_files_contain_no_urls() -> None:

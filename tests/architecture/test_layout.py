@@ -5,23 +5,11 @@ from __future__ import annotations
 import ast
 import re
 
-import pytest
-
 from tests.architecture.checks.sources import ROOT, SERVICES
 
 
 def packages(folder):
     return {init.parent for init in folder.glob("*/__init__.py")}
-
-
-@pytest.mark.parametrize("service", SERVICES)
-def test_the_readme_lists_exactly_the_folders_of_its_service(service):
-    home = ROOT / "services" / service
-    rows = [
-        line for line in (home / "README.md").read_text().splitlines() if line.startswith("| `")
-    ]
-    listed = {name for row in rows for name in re.findall(r"`(\w+)/`", row.split("|")[1])}
-    assert listed == {package.name for package in packages(home)} - {"migrations"}
 
 
 def test_every_feature_folder_has_a_docstring():

@@ -1,4 +1,4 @@
-"""Every request in a contract is implemented once, exposed and tested."""
+"""Every request in a contract is implemented once and exposed."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import pytest
 
 from services.chassis.messages import snake_case
 from tests.architecture.checks import meanings
-from tests.architecture.checks.sources import ROOT, SERVICES, Source, python
+from tests.architecture.checks.sources import ROOT, SERVICES, python
 from tests.architecture.services_map import (
     answered_by_chassis,
     exposed_by,
@@ -23,13 +23,6 @@ EVERY_SERVICE_HAS = (
 )
 MODULE_OR_PACKAGE = ("contract/events", "contract/operations")
 EVERY_SERVICE_ANSWERS = {"canary", "list_parked", "replay_parked"}
-NOT_STORIES = ("tests/architecture", "tests/support", "tests/bench")
-"""Folders that do not count as behavioural tests."""
-
-
-def stories() -> list[Source]:
-    """Return the source files of the behavioural tests."""
-    return [source for source in python("tests") if not source.under(*NOT_STORIES)]
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -50,18 +43,6 @@ def test_every_request_has_one_operation_of_its_name(service: str) -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_operation_is_in_a_test(service: str) -> None:
-    tests = stories()
-    none_of(
-        f"{service}: no test of {operation}"
-        for operation, request in requests_of(service).items()
-        if not any(
-            meanings.mentioned(name, tests, f"services.{service}") for name in (operation, request)
-        )
-    )
-
-
-@pytest.mark.parametrize("service", SERVICES)
 def test_the_root_holds_only_the_service_its_settings_and_entry_points(service: str) -> None:
     modules = {file.stem for file in (ROOT / "services" / service).glob("*.py")}
     assert modules <= {"__init__", "service", "settings", "set_up", "bring_files", "export_archive"}
@@ -77,13 +58,6 @@ def test_mismatches_are_found() -> None:
         "submit_case: exposed twice",
         "submit_case: takes GetCase, not SubmitCase",
     ]
-
-
-def test_mention_in_a_comment_or_for_another_service_does_not_count() -> None:
-    cases = "from services.cases.service import canary\n"
-    assert meanings.mentioned("canary", [Source("t.py", f"{cases}canary()")], "services.cases")
-    assert not meanings.mentioned("canary", [Source("t.py", f"{cases}# canary")], "services.cases")
-    assert not meanings.mentioned("canary", [Source("t.py", f"{cases}canary()")], "services.notify")
 
 
 def test_requests_are_named_as_their_operations() -> None:

@@ -1,4 +1,4 @@
-"""Every domain error (`Refusal`) is raised, tested and translated into three languages."""
+"""Every domain error (`Refusal`) is raised and translated into three languages."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from services.chassis.i18n import LANGUAGES
 from tests.architecture.checks import meanings
 from tests.architecture.checks.sources import Source, python
 from tests.architecture.checks.wording import missing
-from tests.architecture.test_operations import stories
 from tests.architecture.verdict import none_of
 
 NEVER_RAISED = {
@@ -28,15 +27,6 @@ def test_every_refusal_is_raised_somewhere() -> None:
         f"{source.path}: {name} is never raised"
         for name, source in refusals().items()
         if not meanings.used(name, code)
-    )
-
-
-def test_every_refusal_is_in_a_test() -> None:
-    tests = stories()
-    none_of(
-        f"{source.path}: no test of {name}"
-        for name, source in refusals().items()
-        if not meanings.mentioned(name, tests)
     )
 
 

@@ -6,7 +6,7 @@ import ast
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 
-from tests.architecture.checks.sources import Source, identifiers, imports_from, strings
+from tests.architecture.checks.sources import Source
 
 
 def classes(sources: Iterable[Source]) -> Iterator[tuple[str, tuple[str, ...], Source]]:
@@ -133,16 +133,4 @@ def _given(source: Source) -> frozenset[str]:
         if isinstance(node, ast.Name | ast.Attribute)
         and id(node) not in caught
         and id(node) not in bases
-    )
-
-
-def mentioned(name: str, tests: Iterable[Source], package: str = "") -> bool:
-    """Return whether a test mentions the name, as an identifier or a string.
-
-    With `package`, only files that import it count, since services share operation names.
-    """
-    return any(
-        name in identifiers(test) or any(value == name for _line, value in strings(test))
-        for test in tests
-        if name in test.text and (not package or imports_from(test, package))
     )

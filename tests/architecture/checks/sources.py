@@ -91,11 +91,6 @@ def dotted(node: ast.AST) -> str:
     return ""
 
 
-def imports_from(source: Source, package: str) -> bool:
-    """True when the file imports anything of the package."""
-    return any(name == package or name.startswith(f"{package}.") for name in _imported(source))
-
-
 @cache
 def _imported(source: Source) -> frozenset[str]:
     found: set[str] = set()

@@ -7,12 +7,15 @@ against a system test, give its number and the test. Results go to `results` in 
 from __future__ import annotations
 
 import argparse
+import os
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from queue import SimpleQueue
 
 from deploy.local.description import VARIABLE
 from deploy.local.output import echo
@@ -40,14 +43,6 @@ def _arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
-def take_notes(notes: Path, environment: dict[str, str]) -> None:
-    """Record the lines that each test covers. Raises if a test fails without a fault."""
-    shutil.rmtree(notes, ignore_errors=True)
-    notes.mkdir(parents=True)
-    command = [*PYTEST, "-p", reach.__name__, "-n", "2", "tests/unit", "tests/storage"]
-    subprocess.run(command, cwd=ROOT, env={**environment, reach.FOLDER: str(notes)}, check=True)
-
-
 def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str, str]) -> str:
     """Apply the fault to the copy and return the first failing test, or an empty string."""
     if not tests:
@@ -69,7 +64,7 @@ def noticed_by(fault: Fault, tests: list[str], copy: Path, environment: dict[str
 
 
 def _copy_code(to: Path) -> None:
-    shutil.copytree(ROOT, to, ignore=shutil.ignore_patterns(".git", "var", *LINKED))
+    shutil.copytree(ROOT, to, ignore=shutil.ignore_patterns(".git", "var", ".*_cache", *LINKED))
     for name in LINKED:
         (to / name).symlink_to(ROOT / name)
 
@@ -80,22 +75,35 @@ def main() -> int:
     drawn = dict(enumerate(draw(find_all(ROOT), chosen.seed, chosen.count), 1))
     faults = {number: drawn[number] for number in chosen.only or drawn}
     notes = results_folder() / "reach"
-    noticed: list[str] = []
+    if not (chosen.tests or chosen.keep_notes):
+        reach.record(notes)
+    workers = 1 if chosen.tests else len(os.sched_getaffinity(0))
     with Testbed(("postgres",)) as bed, tempfile.TemporaryDirectory() as folder:
         environment = {**bed.environment(), "PYTHONDONTWRITEBYTECODE": "1"}
         if chosen.tests:
             del environment[VARIABLE]
-        elif not chosen.keep_notes:
-            take_notes(notes, environment)
         Path(folder).chmod(TRAVERSABLE_MODE)
-        _copy_code(copy := Path(folder, "code"))
-        for number, fault in faults.items():
+        copies: SimpleQueue[Path] = SimpleQueue()
+        for worker in range(workers):
+            _copy_code(copy := Path(folder, str(worker)))
+            copies.put(copy)
+
+        def try_fault(fault: Fault) -> tuple[str, int]:
             tests = chosen.tests or reach.find_tests(notes, fault)[:MOST_TESTS]
-            test = noticed_by(fault, tests, copy, environment)
-            noticed += [test] if test else []
-            result = {"fault": str(fault), "noticed_by": test or None}
-            store_results(f"faults-{chosen.seed}.json", {f"{number:03}": result})
-            echo(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {len(tests)} tests'}")
+            free = copies.get()
+            try:
+                return noticed_by(fault, tests, free, environment), len(tests)
+            finally:
+                copies.put(free)
+
+        noticed: list[str] = []
+        with ThreadPoolExecutor(workers) as pool:
+            outcomes = pool.map(try_fault, faults.values())
+            for (number, fault), (test, tried) in zip(faults.items(), outcomes, strict=True):
+                noticed += [test] if test else []
+                result = {"fault": str(fault), "noticed_by": test or None}
+                store_results(f"faults-{chosen.seed}.json", {f"{number:03}": result})
+                echo(f"{number:>2} {fault}\n   {test or f'NOT NOTICED by {tried} tests'}")
         if again := sorted({test.partition("[")[0] for test in noticed if "::" in test}):
             echo("Those that noticed must pass without a fault:")
             subprocess.run([*PYTEST, *again], cwd=copy, env=environment, check=True)

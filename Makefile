@@ -3,7 +3,7 @@
 
 LOCAL = python3 -m deploy.local
 
-.PHONY: up cluster node down set-up status doctor follow backup restore test test-system check docs audit bench proofs fuzz faults browsers images manual-pictures
+.PHONY: up cluster node down set-up status doctor follow backup restore test test-system test-deps coverage check docs audit bench proofs fuzz faults browsers images manual-pictures
 
 up:  ## run everything with demo data until Ctrl-C; ARGS=--no-seed for an empty portal
 	@exec $(LOCAL) up $(ARGS)
@@ -35,11 +35,17 @@ backup:  ## back up the running portal to the folder BACKUPS
 restore:  ## restore the newest backup while the portal is stopped; ARGS=2026-12-23T010000 for an older one
 	@$(LOCAL) restore $(ARGS)
 
-test:  ## unit, storage and architecture tests, and the main job over the API; ARGS="tests/browser -k x" runs any test
+test:  ## unit and storage tests, and the main job over the API; ARGS="tests/browser -k x" runs any test
 	@$(LOCAL) test $(ARGS)
 
-test-system:  ## the other tests: whole instances, a browser, outside servers
+test-system:  ## a whole portal over the API and in a browser; installs Chromium, GDAL, LibreOffice and fonts
 	@$(LOCAL) test-system $(ARGS)
+
+test-deps:  ## install what test-system needs, without running it
+	@$(LOCAL) test-deps
+
+coverage:  ## branch coverage of the unit and storage tests
+	@$(LOCAL) coverage
 
 check:  ## ruff, mypy, the JavaScript linter, import contracts, architecture tests
 	@$(LOCAL) check
@@ -53,7 +59,7 @@ audit:  ## published advisories for the locked packages
 bench:  ## run the benchmarks
 	@$(LOCAL) bench $(ARGS)
 
-proofs:  ## run the reliability checks
+proofs:  ## run the reliability checks; also installs Ceph, Postfix, Dovecot, Prometheus and Caddy
 	@$(LOCAL) proofs $(ARGS)
 
 manual-pictures:  ## retake the user manual's screenshots from a temporary demo

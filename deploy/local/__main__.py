@@ -18,6 +18,7 @@ from deploy.local.output import echo
 from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
 from deploy.local.running import running_folder, stop_running
 from deploy.local.setup import Needs, prepare
+from deploy.local.tiers import names_system_tests
 
 NAME = "entreprenorportalen"
 DEFAULT_PORT = 8000
@@ -30,8 +31,9 @@ ENVIRONMENT = f"""environment:
   RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba
   OTEL_*        tracing, which OTEL_EXPORTER_OTLP_ENDPOINT turns on"""
 TEST_COMMANDS = {
-    "test": "run the unit, storage and architecture tests and the main job; or those named",
-    "test-system": "run the other tests, against whole instances and a browser",
+    "test": "run the unit and storage tests and the main job; or those named",
+    "test-system": "run the system tests, against a whole portal and a browser",
+    "coverage": "report the branch coverage of the unit and storage tests",
     "bench": "run the benchmarks",
     "proofs": "run the reliability checks",
     "fuzz": "send generated requests to the API",
@@ -40,7 +42,8 @@ TEST_COMMANDS = {
 }
 """Test commands, available only in a checkout. Further arguments are passed to the test runner."""
 TOOL_COMMANDS = {
-    "check": "run the linters, the type checker and the import contracts",
+    "check": "run the linters, the type checker and the architecture tests",
+    "test-deps": "install what test-system needs, without running it",
     "docs": "build the documentation site",
     "audit": "look up published advisories for the locked packages",
     "images": "build the container images and test them",
@@ -102,15 +105,12 @@ def arguments() -> argparse.ArgumentParser:
 
 
 def dependencies_of(command: str, rest: list[str]) -> Needs:
-    """Return the dependency set that a command needs.
-
-    `test` with arguments gets the system test dependencies, as it may select system tests.
-    """
-    if command == "test" and not rest:
-        return "tests"
-    if command in (*TEST_COMMANDS, "images"):
-        return "system tests"
-    return "tools" if command == "check" else "run"
+    """Return the dependency set that a command needs; for `test`, that of the tests it names."""
+    if command == "proofs":
+        return "proofs"
+    if command in ("test", "coverage", "faults", "check") and not names_system_tests(rest):
+        return "development"
+    return "system tests" if command in (*TEST_COMMANDS, "test-deps", "images") else "run"
 
 
 def port_setting(name: str, default: int) -> int:
@@ -175,6 +175,7 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
         "set-up": lambda: suite.set_up(data, rest),
         "doctor": lambda: tools.doctor(data, rest),
         "check": suite.check,
+        "test-deps": lambda: 0,
         "images": trial.build_and_test,
     }
     return commands.get(chosen.command, partial(suite.run_tests, chosen.command, rest))()

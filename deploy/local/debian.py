@@ -25,6 +25,7 @@ from deploy.local.server_files import (
     postgres_contrib,
 )
 
+ETC = Path("/etc")
 STARTS_SERVICES = Path("/usr/sbin/policy-rc.d")
 DO_NOT_START = "#!/bin/sh\nexit 101\n"
 
@@ -72,7 +73,7 @@ OFFICE = (
     Package("libreoffice-writer-nogui", (LIBREOFFICE / "libswlo.so").exists),
     Package("libreoffice-calc-nogui", (LIBREOFFICE / "libsclo.so").exists),
     Package("libreoffice-math-nogui", (LIBREOFFICE / "libsmlo.so").exists),
-    Package("fonts-liberation2", (FONTS / "liberation2").exists),
+    Package("fonts-liberation2", lambda: any(FONTS.glob("liberation*"))),
     Package("fonts-crosextra-carlito", (FONTS / "crosextra").exists),
 )
 """LibreOffice for previews of documents and spreadsheets, and fonts with Word's metrics."""
@@ -82,7 +83,9 @@ LETTER_FONTS = (
     Package("fonts-symbola", (FONTS / "ancient-scripts" / "Symbola_hint.ttf").exists),
 )
 """Fallback fonts for letters: most scripts; Chinese, Japanese and Korean; symbols and emoji."""
-TO_TEST = (_program("chromium-headless-shell"),)
+NODE = (Package("nodejs", lambda: shutil.which("node") is not None), _program("npm"))
+"""Node.js, which builds the front end of a checkout."""
+CHROMIUM = (_program("chromium-headless-shell"),)
 """Headless Chromium, which needs half the CPU time of the full browser."""
 S3_SERVER = (
     Package("ceph-common", lambda: shutil.which("ceph") is not None),
@@ -124,21 +127,20 @@ def missing(packages: tuple[Package, ...]) -> list[str]:
     return [package.name for package in packages if not package.present()]
 
 
-def ensure_for_tests(*, system: bool) -> None:
-    """Install what the tests use besides `TO_RUN`; `system` adds a browser and more servers."""
+def ensure_for_system_tests() -> None:
+    """Install a browser, GDAL, and the optional packages of `make up`."""
     _install_optional()
-    if system:
-        install(TO_TEST + GDAL)
-        _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
-        _install_mail_servers()
-        _try_to_install(PROMTOOL, "tests of alarms are skipped")
-        _try_to_install(PROXY, "the test of the proxy is skipped")
+    install(CHROMIUM + GDAL)
 
 
-def _install_mail_servers() -> None:
-    """Install Postfix and Dovecot, unless Postfix would replace another mail server."""
+def ensure_for_proofs() -> None:
+    """Install the servers that the proofs run besides the portal's own."""
+    _try_to_install(S3_SERVER, "tests against a real S3 server are skipped")
+    # Postfix would replace another mail server.
     if POSTFIX_MASTER.exists() or not Path("/usr/sbin/sendmail").exists():
         _try_to_install(MAIL_SERVERS, "tests against real mail servers are skipped")
+    _try_to_install(PROMTOOL, "tests of alarms are skipped")
+    _try_to_install(PROXY, "the test of the proxy is skipped")
 
 
 def install_optional_in_background(log: Path) -> None:
@@ -214,16 +216,29 @@ def _apt(*arguments: str) -> None:
 
 @contextmanager
 def _system_services_off() -> Iterator[None]:
-    """Stop apt from starting the packages' system services; the portal runs private servers."""
-    if STARTS_SERVICES.exists():
-        yield
-        return
-    STARTS_SERVICES.write_text(DO_NOT_START)
-    STARTS_SERVICES.chmod(0o755)
+    """Keep the services of the packages that the block installs from starting, now or at boot.
+
+    The portal runs private servers. Services that were enabled before stay enabled.
+    """
+    before, has_policy = _boot_links(), STARTS_SERVICES.exists()
+    if not has_policy:
+        STARTS_SERVICES.write_text(DO_NOT_START)
+        STARTS_SERVICES.chmod(0o755)
     try:
         yield
     finally:
-        STARTS_SERVICES.unlink(missing_ok=True)
+        if not has_policy:
+            STARTS_SERVICES.unlink(missing_ok=True)
+        for link in _boot_links() - before:
+            if link.parent.suffix == ".d":
+                link.rename(link.with_name(f"K{link.name[1:]}"))  # as `update-rc.d disable` does
+            else:
+                link.unlink()  # as `systemctl disable` does
+
+
+def _boot_links() -> set[Path]:
+    """Return the links by which systemd and System V init start services."""
+    return {*ETC.glob("systemd/system/*.wants/*"), *ETC.glob("rc?.d/S*")}
 
 
 if __name__ == "__main__":

@@ -10,8 +10,10 @@ from deploy.local.postgres_server import database_url
 from deploy.local.processes import COMMON_SETTINGS, FIKS_IO, PROCESSES, SEED, TOOLS, Process
 from deploy.local.rabbitmq_server import amqp_uri
 
-# The only environment variables that child processes inherit, besides those of tracing and archive.
+# The only environment variables that child processes inherit, besides tracing's and Fiks IO's.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
+# Settings that the environment may replace, in the processes that have them.
+OVERRIDABLE = ("ARCHIVE", "WEBHOOK_TARGETS")
 
 INTERNAL_PORTS = (
     "postgres",
@@ -202,8 +204,9 @@ def environment(
     if inherited:
         passed_on |= tracing_settings(os.environ, process)
         values |= {name: os.environ.get(name, "") for name in FIKS_IO if name in values}
-        if "ARCHIVE" in values and os.environ.get("ARCHIVE"):
-            values["ARCHIVE"] = os.environ["ARCHIVE"]
+        for name in OVERRIDABLE:
+            if name in values and os.environ.get(name):
+                values[name] = os.environ[name]
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
 
 

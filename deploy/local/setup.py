@@ -7,10 +7,10 @@ from typing import Literal
 from deploy.local import conda, debian, frontend, venv
 from deploy.local.paths import IN_CHECKOUT, PYTHON, ROOT, VENV
 
-Needs = Literal["run", "tools", "tests", "system tests"]
+Needs = Literal["run", "development", "system tests", "proofs"]
 """A set of dependencies to install; each set includes the ones listed before it.
 
-`tools` are the linters and other development packages.
+`development` adds only Python packages: the linters and the test runner.
 """
 
 
@@ -19,10 +19,12 @@ def prepare(needs: Needs) -> None:
 
     An installed package already has its Python packages and its front end.
     """
-    debian.install(debian.TO_RUN)
+    debian.install(debian.TO_RUN + (debian.NODE if IN_CHECKOUT else ()))
     conda.selected_rabbitmq()
-    if needs in ("tests", "system tests"):
-        debian.ensure_for_tests(system=needs == "system tests")
+    if needs in ("system tests", "proofs"):
+        debian.ensure_for_system_tests()
+    if needs == "proofs":
+        debian.ensure_for_proofs()
     if IN_CHECKOUT:
         venv.ensure(for_tests=needs != "run")
         frontend.ensure()

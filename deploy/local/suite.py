@@ -3,7 +3,10 @@
 import json
 import os
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
+from subprocess import PIPE, STDOUT
 
 from deploy.local.control import Control
 from deploy.local.description import VARIABLE
@@ -11,8 +14,9 @@ from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import COMMAND, PYTHON, ROOT, DataFolder
 from deploy.local.testbed import Testbed
+from deploy.local.tiers import TIERS, names_tests
 
-PYTEST = ("-m", "pytest", "-p", "no:pytest_nameko")
+PYTEST = ("-m", "pytest")
 COMMANDS = {
     "test": PYTEST,
     "test-system": PYTEST,
@@ -20,17 +24,14 @@ COMMANDS = {
     "manual-pictures": (*PYTEST, "tests/browser/manual_pictures.py"),
     "bench": ("-m", "tests.bench"),
     "fuzz": ("-m", "tests.fuzz"),
+    "coverage": ("-m", "tests.faults.reach"),
     "faults": ("-m", "tests.faults"),
 }
-TIERS = {"test": "not system or main_job", "test-system": "system and not main_job"}
-"""The pytest marker expression of each test command.
-
-Every test matches exactly one. `make test` with arguments selects from all tests.
-"""
 NEED_AN_INSTANCE = ("bench", "fuzz")
 """Commands that need a running instance up front. Under pytest, fixtures start one on demand."""
-PARALLEL_OPTIONS = ("-n", "2", "--dist", "loadscope", "--no-loadscope-reorder", "--durations", "15")
-"""Two processes, each with its own instance; tests/conftest.py distributes the files."""
+CORES_PER_WORKER = {"test": 1, "test-system": 2}
+"""A system test keeps a portal and a browser busy, and its waits time out if they are starved."""
+MAX_WORKERS = 4
 
 PROGRAMS = PYTHON.parent
 CHECKS: tuple[tuple[str | Path, ...], ...] = (
@@ -39,18 +40,16 @@ CHECKS: tuple[tuple[str | Path, ...], ...] = (
     (PROGRAMS / "mypy", "--strict", "services", "gateway", "deploy"),
     (PROGRAMS / "lint-imports",),
     ("npm", "run", "--silent", "lint"),
-    (PROGRAMS / "pytest", "-p", "no:pytest_nameko", "-q", "tests/architecture"),
+    (PROGRAMS / "pytest", "-q", "-m", "not proof", "tests/architecture"),
 )
 
 
 def run_tests(command: str, rest: list[str]) -> int:
     """Run a test command against new instances and return its exit status."""
     arguments = [str(PYTHON), *COMMANDS[command], *rest]
-    if command == "test-system" or (command == "test" and not rest):
-        arguments += ["-m", TIERS[command], *(() if rest else PARALLEL_OPTIONS)]
-    # Both processes must collect the same tests in the same order, sets included.
-    environment = {**os.environ, "PYTHONHASHSEED": "0"}
-    environment.pop(VARIABLE, None)
+    if command in TIERS and not names_tests(rest):
+        arguments = [str(PYTHON), *PYTEST, *tier_arguments(command), *rest]
+    environment = _environment()
     if command not in NEED_AN_INSTANCE:
         return subprocess.run(arguments, cwd=ROOT, env=environment, check=False).returncode
     with Testbed() as bed:
@@ -58,9 +57,37 @@ def run_tests(command: str, rest: list[str]) -> int:
         return subprocess.run(arguments, cwd=ROOT, env=environment, check=False).returncode
 
 
+def tier_arguments(command: str) -> list[str]:
+    """Return pytest's arguments for a whole tier, in as many workers as there are cores for."""
+    cores = len(os.sched_getaffinity(0))
+    workers = min(cores // CORES_PER_WORKER[command], MAX_WORKERS)
+    parallel = ("-n", str(workers), "--dist=loadfile", "--no-loadscope-reorder")
+    return [
+        *TIERS[command],
+        "-m",
+        "not proof",
+        "--durations=10",
+        *(parallel if workers > 1 else ()),
+    ]
+
+
+def _environment() -> dict[str, str]:
+    # Without cached bytecode, every worker and child process would compile the code again.
+    unwanted = (VARIABLE, "PYTHONDONTWRITEBYTECODE")
+    environment = {name: value for name, value in os.environ.items() if name not in unwanted}
+    return environment | {"PYTHONHASHSEED": "0"}  # all workers must collect the same order
+
+
 def check() -> int:
-    """Run all checks, continuing after a failure. Return 1 if any failed."""
-    failed = [check for check in CHECKS if subprocess.run(check, cwd=ROOT, check=False).returncode]
+    """Run all checks, one per core, continuing after a failure. Return 1 if any failed."""
+    run = partial(
+        subprocess.run, cwd=ROOT, env=_environment(), stdout=PIPE, stderr=STDOUT, text=True
+    )
+    failed = []
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        for command, done in zip(CHECKS, pool.map(run, CHECKS), strict=True):
+            echo(done.stdout.rstrip())
+            failed += [command] if done.returncode else []
     for check in failed:
         echo(f"failed: {' '.join(Path(word).name for word in check)}")
     return 1 if failed else 0

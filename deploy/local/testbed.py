@@ -13,6 +13,7 @@ import signal
 import subprocess
 import tempfile
 import time
+from collections.abc import Mapping
 from pathlib import Path
 from types import TracebackType
 from typing import Self
@@ -32,7 +33,8 @@ class Testbed:
 
     `only` names processes (default: the ONLY variable, or all). `release` is the source tree to
     run. KEEP=1 in the environment preserves the folder and its logs. The small demo is loaded
-    unless `full_demo` is true. `cluster` starts the failover rehearsal.
+    unless `full_demo` is true. `cluster` starts the failover rehearsal. `settings` are added to
+    the environment of `up`.
     """
 
     # Stop pytest from collecting this class because of its name.
@@ -46,7 +48,9 @@ class Testbed:
         release: Path = ROOT,
         full_demo: bool = False,
         cluster: bool = False,
+        settings: Mapping[str, str] | None = None,
     ) -> None:
+        self._settings = settings or {}
         self._only = ",".join(only) or os.environ.get("ONLY", "")
         self._seed = seed
         self._demo = "full" if full_demo else "small"
@@ -101,6 +105,7 @@ class Testbed:
             cwd=release,
             env={
                 **os.environ,
+                **self._settings,
                 "DATA": str(self._folder.root),
                 "PORT": str(ports["port"]),
                 "SANDBOX_PORT": str(ports["sandbox"]),

@@ -57,7 +57,7 @@ def _install(lock: Path) -> None:
     if not _stamp() or not PYTHON.exists():
         echo("Building .venv")
         _run(
-            [sys.executable, "-m", "venv", "--clear", str(VENV)],
+            [_interpreter(), "-m", "venv", "--clear", str(VENV)],
             "The virtual environment could not be created",
         )
     STAMP.unlink(missing_ok=True)
@@ -74,6 +74,17 @@ def _install(lock: Path) -> None:
     with long_step(f"Installing Python packages from {lock.name}"):
         _run([*pip, "--require-hashes", "-r", str(lock)], "Python packages could not be installed")
     STAMP.write_text(json.dumps({lock.name: mark}))
+
+
+def _interpreter() -> str:
+    """Return the system's Python if it has this one's version and can create environments.
+
+    Distributions build it with profile-guided optimisation, which pyenv's builds lack.
+    """
+    name = f"python{sys.version_info.major}.{sys.version_info.minor}"
+    system = Path("/usr/bin", name)
+    is_usable = system.exists() and Path("/usr/lib", name, "ensurepip").exists()
+    return str(system) if is_usable else sys.executable
 
 
 def _run(command: list[str], failure_message: str) -> None:

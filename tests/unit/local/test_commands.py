@@ -38,22 +38,52 @@ def installed(monkeypatch: pytest.MonkeyPatch) -> list[debian.Package]:
 
 
 @pytest.mark.parametrize(
-    ("command", "rest", "office", "browser"),
+    ("command", "rest", "added"),
     [
-        ("up", [], False, False),
-        ("test", [], True, False),
-        ("test", ["tests/browser"], True, True),
-        ("test-system", [], True, True),
+        ("up", [], set()),
+        ("test", [], set()),
+        ("test", ["tests/unit/cases", "-k", "browser"], set()),
+        ("test", ["tests/browser"], {"chromium-headless-shell"}),
+        ("test-system", [], {"chromium-headless-shell"}),
+        ("proofs", [], {"chromium-headless-shell", "radosgw"}),
     ],
 )
-def test_a_command_waits_only_for_the_packages_it_needs(
-    installed: list[debian.Package], command: str, rest: list[str], office: bool, browser: bool
+def test_a_command_installs_only_the_packages_it_needs(
+    installed: list[debian.Package], command: str, rest: list[str], added: set[str]
 ) -> None:
     setup.prepare(dependencies_of(command, rest))
 
+    more = {package.name for package in set(installed) - set(debian.TO_RUN)}
     assert set(debian.TO_RUN) <= set(installed)
-    assert (debian.OFFICE[0] in installed) == office
-    assert (debian.TO_TEST[0] in installed) == (debian.S3_SERVER[0] in installed) == browser
+    assert more & {"chromium-headless-shell", "radosgw"} == added
+    assert bool(more) == bool(added)
+
+
+def test_installing_leaves_no_new_service_enabled(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    systemd, init = tmp_path / "systemd/system/multi-user.target.wants", tmp_path / "rc2.d"
+    for folder in (systemd, init):
+        folder.mkdir(parents=True)
+    (systemd / "ssh.service").touch()
+    (init / "S01ssh").touch()
+
+    def apt(command: str, *_: str) -> None:
+        assert "exit 101" in debian.STARTS_SERVICES.read_text()
+        if command == "install":
+            for file in (systemd / "postfix.service", init / "S01postfix", tmp_path / "postfix"):
+                file.touch()
+
+    monkeypatch.setattr(debian, "ETC", tmp_path)
+    monkeypatch.setattr(debian, "STARTS_SERVICES", tmp_path / "policy-rc.d")
+    monkeypatch.setattr(debian, "_may_install", lambda: True)
+    monkeypatch.setattr(debian, "_apt", apt)
+
+    debian.install((debian.Package("postfix", (tmp_path / "postfix").exists),))
+
+    assert [link.name for link in systemd.iterdir()] == ["ssh.service"]
+    assert sorted(link.name for link in init.iterdir()) == ["K01postfix", "S01ssh"]
+    assert not debian.STARTS_SERVICES.exists()
 
 
 def test_without_root_a_missing_optional_package_is_only_reported(

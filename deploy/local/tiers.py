@@ -1,0 +1,21 @@
+"""Which tests each command runs. Standard library only."""
+
+from collections.abc import Sequence
+
+MAIN_JOB = "tests/journeys/test_main_job_api.py"
+SYSTEM_FOLDERS = ("tests/browser", "tests/journeys", "tests/wire", "tests/proofs")
+TIERS = {
+    "test": (MAIN_JOB, "tests/storage", "tests/unit", "tests/support"),
+    "test-system": (*SYSTEM_FOLDERS, f"--deselect={MAIN_JOB}"),
+}
+"""The pytest arguments of each tier. `make check` runs the remaining folder, `architecture`."""
+
+
+def names_tests(arguments: Sequence[str]) -> bool:
+    """Return whether pytest arguments name tests by path, rather than being options only."""
+    return any(each.removeprefix("./").partition("/")[0] == "tests" for each in arguments)
+
+
+def names_system_tests(arguments: Sequence[str]) -> bool:
+    """Return whether pytest arguments name a path among the system tests."""
+    return any(each.removeprefix("./").startswith(SYSTEM_FOLDERS) for each in arguments)

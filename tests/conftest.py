@@ -1,4 +1,4 @@
-"""Per-process testbed fixtures, test ordering and xdist scheduling."""
+"""Fixtures for the portals and servers that tests share, and the order of test files."""
 
 from __future__ import annotations
 
@@ -9,18 +9,21 @@ from collections.abc import Generator, Iterator
 from contextlib import ExitStack
 from datetime import UTC, datetime
 from pathlib import Path
+from random import Random
 
 import pytest
 from hypothesis import settings
-from xdist.scheduler.loadscope import LoadScopeScheduling
 
 from deploy.local.description import VARIABLE, Description
 from deploy.local.failure import CannotStart
 from deploy.local.paths import DataFolder
 from deploy.local.testbed import Testbed
 from services.chassis import garbage
+from tests.journeys import sessions
+from tests.support.allowed_address import allowing_settings
 from tests.support.collector import Collector, collecting
 from tests.support.logs import trouble_since
+from tests.support.prepared_data import PreparedData
 from tests.support.s3_server import S3Server
 from tests.support.servers.mail import MailServers, mail_servers
 
@@ -32,34 +35,39 @@ settings.register_profile("suite", deadline=None, derandomize=True)
 settings.register_profile("proofs", deadline=None, derandomize=False)  # obeys --hypothesis-seed
 settings.load_profile("suite")
 """Hypothesis examples are deterministic. Deadlines are off because they depend on machine load."""
-ONE_S3_SERVER = (
-    "tests/unit/chassis/objects/",
-    "tests/storage/documents/inspector/test_moving_files.py",
-)
-"""Tests that share one S3 server, which takes several seconds to start."""
-SYSTEM_FIXTURES = frozenset({"bed", "browser", "mail_server", "s3_server"})
-"""A test that uses one of these is a system test, marked or not."""
-FIRST = ("tests/browser/", "tests/journeys/", "tests/wire/", "tests/proofs/")
-"""The slowest folders, which need a full testbed and therefore run first."""
-BREAK_PARTS = (
-    "tests/journeys/test_emergencies_parts_down.py",
-    "tests/proofs/test_submissions.py",
-    "tests/journeys/test_parts_down.py",
-)
-"""System tests that stop or kill components and restart them.
-
-This order leaves pauses for the on-call phone, whose calls are rate-limited per minute.
-"""
+PROOF_FIXTURES = frozenset({"mail_server", "s3_server"})
+"""Servers that only `make proofs` installs. A test that uses one is a proof, marked or not."""
 
 
 @pytest.fixture(scope="session")
-def bed() -> Iterator[Description]:
-    """Start a testbed for this test process, or use the running one that TESTBED names."""
+def shared_portal() -> Iterator[Description]:
+    """Start the portal that this process's test files use one after another."""
+    with Testbed(settings=allowing_settings()) as system:
+        yield system.here
+
+
+@pytest.fixture(scope="session")
+def prepared_data(shared_portal: Description) -> PreparedData:
+    return PreparedData(shared_portal)
+
+
+@pytest.fixture(scope="module")
+def bed(request: pytest.FixtureRequest) -> Iterator[Description]:
+    """A portal with the small demo and nothing of other test files, or the one in TESTBED."""
     if VARIABLE in os.environ:
         yield Description.read()
-        return
-    with Testbed() as system:
-        yield system.here
+    elif request.node.get_closest_marker("own_portal"):
+        with Testbed() as system:
+            yield system.here
+    else:
+        portal = request.getfixturevalue("shared_portal")
+        prepared = request.getfixturevalue("prepared_data")
+        processes = portal.control.status()
+        yield portal
+        restarted = [each.name for each in portal.control.status() if each not in processes]
+        prepared.restore()
+        assert not restarted, "a process crashed, or the file lacks the marker `own_portal`"
+    sessions.clear()
 
 
 @pytest.fixture(scope="session")
@@ -101,18 +109,6 @@ def collector() -> Iterator[Collector]:
         yield running
 
 
-class FileByFile(LoadScopeScheduling):
-    """An xdist scheduler that distributes whole files and groups the S3 tests on one worker."""
-
-    def _split_scope(self, nodeid: str) -> str:
-        return "the S3 server" if nodeid.startswith(ONE_S3_SERVER) else nodeid.partition("::")[0]
-
-
-def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> FileByFile:
-    """Use the per-file scheduler for parallel runs."""
-    return FileByFile(config, log)
-
-
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(
     item: pytest.Item, call: pytest.CallInfo[None]
@@ -134,14 +130,15 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark system tests and run the slowest first, with outage tests last among those."""
-
-    def place(item: pytest.Item) -> tuple[bool, int]:
-        file = item.nodeid.partition("::")[0]
-        broken = BREAK_PARTS.index(file) + 1 if file in BREAK_PARTS else 0
-        return not file.startswith(FIRST), broken
-
+    """Mark the proofs, and shuffle the files if `ORDER` has a seed."""
     for item in items:
-        if SYSTEM_FIXTURES.intersection(getattr(item, "fixturenames", ())):
-            item.add_marker(pytest.mark.system)
-    items.sort(key=place)
+        if PROOF_FIXTURES.intersection(getattr(item, "fixturenames", ())):
+            item.add_marker(pytest.mark.proof)
+    if seed := os.environ.get("ORDER"):
+
+        def rank(item: pytest.Item) -> list[float]:
+            """Keep each folder together, since its files may share fixtures."""
+            parts = item.nodeid.partition("::")[0].split("/")
+            return [Random(f"{seed} {part}").random() for part in parts]
+
+        items.sort(key=rank)

@@ -18,7 +18,6 @@ from tests.bench.report import Result
 from tests.browser.conftest import ARGUMENTS, CHROMIUM, Window
 from tests.journeys.cases import approved, complete_draft
 from tests.journeys.conftest import FIRM_ADMIN
-from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.ports import free_port
 
@@ -89,7 +88,7 @@ def results(bed: Description) -> Iterator[Result]:
         )
         for name, path in PUBLIC_PAGES.items():
             yield measure_page(name, bed.base_url + path, port)
-        window = Window(browser.new_page(), bed.base_url, Phones(bed.sandbox_url))
+        window = Window(browser.new_page(), bed.base_url, bed)
         window.log_in(*FIRM_ADMIN)
         window.page.close()
         for name, path in pages.items():

@@ -9,14 +9,18 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Page, Playwright, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Page, Playwright, expect, sync_playwright
 
 from deploy.local.description import Description
 from gateway.settings import Portal
 from tests.journeys import sessions
 from tests.journeys.cases import approved
 from tests.journeys.phones import Phones
+from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
+from tests.support.waiting import TIMEOUT_SECONDS
+
+expect.set_options(timeout=TIMEOUT_SECONDS * 1000)  # the same as Playwright's default for actions
 
 CHROMIUM = "/usr/bin/chromium-headless-shell"
 PASSWORD = "vann-og-avlop-2026"
@@ -44,7 +48,11 @@ class Window:
 
     page: Page
     url: str
-    phones: Phones
+    bed: Description
+
+    @property
+    def phones(self) -> Phones:
+        return Phones(self.bed.sandbox_url)
 
     def open(self, path: str) -> None:
         """Wait for pending form submissions, then navigate to a path."""
@@ -56,18 +64,15 @@ class Window:
         self.page.wait_for_selector("form[data-sending]", state="detached")
 
     def log_in(self, email: str, mobile: str) -> None:
-        """Log in, reusing a cached session from another test if possible."""
-        if cookies := sessions.shared(self.url, email):
-            about: Any = {"domain": urlsplit(self.url).hostname, "path": "/", "secure": True}
-            context = self.page.context
-            context.add_cookies(
-                [{"name": name, "value": cookies[name], **about} for name in cookies]
-            )
-            self.open("/start" if "//operator." in self.url else "/saker")
-            if self.page.locator("body[data-signed-in]").count():
-                return
-            context.clear_cookies()
-        self.log_in_anew(email, mobile)
+        """Log in through the API, which is quicker than the pages, and open the first page."""
+        portal: Portal = "operator" if "//operator." in self.url else "contractor"
+        with Visitor(self.bed, portal, compares=False, url=self.url) as visitor:
+            visitor.log_in(email, mobile)
+        about: Any = {"domain": urlsplit(self.url).hostname, "path": "/", "secure": True}
+        self.page.context.add_cookies(
+            [{"name": name, "value": value, **about} for name, value in visitor.cookies.items()]
+        )
+        self.open("/start" if portal == "operator" else "/saker")
 
     def log_in_anew(self, email: str, mobile: str) -> None:
         """Start a new session with the password and the SMS code."""
@@ -138,7 +143,7 @@ def phones(bed: Description) -> Phones:
 
 
 @pytest.fixture
-def enter(bed: Description, browser: Browser, phones: Phones) -> Iterator[Enter]:
+def enter(bed: Description, browser: Browser) -> Iterator[Enter]:
     """Yield a factory for browser windows. Any CSP violation fails the test.
 
     Only offline tests allow service workers, because their requests cannot be intercepted.
@@ -156,7 +161,7 @@ def enter(bed: Description, browser: Browser, phones: Phones) -> Iterator[Enter]
         page.on("console", lambda said: stopped.append(said.text) if "CSP" in said.text else None)
         page.on("pageerror", lambda error: stopped.append(str(error)))
         url = bed.base_url if portal == "contractor" else bed.operator_url
-        return Window(page, url, phones)
+        return Window(page, url, bed)
 
     yield come
     for context in contexts:

@@ -19,9 +19,6 @@ from tests.browser.conftest import Window
 from tests.journeys.cases import sent_in
 from tests.journeys.visitor import Visitor
 
-LONGEST = 20_000
-"""The timeout in milliseconds for the page to notice a connection change."""
-
 
 @dataclass
 class Town:
@@ -161,7 +158,7 @@ def press_without_line(desk: Desk, form: Form) -> None:
     page.click(form.button)
     expect(page.locator("#offline")).to_contain_text("Skjemaet sendes når nettet er tilbake")
     page.context.set_offline(False)
-    expect(page.locator("#offline")).to_be_hidden(timeout=LONGEST)
+    expect(page.locator("#offline")).to_be_hidden()
 
 
 def lose_answer(route: Route) -> None:

@@ -9,7 +9,6 @@ import io
 from dataclasses import dataclass
 from typing import Any
 
-import pytest
 from PIL import Image
 
 from gateway.settings import Portal
@@ -18,7 +17,6 @@ from tests.browser.conftest import Enter
 from tests.browser.test_axe import things  # noqa: F401 - a fixture
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 QUALITY = 55
 AS_IT_IS: dict[str, Any] = {"animations": "allow", "caret": "initial"}
 """Screenshot options that stop Playwright from injecting styles, which the CSP forbids."""

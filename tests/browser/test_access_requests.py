@@ -16,7 +16,8 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import STAFF
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 DESK = {"width": 1280, "height": 900}
 OPEN, TO_REDACT, INTERNAL = "Befaringsrapport", "Klage fra Kvikksølvsen", "Notat om Kvikksølvsen"
 
@@ -41,7 +42,7 @@ def test_archivist_releases_redacts_and_withholds(
     for journal_type, title in (("U", OPEN), ("I", TO_REDACT), ("X", INTERNAL)):
         put_in(desk, case_id, journal_type, title, inputs["situasjonsplan.pdf"])
         row = page.locator("#dokumenter li", has_text=title)
-        expect(row.locator("a[download]")).to_be_visible(timeout=30_000)
+        expect(row.locator("a[download]")).to_be_visible()
 
     page.get_by_role("link", name="Nytt innsynskrav").click()
     page.get_by_label("Hva kravet gjelder").fill("Klagen på grøften i Eksempelveien")

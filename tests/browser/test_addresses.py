@@ -10,7 +10,7 @@ from tests.browser.conftest import Enter
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def _plot(page: Page, row: int = 0) -> list[str]:

@@ -11,7 +11,8 @@ from tests.browser.conftest import Enter
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.conftest import FIRM_ADMIN
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PATH = "/foretak/api-nokler"
 
 

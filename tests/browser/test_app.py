@@ -15,7 +15,8 @@ from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE: Any = {"width": 390, "height": 844}
 PHOTO = "grøft med posisjon.jpg"
 FIRST_LOAD_BYTES = 120_000
@@ -87,7 +88,7 @@ def test_photos_taken_offline_reach_the_draft_the_checklist_or_a_message(
 
         phone.page.context.set_offline(False)
         phone.open("/katalog")
-        until(lambda: phone.page.evaluate(STORED)["photos"] == 0, within=60, what="the deliveries")
+        until(lambda: phone.page.evaluate(STORED)["photos"] == 0, what="the deliveries")
         assert len(firm.get(f"/cases/{draft}")["values"]["photos"]) == 1
         checklist = firm.get(f"/cases/{approved_case}/checklist")["items"]
         assert len(checklist[0]["document_ids"]) == 1
@@ -117,4 +118,4 @@ def test_logging_out_asks_about_unsent_photos_and_clears_the_phone(
     phone.log_out()
     assert phone.page.evaluate(STORED) == {"photos": 0, "pages": 0}
     phone.page.context.set_offline(False)
-    expect(phone.page.locator("body:not([data-signed-in])")).to_be_attached(timeout=20_000)
+    expect(phone.page.locator("body:not([data-signed-in])")).to_be_attached()

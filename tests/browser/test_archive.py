@@ -14,7 +14,8 @@ from tests.journeys.cases import received
 from tests.support.archive import handing_over
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 ARCHIVIST = ("arkiv@vann.example", "+4790000017")
 
 
@@ -35,7 +36,7 @@ def test_an_archivist_resolves_refused_hand_overs(enter: Enter, bed: Description
     page = archivist.page
     with handing_over(bed, archive_part="VANN"):
         first, second = received(bed, "VMAL"), received(bed, "VMAL")
-        until(lambda: listed(archivist, second).count(), within=90, what="the archive's refusal")
+        until(lambda: listed(archivist, second).count(), what="the archive's refusal")
         item = listed(archivist, first).first
         expect(item).to_contain_text("Arkivet godtar ikke innholdet i meldingen.")
         expect(item).to_contain_text("Arkivdelen VANN finnes ikke.")
@@ -49,7 +50,7 @@ def test_an_archivist_resolves_refused_hand_overs(enter: Enter, bed: Description
         entry = item.locator("h3 a").get_attribute("href") or ""
         item.get_by_role("button", name="Send på nytt").click()
         expect(page.locator(f'a[href="{entry}"]')).to_have_count(0)
-        [number] = until(lambda: case_number(archivist, first), within=60, what="the case number")
+        [number] = until(lambda: case_number(archivist, first), what="the case number")
         assert re.fullmatch(r"\d{4}/\d+", number)
         archivist.open(entry)
         expect(page.locator('dt:text-is("Arkiv") + dd')).to_contain_text(f"{number}-1")

@@ -24,7 +24,8 @@ from tests.support.case_forms import complete
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 TAKEN = {"at": "2026-09-07T10:00:00Z", "lat": 60.3941, "lon": 5.3291}
 
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
 
+import httpx
 import pytest
 from playwright.sync_api import Page, ViewportSize
 
@@ -31,7 +32,7 @@ from tests.journeys.test_main_job_api import attach_and_submit, in_status
 from tests.journeys.test_work_api import ordered
 from tests.journeys.visitor import Visitor
 from tests.support.pages import pages
-from tests.support.waiting import until
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 SHOTS = os.environ.get("AXE_SHOTS", "")
 """An optional folder in which to save a 320 px screenshot of each page."""
@@ -46,6 +47,14 @@ RULES = {} if WHOLE else {"color-contrast": {"enabled": False}}
 
 All pages share one stylesheet, and many have their own tests that run every rule.
 """
+STAFF_PAGES = {
+    "caseworker": walk.CASEWORKER,
+    "zone": walk.ZONE,
+    "duty": walk.DUTY,
+    "editor": walk.EDITOR,
+    "registrar": walk.REGISTRAR,
+    "administrator": walk.ADMINISTRATOR,
+}
 FOUND = (
     "rules => axe.run({resultTypes: ['violations'], preload: false, rules: rules ?? {}})"
     ".then(r => r.violations.map("
@@ -194,7 +203,7 @@ def things(bed: Description) -> Iterator[dict[str, str]]:
         }
 
 
-@pytest.mark.system
+@pytest.mark.proof
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_axe_finds_nothing_on_any_page(
@@ -205,6 +214,24 @@ def test_axe_finds_nothing_on_any_page(
     walk_as_a_firm(walking, phones)
     walk_as_staff(walking)
     assert not walking.wrong, "\n".join(["", *walking.wrong])
+
+
+def test_every_page_renders(bed: Description, things: dict[str, str]) -> None:
+    """The same pages without a browser, which is quick enough for CI."""
+    users = [("contractor", None, walk.STRANGER), ("contractor", FIRM_ADMIN, walk.FIRM)]
+    users += [("operator", STAFF[task], paths) for task, paths in STAFF_PAGES.items()]
+    failed = []
+    with httpx.Client(base_url=f"http://127.0.0.1:{bed.port}", timeout=TIMEOUT_SECONDS) as client:
+        for portal, account, paths in users:
+            with Visitor(bed, portal) as visitor:
+                if account:
+                    visitor.log_in(*account)
+                for path in paths:
+                    page = client.get(path.format(**things), headers=visitor.headers())
+                    sent_to_login = page.headers.get("location", "").startswith("/logg-inn?")
+                    if page.is_server_error or (account and sent_to_login):
+                        failed.append(f"{portal} {path}: {page.status_code}")
+    assert failed == []
 
 
 def walk_as_a_stranger(walking: Walk, phones: Phones) -> None:
@@ -275,14 +302,7 @@ def walk_as_a_firm(walking: Walk, phones: Phones) -> None:
 
 
 def walk_as_staff(walking: Walk) -> None:
-    for task, paths in (
-        ("caseworker", walk.CASEWORKER),
-        ("zone", walk.ZONE),
-        ("duty", walk.DUTY),
-        ("editor", walk.EDITOR),
-        ("registrar", walk.REGISTRAR),
-        ("administrator", walk.ADMINISTRATOR),
-    ):
+    for task, paths in STAFF_PAGES.items():
         window = walking.begin("operator")
         if task == "caseworker":
             walking.look(window.page)

@@ -14,7 +14,7 @@ from tests.journeys.test_work_api import ordered
 from tests.journeys.visitor import Visitor
 from tests.storage.cases.complete_forms import COMPLETE
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.proof
 
 
 def test_week_view_links_to_the_order_and_offers_a_calendar_feed(

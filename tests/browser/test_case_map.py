@@ -13,7 +13,8 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.forms import PROPERTY
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PLACES = ({"lat": 60.4512, "lon": 5.4613}, {"lat": 60.4515, "lon": 5.4613})
 """Two positions a few dozen metres apart."""
 

@@ -18,7 +18,8 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE: Any = {"width": 390, "height": 844}
 CACHED_TEXT = "caches.match(location.pathname, {ignoreVary: true}).then((page) => page?.text())"
 Clients = tuple[Visitor, Visitor, Visitor]
@@ -40,7 +41,7 @@ def clients(bed: Description) -> Iterator[Clients]:
 def expect_on_first_screen(phone: Window, case_id: str, label: str) -> None:
     phone.open(f"/saker/{case_id}")
     button = phone.page.locator(":is(#status, #kontakt-oss) .ds-button").first
-    expect(button).to_contain_text(label, timeout=30_000)
+    expect(button).to_contain_text(label)
     expect(button).to_be_in_viewport(ratio=1)
 
 
@@ -75,7 +76,7 @@ def test_main_action_is_on_the_first_screen_and_a_closed_case_is_short(
     caseworker.act(case_id, "accept_supplement")
     decided(caseworker, approver, case_id, "approved")
     expect_on_first_screen(phone, case_id, "Bestill arbeid")
-    expect(page.locator("#status [data-letter=decision]")).to_be_visible(timeout=60_000)
+    expect(page.locator("#status [data-letter=decision]")).to_be_visible()
     expect(page.get_by_text("To meter.")).to_be_hidden()
 
     ordered(firm, case_id, "shut_off")
@@ -93,8 +94,8 @@ def test_main_action_is_on_the_first_screen_and_a_closed_case_is_short(
     caseworker.act(case_id, "approve_documentation")
 
     expect_on_first_screen(phone, case_id, "Ferdigbrev til kunden")
-    expect(page.locator("#status [data-letter=completion]")).to_be_visible(timeout=60_000)
-    expect(page.locator("#bilder img")).to_have_count(4, timeout=60_000)
+    expect(page.locator("#status [data-letter=completion]")).to_be_visible()
+    expect(page.locator("#bilder img")).to_have_count(4)
     expect(page.locator("#bilder li").first).to_contain_text(items[0]["label"]["nb"])
     assert page.evaluate("document.documentElement.scrollHeight") <= 2600
 
@@ -116,7 +117,7 @@ def ask_for_more_time(phone: Window, caseworker: Visitor, case_id: str) -> None:
     expect(phone.page.locator("#foresporsler")).to_contain_text("Venter på svar")
     [request] = caseworker.get(f"/cases/{case_id}")["requests"]
     caseworker.post(f"/operator/time-requests/{request['firm_request_id']}/answer", {"grant": True})
-    expect(phone.page.locator("#foresporsler")).to_contain_text("Innvilget", timeout=30_000)
+    expect(phone.page.locator("#foresporsler")).to_contain_text("Innvilget")
 
 
 def is_rejected(firm: Visitor, path: str, document_id: str) -> bool:
@@ -146,7 +147,7 @@ def test_documentation_page_names_a_refused_file_and_lists_a_delivered_photo_off
     plan.locator("summary").click()
     broken: Any = {"name": "ødelagt.pdf", "mimeType": "application/pdf", "buffer": b"no PDF"}
     plan.locator("input[type=file]").set_input_files(broken)
-    expect(plan.locator(".file[data-state=rejected]")).to_be_visible(timeout=60_000)
+    expect(plan.locator(".file[data-state=rejected]")).to_be_visible()
     document_id = plan.locator(".file input").input_value()
     asked = f"/cases/{case_id}/checklist/as_built_plan"
     until(lambda: is_rejected(firm, asked, document_id), what="the rejection in cases")

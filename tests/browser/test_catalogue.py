@@ -14,7 +14,8 @@ from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE = {"width": 390, "height": 844}
 
 

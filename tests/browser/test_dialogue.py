@@ -15,7 +15,7 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def test_a_message_appears_on_the_other_side_and_is_answered(
@@ -54,7 +54,7 @@ def test_a_message_appears_on_the_other_side_and_is_answered(
     caseworker.press("Send til foretaket")
     expect(caseworker.page.locator("#meldinger li")).to_have_count(3)
 
-    expect(firm.page.locator("#meldinger")).to_contain_text("Ja, mandag passer.", timeout=10_000)
+    expect(firm.page.locator("#meldinger")).to_contain_text("Ja, mandag passer.")
     expect(firm.page.locator("#meldinger")).not_to_contain_text("Sjekk med sonen.")
     expect(firm.page.locator("#meldinger")).to_contain_text("Lest av")
 

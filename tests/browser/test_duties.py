@@ -15,7 +15,8 @@ from tests.journeys.cases import approved
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 READABLE = "axe.run().then(r => r.violations.map(v => v.id))"
 REPORT = "Årsrapport for utskilleren"
 

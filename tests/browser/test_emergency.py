@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Route, expect
 
 from deploy.local.description import Description
@@ -12,7 +11,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 TALLEST = 1975
 """The maximum page height in pixels at a width of 390 px."""
 
@@ -50,5 +48,5 @@ def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
         duty.log_in(*STAFF["duty"])
         duty.post(f"/operator/incidents/{reference}/actions/ack")
     taken = page.get_by_role("heading", level=1, name="Vakten har tatt meldingen")
-    expect(taken).to_be_visible(timeout=15_000)
+    expect(taken).to_be_visible()
     phones.next_to(own, texts, holding=reference)

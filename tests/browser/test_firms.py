@@ -21,7 +21,8 @@ from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE = {"width": 390, "height": 844}
 PRIVATE_PERSON = "010170 12345"
 

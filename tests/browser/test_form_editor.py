@@ -18,7 +18,8 @@ from tests.storage.documents.letters.test_letters import words_of
 from tests.support import seeded
 from tests.support.wording import reworded_decision
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.proof
+
 PHONE = {"width": 390, "height": 844}
 OVERFLOW, WHERE, DRAWING = "Har bedet overløp?", "Hvor går overløpet?", "Tegning av bedet"
 LABEL = '[name="q.label.nb"]'
@@ -46,9 +47,9 @@ def test_a_new_type_in_bokmal_goes_from_the_editor_to_a_decision(
         with reworded_decision(administrator, "Dere kan bygge, jamfør sak {number}."):
             decide(enter, case_id)
             firm.open(f"/saker/{case_id}")
-            expect(firm.page.locator("#status")).to_contain_text("godkjent", timeout=20_000)
+            expect(firm.page.locator("#status")).to_contain_text("godkjent")
             letter = firm.page.locator("#dokumenter li", has_text="Vedtak").locator("a[download]")
-            expect(letter.first).to_be_attached(timeout=60_000)
+            expect(letter.first).to_be_attached()
     with firm.page.expect_download() as download:
         letter.first.click()
     assert "Dere kan bygge, jamfør sak VA-" in words_of(download.value.path().read_bytes())
@@ -183,7 +184,7 @@ def decide(enter: Enter, case_id: str) -> None:
     form.locator("[value=approved]").check()
     form.locator("[name=text]").fill("Regnbedet er i samsvar med overvannsnormen.")
     form.get_by_role("button", name="Foreslå vedtak").click()
-    expect(caseworker.page.locator("#status")).to_contain_text("godkjenner", timeout=20_000)
+    expect(caseworker.page.locator("#status")).to_contain_text("godkjenner")
     approver = enter("operator")
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")

@@ -13,7 +13,8 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 HEADER = "Saksnummer;Sakstype;Status;Tittel;Mottatt;Orgnr;Foretak;Gnr;Bnr"
 
 

@@ -13,7 +13,7 @@ from tests.journeys.conftest import STAFF
 from tests.support import seeded
 from tests.support.workbooks import workbook
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def upload(enter: Enter, address: str, rows: list[list[Any]], button: str) -> Window:

@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Enter
 from tests.journeys.conftest import STAFF
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 FORM = "form[action='/oppsett/ubrukte-kontoer']"
 FIELDS = ("warn_days", "rest_days", "erase_days")
 

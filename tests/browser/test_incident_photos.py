@@ -13,7 +13,8 @@ from tests.browser.maps import PLACE, SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHOTO = "grøft med posisjon.jpg"
 SHOWN = "[...document.querySelectorAll('.pictures img')].filter((img) => img.naturalWidth).length"
 
@@ -56,14 +57,14 @@ def test_photos_are_uploaded_when_the_connection_allows(
     expect(box).to_contain_text("Levert")
     expect(page.locator("#photos")).to_be_hidden()
     pictures = duty.page.locator(".pictures li")
-    expect(pictures).to_contain_text("Ada Rørvik", timeout=20_000)
+    expect(pictures).to_contain_text("Ada Rørvik")
     until(lambda: duty.page.evaluate(SHOWN) == 1, what="the reporter's photo")
     duty.page.evaluate("document.querySelector('.pictures img').dataset.seen = 'yes'")
 
     own = duty.page.locator("[data-photos]")
     own.locator("[data-with-place]").check(force=True)
     own.locator("input[type=file]").first.set_input_files(inputs[PHOTO])
-    expect(pictures).to_have_count(2, timeout=20_000)
+    expect(pictures).to_have_count(2)
     expect(pictures.last).to_contain_text("(60.39292, 5.32210)")
     until(lambda: duty.page.evaluate(SHOWN) == 2, what="the officer's own")
     assert duty.page.locator("[data-seen]").count() == 1, "a photo is fetched once"

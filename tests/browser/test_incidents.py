@@ -14,7 +14,7 @@ from tests.journeys.test_emergency_api import ON_CALL
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def report(bed: Description, address: str, words: str) -> str:
@@ -47,19 +47,19 @@ def test_note_survives_new_reports_and_bulk_closes_the_flood(
     duty.open("/hendelser")
     expect(duty.page.locator("html")).to_have_attribute("data-live", "on")
     item = duty.page.locator("li.item", has_text=flood[1])
-    expect(item).to_contain_text("1 åpen hendelse til fra samme internettlinje", timeout=20_000)
+    expect(item).to_contain_text("1 åpen hendelse til fra samme internettlinje")
     item.locator("summary", has_text="Lukk flere fra samme internettlinje").click()
     note = item.get_by_label("Hva ble gjort?")
     note.fill("Falske meldinger")
     for number in range(2):
         item.get_by_label(f"{words} {number}").check()
 
-    with duty.page.expect_response(is_the_list, timeout=20_000):
+    with duty.page.expect_response(is_the_list):
         other = report(bed, "127.0.44.2", "Vannet river med seg broen")
     expect(note).to_have_value("Falske meldinger")
 
     item.get_by_role("button", name="Lukk de valgte").click()
-    expect(duty.page.locator("#hendelsesliste")).to_contain_text(other, timeout=20_000)
+    expect(duty.page.locator("#hendelsesliste")).to_contain_text(other)
     expect(duty.page.locator("#hendelsesliste")).not_to_contain_text(words)
 
 

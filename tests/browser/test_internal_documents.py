@@ -15,7 +15,8 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE = {"width": 390, "height": 844}
 SKETCH = "fdv oljeutskiller.pdf"
 REPORT = "Befaringsrapport fra januar"
@@ -34,7 +35,7 @@ def put_in(desk: Window, case_id: str, journal_type: str, title: str, file: Path
 def about(desk: Window, case_id: str, title: str) -> None:
     """Wait for the document to pass inspection and open its page."""
     row = desk.page.locator("#dokumenter li", has_text=title)
-    expect(row.locator("a[download]")).to_be_visible(timeout=20_000)
+    expect(row.locator("a[download]")).to_be_visible()
     desk.open(f"/saker/{case_id}")
     row.locator("a", has_text="Om dokumentet").click()
     desk.page.wait_for_url("**/dokumenter/*")
@@ -48,7 +49,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM", sketch=[SKETCH])
     firm.open(f"/saker/{case_id}")
-    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering", timeout=60_000)
+    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     firm.unfold("Meldinger")
     firm.page.fill("[name=message_text]", "Et svar som ikke er sendt")
@@ -65,7 +66,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     expect(desk.page.locator("#dokumenter")).to_contain_text("Til oppfølging")
     put_in(desk, case_id, "U", REPORT, plan)
     mine = firm.page.locator("#dokumenter")
-    expect(mine).to_contain_text(REPORT, timeout=20_000)
+    expect(mine).to_contain_text(REPORT)
     expect(mine).to_contain_text("Numre som mangler i rekken")
     expect(firm.page.locator("#tidslinje")).to_contain_text("Dokument lagt i saken")
     for unseen in ("grunnforhold", "kapasitet"):
@@ -75,14 +76,14 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     expect(firm.page.locator("body")).to_contain_text(SKETCH)
     about(desk, case_id, "fdv oljeutskiller")
     shield(desk, "FORRETNINGSHEMMELIGHETER")
-    expect(firm.page.locator("body")).not_to_contain_text("fdv oljeutskiller", timeout=10_000)
+    expect(firm.page.locator("body")).not_to_contain_text("fdv oljeutskiller")
     expect(mine).not_to_contain_text("Kvittering")  # the receipt lists the file names
     desk.open(f"/saker/{case_id}")
     about(desk, case_id, REPORT)
     desk.press("Skjerm dokumentet")
     expect(desk.page.locator(".summary")).to_contain_text("Dette må fylles ut.")
     shield(desk, "SIKRING")
-    expect(firm.page.locator("body")).not_to_contain_text(REPORT, timeout=10_000)
+    expect(firm.page.locator("body")).not_to_contain_text(REPORT)
     expect(firm.page.locator("#tidslinje")).not_to_contain_text("Dokument lagt i saken")
     expect(firm.page.locator("[name=message_text]")).to_have_value("Et svar som ikke er sendt")
 
@@ -90,7 +91,7 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
     desk.page.fill("[name=lift_reason]", "Ventilene er sladdet.")
     desk.page.click('form[action$="/vis"] [type=submit]')
     expect(desk.page.locator("main")).not_to_contain_text("Skjermet for foretakene")
-    expect(mine).to_contain_text(REPORT, timeout=10_000)
+    expect(mine).to_contain_text(REPORT)
     firm.open(f"/saker/{case_id}/versjoner")
     expect(firm.page.locator("main")).to_contain_text("Vedlegg")
     expect(firm.page.locator("main")).not_to_contain_text("fdv oljeutskiller")
@@ -132,7 +133,7 @@ def test_caseworker_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
     desk.press("Lagre og vis for foretakene")
     expect(page.locator("main")).to_contain_text("Foretakene ser i stedet")
     firm.open(f"/saker/{case_id}")
-    expect(firm.page.locator("#dokumenter")).to_contain_text("uten priser", timeout=30_000)
+    expect(firm.page.locator("#dokumenter")).to_contain_text("uten priser")
 
 
 def shield(desk: Window, basis: str) -> None:

@@ -23,7 +23,7 @@ from tests.support.waiting import until
 INTERRUPTED = int(os.environ.get("INTERRUPTED", len(FORMS)))
 SEED = os.environ.get("SEED", "20261217")
 WHO = {"contractor": FIRM_ADMIN, "operator": STAFF["caseworker"]}
-pytestmark = [pytest.mark.system, pytest.mark.timeout(120 + 90 * INTERRUPTED)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(120 + 90 * INTERRUPTED)]
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def test_problem_is_reported_anonymously_and_resolved(

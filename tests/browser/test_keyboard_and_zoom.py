@@ -17,7 +17,8 @@ from tests.browser.keyboard import press_by_keyboard
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 ZOOMED: Any = {"width": 320, "height": 256}
 IS_USABLE = """() => {
   const focused = document.activeElement;
@@ -39,7 +40,7 @@ class Keyboard:
 
     def focus(self, control: Locator) -> None:
         press_by_keyboard(control, "Shift")
-        self.page.wait_for_function(IS_USABLE, timeout=10_000)
+        self.page.wait_for_function(IS_USABLE)
 
     def fill(self, selector: str, value: str) -> None:
         self.focus(self.page.locator(selector))
@@ -113,7 +114,7 @@ def test_plumbing_notice(firm: Window, inputs: dict[str, Path]) -> None:
     for kind in ("LEDNINGSKART", "MALSATT_SKISSE"):
         box = page.locator(f'[data-kind="{kind}"]')
         keys.attach(box.locator("input[type=file]"), inputs["situasjonsplan.pdf"])
-        expect(box.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
+        expect(box.locator("[data-kept] .file")).to_have_count(1)
     keys.press_button("Til oppsummering", "**/oppsummering")
     keys.press_button("Send inn", "**/kvittering")
     expect(page.locator(".receipt .big")).to_contain_text("VA-")
@@ -135,10 +136,10 @@ def test_meter_swap(firm: Window, inputs: dict[str, Path]) -> None:
     send = page.get_by_role("button", name="Send inn")
     scanning = page.locator("[data-scans=old_meter_number] [data-scanned]")
     keys.focus(send)
-    expect(scanning).not_to_be_empty(timeout=30_000)
+    expect(scanning).not_to_be_empty()
     for route in held:
         route.continue_()
-    expect(scanning).to_be_empty(timeout=30_000)
+    expect(scanning).to_be_empty()
     expect(send).to_be_focused()
     keys.press(send, "**/kvittering")
     expect(page.locator(".receipt .big")).to_contain_text("VA-")

@@ -14,8 +14,7 @@ from tests.journeys.visitor import Visitor
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
-LOADED = 30_000
+pytestmark = pytest.mark.proof
 
 
 def find_in_queue(page: Page, address: str) -> None:
@@ -42,7 +41,7 @@ def propose_with_a_standard_condition(page: Page) -> str:
     press_by_keyboard(form.locator("[name=text]"), "End")
     page.keyboard.type("Traseen er godtatt.")
     page.keyboard.press("Control+Enter")
-    expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
+    expect(page.locator(".finished")).to_be_visible()
     return condition
 
 
@@ -63,7 +62,7 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
         find_in_queue(page, streets["VMAL"])
         keys.press("x")
         keys.press("Control+Enter")
-        expect(page.locator("#resultat")).to_contain_text("Én melding", timeout=LOADED)
+        expect(page.locator("#resultat")).to_contain_text("Én melding")
         assert firm.get(f"/cases/{notice}")["status"] == "approved"
 
         find_in_queue(page, streets["MIDL"])
@@ -71,14 +70,14 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
         page.wait_for_url(f"**/saker/{application}")
         main_action = page.locator("[data-main-action]")
         keys.press("Control+Enter")
-        expect(main_action).to_contain_text("Foreslå vedtak", timeout=LOADED)
+        expect(main_action).to_contain_text("Foreslå vedtak")
         page.wait_for_load_state()
 
         press_by_keyboard(page.locator("summary", has_text="Skriv et internt notat"), "Enter")
         press_by_keyboard(page.locator("[name=note_text]"), "End")
         keys.type("Traseen er kontrollert.")
         keys.press("Control+Enter")
-        expect(page.locator("#meldinger")).to_contain_text("er kontrollert", timeout=LOADED)
+        expect(page.locator("#meldinger")).to_contain_text("er kontrollert")
         page.wait_for_load_state()
 
         condition = propose_with_a_standard_condition(page)
@@ -99,6 +98,6 @@ def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None
         expect(main_action).to_be_focused()
         assert firm.get(f"/cases/{application}")["status"] == "awaiting_approval"
         keys.press("Enter")
-        expect(page.locator(".finished")).to_be_visible(timeout=LOADED)
+        expect(page.locator(".finished")).to_be_visible()
         decision = firm.get(f"/cases/{application}")["decision"]
         assert (decision["conditions"], decision["undocumented"]) == ([condition], [])

@@ -17,7 +17,7 @@ from tests.storage.cases.meter_forms import day, swap
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def test_finished_swap_closes_and_its_copy_questions_the_same_meter(

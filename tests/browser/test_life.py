@@ -16,8 +16,9 @@ from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 
+pytestmark = pytest.mark.proof
+
 COLLEAGUE = ("montor@rorlegger.example", "+4790000002")
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
 def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
@@ -49,7 +50,7 @@ def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
     firm.page.fill('form[action$="/klage"] [name=text]', "Avstanden er målt feil.")
     firm.page.set_input_files("#f-appeal_documents-files", inputs["situasjonsplan.pdf"])
     firm.page.click('form[action$="/klage"] [type=submit]')
-    expect(firm.page.locator("#klage")).to_contain_text("Avstanden er målt feil.", timeout=30_000)
+    expect(firm.page.locator("#klage")).to_contain_text("Avstanden er målt feil.")
     expect(firm.page.locator("#hode")).to_contain_text("Påklaget")
 
     send_to_the_appeal_body(caseworker, case_id)
@@ -179,7 +180,7 @@ def decide(enter: Enter, caseworker: Window, case_id: str) -> None:
     approver.page.click('form[action$="/rett-vedtak"] [type=submit]:not([formaction])')
     expect(approver.page.locator("#status")).to_contain_text("Navnet på normen")
     letters = approver.page.locator("#dokumenter")
-    expect(letters).to_contain_text("Vedtak: avslag (rettet)", timeout=30_000)
+    expect(letters).to_contain_text("Vedtak: avslag (rettet)")
 
 
 def test_the_overdue_list_and_the_counts_can_be_read(enter: Enter) -> None:

@@ -12,8 +12,6 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
-
 
 def test_open_case_page_makes_no_requests_until_something_changes(
     enter: Enter, bed: Description
@@ -27,7 +25,7 @@ def test_open_case_page_makes_no_requests_until_something_changes(
 
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
-    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering", timeout=60_000)
+    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     asked: list[str] = []
     firm.page.on("request", lambda request: note(request, asked))
     caseworker.page.goto(caseworker.url)  # allow time for any polling
@@ -35,12 +33,13 @@ def test_open_case_page_makes_no_requests_until_something_changes(
     assert asked == []
 
     caseworker.press("Ta saken")
-    expect(firm.page.locator("#status")).to_contain_text("under behandling", timeout=10_000)
+    expect(firm.page.locator("#status")).to_contain_text("under behandling")
     assert asked
     parts = (f"/saker/{case_id}/del", f"/saker/{case_id}/filer/")
     assert [url for url in asked if not any(part in url for part in parts)] == []
 
 
+@pytest.mark.proof
 def test_change_before_the_stream_opens_is_replayed(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
@@ -58,15 +57,16 @@ def test_change_before_the_stream_opens_is_replayed(enter: Enter, bed: Descripti
     until(lambda: firm.page.evaluate("1") and held, what="the stream's request")
     caseworker.press("Ta saken")
     held[0].continue_()
-    expect(firm.page.locator("#status")).to_contain_text("under behandling", timeout=20_000)
+    expect(firm.page.locator("#status")).to_contain_text("under behandling")
 
 
+@pytest.mark.proof
 def test_change_during_an_ongoing_refresh_is_not_lost(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")
     firm.open(f"/saker/{case_id}")
-    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering", timeout=60_000)
+    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     held: list[Route] = []
 
@@ -85,17 +85,18 @@ def test_change_during_an_ongoing_refresh_is_not_lost(enter: Enter, bed: Descrip
     until(lambda: firm.page.evaluate("1") and held, what="the first fetch")
     old = held[0].fetch()
     notice.ask_for_two_things(caseworker)
-    expect(caseworker.page.locator("#mangler")).to_contain_text("Punkt 1", timeout=20_000)
+    expect(caseworker.page.locator("#mangler")).to_contain_text("Punkt 1")
     held[0].fulfill(response=old)
-    expect(firm.page.locator("#mangler .item")).to_have_count(2, timeout=20_000)
+    expect(firm.page.locator("#mangler .item")).to_have_count(2)
 
 
+@pytest.mark.proof
 def test_failed_refresh_is_retried(enter: Enter, bed: Description) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = received(bed, "RORM")
     firm.open(f"/saker/{case_id}")
-    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering", timeout=60_000)
+    expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     failed: list[Route] = []
 
@@ -108,10 +109,11 @@ def test_failed_refresh_is_retried(enter: Enter, bed: Description) -> None:
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Ta saken")
-    expect(firm.page.locator("#status")).to_contain_text("under behandling", timeout=20_000)
+    expect(firm.page.locator("#status")).to_contain_text("under behandling")
     assert len(failed) >= 3
 
 
+@pytest.mark.proof
 def test_a_new_version_is_offered_and_not_forced(enter: Enter) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
@@ -123,6 +125,7 @@ def test_a_new_version_is_offered_and_not_forced(enter: Enter) -> None:
     expect(firm.page.locator("#newer")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Enter) -> None:
     caseworker = enter("operator")
     caseworker.log_in(*STAFF["caseworker"])
@@ -141,7 +144,7 @@ def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Ente
             };
         }"""
     )
-    expect(page.locator("body")).to_have_attribute("data-resynced", "yes", timeout=15_000)
+    expect(page.locator("body")).to_have_attribute("data-resynced", "yes")
 
 
 def note(request: Request, asked: list[str]) -> None:
@@ -150,6 +153,7 @@ def note(request: Request, asked: list[str]) -> None:
         asked.append(request.url)
 
 
+@pytest.mark.proof
 def test_a_page_from_before_a_deploy_offers_the_new_version(enter: Enter) -> None:
     caseworker = enter("operator")
     caseworker.log_in(*STAFF["caseworker"])

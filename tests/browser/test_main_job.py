@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
-
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
 def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
@@ -33,10 +30,10 @@ def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
     approver.open(f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
 
-    expect(firm.page.locator("#status")).to_contain_text("godkjent med vilkår", timeout=20_000)
+    expect(firm.page.locator("#status")).to_contain_text("godkjent med vilkår")
     expect(firm.page.locator("#status")).to_contain_text("Ledningen skal trykkprøves.")
     letter = firm.page.locator("#dokumenter li", has_text="Vedtak").locator("a[download]")
-    expect(letter.first).to_be_visible(timeout=60_000)
+    expect(letter.first).to_be_visible()
     with firm.page.expect_download() as download:
         letter.first.click()
     assert Path(download.value.path()).read_bytes().startswith(b"%PDF-")
@@ -95,7 +92,7 @@ def fill_in_and_leave_half_way(firm: Window) -> str:
     notice.fill_property(firm.page)
     notice.go_on(firm, "work")
     firm.page.fill("[name=description]", notice.WORK)
-    expect(firm.page.locator("[data-saved]")).to_contain_text("Lagret kl.", timeout=15_000)
+    expect(firm.page.locator("[data-saved]")).to_contain_text("Lagret kl.")
     firm.open("/saker?vis=kladder")
     firm.page.click(f'a[href="/saker/{case_id}"]')
     firm.page.wait_for_url("**/skjema/work")
@@ -130,23 +127,23 @@ def send_deficiency_letter(caseworker: Window, number: str) -> None:
 def answer(firm: Window, inputs: dict[str, Path]) -> None:
     """Wait for the letter to appear live, then answer both items with a file."""
     items = firm.page.locator("#mangler .item")
-    expect(items).to_have_count(2, timeout=20_000)
+    expect(items).to_have_count(2)
     expect(firm.page.locator("#status")).to_contain_text("Dere må svare")
     for at, name in enumerate(("situasjonsplan.pdf", "grøft uten posisjon.jpg")):
         items.nth(at).locator("textarea").fill("Se vedlegget.")
         items.nth(at).locator("input[type=file]").set_input_files(inputs[name])
         items.nth(at).locator("[data-kept] .file").wait_for()
     firm.press("Send svar")
-    expect(firm.page.locator("#status")).to_contain_text("Vi har fått svaret", timeout=20_000)
+    expect(firm.page.locator("#status")).to_contain_text("Vi har fått svaret")
 
 
 def propose(caseworker: Window) -> None:
     """Wait for the answers to appear live, then propose an approval with a condition."""
-    caseworker.page.click("button:has-text('Godta svarene')", timeout=20_000)
+    caseworker.page.click("button:has-text('Godta svarene')")
     caseworker.press("Foreslå vedtak")
     form = caseworker.page.locator('form[action$="/foresla"]')
     form.locator("[value=approved_with_conditions]").check()
     form.locator("[name=conditions]").fill("Ledningen skal trykkprøves.")
     form.locator("[name=text]").fill("Arbeidet er i samsvar med sanitærreglementet.")
     form.get_by_role("button", name="Foreslå vedtak").click()
-    expect(caseworker.page.locator("#status")).to_contain_text("godkjenner", timeout=20_000)
+    expect(caseworker.page.locator("#status")).to_contain_text("godkjenner")

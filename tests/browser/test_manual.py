@@ -14,7 +14,8 @@ from tests.journeys.accounts import new_account
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 WRITING = ".ProseMirror"
 FIRST_HIT = "#treff + ul a >> nth=0"
 

@@ -13,7 +13,8 @@ from tests.browser.maps import PLACE, SIZES, canvas, has_mark, look
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 POSITION = '[name="properties.0.position"]'
 LIBRARY = re.compile(r"/static/(openlayers|map-\w+)\.\w+\.js")
 

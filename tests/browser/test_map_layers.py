@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 from typing import Any
 
@@ -17,6 +16,7 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.forms import PROPERTY
 from tests.journeys.visitor import Visitor
+from tests.support.allowed_address import allowed_address
 from tests.support.map_layers import (
     WMS_COLOUR,
     at,
@@ -28,7 +28,8 @@ from tests.support.map_layers import (
 )
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 WATER = (0x0B, 0x57, 0xD0)
 PIPES = collection(
     feature("LineString", [at(-400, 15), at(400, 15)], TEMA="VL", DIM=150, MATERIAL="<b>SJK"),
@@ -68,10 +69,7 @@ def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
     upload(staff, PIPES)
     expect(page.locator("main")).to_contain_text("Objekter fra lag.geojson: 2")
 
-    with serving_wms() as wms:
-        bed.control.stop("gateway")
-        bed.control.start("gateway", {"WEBHOOK_TARGETS": json.dumps({"utility": [wms.origin]})})
-        bed.control.wait_ready("gateway", within=120)
+    with serving_wms(allowed_address()) as wms:
         staff.open("/kartlag/wms")
         page.get_by_label("Navn", exact=True).fill("Stikkledninger")
         page.get_by_label("Ledninger", exact=True).check()

@@ -14,7 +14,8 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHOTO, PAPER = "grøft med posisjon.jpg", "fdv oljeutskiller.pdf"
 SEEN = "[...document.querySelectorAll('article img')].filter((img) => img.naturalWidth).length"
 TABLE = (
@@ -75,7 +76,7 @@ def add_files(editor: Window, inputs: dict[str, Path]) -> None:
     page.set_input_files("[name=file]", inputs[PAPER])
     page.fill('[name="caption.nb"]', "Programmet")
     editor.press("Legg til vedlegg")
-    expect(page.locator("#filer img")).to_have_count(1, timeout=30_000)
+    expect(page.locator("#filer img")).to_have_count(1)
 
 
 def leave_words(editor: Window) -> None:
@@ -114,7 +115,7 @@ def test_picture_is_dropped_into_an_unsaved_article(enter: Enter, inputs: dict[s
     ):
         panel.get_by_label(label, exact=True).fill(words)
     editor.press("Sett inn bildet")
-    expect(text.get_by_alt_text("To rør")).to_be_visible(timeout=30_000)
+    expect(text.get_by_alt_text("To rør")).to_be_visible()
     page.reload()
     page.fill('[name="title.nb"]', f"Grøft {seeded.word(6)}")
     page.fill('[name="lead.nb"]', "Fra befaringen.")

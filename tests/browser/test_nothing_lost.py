@@ -18,7 +18,6 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 LARGEST = """() => {
     const size = (part) => parseFloat(getComputedStyle(part).fontSize);
     const seen = [...document.querySelectorAll("body *")].filter((part) => part.checkVisibility());
@@ -67,9 +66,7 @@ def test_offline_emergency_shows_a_number_and_is_sent_on_reconnect(
     assert page.evaluate(LARGEST) == "call"
     expect(page.locator("[name=description]")).to_have_value("Vannet spruter opp av veien")
     page.context.set_offline(False)
-    expect(page.get_by_role("heading", level=1)).to_have_text(
-        "Meldingen er mottatt", timeout=20_000
-    )
+    expect(page.get_by_role("heading", level=1)).to_have_text("Meldingen er mottatt")
 
 
 def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
@@ -96,7 +93,7 @@ def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
 
     context.set_offline(False)
     visitor.open("/katalog")
-    visitor.page.get_by_role("link", name="Se om vakten har tatt den").click(timeout=20_000)
+    visitor.page.get_by_role("link", name="Se om vakten har tatt den").click()
     expect(visitor.page.get_by_role("heading", level=1)).to_have_text("Meldingen er mottatt")
     expect(unsent).to_be_hidden()
     with Visitor(bed, "operator") as duty:
@@ -105,6 +102,7 @@ def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
         assert told.count(words) == 1
 
 
+@pytest.mark.proof
 def test_cached_pages_are_not_shown_to_another_user(
     enter: Enter, bed: Description, approved_case: str
 ) -> None:
@@ -129,6 +127,7 @@ def test_cached_pages_are_not_shown_to_another_user(
     expect(device.page.get_by_role("heading", level=1)).to_have_text("Du er uten nett")
 
 
+@pytest.mark.proof
 def test_board_reloaded_offline_recovers_on_reconnect(enter: Enter) -> None:
     wall = enter("operator", viewport=SIZES[1], service_workers="allow")
     wall.log_in(*STAFF["duty"])
@@ -138,9 +137,10 @@ def test_board_reloaded_offline_recovers_on_reconnect(enter: Enter) -> None:
     wall.page.reload()
     expect(wall.page.locator("main").get_by_role("link", name="12 34 56 78")).to_be_visible()
     wall.page.context.set_offline(False)
-    expect(wall.page.locator("#tavle")).to_be_visible(timeout=20_000)
+    expect(wall.page.locator("#tavle")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_offline_urgent_order_shows_a_number_and_later_its_errors(
     enter: Enter, approved_case: str
 ) -> None:
@@ -159,7 +159,7 @@ def test_offline_urgent_order_shows_a_number_and_later_its_errors(
     page.close()
     firm.page.context.set_offline(False)
     firm.open("/saker")
-    firm.page.get_by_role("link", name="Åpne den og send på nytt").click(timeout=20_000)
+    firm.page.get_by_role("link", name="Åpne den og send på nytt").click()
     expect(firm.page.locator("[name=affected]")).to_have_value("Storgata 1 og 3")
     firm.page.fill("[name=description]", "Vannet fosser ut i grøfta")
     firm.page.click("main form [type=submit]:has-text('Send')")
@@ -167,6 +167,7 @@ def test_offline_urgent_order_shows_a_number_and_later_its_errors(
     expect(firm.page.locator("#unsent")).to_be_hidden()
 
 
+@pytest.mark.proof
 def test_file_chosen_offline_is_uploaded_on_reconnect(
     enter: Enter, inputs: dict[str, Path]
 ) -> None:
@@ -179,9 +180,10 @@ def test_file_chosen_offline_is_uploaded_on_reconnect(
     box.locator("input[type=file]").set_input_files(inputs["situasjonsplan.pdf"])
     expect(box.locator("[data-going] progress")).to_have_count(1)
     firm.page.context.set_offline(False)
-    expect(box.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
+    expect(box.locator("[data-kept] .file")).to_have_count(1)
 
 
+@pytest.mark.proof
 def test_photo_over_the_file_limit_is_not_shown_as_received(
     enter: Enter, inputs: dict[str, Path], tmp_path: Path
 ) -> None:
@@ -205,12 +207,13 @@ def test_photo_over_the_file_limit_is_not_shown_as_received(
     firm.page.unroute("**/parts/*")
     for route in held:
         route.continue_()
-    expect(box.locator("[data-kept] .file")).to_have_count(20, timeout=60_000)
-    expect(firm.page.locator("[data-saved]")).to_contain_text("Lagret kl.", timeout=15_000)
+    expect(box.locator("[data-kept] .file")).to_have_count(20)
+    expect(firm.page.locator("[data-saved]")).to_contain_text("Lagret kl.")
     firm.page.reload()
     expect(box.locator(".file")).to_have_count(20)
 
 
+@pytest.mark.proof
 def test_incident_closed_by_mistake_is_reopened(enter: Enter, bed: Description) -> None:
     words = f"Vannet river med seg veien {seeded.word(12)}"
     reference = report(bed, "127.0.45.1", words)
@@ -228,6 +231,7 @@ def test_incident_closed_by_mistake_is_reopened(enter: Enter, bed: Description) 
     expect(duty.page.locator("#hendelse")).to_contain_text("Du har hendelsen")
 
 
+@pytest.mark.proof
 def test_sso_user_can_open_the_security_page(enter: Enter) -> None:
     staff = enter("operator")
     choose(staff, "Siri Saksbehandler")

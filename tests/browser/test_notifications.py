@@ -9,7 +9,7 @@ from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(240)]
+pytestmark = pytest.mark.proof
 
 
 def test_user_sets_notification_preferences(enter: Enter) -> None:

@@ -12,7 +12,7 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 @pytest.mark.parametrize("scripts", [True, False])

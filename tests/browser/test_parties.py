@@ -13,7 +13,7 @@ from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def approved_rival(bed: Description, phones: Phones) -> NewFirm:

@@ -10,7 +10,7 @@ from tests.browser.fitting import beyond_the_edge
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 PUBLIC = (
     "/",

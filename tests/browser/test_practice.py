@@ -15,7 +15,8 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE: Any = {"width": 390, "height": 844}
 ON_CALL = "+4799900001"
 LEAK_IN_PRACTICE = "Eksempelveien 20"
@@ -28,16 +29,16 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
     page = ada.page
     ada.log_in(*FIRM_ADMIN)
     page.locator("main").get_by_role("link", name="Øv deg i Øvingsvann").click()
-    firm = Window(page, f"http://ovingsvann.localhost:{bed.port}", phones)
+    firm = Window(page, f"http://ovingsvann.localhost:{bed.port}", bed)
     expect(page).to_have_url(f"{firm.url}/oving")
     expect(page.locator(".practice")).to_contain_text("ØVELSE")
     expect(page.get_by_text("Nå er du Ada Rørvik i foretaket Fjordby Rør AS")).to_be_visible()
 
     firm.press("Begynn på nytt")
-    page.get_by_role("link", name="Åpne saken").click(timeout=60_000)
+    page.get_by_role("link", name="Åpne saken").click()
     submit_sample_draft(firm)
     to_other_side(page, "Bytt til vannverket")
-    staff = Window(page, f"http://operator.ovingsvann.localhost:{bed.port}", phones)
+    staff = Window(page, f"http://operator.ovingsvann.localhost:{bed.port}", bed)
     expect(page).to_have_url(f"{staff.url}/oving")
     look(page, "practice-staff")
     page.get_by_role("link", name="Åpne saken").click()

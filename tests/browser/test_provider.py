@@ -10,7 +10,7 @@ from deploy.local.description import Description
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def choose(window: Window, name: str) -> None:

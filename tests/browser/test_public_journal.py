@@ -16,7 +16,8 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import STAFF
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 MARKER = "Kvikksølvsen"
 
 

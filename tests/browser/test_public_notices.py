@@ -10,7 +10,7 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def test_a_boil_water_notice_from_its_template_to_its_lifting(enter: Enter) -> None:

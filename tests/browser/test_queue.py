@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.description import Description
@@ -16,7 +15,6 @@ from tests.journeys.visitor import Visitor
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 ROWS_IN_VIEW = """() => {
     for (const banner of document.querySelectorAll('.banner')) banner.remove();
     return [...document.querySelectorAll('#ko [data-row]')]
@@ -59,9 +57,7 @@ def test_twenty_notices_fit_on_the_screen_and_are_accepted_in_four_presses(
     page.get_by_role("checkbox", name="Merk alle på siden").check()
     page.get_by_role("button", name="Ta til etterretning").click()
 
-    expect(page.locator("#resultat")).to_have_text(
-        "20 meldinger er tatt til etterretning.", timeout=60_000
-    )
+    expect(page.locator("#resultat")).to_have_text("20 meldinger er tatt til etterretning.")
     with Visitor(bed, "operator") as staff:
         staff.log_in(*STAFF["caseworker"])
         accepted = staff.get("/cases", params={"q": street, "status": "approved"})["items"]
@@ -84,14 +80,14 @@ def test_refresh_retains_selection_and_focus_but_does_not_hide_a_change(
         firm.log_in(*FIRM_ADMIN)
         message = {"kind": "notice", "text": "Vi bytter til en annen måler."}
         firm.post(f"/cases/{changed}/messages", message)
-    expect(row(page, changed)).to_contain_text("1 ulest melding", timeout=30_000)
+    expect(row(page, changed)).to_contain_text("1 ulest melding")
     expect(page.locator("#merket")).to_have_text("2 merket")
     expect(row(page, changed).get_by_role("checkbox")).to_be_checked()
     expect(page.locator(f"#sak-{unchanged}")).to_be_focused()
 
     keys.press("Control+Enter")
     result = page.locator("#resultat")
-    expect(result).to_contain_text("Én melding er tatt til etterretning.", timeout=30_000)
+    expect(result).to_contain_text("Én melding er tatt til etterretning.")
     expect(result.locator("li", has=page.locator(f'[href$="{changed}"]'))).to_contain_text("endret")
     page.wait_for_load_state()
 
@@ -121,4 +117,4 @@ def test_sorting_preview_and_bulk_actions_work_without_scripts(
     page.get_by_role("link", name="Merk alle på siden").click()
     page.wait_for_url("**merk=alle")
     window.press("Ta sakene")
-    expect(page.locator("#resultat")).to_have_text("Du har tatt 2 saker.", timeout=30_000)
+    expect(page.locator("#resultat")).to_have_text("Du har tatt 2 saker.")

@@ -20,12 +20,10 @@ from tests.journeys.visitor import Visitor
 from tests.support import barcodes, seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PATH = "/saker/ny/VMAL/rask"
 AT_NUMBER_14: Any = {"latitude": 60.39292, "longitude": 5.3221, "accuracy": 5}
 BETWEEN_12_AND_14: Any = {**AT_NUMBER_14, "latitude": 60.39283}
 OLD, NEW = "old_meter_number", "new_meter_number"
-PATIENCE = 30_000
 STORED = """new Promise((done) => {
   const opening = indexedDB.open("notices");
   opening.onsuccess = () => {
@@ -74,7 +72,7 @@ def _photograph(page: Page, field: str, number: str) -> None:
     with page.expect_file_chooser() as camera:
         _camera(page, field).click()
     camera.value.set_files(_photo(barcodes.qr_code(number), degrees=20))
-    expect(page.locator(f"[name={field}]")).to_have_value(number, timeout=PATIENCE)
+    expect(page.locator(f"[name={field}]")).to_have_value(number)
 
 
 def _opened(window: Window) -> Page:
@@ -150,7 +148,7 @@ def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
         kill(tmp_path)
         context = started(playwright, tmp_path)
         context.add_init_script(script or ";")
-        return Window(context.new_page(), bed.base_url, Phones(bed.sandbox_url))
+        return Window(context.new_page(), bed.base_url, bed)
 
     old, new = seeded.digits(8), seeded.digits(8)
     window = restart()
@@ -187,7 +185,7 @@ def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
 
     window = restart()
     window.log_in(new_firm.email, new_firm.mobile)
-    expect(window.page.locator("#notices")).to_contain_text("er sendt", timeout=PATIENCE)
+    expect(window.page.locator("#notices")).to_contain_text("er sendt")
     assert window.page.evaluate(STORED) == []
     window.page.context.close()
     [case] = _cases_of(by_api, "Odd Offline")
@@ -195,6 +193,7 @@ def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
     assert _photo_names(by_api, case) == ["Gammel måler.jpg", "Ny måler.jpg"]
 
 
+@pytest.mark.proof
 def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
     enter: Enter, new_firm: NewFirm, by_api: Visitor
 ) -> None:
@@ -216,12 +215,12 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
     page.locator(".declared summary").click()
     expect(page.locator(".declared > ul")).to_contain_text("Frostskade")
     page.get_by_role("button", name="Send inn").click()
-    expect(page.get_by_role("heading", name="Lagret på telefonen")).to_be_visible(timeout=PATIENCE)
+    expect(page.get_by_role("heading", name="Lagret på telefonen")).to_be_visible()
     page.close()
 
     page = other_tab
     page.context.set_offline(False)
-    page.get_by_role("link", name="Rett og send").click(timeout=PATIENCE)
+    page.get_by_role("link", name="Rett og send").click()
     page.wait_for_selector("form[data-quick][data-ready]")
     expect(page.locator(f"#f-{NEW}-wrong")).to_contain_text("samme nummer")
     expect(page.locator("[data-kept] .file")).to_contain_text("Gammel måler.jpg")
@@ -236,6 +235,7 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
     assert _photo_names(by_api, case) == ["Gammel måler.jpg"]
 
 
+@pytest.mark.proof
 def test_without_javascript_a_refusal_loses_no_answer_or_photo(
     enter: Enter, new_firm: NewFirm, by_api: Visitor
 ) -> None:
@@ -260,12 +260,13 @@ def test_without_javascript_a_refusal_loses_no_answer_or_photo(
     assert _photo_names(by_api, case) == ["Gammel måler.jpg"]
 
 
+@pytest.mark.proof
 def test_each_kind_of_barcode_is_read_from_a_tilted_photo(enter: Enter, new_firm: NewFirm) -> None:
     window = enter(viewport=PHONE)
     window.log_in(new_firm.email, new_firm.mobile)
     page = _opened(window)
     _camera(page, NEW).set_input_files(_photo(barcodes.qr_code("https://meters.example/68123")))
-    expect(page.locator(f"[data-scans={NEW}]")).to_contain_text("Fant ingen", timeout=PATIENCE)
+    expect(page.locator(f"[data-scans={NEW}]")).to_contain_text("Fant ingen")
     photos = {
         "21045877": _photo(barcodes.CODE_39, degrees=17),
         "8DME7677004521": _photo(barcodes.DIN_DATA_MATRIX, degrees=48),
@@ -273,8 +274,8 @@ def test_each_kind_of_barcode_is_read_from_a_tilted_photo(enter: Enter, new_firm
     }
     for number, photo in photos.items():
         _camera(page, NEW).set_input_files(photo)
-        expect(page.locator(f"[name={NEW}]")).to_have_value(number, timeout=PATIENCE)
+        expect(page.locator(f"[name={NEW}]")).to_have_value(number)
     page.fill(f"[name={NEW}]", "68123457")
     _camera(page, NEW).set_input_files(_photo(barcodes.CODE_128, degrees=100))
-    expect(page.locator(f"[data-scans={NEW}]")).to_contain_text("viser 68123456", timeout=PATIENCE)
+    expect(page.locator(f"[data-scans={NEW}]")).to_contain_text("viser 68123456")
     expect(page.locator(f"[name={NEW}]")).to_have_value("68123457")

@@ -18,10 +18,6 @@ from tests.support.inputs import edit_locked, heic_phone_photo, pdf_fdv_separato
 from tests.support.mails import apple_mail_reply
 from tests.support.surveys import EAST, NORTH, gmi, sosi
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
-INSPECTED = 60_000
-"""Milliseconds to wait for files to pass the inspection."""
-
 
 @pytest.fixture
 def files(tmp_path: Path) -> dict[str, Path]:
@@ -51,7 +47,7 @@ def test_from_draft_to_closed(enter: Enter, phones: Phones, files: dict[str, Pat
     caseworker.open(f"/saker/{case_id}")
     dialogue = caseworker.page.locator("#meldinger")
     for part in ("Her er tomta.", "Ring meg.", "IMG_0001.HEIC", ".eml"):
-        expect(dialogue).to_contain_text(part, timeout=INSPECTED)
+        expect(dialogue).to_contain_text(part)
     view(caseworker, "plan.pdf")
     approve(caseworker, enter("operator"), case_id)
 
@@ -103,7 +99,7 @@ def apply(firm: Window, plan: Path) -> str:
         notice.attach(page, kind, [plan])
     for name in ("crosses_other_land", "shares_pipe"):
         notice.choose(page, name, "no")
-    expect(page.locator(".file[data-state=accepted]")).to_have_count(3, timeout=INSPECTED)
+    expect(page.locator(".file[data-state=accepted]")).to_have_count(3)
     firm.press("Til oppsummering")
     page.wait_for_url("**/oppsummering")
     firm.press("Send inn")
@@ -115,7 +111,7 @@ def view(window: Window, filename: str) -> None:
     """Open the document in the viewer; its first page must be drawn."""
     link = window.page.locator("#dokumenter li", has_text=filename).locator("a[href*='dokument=']")
     link.first.click()
-    expect(window.page.locator(".viewer svg image")).to_be_visible(timeout=INSPECTED)
+    expect(window.page.locator(".viewer svg image")).to_be_visible()
     expect(window.page.locator(".viewer")).not_to_contain_text("ser tom ut")
 
 
@@ -128,18 +124,18 @@ def approve(caseworker: Window, approver: Window, case_id: str) -> None:
     form.locator("[value=approved]").check()
     form.locator("[name=text]").fill("Arbeidet er i samsvar med sanitærreglementet.")
     form.get_by_role("button", name="Foreslå vedtak").click()
-    expect(caseworker.page.locator("#status")).to_contain_text("godkjenner", timeout=20_000)
+    expect(caseworker.page.locator("#status")).to_contain_text("godkjenner")
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
-    expect(approver.page.locator("#hode")).to_contain_text("Godkjent", timeout=20_000)
+    expect(approver.page.locator("#hode")).to_contain_text("Godkjent")
 
 
 def deliver_documentation(firm: Window, files: dict[str, Path]) -> None:
     page = firm.page
     photos = page.locator("#del-trench_photos")
     photos.locator("[data-photos] input[type=file]").last.set_input_files(files["IMG_0042.HEIC"])
-    expect(photos).to_contain_text("Levert", timeout=INSPECTED)
+    expect(photos).to_contain_text("Levert")
     parts = {"as_built_plan": ["plan.pdf"], "survey": ["innmåling.sos", "innmåling.gmi"]}
     for part, names in parts.items():
         item = page.locator(f"#del-{part}")
@@ -147,9 +143,9 @@ def deliver_documentation(firm: Window, files: dict[str, Path]) -> None:
             item.locator("summary").click()
         item.locator("input[type=file]").set_input_files([files[name] for name in names])
         accepted = item.locator("[data-kept] .file[data-state=accepted]")
-        expect(accepted).to_have_count(len(names), timeout=INSPECTED)
+        expect(accepted).to_have_count(len(names))
         item.locator("[type=submit]").last.click()
-        expect(item).to_contain_text("Levert", timeout=INSPECTED)
+        expect(item).to_contain_text("Levert")
     survey = page.locator("#del-survey")
     expect(survey.get_by_text("Vi fant ingen feil i filen")).to_have_count(2)
     expect(survey).to_contain_text("Vi har antatt EUREF89 UTM sone 32.")

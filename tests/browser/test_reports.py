@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Enter
 from tests.journeys.conftest import STAFF
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.proof
 
 
 def test_approver_reads_downloads_and_prints_the_report(enter: Enter) -> None:

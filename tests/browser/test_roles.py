@@ -19,9 +19,10 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
+pytestmark = pytest.mark.proof
+
 SIRI, GEIR = STAFF["caseworker"][0], STAFF["approver"][0]
 PROPOSAL = {"outcome": "approved", "conditions": [], "text": "Arbeidet er i orden."}
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
 def proposed(bed: Description) -> str:

@@ -13,7 +13,8 @@ from tests.browser.conftest import Enter, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 BACKUP = ("bakvakt@vann.example", "+4799900002")
 
 

@@ -21,7 +21,7 @@ from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 SECURITY = "/min-side/sikkerhet"
 AXE = Path(__file__).parents[2] / "node_modules/axe-core/axe.min.js"

@@ -18,7 +18,8 @@ from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PROGRAMME = "08:00; Velkommen; Geir Godkjenner\n08:30; Portalen i teori og praksis"
 
 

@@ -15,7 +15,8 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.proof
+
 WRONG, RIGHT = "feil-motiv.jpg", "stoppekran.jpg"
 
 
@@ -57,12 +58,12 @@ def test_removed_photo_is_never_shown_and_the_right_one_is_sent_once(
     firm.open(f"/saker/{asked}")
     item = firm.page.locator("#mangler .item")
     item.locator("input[type=file]").set_input_files([*photos.values()])
-    expect(item.locator("[data-kept] .file")).to_have_count(2, timeout=30_000)
-    expect(item).to_contain_text(f"Dette er den samme filen som {WRONG}", timeout=30_000)
+    expect(item.locator("[data-kept] .file")).to_have_count(2)
+    expect(item).to_contain_text(f"Dette er den samme filen som {WRONG}")
     wrong = item.locator(".file", has=firm.page.locator(".name", has_text=WRONG))
     wrong.locator("[data-drop]").click()
     expect(item.locator("[data-kept] .file")).to_have_count(1)
-    expect(item).not_to_contain_text("den samme filen", timeout=30_000)
+    expect(item).not_to_contain_text("den samme filen")
     expect(documents_of(caseworker, asked)).not_to_contain_text("feil-motiv")
 
     firm.page.reload()
@@ -87,7 +88,7 @@ def test_message_with_a_rejected_file_is_sent_only_on_retry(
     firm.page.fill("[name=message_text]", "Se bildet av stoppekranen.")
     firm.page.set_input_files("[name=message_files]", [photos[RIGHT], program])
     firm.press("Send melding")
-    expect(firm.page.locator("main")).to_contain_text("Denne filtypen kan ikke", timeout=30_000)
+    expect(firm.page.locator("main")).to_contain_text("Denne filtypen kan ikke")
     expect(documents_of(caseworker, asked)).not_to_contain_text("stoppekran")
 
     firm.press("Send melding")
@@ -107,7 +108,7 @@ def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     false.write_bytes(b"MZ er ikke en PDF")
     notice.attach(firm.page, "LEDNINGSKART", [false])
     rejected = firm.page.locator('[data-kind="LEDNINGSKART"] .file[data-state=rejected]')
-    expect(rejected).to_contain_text("Avvist.", timeout=60_000)  # updated live
+    expect(rejected).to_contain_text("Avvist.")  # updated live
     check = f"fetch('/api/v1/cases/{case_id}/check').then((answer) => answer.text())"
     until(lambda: "document_rejected" in firm.page.evaluate(check), what="the rejection in cases")
     firm.press("Til oppsummering")
@@ -134,7 +135,7 @@ def test_a_verdict_that_precedes_the_upload_response_is_shown(enter: Enter, tmp_
     box.locator("input[type=file]").set_input_files(false)
 
     documents = f"fetch('/api/v1/cases/{case_id}/documents').then((answer) => answer.text())"
-    until(lambda: '"rejected"' in page.evaluate(documents) and held, within=60, what="the verdict")
+    until(lambda: '"rejected"' in page.evaluate(documents) and held, what="the verdict")
     [(route, response)] = held
     route.fulfill(response=response)
 

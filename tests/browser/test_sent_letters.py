@@ -15,7 +15,7 @@ from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.proof
 
 
 def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(

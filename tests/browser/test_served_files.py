@@ -14,14 +14,12 @@ from contextlib import contextmanager, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Browser, Error
 
 from gateway.platform.api.downloads import download
 from services.chassis.objects import content_key, store_from
 from services.documents.contract.types import OpenDocument
 
-pytestmark = pytest.mark.timeout(120)
 CALL = "new Image().src = '/ran?' + encodeURIComponent(document.baseURI)"
 PAGE = f'<!doctype html><title>a</title><body onload="{CALL}"><script>{CALL}</script>'
 DRAWING = f'<svg xmlns="http://www.w3.org/2000/svg" onload="{CALL}"><script>{CALL}</script></svg>'

@@ -12,7 +12,8 @@ from tests.browser import notice
 from tests.browser.conftest import Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 FUTURE_DAY = (clock.today() + timedelta(days=400)).isoformat()
 COLLEAGUE = ("montor@rorlegger.example", "+4790000002")
 FIELD = "[name=description]"
@@ -63,7 +64,7 @@ def test_two_tabs_in_different_steps_do_not_disturb_each_other(enter: Enter) -> 
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
-    other = Window(firm.page.context.new_page(), firm.url, firm.phones)
+    other = Window(firm.page.context.new_page(), firm.url, firm.bed)
     _at(firm, case_id, "work")
     _at(other, case_id, "parties")
     firm.page.fill(FIELD, "Fra den ene fanen")
@@ -96,7 +97,7 @@ def test_a_reload_and_an_ended_session_lose_nothing(enter: Enter) -> None:
     _at(firm, case_id)
     expect(firm.page.locator(FIELD)).to_have_value("Skrevet etter at økten tok slutt")
     _saved(firm)
-    elsewhere = Window(firm.page.context.new_page(), firm.url, firm.phones)
+    elsewhere = Window(firm.page.context.new_page(), firm.url, firm.bed)
     _at(elsewhere, case_id)
     expect(elsewhere.page.locator(FIELD)).to_have_value("Skrevet etter at økten tok slutt")
 

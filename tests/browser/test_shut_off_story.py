@@ -21,7 +21,8 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE = SIZES[0]
 NEIGHBOUR = "Grøftebråtet 2"
 FOREMAN, FOREMANS_PHONE = "Frode Formann", "900 00 077"

@@ -21,7 +21,7 @@ from tests.journeys.test_main_job_api import read
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.proof
 
 MOST_PRESSES = 8
 POINTS = ("Eiendom (gnr/bnr)", "Ledningskart", "Målsatt skisse")

@@ -15,7 +15,8 @@ from tests.journeys.conftest import STAFF, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 JOB = {
     "owner_name": "Kari Kundesen",
     "own_reference": "Ordre 4471",

@@ -19,7 +19,7 @@ from tests.journeys.visitor import Visitor
 from tests.support.surveys import EAST, NORTH, PLACE, kof
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def file(content: str) -> FilePayload:

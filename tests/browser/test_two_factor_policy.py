@@ -13,7 +13,8 @@ from tests.journeys.conftest import STAFF
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 FORM = "form[action='/oppsett/to-trinn']"
 FIELDS = ("since", "why.nb", "why.nn", "why.en")
 

@@ -18,7 +18,6 @@ from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 FUTURE_DAY = (clock.today() + timedelta(days=400)).isoformat()
 MESSAGE = "[name=message_text]"
 WORDS = "Ledningen går under trappa, så vi må grave fra baksiden."
@@ -65,12 +64,13 @@ def test_a_reload_keeps_what_staff_and_firm_write(enter: Enter, case: str) -> No
     expect(staff.page.locator(MESSAGE)).to_have_value("")
 
 
+@pytest.mark.proof
 def test_tabs_have_separate_text_and_a_new_tab_restores_a_closed_ones(
     enter: Enter, case: str
 ) -> None:
     one = enter("operator")
     one.log_in(*STAFF["caseworker"])
-    other = Window(one.page.context.new_page(), one.url, one.phones)
+    other = Window(one.page.context.new_page(), one.url, one.bed)
     for window, words in ((one, "Ring kunden."), (other, WORDS)):
         window.open(f"/saker/{case}")
         window.page.fill(MESSAGE, words)
@@ -96,7 +96,7 @@ def test_message_with_a_lost_response_is_sent_once_with_its_file(
         window.open(f"/saker/{case}")
         window.page.fill(MESSAGE, f"Se kartet, {portal}.")
         window.page.set_input_files("[name=message_files]", [inputs["situasjonsplan.pdf"]])
-        expect(window.page.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
+        expect(window.page.locator("[data-kept] .file")).to_have_count(1)
         window.page.reload()
         expect(window.page.locator("[data-kept] .file")).to_have_count(1)
         window.page.route("**/melding", lose_answer)
@@ -110,6 +110,7 @@ def test_message_with_a_lost_response_is_sent_once_with_its_file(
         expect(window.page.locator(MESSAGE)).to_have_value("")
 
 
+@pytest.mark.proof
 def test_staff_keep_the_files_of_a_message_that_was_refused(
     enter: Enter, case: str, inputs: dict[str, Path]
 ) -> None:
@@ -117,7 +118,7 @@ def test_staff_keep_the_files_of_a_message_that_was_refused(
     staff.log_in(*STAFF["caseworker"])
     staff.open(f"/saker/{case}")
     staff.page.set_input_files("[name=message_files]", [inputs["situasjonsplan.pdf"]])
-    expect(staff.page.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
+    expect(staff.page.locator("[data-kept] .file")).to_have_count(1)
     staff.press("Send til foretaket")
     expect(staff.page.locator(".summary")).to_contain_text("Dette må fylles ut.")
     staff.page.fill(MESSAGE, WORDS)
@@ -126,6 +127,7 @@ def test_staff_keep_the_files_of_a_message_that_was_refused(
     expect(sent).to_contain_text("situasjonsplan.pdf")
 
 
+@pytest.mark.proof
 def test_text_is_restored_after_the_session_ends(enter: Enter, case: str) -> None:
     staff = enter("operator")
     staff.log_in(*STAFF["caseworker"])
@@ -140,6 +142,7 @@ def test_text_is_restored_after_the_session_ends(enter: Enter, case: str) -> Non
     expect(staff.page.locator(REASON)).to_be_visible()
 
 
+@pytest.mark.proof
 def test_colleagues_earlier_change_does_not_discard_typed_text(
     enter: Enter, case: str, bed: Description
 ) -> None:
@@ -158,6 +161,7 @@ def test_colleagues_earlier_change_does_not_discard_typed_text(
         staff.page.reload()
 
 
+@pytest.mark.proof
 def test_form_submitted_offline_is_sent_once_on_reconnect(enter: Enter, case: str) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
@@ -170,11 +174,12 @@ def test_form_submitted_offline_is_sent_once_on_reconnect(enter: Enter, case: st
     expect(firm.page.locator("#offline")).to_contain_text("Det du skriver, er tatt vare på her.")
     expect(firm.page.locator(MESSAGE)).to_have_value(WORDS)
     firm.page.context.set_offline(False)
-    expect(firm.page.locator("#meldinger")).to_contain_text(WORDS, timeout=15_000)
+    expect(firm.page.locator("#meldinger")).to_contain_text(WORDS)
     expect(firm.page.locator("#meldinger li", has_text=WORDS)).to_have_count(1)
     expect(firm.page.locator(MESSAGE)).to_have_value("")
 
 
+@pytest.mark.proof
 def test_form_step_submitted_offline_continues_on_reconnect(enter: Enter) -> None:
     firm = enter(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
@@ -191,6 +196,7 @@ def test_form_step_submitted_offline_continues_on_reconnect(enter: Enter) -> Non
     expect(firm.page.locator("[name=description]")).to_have_value(notice.WORK)
 
 
+@pytest.mark.proof
 def test_answer_to_a_letter_is_restored_with_its_date_and_files(
     enter: Enter, bed: Description, case: str, inputs: dict[str, Path]
 ) -> None:
@@ -209,7 +215,7 @@ def test_answer_to_a_letter_is_restored_with_its_date_and_files(
     item.nth(0).locator("[type=date]").fill(FUTURE_DAY)
     item.nth(1).locator("textarea").fill(WORDS)
     item.nth(1).locator("input[type=file]").set_input_files(inputs["situasjonsplan.pdf"])
-    expect(item.nth(1).locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
+    expect(item.nth(1).locator("[data-kept] .file")).to_have_count(1)
     firm.page.reload()
     expect(item.nth(0).locator("[type=date]")).to_have_value(FUTURE_DAY)
     expect(item.nth(1).locator("textarea")).to_have_value(WORDS)
@@ -220,6 +226,7 @@ def test_answer_to_a_letter_is_restored_with_its_date_and_files(
     expect(item.nth(1)).to_contain_text(WORDS)
 
 
+@pytest.mark.proof
 def test_saved_text_is_private_and_cleared_on_logout(enter: Enter, case: str) -> None:
     shared = enter("operator")
     shared.log_in(*STAFF["caseworker"])
@@ -237,6 +244,7 @@ def test_saved_text_is_private_and_cleared_on_logout(enter: Enter, case: str) ->
     expect(shared.page.locator(MESSAGE)).to_have_value(WORDS)
 
 
+@pytest.mark.proof
 def test_rejected_order_is_restored_in_its_own_form(enter: Enter, approved_case: str) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
@@ -251,6 +259,7 @@ def test_rejected_order_is_restored_in_its_own_form(enter: Enter, approved_case:
     expect(firm.page.locator("[name=description]")).to_have_value(WORDS)
 
 
+@pytest.mark.proof
 def test_rejected_form_leaves_a_url_that_can_be_reloaded(enter: Enter, case: str) -> None:
     firm = enter()
     firm.log_in(*FIRM_ADMIN)
@@ -266,6 +275,7 @@ def test_rejected_form_leaves_a_url_that_can_be_reloaded(enter: Enter, case: str
         expect(firm.page).to_have_url(f"{firm.url}/saker/{case}")
 
 
+@pytest.mark.proof
 def test_tab_takes_over_live_updates_from_a_logged_out_tab(
     enter: Enter, bed: Description, case: str
 ) -> None:
@@ -273,15 +283,15 @@ def test_tab_takes_over_live_updates_from_a_logged_out_tab(
     old.log_in(*FIRM_ADMIN)
     old.open(f"/saker/{case}")
     expect(old.page.locator("html")).to_have_attribute("data-live", "on")
-    new = Window(old.page.context.new_page(), old.url, old.phones)
+    new = Window(old.page.context.new_page(), old.url, old.bed)
     new.open(f"/saker/{case}")
     new.log_out()
     expect(old.page.locator("#signed-out")).to_contain_text("Du er logget ut")
     expect(old.page.locator("main")).to_be_hidden()
     new.log_in(*FIRM_ADMIN)
     new.open(f"/saker/{case}")
-    expect(new.page.locator("html")).to_have_attribute("data-live", "on", timeout=20_000)
+    expect(new.page.locator("html")).to_have_attribute("data-live", "on")
     with Visitor(bed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])
         caseworker.post(f"/cases/{case}/messages", {"text": "Vi ringer i morgen."})
-    expect(new.page.locator("#meldinger")).to_contain_text("Vi ringer i morgen.", timeout=15_000)
+    expect(new.page.locator("#meldinger")).to_contain_text("Vi ringer i morgen.")

@@ -14,7 +14,7 @@ from tests.journeys.phones import Phones
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
 
 
 def made_up() -> tuple[str, str]:
@@ -60,7 +60,7 @@ def test_a_user_is_invited_joins_without_scripts_and_is_locked(
     ensure_whole(admin.page, "nb")
     admin.press("Sperr brukeren")
     expect(admin.page.locator("main")).to_contain_text("Sperret")
-    until(lambda: is_out(tone), within=15, what="the end of the session")
+    until(lambda: is_out(tone), what="the end of the session")
     admin.press("Åpne for brukeren")
     admin.page.fill("[name=checked]", "Viste førerkort, fnr 018190 00049")
     admin.press("Fjern den gamle mobilen")

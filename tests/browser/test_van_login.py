@@ -10,7 +10,8 @@ from tests.browser.conftest import Enter
 from tests.browser.test_security import SECURITY, authenticator, violations
 from tests.journeys.accounts import new_account
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 SIGNED_IN = "body[data-signed-in]"
 
 

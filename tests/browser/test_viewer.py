@@ -14,7 +14,8 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PLAN = "situasjonsplan"
 REPORT = "trykkprøving og innmåling.pdf"
 METHOD = "metodebeskrivelse.docx"

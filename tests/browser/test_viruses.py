@@ -13,7 +13,7 @@ from tests.browser.test_internal_documents import put_in
 from tests.journeys.conftest import STAFF
 from tests.support.infected import INFECTED
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.proof, pytest.mark.own_portal]
 
 
 def test_staff_see_that_a_file_waits_and_what_was_found(
@@ -33,9 +33,9 @@ def test_staff_see_that_a_file_waits_and_what_was_found(
         bed.control.start("clamav")
 
     map_row = documents.locator("li", has_text="Kart over ledninger")
-    expect(map_row.locator("a[download]")).to_be_visible(timeout=20_000)
+    expect(map_row.locator("a[download]")).to_be_visible()
     drawing = documents.locator("li", has_text="Tegning på e-post")
-    expect(drawing).to_contain_text("Det er virus i filen.", timeout=20_000)
+    expect(drawing).to_contain_text("Det er virus i filen.")
     drawing.locator("a", has_text="Om dokumentet").click()
     expect(desk.page.locator("main")).to_contain_text("Det er virus i filen.")
     expect(desk.page.locator("a[download]")).to_have_count(0)

@@ -19,7 +19,6 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PHONE = {"viewport": SIZES[0]}
 WAY = (
     ("Mannskapet er på vei", "Mannskap på vei"),
@@ -118,6 +117,7 @@ def test_incident_is_handled_from_the_sms_to_the_handover_note(
     expect(now).to_contain_text("Lekkasje på stikkledning")
 
 
+@pytest.mark.proof
 def test_steps_recorded_offline_arrive_in_order(enter: Enter, bed: Description) -> None:
     reference = burst(bed, f"Grøfteveien {seeded.word(6)}", "127.0.47.2")
     duty = enter("operator", **PHONE)
@@ -143,11 +143,12 @@ def test_steps_recorded_offline_arrive_in_order(enter: Enter, bed: Description) 
     look(page, "natt-uten-dekning")
     page.context.set_offline(False)
     newest = ["Vannet stengt", "Stenger i kum 12", "Mannskap sendt"]
-    expect(page.locator("#hendelse-logg li")).to_contain_text(newest, timeout=20_000)
+    expect(page.locator("#hendelse-logg li")).to_contain_text(newest)
     expect(page.locator("#offline")).to_be_hidden()
     expect(page.get_by_label("Skriv i loggen")).to_have_value("")
 
 
+@pytest.mark.proof
 def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
     enter: Enter, bed: Description
 ) -> None:
@@ -164,7 +165,7 @@ def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
             return False
 
         own = outside.post("/api/ring", json={"from": caller}).json()["id"]
-        until(is_recorded, within=60, what="the recording")
+        until(is_recorded, what="the recording")
     with Visitor(bed, "operator") as staff:
         staff.log_in(*STAFF["duty"])
         open_ones = partial(staff.get, "/operator/incidents", params={"open_only": True})
@@ -196,6 +197,7 @@ def is_stale_in_a_while(board: Page) -> bool:
     return board.locator("#alder").is_visible()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("size", [0, 1])
 def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     enter: Enter, bed: Description, size: int
@@ -213,7 +215,7 @@ def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     where = f"Tavleveien {seeded.word(6)}"
     burst(bed, where, f"127.0.48.{size + 1}")
     first = page.locator("#tavle li").first
-    expect(first).to_contain_text(where, timeout=20_000)
+    expect(first).to_contain_text(where)
     expect(first).to_contain_text("Ingen har tatt hendelsen ennå")
     look(page, f"tavle-{size}")
     page.context.set_offline(True)
@@ -223,9 +225,10 @@ def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     expect(first).to_contain_text(where)
     page.context.set_offline(False)
     page.clock.run_for(40_000)
-    expect(page.locator("#alder")).to_be_hidden(timeout=20_000)
+    expect(page.locator("#alder")).to_be_hidden()
 
 
+@pytest.mark.proof
 def test_board_retains_its_content_after_the_session_ends(enter: Enter, bed: Description) -> None:
     window = enter("operator", viewport=SIZES[1])
     window.log_in(*STAFF["duty"])
@@ -242,6 +245,7 @@ def test_board_retains_its_content_after_the_session_ends(enter: Enter, bed: Des
     expect(page.locator("#tavle")).to_contain_text(where)
 
 
+@pytest.mark.proof
 def test_board_alarm_repeats_until_the_incident_is_acknowledged(
     enter: Enter, bed: Description
 ) -> None:
@@ -277,6 +281,7 @@ def shows_in_a_while(board: Page, where: str) -> bool:
     return where in board.locator("#tavle").inner_text()
 
 
+@pytest.mark.proof
 def test_screen_without_a_login_shows_the_board_until_revoked(
     enter: Enter, bed: Description
 ) -> None:

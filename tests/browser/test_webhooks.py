@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 from typing import Any
 
@@ -18,26 +17,20 @@ from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.proofs.test_submissions import send_in
+from tests.support.allowed_address import allowed_address
 from tests.support.case_forms import complete
 from tests.support.waiting import until
 from tests.support.webhook_receiver import Receiver, receiving
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 PHONE = {"width": 390, "height": 800}
 
 
 @pytest.fixture
-def receiver(bed: Description) -> Iterator[Receiver]:
-    """A loopback receiver, which notify is restarted to allow. The entry ends with that process."""
-    with receiving() as made:
-        bed.control.stop("notify")
-        bed.control.start("notify", {"WEBHOOK_TARGETS": json.dumps({"firms": [made.origin]})})
-        bed.control.wait_ready("notify", within=120)
+def receiver() -> Iterator[Receiver]:
+    with receiving(at=allowed_address()) as made:
         yield made
-        with Visitor(bed, compares=False) as firm:
-            firm.log_in(*FIRM_ADMIN)
-            for left in firm.get("/webhooks")["items"]:
-                firm.did("DELETE", f"/webhooks/{left['webhook_id']}")
 
 
 def test_firm_sets_up_a_webhook_and_receives_a_change(
@@ -57,13 +50,12 @@ def test_firm_sets_up_a_webhook_and_receives_a_change(
     secret = page.get_by_label("Signeringsnøkkel", exact=True).input_value()
     page.get_by_role("link", name="Gå til webhooken").click()
     window.press("Send en test")
-    until(lambda: receiver.received, within=60, what="the test message")
+    until(lambda: receiver.received, what="the test message")
     with Visitor(bed) as firm:
         firm.log_in(*FIRM_ADMIN)
         case_id = firm.post("/cases", {"type": "VMAL"})["case_id"]
         until(
             lambda: receiver.received[-1].payload["data"].get("case_id") == case_id,
-            within=60,
             what="the change",
         )
         firm.did("DELETE", f"/cases/{case_id}/form")
@@ -106,7 +98,7 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
         system.get("/orders", headers=key)
         document = _until_listed(system, f"{case}/documents", key)[0]["document_id"]
         content = f"/documents/{document}/content"
-        until(lambda: system.ask("GET", content, headers=key).is_success, within=90, what="the PDF")
+        until(lambda: system.ask("GET", content, headers=key).is_success, what="the PDF")
         assert system.refused("GET", f"{case}/messages", headers=key) == (403, "ScopeMissing")
         paused = {"name": "GIS", "url": "https://gis.example/", "paused": True}
         webhook_id = system.post("/webhooks", paused, headers=key)["webhook_id"]
@@ -125,4 +117,4 @@ def _until_listed(system: Visitor, path: str, key: dict[str, str]) -> Any:
         answer = system.ask("GET", path, headers=key)
         return answer.status_code == 200 and answer.json()["items"]
 
-    return until(items, within=90, what=path)
+    return until(items, what=path)

@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser import notice
 from tests.browser.conftest import Enter
 from tests.journeys.conftest import FIRM_ADMIN
-
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def test_notice_is_submitted_with_its_files(enter: Enter, inputs: dict[str, Path]) -> None:

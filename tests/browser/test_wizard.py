@@ -12,7 +12,8 @@ from tests.browser.conftest import Enter
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 IS_COVERED = """() => {
   const field = document.activeElement, bar = document.querySelector(".step-bar");
   return field.getBoundingClientRect().bottom > bar.getBoundingClientRect().top;

@@ -9,7 +9,7 @@ from tests.browser.conftest import Enter
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(240)]
+pytestmark = pytest.mark.proof
 
 
 def test_administrator_rewords_an_sms_and_restores_the_default(enter: Enter) -> None:

@@ -13,11 +13,9 @@ from playwright.sync_api import BrowserContext, Page, Playwright, Route, expect
 from deploy.local.description import Description
 from tests.browser.conftest import ARGUMENTS, CHROMIUM, Enter, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
-from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 PHONE: Any = {"width": 390, "height": 844}
 IS_KEPT = "caches.match(location.pathname).then(Boolean)"
 PLACED = """new Promise((done) => {
@@ -86,6 +84,7 @@ def test_a_plumber_orders_documents_and_is_done(
     expect(firm.page.locator("#hode")).to_contain_text("Avsluttet")
 
 
+@pytest.mark.proof
 def test_returned_documentation_has_a_reason_and_is_resubmitted(
     bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
 ) -> None:
@@ -124,6 +123,7 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
     expect(firm.page.locator("#status")).not_to_contain_text("Lever dokumentasjon")
 
 
+@pytest.mark.proof
 def test_file_chosen_before_the_scripts_load_is_uploaded(
     bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
 ) -> None:
@@ -148,10 +148,11 @@ def test_file_chosen_before_the_scripts_load_is_uploaded(
     plan.locator("input[type=file]").set_input_files(inputs["situasjonsplan.pdf"])
     photos.locator("[data-photos] input[type=file]").first.set_input_files(inputs[PHOTO])
     slow[0].continue_()
-    expect(plan.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
-    expect(photos).to_contain_text("Levert", timeout=30_000)
+    expect(plan.locator("[data-kept] .file")).to_have_count(1)
+    expect(photos).to_contain_text("Levert")
 
 
+@pytest.mark.proof
 def test_deleted_photo_is_not_delivered_when_its_position_arrives(
     bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
 ) -> None:
@@ -169,7 +170,7 @@ def test_deleted_photo_is_not_delivered_when_its_position_arrives(
     expect(box).to_contain_text("Bare bilder kan tas med her.")
     box.locator("[data-with-place]").uncheck(force=True)
     box.locator("input[type=file]").first.set_input_files(inputs[PHOTO])
-    expect(firm.page.locator("#del-trench_photos")).to_contain_text("Levert", timeout=30_000)
+    expect(firm.page.locator("#del-trench_photos")).to_contain_text("Levert")
     expect(firm.page.locator("#photos")).to_be_hidden()
     with Visitor(bed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
@@ -203,9 +204,9 @@ def deliver_all(firm: Window, inputs: dict[str, Path], state: str = "Mangler") -
             if not item.locator("details[open]").count():
                 item.locator("summary").click()
             item.locator("input[type=file]").set_input_files(inputs["situasjonsplan.pdf"])
-            expect(item.locator("[data-kept] .file")).to_have_count(1, timeout=30_000)
+            expect(item.locator("[data-kept] .file")).to_have_count(1)
             item.locator("[type=submit]").last.click()
-        expect(item).to_contain_text("Levert", timeout=30_000)
+        expect(item).to_contain_text("Levert")
         firm.open(page.url.partition("#")[0].removeprefix(firm.url))
 
 
@@ -233,6 +234,7 @@ def kill(folder: Path) -> None:
             continue
 
 
+@pytest.mark.proof
 def test_offline_photos_arrive_once_after_the_browser_is_killed(
     bed: Description,
     playwright: Playwright,
@@ -240,8 +242,7 @@ def test_offline_photos_arrive_once_after_the_browser_is_killed(
     inputs: dict[str, Path],
     tmp_path: Path,
 ) -> None:
-    phones = Phones(bed.sandbox_url)
-    firm = Window(started(playwright, tmp_path).new_page(), bed.base_url, phones)
+    firm = Window(started(playwright, tmp_path).new_page(), bed.base_url, bed)
     firm.log_in(*FIRM_ADMIN)
     path = f"/saker/{approved_case}/dokumentasjon"
     firm.open(path)
@@ -262,14 +263,14 @@ def test_offline_photos_arrive_once_after_the_browser_is_killed(
     expect(firm.page.locator("#photos")).to_contain_text("som ikke er levert ennå: 3")
     kill(tmp_path)
 
-    firm = Window(started(playwright, tmp_path).new_page(), bed.base_url, phones)
+    firm = Window(started(playwright, tmp_path).new_page(), bed.base_url, bed)
     firm.open("/")
     if not firm.page.locator("body[data-signed-in]").count():
         expect(firm.page.locator("#photos")).to_contain_text("3")
         firm.log_in(*FIRM_ADMIN)
     firm.open(path)
     placed = firm.page.locator("#del-trench_photos .answer :text('60.39000, 5.32000')")
-    expect(placed).to_have_count(3, timeout=60_000)
+    expect(placed).to_have_count(3)
     expect(firm.page.locator("#photos")).to_be_hidden()
     firm.page.context.close()
 

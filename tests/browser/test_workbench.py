@@ -18,7 +18,8 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 COVERED = """() => {
   const bar = document.querySelector('.action-bar');
   return [...document.querySelectorAll('main :is(a, button, summary), footer a')]

@@ -26,7 +26,7 @@ from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
 pytestmark = [
-    pytest.mark.system,
+    pytest.mark.own_portal,
     pytest.mark.timeout(600),
     pytest.mark.skipif("BROWSERS" not in os.environ, reason="asked for with `make browsers`"),
 ]

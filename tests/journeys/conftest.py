@@ -29,10 +29,7 @@ STAFF = {
 }
 FIRM_ADMIN = ("admin@rorlegger.example", "+4790000001")
 APPLICANT = ("montor@rorlegger.example", "+4790000002")
-"""An applicant in FIRM_ADMIN's firm, to use for replies by mail.
-
-One test gives FIRM_ADMIN a staff role, and staff cannot reply by mail.
-"""
+"""An applicant in FIRM_ADMIN's firm."""
 OTHER_FIRM = ("leder@entreprenor.example", "+4790000003")
 
 

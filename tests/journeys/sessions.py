@@ -1,4 +1,4 @@
-"""A cache of login sessions, shared by tests that only need a logged-in user."""
+"""A cache of login sessions, shared by the tests of a file that only need a logged-in user."""
 
 from __future__ import annotations
 
@@ -25,3 +25,8 @@ def shared(url: str, email: str) -> dict[str, str]:
     """
     opened_at, cookies = _OPENED.get((url, email), (clock.now(), {}))
     return dict(cookies) if clock.now() - opened_at < STEP_UP_WINDOW / 2 else {}
+
+
+def clear() -> None:
+    """Drop the cached sessions, after the portal's data has been reset."""
+    _OPENED.clear()

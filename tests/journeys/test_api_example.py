@@ -7,14 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from deploy.local.description import Description
 from tests.journeys.visitor import Visitor
 from tests.support.documentation import example
 from tests.support.inputs import INPUTS
 
-pytestmark = pytest.mark.system
 SCOPES = ["cases:read", "cases:write", "documents:read", "documents:write"]
 
 

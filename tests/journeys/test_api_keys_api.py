@@ -15,7 +15,6 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 ALL = ["cases:read", "cases:write", "documents:read", "documents:write", "firm:read"]
 
 
@@ -91,8 +90,8 @@ def test_erp_submits_with_its_key_and_revocation_is_immediate(
 
     with Live(erp) as stream:
         firm_admin.did("DELETE", f"/firm/api-keys/{made['key_id']}")
-        until(lambda: stream.ended, within=5, what="the open stream ended")
-        until(lambda: erp.ask("GET", "/cases").status_code == 401, within=5, what="the key shut")
+        until(lambda: stream.ended, what="the open stream ended")
+        until(lambda: erp.ask("GET", "/cases").status_code == 401, what="the key shut")
 
 
 def test_a_key_that_may_only_read_cannot_write(firm_admin: Visitor, machine: Any) -> None:

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
-
 from deploy.local.description import Description
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import STAFF
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 PROPOSAL = {"outcome": "approved", "text": "Vurdert etter forskriften."}
 
 

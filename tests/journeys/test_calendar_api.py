@@ -5,15 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from deploy.local.description import Description
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.test_work_api import ordered
 from tests.journeys.visitor import Visitor
 from tests.support.ical import read_calendar
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 
 

@@ -5,13 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from tests.journeys.conftest import ENTER
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
-
-pytestmark = [pytest.mark.system, pytest.mark.timeout(180)]
 
 
 def _code() -> str:

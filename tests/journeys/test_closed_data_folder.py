@@ -10,7 +10,7 @@ import pytest
 from deploy.local.server_folders import fallback
 from deploy.local.testbed import Testbed
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.proof
 
 
 def test_the_database_is_inside_the_data_folder(

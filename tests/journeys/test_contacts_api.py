@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
-
 from tests.journeys.conftest import ENTER
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 
 

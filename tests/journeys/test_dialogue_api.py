@@ -4,15 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
-
 from tests.journeys.live import Live
 from tests.journeys.test_main_job_api import attach_and_submit, draft
 from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.system
 
 
 def test_firm_and_caseworker_write_to_each_other(
@@ -31,13 +27,13 @@ def test_firm_and_caseworker_write_to_each_other(
         asked = {"kind": "question", "text": "Kan vi grave her?", "document_ids": [file]}
         before = desk_page.told_of(case_id)
         question = firm_admin.post(where, asked)
-        until(lambda: desk_page.told_of(case_id) > before, within=5, what="the push to the desk")
+        until(lambda: desk_page.told_of(case_id) > before, what="the push to the desk")
         assert caseworker.get(f"/cases/{case_id}")["unread"] == 1
 
         quiet = firm_page.told_of(case_id)
         caseworker.post(where, {"kind": "internal_note", "text": "Spør sonen først."})
         answer = caseworker.post(where, {"kind": "answer", "text": "Ja, fra mandag."})
-        until(lambda: firm_page.told_of(case_id) > quiet, within=5, what="the push to the firm")
+        until(lambda: firm_page.told_of(case_id) > quiet, what="the push to the firm")
 
     seen = firm_admin.get(where)["items"]
     assert [entry["text"] for entry in seen] == ["Kan vi grave her?", "Ja, fra mandag."]

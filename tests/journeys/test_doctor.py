@@ -15,7 +15,8 @@ from deploy.local.ports import assign
 from tests.journeys.conftest import STAFF
 from tests.journeys.visitor import Visitor
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.proof
+
 WRONG = "wrong-secret"
 
 

@@ -22,7 +22,8 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.own_portal
+
 ON_CALL, BACKUP = "+4799900001", "+4799900002"
 OVERDUE = "UPDATE incident SET escalate_at = now() - interval '20 min' WHERE reference = :reference"
 STEPS = "SELECT texted_steps FROM incident WHERE reference = :reference"
@@ -210,7 +211,7 @@ def test_overdue_escalation_runs_once_after_notify_restarts(
 
         with without(bed, "notify"):
             assert ask(OVERDUE).rowcount == 1
-        until(lambda: rings(bed, "5001", BACKUP), within=10, what="the overdue step")
+        until(lambda: rings(bed, "5001", BACKUP), what="the overdue step")
         ask(OVERDUE)
         until(lambda: ask(STEPS).scalar_one() == 3, what="the step after it, by a later sweep")
     engine.dispose()

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from typing import Any
 
 import httpx
-import pytest
 
 from deploy.local.description import Description
 from tests.journeys.conftest import ENTER
@@ -14,7 +13,6 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 ON_CALL = "+4799900001"
 
 
@@ -42,7 +40,7 @@ def test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(
     assert taken["duty_phone"] == "+4712345678"
 
     # Other tests may have used up the phone's calls of the last minute.
-    call = until(lambda: ringing(bed, where), within=90, what="the alarm call")
+    call = until(lambda: ringing(bed, where), what="the alarm call")
     pressed = httpx.post(
         f"{bed.sandbox_url}/api/press", json={"call": call["id"], "digit": "1"}, timeout=20
     )

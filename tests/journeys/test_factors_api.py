@@ -19,7 +19,6 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.authenticator import Authenticator
 
-pytestmark = pytest.mark.system
 NEW_PASSWORD = "kumlokk-og-rist-88"
 UNSEEN = ("date", "x-request-id", "set-cookie")
 

@@ -19,7 +19,6 @@ from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 VESTVIKS_REGISTRAR = ("foretak@vestvik.example", "+4790000021")
 

@@ -23,7 +23,8 @@ from tests.journeys.test_main_job_api import approve, attach_and_submit, draft, 
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
+pytestmark = pytest.mark.proof
+
 ADMINISTRATOR = ("kari@nordvik.example", "+4790000501")
 CASEWORKER = ("ola@nordvik.example", "+4790000502")
 APPROVER = ("eva@nordvik.example", "+4790000503")

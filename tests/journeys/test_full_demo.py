@@ -31,7 +31,7 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
 LONGEST = timedelta(minutes=30)
-pytestmark = [pytest.mark.system, pytest.mark.timeout(LONGEST.total_seconds())]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(LONGEST.total_seconds())]
 
 CASE = r"VA-\d{4}-\d{6}"
 WORK_BY_ROLE = {

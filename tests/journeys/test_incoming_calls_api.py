@@ -6,14 +6,12 @@ from collections.abc import Callable
 from typing import Any
 
 import httpx
-import pytest
 
 from deploy.local.description import Description
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 FIRST, SECOND = "+4799900001", "+4799900002"
 
 

@@ -26,7 +26,6 @@ from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 GROUND = {"basis": "PERSONLIGE_FORHOLD", "reason": "Gjelder naboens helse."}
 READ_BY_FIRMS = (
@@ -141,7 +140,7 @@ def test_firms_see_the_journal_without_internal_or_shielded_entries(
     with Live(firm_admin) as firm:
         shield = f"/operator/documents/{shown['document_id']}/shield"
         assert caseworker.post(shield, GROUND | {"sure": True})["shielding"]["restriction"] == "UO"
-        until(lambda: firm.told_of(case_id), within=5, what="the firm's open page")
+        until(lambda: firm.told_of(case_id), what="the firm's open page")
         hidden.append(shown["document_id"])
     until(lambda: places_with(firm_admin, case_id, word) == [], what="the timeline without it")
     assert not the_entry(firm_admin, case_id, shown)

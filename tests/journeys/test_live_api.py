@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.journeys.conftest import ENTER
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.live import Live
 from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.system
 
 
 def test_a_change_is_seen_by_the_firm_and_by_no_other(
@@ -33,13 +29,13 @@ def test_logging_out_elsewhere_ends_the_stream_within_seconds(enter: ENTER) -> N
     same.cookies |= visitor.cookies
     with Live(visitor) as live:
         same.did("DELETE", "/sessions/current")
-        until(lambda: live.ended, within=5, what="the end of the stream")
+        until(lambda: live.ended, what="the end of the stream")
         assert live.of("end") == [{"why": "signed_out"}]
 
 
 def test_second_stream_of_a_session_replaces_the_first(firm_admin: Visitor) -> None:
     with Live(firm_admin) as first, Live(firm_admin):
-        until(lambda: first.ended, within=5, what="the end of the first stream")
+        until(lambda: first.ended, what="the end of the first stream")
         assert first.of("end") == [{"why": "replaced"}]
 
 

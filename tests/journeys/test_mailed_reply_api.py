@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-import pytest
-
 from tests.journeys.conftest import APPLICANT, ENTER
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import accepted, attach_and_submit, draft
@@ -14,8 +12,6 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.mails import apple_mail_reply
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.system
 
 
 def test_an_apple_mail_reply_reaches_the_case(

@@ -7,8 +7,6 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-import pytest
-
 from services.chassis import clock
 from tests.journeys.conftest import ENTER, NewFirm
 from tests.journeys.forms import plumbing_notice
@@ -18,7 +16,6 @@ from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.main_job]
 Staff = Callable[[str], Visitor]
 
 

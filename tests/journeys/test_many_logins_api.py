@@ -10,7 +10,8 @@ from deploy.local.description import Description
 from tests.journeys.visitor import Visitor
 from tests.support.crowd import Scene, newcomers
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(180)]
+pytestmark = pytest.mark.proof
+
 PEOPLE, TIMES = 40, 5
 
 

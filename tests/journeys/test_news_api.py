@@ -6,14 +6,11 @@ from collections.abc import Callable
 from urllib.parse import urlsplit
 
 import httpx
-import pytest
 
 from tests.journeys.conftest import ENTER
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
-
-pytestmark = pytest.mark.system
 
 
 def publish(editor: Visitor, title: str) -> str:

@@ -9,7 +9,6 @@ from tests.journeys.conftest import ENTER, FIRM_ADMIN, STAFF
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.proofs.borders.rules import rules
 
-pytestmark = pytest.mark.system
 SOMETHING = "none"
 
 

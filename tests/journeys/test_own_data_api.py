@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from tests.journeys.conftest import ENTER, NewFirm
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.phones import Phones
@@ -16,7 +14,6 @@ from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 AUDITOR = ("revisor@vann.example", "+4790000018")
 
 

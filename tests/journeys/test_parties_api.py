@@ -15,7 +15,6 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 BOTH_SAID = [
     {"side": "former", "by": "Ada Rørvik", "how": "email"},
@@ -76,7 +75,7 @@ def test_a_firm_joins_a_case_and_takes_it_over(
     with Live(firm_admin) as former, Live(other_firm) as new:
         caseworker.post(f"{where}/transfer", {**move, "confirmations": BOTH_SAID})
         until(lambda: other_firm.get(where)["standing"] == "applicant", what="the new firm's case")
-        until(lambda: former.told_of(case_id), within=5, what="the last word to the former firm")
+        until(lambda: former.told_of(case_id), what="the last word to the former firm")
         add_and_hear = partial(add_file, other_firm, case_id, new)
         add_and_hear("først.jpg")  # flushes events in flight at the transfer
         heard = former.told_of(case_id)

@@ -13,7 +13,6 @@ from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 CHECKED = "Møtte opp på kontoret og ble gjenkjent"
 
 

@@ -10,7 +10,6 @@ from typing import Any
 
 import httpx
 import pika
-import pytest
 from sqlalchemy import create_engine, text
 from sqlalchemy.engine import make_url
 from sqlalchemy.orm import Session
@@ -33,7 +32,6 @@ from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 
 GROWS = {

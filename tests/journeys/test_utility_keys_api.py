@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
-
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.system
 
 
 def test_a_key_with_fees_read_opens_only_the_invoice_basis(staff: Callable[[str], Visitor]) -> None:

@@ -5,15 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import pytest
-
 from tests.journeys.conftest import ENTER
 from tests.journeys.test_emergency_api import report
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.system
 
 
 def test_a_firm_that_repaired_a_leak_finds_its_notice(

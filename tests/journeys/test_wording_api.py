@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 from collections.abc import Callable
 
-import pytest
 from pypdf import PdfReader
 
 from deploy.local.description import Description
@@ -13,8 +12,6 @@ from tests.journeys.cases import approved
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 from tests.support.wording import reworded_decision
-
-pytestmark = [pytest.mark.system, pytest.mark.timeout(120)]
 
 
 def test_a_firm_gets_a_decision_with_reworded_text(
@@ -29,7 +26,7 @@ def test_a_firm_gets_a_decision_with_reworded_text(
 
     with reworded_decision(staff("administrator"), text):
         case_id = approved(bed, "RORM")
-        [letter] = until(letters, within=60, what="the decision letter")
+        [letter] = until(letters, what="the decision letter")
     pdf = PdfReader(io.BytesIO(firm_admin.ask("GET", f"/documents/{letter}/content").content))
     number = firm_admin.get(f"/cases/{case_id}")["number"]
     assert f"Lykke til i sak {number}!" in " ".join(pdf.pages[0].extract_text().split())

@@ -6,15 +6,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-import pytest
-
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 Staff = Callable[[str], Visitor]
 PHOTO = "grøft med posisjon.jpg"
 AFFECTED = {"who": "Eksempelveien 12 og 16", "told_by": "firm"}

@@ -46,9 +46,12 @@ class Visitor:
     """
     transport: httpx.BaseTransport | None = None
     """Replaces the direct connection to the gateway."""
+    url: str = ""
+    """The portal's address, if it is not that of the demo's first utility."""
 
     def __post_init__(self) -> None:
-        self._url = self.bed.base_url if self.portal == "contractor" else self.bed.operator_url
+        usual = self.bed.base_url if self.portal == "contractor" else self.bed.operator_url
+        self._url = self.url or usual
         self._host = urlsplit(self._url).netloc
         self._http = httpx.Client(
             base_url=f"http://127.0.0.1:{self.bed.port}",

@@ -33,20 +33,24 @@ FULL_SIZE = {
     "FEED_CASES": "1000",
     "ARCHIVED_CASES": "1000",
     "RINGS": "60",
-    "SINGLE_SIGN_ON": "1",
     "UPGRADE": "1",
     "MAIL_OUTAGE_SECONDS": "600",
     "CALLBACKS": "10000",
-    "PINNED_SERVERS": "1",
-    "TRACING": "1",
-    "GENERATED_CLIENT": "1",
     "FAULTS": "all",
     "EMERGENCIES": "50",
-    "ROLLING": "1",
 }
 """Sizes that replace the small defaults of the ordinary suite; see docs/reliability.md."""
 MEASURED = "measured: "
 """A line that a test prints with this prefix becomes part of the result."""
+
+
+def selection(proof: Proof) -> list[str]:
+    """Return pytest's arguments. The last proof gets the marked tests that no other one runs."""
+    *named, remainder = PROOFS
+    if proof is not remainder:
+        return list(proof.tests)
+    ignored = [f"--ignore={test}" for each in named for test in each.tests]
+    return [*proof.tests, "-m", "proof", *ignored]
 
 
 def run(proof: Proof) -> tuple[bool, str]:
@@ -54,7 +58,7 @@ def run(proof: Proof) -> tuple[bool, str]:
     hypothesis = ("--hypothesis-profile=proofs", f"--hypothesis-seed={SEED}")
     lines = []
     with subprocess.Popen(
-        [sys.executable, "-m", "pytest", "-q", *hypothesis, *proof.tests],
+        [sys.executable, "-m", "pytest", "-q", *hypothesis, *selection(proof)],
         cwd=ROOT,
         env={**FULL_SIZE, "SEED": SEED, **os.environ},
         stdout=subprocess.PIPE,

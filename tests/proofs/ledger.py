@@ -224,7 +224,7 @@ PROOFS = (
         "real-servers",
         "the main job and an emergency run through Caddy with TLS, RabbitMQ 4.2, SeaweedFS, "
         "Postfix and Dovecot, and the emergency fallback is served while the gateway is down",
-        ("tests/proofs/test_real_servers.py", "tests/unit/local/test_proxy.py"),
+        ("tests/proofs/test_real_servers.py", "tests/proofs/test_proxy.py"),
     ),
     Proof(
         "file-stores",
@@ -237,6 +237,11 @@ PROOFS = (
         "a real Kubernetes API server accepts the Helm chart's manifests and pods under the "
         "restricted Pod Security level, and every container's settings load",
         ("tests/proofs/helm",),
+    ),
+    Proof(
+        "slow-tests",
+        "the remaining tests that CI leaves out pass",
+        ("tests",),
     ),
 )
 

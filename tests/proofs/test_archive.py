@@ -38,7 +38,7 @@ from tests.support.fiks import Fiks
 from tests.support.ports import free_port
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(7200)]
+pytestmark = [pytest.mark.proof, pytest.mark.own_portal, pytest.mark.timeout(7200)]
 CASES = int(os.environ.get("ARCHIVED_CASES", "2"))
 INSPECTOR = "documents-inspector"
 PARTS = ("cases-relay", "documents-relay", *(("documents", "postgres") if CASES > 10 else ()))

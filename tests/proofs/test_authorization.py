@@ -18,7 +18,7 @@ from tests.proofs.borders.callers import Town, town
 from tests.proofs.borders.objects import Objects, objects_of
 from tests.proofs.borders.rules import IN, OF_PORTAL, rules
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 EVERYBODY = bool(os.environ.get("EVERYBODY"))
 LET_IN = frozenset({200, 201, 202, 204, 303, 409, 413, 422, 429})
 Expected = tuple[Door, str, Any]

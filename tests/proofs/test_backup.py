@@ -29,7 +29,7 @@ from tests.journeys.visitor import Visitor
 from tests.proofs.attack.attackers import emergency
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(600)]
 COMPARE_FILES_NOW = """
 INSERT INTO store_check (id, round, position, due_at) VALUES (1, 0, '', now())
 ON CONFLICT (id) DO UPDATE SET due_at = excluded.due_at, position = '', ended_at = NULL

@@ -13,10 +13,9 @@ import pytest
 from deploy.local import debian
 from deploy.local.paths import ROOT
 from services.chassis.objects import StoreFailed, store_from
-from tests.support.servers.daemon import needs_conda
 from tests.support.servers.seaweedfs import CONTAINER, SeaweedFS, listening
 
-pytestmark = [pytest.mark.system, needs_conda, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(400)]
 EARLIER_COMMAND = (
     *("server", "-dir=/data", "-ip=s3", "-ip.bind=0.0.0.0"),
     *("-s3", "-s3.config=/etc/seaweedfs/s3.json"),

@@ -27,7 +27,7 @@ from services.notify.delivery.model.deliveries import Attempt, Delivery
 from tests.proofs.test_emergencies import text_to
 from tests.support import seeded
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(900)]
 CALLBACKS = int(os.environ.get("CALLBACKS", "300"))
 RANDOM = Random(int(os.environ.get("SEED", "20261124")))
 AT_ONCE = 16

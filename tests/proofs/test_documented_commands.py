@@ -22,7 +22,7 @@ from tests.proofs.test_backup import logged_in
 from tests.proofs.typed import Typed, commands
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(1200)]
+pytestmark = pytest.mark.timeout(1200)
 ELSEWHERE = {
     "make images": "it builds what is run here, and runs the second half of this file",
     "git rev-parse HEAD": "the upgrade proof changes releases",
@@ -33,7 +33,7 @@ INSTALLED = ("python3 -m venv", ". ", "pip ", "entreprenorportalen ", "BACKUPS="
 CONTAINERS = ("docker ", "python3 -m deploy.images", "export ", "cd ")
 
 
-@pytest.mark.skipif("UPGRADE" not in os.environ, reason="`make proofs` runs it")
+@pytest.mark.proof
 def test_single_machine_commands_work() -> None:
     with folder() as place:
         data, ports = DataFolder(place / "data"), assign(("PORT", "SANDBOX_PORT"), {}, ())

@@ -33,7 +33,7 @@ from tests.proofs.attack.attackers import emergency
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(2400)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(2400)]
 JUDGED = "REPORTS" in os.environ
 REPORTS = int(os.environ.get("REPORTS", "20"))
 RINGS = int(os.environ.get("RINGS", "2"))

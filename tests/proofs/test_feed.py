@@ -29,12 +29,8 @@ from tests.proofs.test_submissions import FOR_NOW, SEED, TYPE, insist, send_in
 from tests.support.case_forms import complete
 from tests.support.waiting import until
 
-CASES = int(os.environ.get("FEED_CASES", "0"))
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(3000),
-    pytest.mark.skipif(not CASES, reason="run by PROOFS=feed make proofs"),
-]
+CASES = int(os.environ.get("FEED_CASES", "1000"))
+pytestmark = [pytest.mark.own_portal, pytest.mark.timeout(3000), pytest.mark.proof]
 AT_ONCE = 8
 PARTS = ("cases", "cases", "gateway", "identity", "cases-relay", "rabbitmq", "postgres")
 STEPS = ["case.created", "case.submitted", "case.message_sent"]

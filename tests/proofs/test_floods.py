@@ -29,7 +29,7 @@ from tests.journeys.phones import Phones
 from tests.proofs.attack.attackers import Attack, attack_for
 from tests.proofs.attack.bystanders import LONGEST_WAIT, ON_CALL, Bystanders
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(1500)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(1500)]
 SECONDS = float(os.environ.get("ATTACK_SECONDS", "15"))
 JUDGED = "ATTACK_SECONDS" in os.environ
 MOST_CALLS_A_MINUTE = 6

@@ -17,11 +17,7 @@ from tests.journeys.visitor import Visitor
 from tests.support.documentation import example
 from tests.support.ports import free_port
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(900),
-    pytest.mark.skipif("GENERATED_CLIENT" not in os.environ, reason="run by `make proofs`"),
-]
+pytestmark = [pytest.mark.own_portal, pytest.mark.timeout(900), pytest.mark.proof]
 GUIDE = "programmers-guide.md"
 SCOPES = ["cases:read", "cases:write", "webhooks:manage"]
 

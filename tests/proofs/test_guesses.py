@@ -10,7 +10,6 @@ from concurrent.futures import ThreadPoolExecutor
 from itertools import repeat
 
 import pyotp
-import pytest
 
 from deploy.local.description import Description
 from services.chassis import clock
@@ -19,7 +18,6 @@ from tests.journeys.test_traces_left import counted
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 CONNECTIONS, GUESSES, USES = 50, 500, 200
 COMPARED = "identity_codes_compared_total"
 

@@ -24,14 +24,10 @@ from tests.storage.notify.desk import SYSTEM
 from tests.support.servers.mail import PASSWORD, MailServers
 from tests.support.waiting import until
 
-SECONDS = int(os.environ.get("MAIL_OUTAGE_SECONDS", "0"))
+SECONDS = int(os.environ.get("MAIL_OUTAGE_SECONDS", "600"))
 ALARM = 'provider_account_fault{account="email",setting="SMTP_PASSWORD"} 1.0'
 BOUNCED = "SELECT count(*) FROM outbox WHERE type = 'address_bounced.v1'"
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(SECONDS + 600),
-    pytest.mark.skipif(not SECONDS, reason="takes ten minutes: PROOFS=mail-outage make proofs"),
-]
+pytestmark = [pytest.mark.timeout(SECONDS + 600), pytest.mark.proof]
 
 
 @pytest.fixture

@@ -22,10 +22,9 @@ from tests.journeys.conftest import APPLICANT, ENTER, STAFF
 from tests.journeys.visitor import Visitor
 from tests.proofs.real_site import PhonesAndMailboxes, RealSite, real_site
 from tests.support.inputs import INPUTS
-from tests.support.servers.daemon import needs_conda
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, needs_conda, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(900)]
 Staff = Callable[[str], Visitor]
 
 

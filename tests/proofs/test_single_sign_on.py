@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 from urllib.parse import urlsplit
 
 import pytest
@@ -16,11 +15,7 @@ from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.support.servers.oidc import CLIENT_ID, CLIENT_SECRET, oidc_server
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(300),
-    pytest.mark.skipif("SINGLE_SIGN_ON" not in os.environ, reason="`make proofs` runs it"),
-]
+pytestmark = pytest.mark.proof
 
 
 def only_loopback(route: Route) -> None:

@@ -30,7 +30,7 @@ from tests.support import seeded
 from tests.support.case_forms import complete
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(3000)]
+pytestmark = [pytest.mark.proof, pytest.mark.own_portal, pytest.mark.timeout(3000)]
 SUBMISSIONS = int(os.environ.get("SUBMISSIONS", "12"))
 SEED = int(os.environ.get("SEED", "20261124"))
 AT_ONCE, TYPE = 4, "VMAL"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -21,13 +20,7 @@ from tests.support.waiting import until
 from tests.wire.conftest import running_probe
 from tests.wire.services.probe.contract.operations import WriteNote
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(600),
-    pytest.mark.skipif(
-        "TRACING" not in os.environ, reason="needs its own instance: PROOFS=tracing make proofs"
-    ),
-]
+pytestmark = [pytest.mark.timeout(600), pytest.mark.proof]
 SOON = {"OTEL_BSP_SCHEDULE_DELAY": "200"}
 
 

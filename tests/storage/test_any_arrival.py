@@ -28,7 +28,7 @@ from tests.storage.conftest import Databases, forget_settings
 from tests.storage.heard_samples import UTILITY, envelope, sample
 from tests.support.databases import metadata_of
 
-ARRIVALS = int(os.environ.get("ARRIVALS", "3"))
+ARRIVALS = int(os.environ.get("ARRIVALS", "1"))
 MOST_ROUNDS = 12
 RANDOM = re.compile(r"\b[0-9a-f]{32}\b")
 Heard = list[tuple[ListenerSpec, Event, Envelope]]

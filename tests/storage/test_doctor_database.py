@@ -12,6 +12,8 @@ from deploy.local.ports import assign
 from tests.support.databases import fresh_database
 from tests.unit.doctor.support import doctor
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture(scope="module")
 def owner(database_server):

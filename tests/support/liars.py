@@ -8,7 +8,7 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
-from tests.support.waiting import LOOK_AGAIN_SECONDS
+from tests.support.waiting import MIN_PAUSE_SECONDS
 
 Lie = Callable[[socket.socket], None]
 END_OF_FILE = bytes(4)
@@ -26,7 +26,7 @@ def _says_nothing(connection: socket.socket) -> None:
 def _drips(connection: socket.socket) -> None:
     while True:
         connection.sendall(b"s")
-        threading.Event().wait(LOOK_AGAIN_SECONDS)
+        threading.Event().wait(MIN_PAUSE_SECONDS)
 
 
 def _never_ends(connection: socket.socket) -> None:

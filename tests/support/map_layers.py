@@ -100,8 +100,8 @@ def exception_report(code: str) -> bytes:
 
 
 @contextmanager
-def serving_wms() -> Iterator[Wms]:
-    """Serve a WMS on a free loopback port."""
+def serving_wms(at: tuple[str, int] = ("127.0.0.1", 0)) -> Iterator[Wms]:
+    """Serve a WMS, by default on a free loopback port."""
     wms = Wms()
 
     class Handler(BaseHTTPRequestHandler):
@@ -118,8 +118,8 @@ def serving_wms() -> Iterator[Wms]:
         def log_message(self, *_: Any) -> None:
             """Log nothing."""
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        wms.origin = f"http://127.0.0.1:{server.server_port}"
+    with ThreadingHTTPServer(at, Handler) as server:
+        wms.origin = f"http://{at[0]}:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
             yield wms

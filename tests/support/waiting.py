@@ -9,16 +9,19 @@ from typing import TypeVar
 from services.chassis import clock
 
 T = TypeVar("T")
-LOOK_AGAIN_SECONDS = 0.05
+TIMEOUT_SECONDS = 30.0
+"""How long every test waits for a condition, in `until` and in the browser."""
+MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.02, 0.25
+"""The pause between polls grows, so that polling does not slow down what it waits for."""
 
 
 class NeverHappened(AssertionError):
     """The condition was not met before the timeout."""
 
 
-def until(look: Callable[[], T], *, within: float = 20.0, what: str = "") -> T:
+def until(look: Callable[[], T], *, within: float = TIMEOUT_SECONDS, what: str = "") -> T:
     """Return the first truthy result of `look`; raise NeverHappened after `within` seconds."""
-    pause = threading.Event()
+    pause = MIN_PAUSE_SECONDS
     ends = clock.monotonic() + within
     while True:
         answer = look()
@@ -26,7 +29,8 @@ def until(look: Callable[[], T], *, within: float = 20.0, what: str = "") -> T:
             return answer
         if clock.monotonic() > ends:
             raise NeverHappened(f"{what or look} within {within} s; last seen: {answer!r}")
-        pause.wait(LOOK_AGAIN_SECONDS)
+        threading.Event().wait(pause)
+        pause = min(pause * 1.3, MAX_PAUSE_SECONDS)
 
 
 class Worker:

@@ -37,6 +37,7 @@ class Received:
 class Receiver:
     """`status` decides the answer from the payload; `raw` writes the whole answer instead."""
 
+    host: str = "127.0.0.1"
     port: int = 0
     status: Callable[[Any], int] = lambda _: 204
     raw: Callable[[socket.socket], None] | None = None
@@ -44,16 +45,18 @@ class Receiver:
 
     @property
     def origin(self) -> str:
-        return f"http://127.0.0.1:{self.port}"
+        return f"http://{self.host}:{self.port}"
 
     def accepted(self) -> list[Received]:
         return [each for each in self.received if each.status < 300]
 
 
 @contextmanager
-def receiving(tls: ssl.SSLContext | None = None) -> Iterator[Receiver]:
-    """Run a receiver on a free port."""
-    receiver = Receiver()
+def receiving(
+    tls: ssl.SSLContext | None = None, at: tuple[str, int] = ("127.0.0.1", 0)
+) -> Iterator[Receiver]:
+    """Run a receiver, by default on a free port."""
+    receiver = Receiver(host=at[0])
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
@@ -71,7 +74,7 @@ def receiving(tls: ssl.SSLContext | None = None) -> Iterator[Receiver]:
         def log_message(self, *_: Any) -> None:
             """Keep the test output clean."""
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+    with ThreadingHTTPServer(at, Handler) as server:
         if tls:
             server.socket = tls.wrap_socket(server.socket, server_side=True)
         receiver.port = server.server_address[1]

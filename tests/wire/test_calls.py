@@ -30,8 +30,6 @@ from tests.wire.services.probe.contract.operations import (
     WriteNote,
 )
 
-pytestmark = pytest.mark.system
-
 
 def refused(probe: Probe, request: object, **how: str) -> RemoteRefusal:
     """Make a call that must fail, and return its error."""

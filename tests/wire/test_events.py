@@ -28,8 +28,6 @@ from tests.wire.services.probe.contract.operations import (
     WriteNote,
 )
 
-pytestmark = pytest.mark.system
-
 QUICK_RETRIES = {"INBOX_ATTEMPTS": "3", "INBOX_FIRST_DELAY": "0.05"}
 
 
@@ -167,6 +165,7 @@ def test_relay_crash_after_publishing_causes_no_duplicate_effect(
     assert effects(probe, "published twice") == 1
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("point", ["before-commit", "after-commit"])
 def test_retry_after_a_crash_around_the_commit_takes_effect_once(
     probe: Probe, tmp_path: Path, point: str

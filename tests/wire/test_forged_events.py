@@ -14,7 +14,6 @@ from tests.support.waiting import until
 from tests.wire.conftest import Probe
 from tests.wire.services.probe.contract.operations import CountEffects, WriteNote
 
-pytestmark = pytest.mark.system
 BOUND_KEY = "document_uploaded.v1"
 
 

@@ -22,7 +22,6 @@ from tests.support import seeded
 from tests.support.forgeries import FORGERIES, STAFF, Mint, new_key, public_half
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 OK = "ok"
 NOBODY = {"SignInRequired"}
 

@@ -25,7 +25,6 @@ from services.documents.contract.operations import Canary
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
 LONGEST_WAIT = 10.0
 
 

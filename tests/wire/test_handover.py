@@ -19,8 +19,6 @@ from tests.wire.conftest import Probe
 from tests.wire.services.probe.contract.operations import CountNotes, Hold
 from tests.wire.test_calls import raw_channel
 
-pytestmark = pytest.mark.system
-
 
 def test_sigterm_finishes_the_call_in_progress_without_redelivery(
     probe: Probe, tmp_path: Path

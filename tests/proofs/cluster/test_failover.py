@@ -24,13 +24,9 @@ from tests.proofs.test_emergencies import say
 from tests.proofs.test_submissions import STORED, TYPE, Ledgers, assert_each_once
 from tests.support.waiting import until
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(2400),
-    pytest.mark.skipif("FAULTS" not in os.environ, reason="PROOFS=failover make proofs runs it"),
-]
-SUBMISSIONS = int(os.environ.get("SUBMISSIONS", "0"))
-EMERGENCIES = int(os.environ.get("EMERGENCIES", "0"))
+pytestmark = [pytest.mark.timeout(2400), pytest.mark.proof]
+SUBMISSIONS = int(os.environ.get("SUBMISSIONS", "1000"))
+EMERGENCIES = int(os.environ.get("EMERGENCIES", "50"))
 SECONDS_BETWEEN_CASES = 0.7
 BACK_WITHIN_SECONDS = 30.0
 MAILED = """
@@ -108,7 +104,7 @@ def test_service_returns_and_nothing_is_lost_when_any_node_fails(
     began = clock.monotonic()
     with duty.answering():
         with load.running(SECONDS_BETWEEN_CASES, at_least=SUBMISSIONS):
-            for fault in chosen(os.environ["FAULTS"]):
+            for fault in chosen(os.environ.get("FAULTS", "all")):
                 outcomes.append(suffer(fault, bed, load, duty, ledgers))
                 say(capsys, str(outcomes[-1]))
             while len(duty.reports) < EMERGENCIES:

@@ -5,8 +5,6 @@ The clients never repeat a request, and HAProxy never repeats one that it has se
 
 from __future__ import annotations
 
-import os
-
 import pytest
 
 from deploy.local.cluster.layout import REPLICAS, REPLICATED, replica_name
@@ -16,11 +14,7 @@ from tests.proofs.cluster.load import Load
 from tests.proofs.test_emergencies import say
 from tests.proofs.test_submissions import STORED, TYPE, Ledgers, assert_each_once
 
-pytestmark = [
-    pytest.mark.system,
-    pytest.mark.timeout(1200),
-    pytest.mark.skipif("ROLLING" not in os.environ, reason="PROOFS=rolling make proofs runs it"),
-]
+pytestmark = [pytest.mark.timeout(1200), pytest.mark.proof]
 SECONDS_BETWEEN_CASES = 0.2
 
 

@@ -11,10 +11,9 @@ from typing import Any
 import pytest
 
 from tests.proofs.helm.release import Release, output_of
-from tests.support.servers.daemon import needs_conda
 from tests.unit.local.test_alarms import CASES, RULES, checked
 
-pytestmark = [pytest.mark.system, needs_conda, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(600)]
 
 
 def case_in(namespace: str, alarm: str, *, fires: bool) -> dict[str, Any]:

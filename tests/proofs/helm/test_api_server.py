@@ -24,9 +24,8 @@ from tests.proofs.helm.release import (
     output_of,
     pod_templates,
 )
-from tests.support.servers.daemon import needs_conda
 
-pytestmark = [pytest.mark.system, needs_conda, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(900)]
 CRDS = os.environ.get("CRDS")
 CUSTOM_KINDS = {
     "Cluster": ("postgresql.cnpg.io", "v1"),

@@ -22,9 +22,8 @@ from tests.proofs.helm.release import (
     containers_of,
     pod_templates,
 )
-from tests.support.servers.daemon import needs_conda
 
-pytestmark = [pytest.mark.system, needs_conda, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.proof, pytest.mark.timeout(600)]
 PROCESSES = {process.name: process for process in deployed()}
 OWN_SETTINGS = {
     "gateway": "gateway.settings",

@@ -16,9 +16,8 @@ from tests.proofs.helm.release import (
     containers_of,
     pod_templates,
 )
-from tests.support.servers.daemon import needs_conda
 
-pytestmark = [pytest.mark.system, needs_conda]
+pytestmark = pytest.mark.proof
 INTERNAL_PORTS = (3310, 5432, 5672, 8000, 8001, 8002, 9090, 9091, 15672)
 SERVERS = {
     "postgres": {"cnpg.io/cluster": f"{NAME}-postgres"},

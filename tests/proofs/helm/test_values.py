@@ -5,9 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.proofs.helm.release import CHART, NAME, Release, helm, output_of
-from tests.support.servers.daemon import needs_conda
 
-pytestmark = [pytest.mark.system, needs_conda]
+pytestmark = pytest.mark.proof
 
 
 def test_lint_passes_with_and_without_values(release: Release) -> None:

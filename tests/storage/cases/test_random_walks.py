@@ -70,6 +70,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Request, snake_case
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import APPROVER, BOTH, CASEWORKER, FIRM, READER, SYSTEM
+from tests.support.sampling import sample
 
 PEOPLE = (FIRM, READER, CASEWORKER, APPROVER, BOTH)
 STEPS = 40
@@ -180,7 +181,7 @@ LIFECYCLE_OF: dict[str, LifecycleName] = {
 }
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", sample(range(4), in_ci=[0]))
 @pytest.mark.parametrize("kind", ["RORM", "PASL-FETT", "FORH"])
 def test_offered_actions_match_allowed_actions_in_any_sequence(
     desk: Desk, kind: str, seed: int
@@ -194,7 +195,7 @@ def test_offered_actions_match_allowed_actions_in_any_sequence(
     _agrees(desk, case)
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", sample(range(6), in_ci=[0]))
 def test_appeal_case_and_decided_case_stay_consistent_in_any_sequence(
     desk: Desk, seed: int
 ) -> None:

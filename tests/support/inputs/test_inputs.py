@@ -23,6 +23,8 @@ from tests.support.inputs import (
 )
 from tests.support.inputs.__main__ import main
 
+pytestmark = pytest.mark.proof
+
 
 def words(pdf: bytes, page: int = 0) -> str:
     """Return a page's text with normalised whitespace."""

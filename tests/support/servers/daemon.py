@@ -15,10 +15,6 @@ from deploy.local import conda
 from deploy.local.failure import CannotStart
 from tests.support.waiting import until
 
-needs_conda = pytest.mark.skipif(
-    "PINNED_SERVERS" not in os.environ, reason="needs conda-forge; `make proofs` runs it"
-)
-
 
 def conda_program(package: str, program: str) -> Path:
     """Return the path of a pinned conda program; fail the test if it cannot be installed."""

@@ -16,6 +16,8 @@ import trustme
 from services.notify.contract.telephony import fallback_name
 from tests.unit.doctor.support import doctor
 
+pytestmark = pytest.mark.proof
+
 NAME = fallback_name("token", "fjordby")
 
 

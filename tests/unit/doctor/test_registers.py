@@ -7,6 +7,8 @@ import pytest
 from tests.unit.doctor.support import doctor
 from tests.unit.sandbox.outside import Sandbox
 
+pytestmark = pytest.mark.proof
+
 GATEWAY = {"ENVIRONMENT": "sandbox"}
 REGISTERS = pytest.mark.parametrize(
     ("name", "setting", "path"),

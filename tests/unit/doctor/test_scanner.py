@@ -9,6 +9,8 @@ from deploy.local.ports import assign
 from tests.support.virus_scanner import VirusScanner
 from tests.unit.doctor.support import doctor
 
+pytestmark = pytest.mark.proof
+
 
 @pytest.fixture
 def scanner():

@@ -214,7 +214,7 @@ def checked(name: str, case: Case) -> dict[str, Any]:
     }
 
 
-@pytest.mark.system
+@pytest.mark.proof
 def test_every_alarm_fires_on_time_and_not_before(tmp_path: Path) -> None:
     if shutil.which("promtool") is None:
         pytest.skip("Debian's prometheus is not installed")

@@ -19,6 +19,7 @@ from tests.storage.cases.case_types.editor import Editor
 from tests.storage.cases.conftest import shipped_types
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.people import ADMINISTRATOR
+from tests.support.sampling import sample
 
 CODES = sorted(file.stem.upper().replace("_", "-") for file in (HERE / "types").glob("*.yaml"))
 
@@ -37,7 +38,7 @@ def pages_of(source: Part) -> dict[str, Part]:
 
 
 @pytest.mark.anyio
-@pytest.mark.parametrize("code", CODES)
+@pytest.mark.parametrize("code", sample(CODES, in_ci=["RORM", "VMAL"]))
 async def test_saving_every_form_changes_nothing(editor: Editor, desk: Desk, code: str) -> None:
     """A part that is identical in several types, as a block's fields are, is posted once."""
     types = {each.definition.code: each for each in shipped_types()}

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, timedelta
 
+import pytest
+
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
 from services.cases.contract.operations.reports import GetCaseReport, GetCaseTimings
 from tests.storage.cases.desk import Desk
@@ -17,6 +19,7 @@ PERIODS = ((date(2025, 1, 1), TODAY), (date(2025, 10, 17), date(2026, 3, 9)))
 AGES = ((0, 7), (8, 14), (15, 30), (31, 60), (61, 90), (91, None))
 
 
+@pytest.mark.proof
 def test_report_matches_the_oracle_live_after_migration_and_after_replay(desk: Desk) -> None:
     handlings = generate(desk, seed=32, cases=60)
     _assert_varied(handlings)

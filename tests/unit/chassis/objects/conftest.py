@@ -11,7 +11,7 @@ from tests.support import seeded
 from tests.support.s3_server import S3Server
 
 
-@pytest.fixture(params=["folder", pytest.param("s3", marks=pytest.mark.system), "moving"])
+@pytest.fixture(params=["folder", pytest.param("s3", marks=pytest.mark.proof), "moving"])
 def store(request: pytest.FixtureRequest, tmp_path: Path) -> ObjectStore:
     """Provide each backend, empty under `prefix`."""
     if request.param == "s3":

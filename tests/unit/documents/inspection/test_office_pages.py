@@ -28,7 +28,10 @@ from tests.support.hostile_files import HostileFiles
 from tests.support.inputs import docx_method, dxf_pipe, office, xlsx_pressure_loss
 from tests.unit.documents.isolated import end_servers, verdict
 
-pytestmark = pytest.mark.skipif(not as_pdf.can_convert("docx"), reason="LibreOffice is missing")
+pytestmark = [
+    pytest.mark.proof,
+    pytest.mark.skipif(not as_pdf.can_convert("docx"), reason="LibreOffice is missing"),
+]
 FILES = int(os.environ.get("HOSTILE_OFFICE", "2"))
 
 

@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from random import Random
 
+import pytest
+
 from services.chassis.clock import OSLO
 from services.notify.on_call.rules.roster import (
     Override,
@@ -88,6 +90,7 @@ def random_swap(random: Random, roster: Roster, shifts: Sequence[Shift]) -> list
     ]
 
 
+@pytest.mark.proof
 def test_ten_thousand_random_rosters_match_the_reference_model() -> None:
     random = Random(112)
     for _ in range(PLANS):

@@ -14,10 +14,11 @@ import pytest
 
 from deploy.local.ports import assign
 from tests.support.servers.caddy import Caddy
-from tests.support.servers.daemon import conda_program, needs_conda
+from tests.support.servers.daemon import conda_program
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.proof
+
 TWIML = "<Response><Dial>+4799900001</Dial></Response>"
 HANGUP = "<Response><Hangup/></Response>"
 HOSTS = ("entreprenor.fjordby.test", "entreprenor.vestvik.test")
@@ -54,7 +55,7 @@ def client_of(caddy: Caddy) -> Iterator[httpx.Client]:
             yield client
 
 
-@pytest.fixture(scope="module", params=["Debian's", pytest.param("pinned", marks=needs_conda)])
+@pytest.fixture(scope="module", params=["Debian's", "pinned"])
 def proxy(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[httpx.Client]:

@@ -45,6 +45,10 @@ def zipped(
         archive.open(name, "w", force_zip64=zip64) as member,
     ):
         member.write(content)
+    if zip64:
+        # The marker that the sizes are in the ZIP64 field, which Python before 3.11.4 omits.
+        out.seek(18)
+        out.write(b"\xff" * 8)
     return out.getvalue()
 
 

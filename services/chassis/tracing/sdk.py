@@ -71,10 +71,15 @@ class Recorder:
 
     def shut_down(self, seconds: float) -> bool:
         """Export the queue, and return whether that ended in time. The SDK alone waits 30 s."""
-        flushing = threading.Thread(target=self._provider.shutdown, daemon=True)
-        flushing.start()
-        flushing.join(seconds)
-        return not flushing.is_alive()
+        # Not `Thread.join`, whose timeout raises an exception under eventlet on Python 3.13.
+        flushed = threading.Event()
+
+        def flush() -> None:
+            self._provider.shutdown()
+            flushed.set()
+
+        threading.Thread(target=flush, daemon=True).start()
+        return flushed.wait(seconds)
 
 
 class RecordedSpan(Span):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import importlib
 import os
+import sys
 import warnings
 from collections.abc import Generator, Iterator
 from contextlib import ExitStack
@@ -121,6 +122,13 @@ def pytest_runtest_makereport(
         if trouble := trouble_since(logs, datetime.fromtimestamp(call.start, UTC)):
             report.sections.append((f"Trouble in the system's logs, {call.when}", trouble))
     return report
+
+
+def pytest_sessionfinish() -> None:
+    """Stop the file inspection's fork servers, which would cause a warning after the summary."""
+    isolation = sys.modules.get("services.documents.inspection.isolation")
+    while isolation and not isolation.idle.empty():
+        isolation.idle.get().close()
 
 
 def pytest_collection_finish() -> None:

@@ -70,6 +70,7 @@ nav:
       - The property page: properties.md
       - The case queue: behaviour/queue.md
       - Files and the journal: behaviour/journal.md
+      - Redaction: behaviour/redaction.md
       - Access requests: access-requests.md
       - Archive: archive.md
       - Public journal: public-journal.md

@@ -208,6 +208,7 @@ class CasesService:
     list_unanswered = expose(deficiencies.list_unanswered, open_to="staff")
     get_deficiency_statistics = expose(deficiencies.get_deficiency_statistics, open_to="staff")
     accept_notice = expose(endings.accept_notice, open_to="staff")
+    reopen_notice = expose(endings.reopen_notice, open_to="staff")
     reopen_case = expose(endings.reopen_case, open_to="staff")
     report_start = expose(endings.report_start, open_to="firm")
 
@@ -335,6 +336,7 @@ class CasesService:
     on_document_published = listen(documents.on_document_published)
     on_document_shielded = listen(documents.on_document_shielded)
     on_shielding_lifted = listen(documents.on_shielding_lifted)
+    on_survey_compared = listen(documents.on_survey_compared)
     on_letter_issued = listen(documents.on_letter_issued)
     on_decision_unopened = listen(documents.on_decision_unopened)
     on_firm_approved = listen(identity.on_firm_approved)
@@ -364,6 +366,9 @@ class CasesService:
     expire_requests = sweep(firm_requests_sweeps.expire_requests, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
     remove_forgotten_files = sweep(drafts_sweeps.remove_forgotten_files, every=600)
+    request_survey_comparisons = sweep(
+        completion_sweeps.request_survey_comparisons, every=30, pace=5
+    )
     lapse_approvals = sweep(completion_sweeps.lapse_approvals, every=60)
     learn_place_words = sweep(search_sweeps.learn_place_words, every=600)
     publish_handling_times = sweep(reports_sweeps.publish_handling_times, every=300)

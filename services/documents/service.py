@@ -54,6 +54,7 @@ from services.chassis.transport.batches import expose_batch
 from services.documents.access_requests.operations import answer, decisions, registration
 from services.documents.archive import operations as archive
 from services.documents.as_built import operations as as_built
+from services.documents.as_built import reactions as as_built_reactions
 from services.documents.contract.operations import (
     Canary,
     ExportMine,
@@ -204,6 +205,7 @@ class DocumentsService:
     )
     on_journal_restated = listen(cases.on_journal_restated)
     on_case_disposed = listen(retention_reactions.on_case_disposed)
+    on_survey_comparison_requested = listen(as_built_reactions.on_survey_comparison_requested)
     on_files_removed = listen(cases.on_files_removed)
     on_case_received = listen(cases.on_case_received)
     order_letter = listen(

@@ -6,6 +6,9 @@ from datetime import datetime
 
 from services.cases.case import answer_warnings, completion_letter, done_report
 from services.cases.case.locked import LockedCase
+from services.cases.case.objections import (
+    ensure_confirmed,
+)
 from services.cases.contract.events.completion import (
     DocumentationApproved,
     DutyDue,
@@ -26,6 +29,7 @@ def accept(
     case: LockedCase,
     *,
     seen: datetime | None,
+    confirmed_objections: list[str] | None,
     sure: bool = False,
     check_meters: bool = False,
     reason: str = "",
@@ -38,9 +42,10 @@ def accept(
 
     Raises, before changing anything: RoleMissing, ActionNotOpen, CaseChanged if the firm has sent
     something after `seen`, and InvalidRequest if a question is unanswered or (with `check_meters`)
-    a meter number has a warning, unless `sure`.
+    a meter number has a warning, unless `sure`, or if an objection is not confirmed.
     """
     case.ensure_open("accept_notice", seen=seen)
+    ensure_confirmed(case, confirmed_objections)
     meter_in_doubt = check_meters and bool(answer_warnings.about_meters(case))
     case.ensure_no_question(sure=sure, meter_in_doubt=meter_in_doubt)
     row, actor = case.row, case.actor

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 from functools import cached_property
+from itertools import takewhile
 from typing import Any, Self
 
 from services.cases.case.after_approval import AfterApproval
@@ -19,8 +20,9 @@ from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import draft_expires_at
 from services.cases.domain.guard_context import FirmRestrictions, GuardContext
 from services.cases.domain.references import can_be_referred_to
+from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import IN_FORCE
-from services.cases.model import Case
+from services.cases.model import Case, CaseHistory
 from services.cases.store import (
     access,
     case_types,
@@ -73,6 +75,7 @@ class GuardedCase:
             appeal=stored.appeal if row.lifecycle == "appeal" else own_appeal,
             appeal_prepared=stored.appeal_prepared or bool(row.appeal and row.appeal.prepared_at),
             urgent=stored.urgent or self.urgent_order,
+            only_accepted=self.actor.audience == "operator" and self._is_only_accepted(),
         )
         return self.after_approval.add_to(context) if row.status in IN_FORCE else context
 
@@ -229,6 +232,28 @@ class GuardedCase:
         if decided is None or decided.status != "appealed" or decided.appeal is None:
             return None
         return decided if decided.appeal.case_id == row.id else None
+
+    def _is_only_accepted(self) -> bool:
+        """Return whether this is an accepted notice on which the firm has reported no work since.
+
+        A notice that no work follows is accepted by closing it.
+        """
+        row, work = self.row, self.work
+        if row.lifecycle != "notice" or row.decision or row.status not in {"approved", "closed"}:
+            return False
+        if row.status == "approved":
+            return True
+        buffered = [
+            each
+            for each in work.pending.rows
+            if isinstance(each, CaseHistory) and each.case_id == row.id
+        ]
+        history = [*cases.list_history(work.session, row.id), *buffered]
+        since = takewhile(lambda step: step.status not in BEING_HANDLED, reversed(history))
+        steps = [(step.action, step.by_audience) for step in since]
+        reported = {("report_start", "contractor"), ("deliver_completion", "contractor")}
+        accepting = "accept_notice" if self.work_terms else "close"
+        return reported.isdisjoint(steps) and any(action == accepting for action, _by in steps)
 
     def _has_open_appeal_case(self) -> bool:
         case_id = self.row.appeal.case_id if self.row.appeal else None

@@ -32,6 +32,7 @@ from services.cases.store import (
     fees,
     handling_rounds,
     identity,
+    survey_comparisons,
     zones,
 )
 from services.chassis.db.work import Work
@@ -125,6 +126,10 @@ class LockedCase(VisibleCase):
         self.refresh_names()  # names were frozen if the case had ended
         if before in BEING_HANDLED and self.row.status not in BEING_HANDLED:
             fees.charge_case(self.work, self.row)
+        followed = self.row.form.get(self.type.case_field)
+        if followed and (before in IN_FORCE) != (self.row.status in IN_FORCE):
+            # This case may be a revision of the other's permit.
+            survey_comparisons.schedule_refresh(self.work, self.row.utility, followed)
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
             clocks.advance(self.work.session, self.row, rule, transition.clock, self.work.now)

@@ -8,6 +8,9 @@ from typing import Any
 
 from services.cases.case import answer_warnings, done_report
 from services.cases.case.guarded import GuardedCase
+from services.cases.case.objections import (
+    list_objections,
+)
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.comparison import newer_version
 from services.cases.catalogue.orders import order_kinds
@@ -40,6 +43,7 @@ from services.cases.store import (
     firm_requests,
     identity,
     letters,
+    objections,
     opinions,
     order_rules,
     orders,
@@ -108,6 +112,7 @@ class VisibleCase(GuardedCase):
         return CaseView(
             **listed,
             **after,
+            **self._objection_fields(),
             tasks=[],  # pydantic deep-copies the default of an omitted list
             matched_answers=[],
             utility=row.utility,
@@ -168,6 +173,16 @@ class VisibleCase(GuardedCase):
         return {
             "checklist": self.after_approval.checklist(),
             "orders_first": [order_kinds()[kind].label for kind in first],
+        }
+
+    def _objection_fields(self) -> dict[str, Any]:
+        may_have_any = self.related.opinions or self.related.messages or self.row.status in IN_FORCE
+        found = list_objections(self) if may_have_any else []
+        blocked_by = self.row.acceptance_blocked_by or []
+        return {
+            "objections": found,
+            "objection_kinds": objections.kinds_of(found),
+            "acceptance_blocked_by": blocked_by if objections.are_visible_to(self.actor) else [],
         }
 
     def _followed(self) -> CaseLink | None:
@@ -315,5 +330,6 @@ def case_row(case: ListedCase, matched: Sequence[MatchedAnswer] = ()) -> CaseRow
         proposed_outcome=proposal.outcome
         if proposal and case.status == "awaiting_approval"
         else None,
+        objection_kinds=list(case.objection_kinds),
         proposal_returned=bool(proposal and proposal.returned),
     )

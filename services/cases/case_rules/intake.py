@@ -6,6 +6,9 @@ from dataclasses import dataclass, field
 
 from services.cases.case.acceptance import accept
 from services.cases.case.locked import LockedCase
+from services.cases.case.objections import (
+    list_objections,
+)
 from services.cases.case.sweeping import lock_as_system
 from services.cases.case_rules import store
 from services.cases.case_rules.rules import find_faults, matches
@@ -16,7 +19,7 @@ from services.cases.contract.types.case_rules import (
 )
 from services.cases.model import Case, CaseRule
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import identity, opinions
+from services.cases.store import identity, objections
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, Refusal
 
@@ -97,17 +100,18 @@ def accept_if_ready(work: Work, row: Case) -> None:
 
 
 def _try_to_accept(case: LockedCase, rule: RuleRef) -> bool:
-    """Accept the notice unless it has a meter warning or has changed since it was submitted."""
+    """Accept the notice unless it has an objection or a meter warning, or has changed."""
     row, session = case.row, case.work.session
-    if (
-        rule not in [each.ref for each in store.list_stored(session, row.utility)]
-        or identity.is_firm_stopped(session, row.firm_id, row.utility)
-        or any(each.closed_at is None for each in opinions.list_of_case(session, row.id))
-    ):
+    row.acceptance_blocked_by = objections.kinds_of(list_objections(case)) or None
+    if rule not in [
+        each.ref for each in store.list_stored(session, row.utility)
+    ] or identity.is_firm_stopped(session, row.firm_id, row.utility):
         return False
     try:
         with case.work.savepoint():
-            accept(case, seen=row.submitted_at, check_meters=True, rule=rule)
+            accept(
+                case, seen=row.submitted_at, confirmed_objections=[], check_meters=True, rule=rule
+            )
             if row.status == "closed":
                 LockedOrder.end_all(case, "")
     except Refusal:

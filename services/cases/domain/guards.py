@@ -202,6 +202,12 @@ def _work_not_started(context: GuardContext) -> Refusal | None:
     return started if context.started else None
 
 
+def _only_accepted(context: GuardContext) -> Refusal | None:
+    if context.only_accepted:
+        return None
+    return ActionNotOpen(action="reopen_notice", status=context.status, reason="nothing_to_undo")
+
+
 def _orders_placed(context: GuardContext) -> Refusal | None:
     if not context.orders_first:
         return None
@@ -282,6 +288,7 @@ GUARDS: dict[str, Guard] = {
     "appeal_prepared": Guard("appeal_not_prepared", _appeal_prepared),
     "appeal_sent_on": Guard("appeal_not_sent_on", _appeal("sent_on")),
     "work_not_started": Guard("already_started", _work_not_started),
+    "only_accepted": Guard("nothing_to_undo", _only_accepted),
     "orders_placed": Guard("order_first", _orders_placed),
     "water_left_off": Guard("water_is_on", _water_left_off),
     "work_follows": Guard("no_work", _work_follows),

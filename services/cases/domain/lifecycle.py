@@ -23,6 +23,7 @@ from services.cases.domain.transitions.deficiency import DEFICIENCY
 from services.cases.domain.transitions.ending import (
     CLOSE_BUILT,
     LAPSING,
+    REOPEN_NOTICE,
     close,
     reopen,
     undo_closing,
@@ -60,6 +61,7 @@ LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
         ACCEPTING,
         ACCEPTING_BY_RULE,
         *REPORTED_DONE,
+        REOPEN_NOTICE,
         close("received", "in_progress", *DECIDED),
         reopen(*_CLOSED_OR_WITHDRAWN, "refused", "dismissed", "lapsed"),
     ),

@@ -8,7 +8,7 @@ from services.cases.model.base import Base
 from services.cases.model.case import Case
 from services.cases.model.case_rules import CaseRule
 from services.cases.model.catalogue import CaseTypeDraft, CaseTypeVersion, CatalogueSetting
-from services.cases.model.completion import DeliveredItem
+from services.cases.model.completion import DeliveredItem, SurveyComparison
 from services.cases.model.dialogue import CaseMessage, MailAnswer, MessageNotice, MessageReading
 from services.cases.model.drafts import DraftChange
 from services.cases.model.duties import Duty
@@ -99,6 +99,7 @@ __all__ = [
     "SavedView",
     "StagedCase",
     "Submission",
+    "SurveyComparison",
     "TakeoverAttempt",
     "Unit",
     "UnusedImport",

@@ -14,6 +14,7 @@ from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import CaseClass, Status, Texts, WaitingOn
+from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
 from services.cases.domain.transitions.base import LifecycleName
 from services.cases.model import shown_names
@@ -149,6 +150,10 @@ class Case(Base):
     intake_rules: Mapped[IntakeRules | None] = mapped_column(Json(IntakeRules))
     """The rules that matched when the case was received; None if none did."""
     accepted_by_rule: Mapped[RuleRef | None] = mapped_column(Json(RuleRef))
+    acceptance_blocked_by: Mapped[list[ObjectionKind] | None] = mapped_column(
+        Json(list[ObjectionKind])
+    )
+    """The objections that prevented automatic acceptance."""
     interim_due_at: Mapped[datetime | None]
     """When an interim answer is due, unless the case has been answered by then."""
     started_at: Mapped[datetime | None]

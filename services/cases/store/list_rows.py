@@ -1,4 +1,4 @@
-"""The rows of a case list, read by id in one prepared statement and without the ORM."""
+"""The rows of a case list, read by id in prepared statements and without the ORM."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from sqlalchemy.dialects.postgresql import ARRAY
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.drafts import Edited
 from services.cases.contract.types.enums import CaseClass, FirmTask, Status, Texts, WaitingOn
+from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model import Case, CaseSeen, Zone, shown_names
 from services.cases.model.case_indexes import FITTER_FIELD, OWN_REFERENCE_FIELD
-from services.cases.store import access, dialogue, firm_tasks
+from services.cases.store import access, dialogue, firm_tasks, objections
 from services.chassis.db.planned import run_planned, sql_of
 from services.chassis.db.work import Work
 
@@ -65,6 +66,7 @@ class ListedCase(NamedTuple):
     seen_at: datetime | None
     unread: int
     found_in_message: str = ""
+    objection_kinds: Sequence[ObjectionKind] = ()
 
     @property
     def is_running(self) -> bool:
@@ -119,7 +121,12 @@ def read(work: Work, case_ids: Sequence[str]) -> list[ListedCase]:
     values = {**access.parameters(work.actor), "case_ids": list(case_ids)}
     rows = run_planned(work.session, _statement(access.side_of(work.actor)), values)
     found = {row[0]: ListedCase(*row) for row in rows}
-    return [found[case_id] for case_id in case_ids if case_id in found]
+    kinds = objections.kinds_by_case(work, list(found))
+    return [
+        found[case_id]._replace(objection_kinds=kinds[case_id])
+        for case_id in case_ids
+        if case_id in found
+    ]
 
 
 @cache

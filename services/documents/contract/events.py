@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from services.chassis.messages import Event
+from services.chassis.messages.as_built import PermitAspect
 from services.chassis.messages.photos import Taken
 from services.documents.contract.types import (
     Direction,
@@ -181,6 +182,18 @@ class JournalKept(Event):
     reason: str = ""
     scope: ShieldScope | None = None
     """Set if the entry was shielded."""
+
+
+class SurveyCompared(Event):
+    """The answer to the `SurveyComparisonRequested` with the same fingerprint."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+    audited: ClassVar[bool] = False
+
+    case_id: str
+    fingerprint: str
+    differences: list[PermitAspect]
 
 
 class PhotoAccepted(Event):

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from services.cases.case import surveys
 from services.cases.case.guarded import GuardedCase
-from services.cases.catalogue.permit import permit_of, revised_aspects
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
 from services.cases.domain.as_built import list_files
-from services.cases.domain.transitions.base import APPEALED_OR_CLOSED, APPROVED, IN_FORCE
+from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
 from services.cases.model import Case
 from services.cases.store import cases
 from services.chassis.db.work import Work
-from services.chassis.messages.as_built import AsBuiltBasis, PermitAspect
+from services.chassis.messages.as_built import AsBuiltBasis
 
 
 def get_as_built_basis(request: GetAsBuiltBasis, work: Work) -> AsBuiltBasis:
@@ -25,7 +25,7 @@ def get_as_built_basis(request: GetAsBuiltBasis, work: Work) -> AsBuiltBasis:
         type=row.type,
         properties=[each.line for each in case.type.properties(row.form)],
         firm_name=row.firm.name,
-        permit=permit_of(case.type, row.form, _revised(work, row)),
+        permit=surveys.current_permit(case),
         files=list_files(case.after_approval.checklist(), only_approved=approved_at is not None),
         approved_at=approved_at,
     )
@@ -39,19 +39,3 @@ def _approved_at(work: Work, row: Case) -> datetime | None:
         return None
     later = [s for s in cases.list_history(work.session, row.id) if s.sequence > closing.sequence]
     return closing.at if all(step.status in APPEALED_OR_CLOSED for step in later) else None
-
-
-def _revised(work: Work, row: Case) -> dict[PermitAspect, str]:
-    """Return the aspects that approved later cases have changed, with the latest case's number."""
-    revised: dict[PermitAspect, str] = {}
-    for step in cases.list_history(work.session, row.id):
-        later = cases.find(work, step.facts["case_id"]) if step.action == "refer" else None
-        if (
-            later
-            and later.status in IN_FORCE
-            and later.decision
-            and later.decision.outcome in APPROVED
-        ):
-            aspects = revised_aspects(GuardedCase(work, later).type, later.form)
-            revised |= dict.fromkeys(aspects, later.number or "")
-    return revised

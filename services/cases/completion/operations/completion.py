@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.cases.case import completion_letter, records
+from services.cases.case import completion_letter, records, surveys
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.locked import LockedCase
+from services.cases.case.objections import (
+    ensure_confirmed,
+    ensure_survey_explained,
+)
 from services.cases.contract.completion_errors import (
     EmptyDelivery,
     NoSuchItem,
@@ -35,6 +39,7 @@ from services.cases.contract.operations.completion import (
     ReturnDocumentation,
     TakeBackFile,
 )
+from services.cases.contract.types.as_built import SURVEY_KIND
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.completion import (
     Checklist,
@@ -44,6 +49,7 @@ from services.cases.contract.types.completion import (
     UncheckedDocumentation,
     UncheckedDocumentations,
 )
+from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.domain.as_built import has_approved_survey
 from services.cases.domain.deadlines import answer_within, local_day, remind_from
@@ -53,7 +59,7 @@ from services.cases.domain.transitions.base import TO_BE_BUILT
 from services.cases.domain.water import Water
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import completion, documents, freezes, orders
+from services.cases.store import completion, documents, freezes, objections, orders
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
@@ -67,10 +73,12 @@ def get_checklist(request: GetChecklist, work: Work) -> Checklist:
 def list_owed_documentation(request: ListOwedDocumentation, work: Work) -> OwedDocumentations:
     """List the visible cases with missing final documentation, soonest due first."""
     rows, following = completion.page_owed(work, request)
-    return OwedDocumentations(items=[_owed(GuardedCase(work, row)) for row in rows], next=following)
+    kinds = objections.kinds_by_case(work, [row.id for row in rows])
+    items = [_owed(GuardedCase(work, row), kinds[row.id]) for row in rows]
+    return OwedDocumentations(items=items, next=following)
 
 
-def _owed(case: GuardedCase) -> OwedDocumentation:
+def _owed(case: GuardedCase, kinds: list[ObjectionKind]) -> OwedDocumentation:
     row, checklist = case.row, case.after_approval.checklist()
     return OwedDocumentation(
         case=CaseLink(case_id=row.id, number=row.number),
@@ -80,6 +88,7 @@ def _owed(case: GuardedCase) -> OwedDocumentation:
         completed_on=row.completed_on,
         due_at=row.due_at,
         missing=[item.label for item in checklist.owed],
+        objection_kinds=kinds,
     )
 
 
@@ -88,11 +97,14 @@ def list_unchecked_documentation(
 ) -> UncheckedDocumentations:
     """List the visible cases with documentation awaiting a check, longest waiting first."""
     rows, following = completion.page_unchecked(work, request)
-    items = [_unchecked(GuardedCase(work, row), since) for row, since in rows]
+    kinds = objections.kinds_by_case(work, [row.id for row, _since in rows])
+    items = [_unchecked(GuardedCase(work, row), since, kinds[row.id]) for row, since in rows]
     return UncheckedDocumentations(items=items, next=following)
 
 
-def _unchecked(case: GuardedCase, since: datetime) -> UncheckedDocumentation:
+def _unchecked(
+    case: GuardedCase, since: datetime, kinds: list[ObjectionKind]
+) -> UncheckedDocumentation:
     row, checklist = case.row, case.after_approval.checklist()
     return UncheckedDocumentation(
         case=CaseLink(case_id=row.id, number=row.number),
@@ -100,6 +112,7 @@ def _unchecked(case: GuardedCase, since: datetime) -> UncheckedDocumentation:
         place=row.place,
         delivered_at=since,
         parts=[each.label for each in checklist.items if each.status == "delivered"],
+        objection_kinds=kinds,
     )
 
 
@@ -133,6 +146,8 @@ def deliver_item(request: DeliverItem, work: Work) -> Checklist:
     facts = {"label": item.label, "document_ids": request.document_ids}
     case.apply("deliver_item", facts=facts)
     case.update_waiting_on()
+    if item.kind == SURVEY_KIND:
+        surveys.refresh_comparison(case)
     looked_at = item.status in {"returned", "approved"}
     case.emit(
         ItemDelivered,
@@ -158,6 +173,7 @@ def take_back_file(request: TakeBackFile, work: Work) -> Checklist:
     if not item.is_unseen or case.context.documentation_sent:
         raise ActionNotOpen(action="deliver_item", status=case.row.status, reason="looked_at")
     completion.remove_file(work.session, case.row.id, request.document_id)
+    surveys.refresh_comparison(case)
     case.note("take_back_file", {"label": item.label})
     case.emit(FileTakenBack, item=item.item, document_id=request.document_id)
     return case.after_approval.checklist()
@@ -180,6 +196,8 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
         _take_back_approval(case, item)
     else:
         _ensure_reason(request, item)
+        if request.check_survey and request.approved and item.kind == SURVEY_KIND:
+            ensure_survey_explained(case, request.reason)
         _check(case, item, approved=request.approved, reason=request.reason)
     case.apply("check_item", facts={"label": item.label, "reason": request.reason})
     case.update_waiting_on()
@@ -236,6 +254,7 @@ def deliver_completion(request: DeliverCompletion, work: Work) -> CaseView:
     if not request.text and needs_reinspection(orders.list_of_case(work.session, row.id)):
         raise InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
     row.started_at = row.started_at or start_of_day(completed_on)
+    surveys.refresh_comparison(case)  # the case may have been decided again since the delivery
     owed, row.due_at = case.after_approval.checklist().owed, None
     if owed and terms:
         _set_deadline(case, documentation_due(completed_on, today, terms))
@@ -299,6 +318,9 @@ def approve_documentation(request: ApproveDocumentation, work: Work) -> CaseView
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("approve_documentation", seen=request.seen)
+    ensure_confirmed(case, request.confirmed_objections)
+    if request.confirmed_objections is not None:
+        ensure_survey_explained(case, request.reason)
     placed = orders.list_of_case(work.session, case.row.id)
     case.ensure_no_question(
         sure=request.sure,

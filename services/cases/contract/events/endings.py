@@ -28,6 +28,9 @@ class CaseClosedUnanswered(CaseEvent):
 
 
 class CaseReopened(CaseEvent):
-    """A manager at the utility reopened a closed case."""
+    """The utility reopened a closed case or an accepted notice."""
 
     reason: str
+    acceptance_undone: bool = False
+    """Whether a notice's acceptance no longer applies, so that the work may not start."""
+    fee_credited: bool = False

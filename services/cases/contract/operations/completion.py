@@ -14,7 +14,7 @@ from services.cases.contract.types.completion import (
     TakenAt,
     UncheckedDocumentations,
 )
-from services.cases.contract.types.moves import FirmMove, Judgement, StaffMove
+from services.cases.contract.types.moves import ConfirmsObjections, FirmMove, Judgement, StaffMove
 from services.chassis.messages import Command, Lines, Query
 from services.chassis.norway import Day
 
@@ -79,6 +79,8 @@ class CheckItem(Command[Checklist]):
 
     Raises CaseChanged if the firm has submitted anything since.
     """
+    check_survey: bool = False
+    """Whether approving a survey that differs from the permit needs a reason from one side."""
 
 
 class DeliverCompletion(FirmMove):
@@ -114,11 +116,12 @@ class ReturnDocumentation(StaffMove):
     """Items to return, in addition to any already returned individually."""
 
 
-class ApproveDocumentation(Judgement):
+class ApproveDocumentation(Judgement, ConfirmsObjections):
     """Approve the final documentation, which ends the case.
 
     Raises DocumentationIncomplete, or InvalidRequest if the latest open-trench inspection failed
-    and `sure` is not set.
+    and `sure` is not set. With `confirmed_objections`, raises ReasonMissing if the survey differs
+    from the permit and neither side has given a reason.
     """
 
     action = "approve_documentation"

@@ -8,11 +8,11 @@ from pydantic import Field
 
 from services.cases.contract.events.decisions import DecisionRecorded, StatementGiven
 from services.cases.contract.types.enums import Outcome
-from services.cases.contract.types.moves import Judgement, StaffMove
+from services.cases.contract.types.moves import ConfirmsObjections, Judgement, StaffMove
 from services.chassis.messages import Lines, Query
 
 
-class ProposeDecision(StaffMove):
+class ProposeDecision(ConfirmsObjections):
     """Propose a decision to an approver.
 
     Unless `sure` is set, raises InvalidRequest if a question from the firm is unanswered or no
@@ -56,7 +56,7 @@ class TakeBackProposal(StaffMove):
     action = "take_back_proposal"
 
 
-class DecideCase(Judgement):
+class DecideCase(Judgement, ConfirmsObjections):
     """Decide a case (approver); a letter follows.
 
     Raises OwnProposal and the errors of `ProposeDecision`.
@@ -79,7 +79,7 @@ class PreviewDecision(Query[DecisionRecorded]):
     move: DecideCase
 
 
-class AnswerStatement(StaffMove):
+class AnswerStatement(ConfirmsObjections):
     """Answer a request for a preliminary statement (forhåndsuttalelse).
 
     Raises the same errors as `ProposeDecision`.

@@ -6,12 +6,12 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.cases.contract.types.moves import FirmMove, Judgement, StaffMove
+from services.cases.contract.types.moves import ConfirmsObjections, FirmMove, Judgement, StaffMove
 from services.chassis.messages import Lines
 from services.chassis.norway import Day
 
 
-class CloseCase(Judgement):
+class CloseCase(Judgement, ConfirmsObjections):
     """Close a case that needs no further action; this can also acknowledge a notice.
 
     Unless `sure` is set, raises InvalidRequest listing anything still outstanding.
@@ -25,7 +25,7 @@ class CloseCase(Judgement):
     """
 
 
-class AcceptNotice(Judgement):
+class AcceptNotice(Judgement, ConfirmsObjections):
     """Acknowledge a notice of work, which needs no decision, so that the work may start.
 
     A notice that reports the work as done is closed.
@@ -44,6 +44,18 @@ class ReopenCase(StaffMove):
     """Reopen a case (manager); the reason is logged."""
 
     action = "reopen"
+    reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
+
+
+class ReopenNotice(StaffMove):
+    """Undo the mistaken acceptance of a notice, credit its fee and cancel its pending orders.
+
+    Raises ActionNotOpen once the firm has reported the work as started or completed, and
+    InvalidRequest while the water is off with no order to turn it on.
+    """
+
+    action = "reopen_notice"
+
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 

@@ -30,6 +30,7 @@ from services.cases.contract.types.enums import (
 from services.cases.contract.types.exemptions import ExemptionView
 from services.cases.contract.types.firm_requests import FirmRequestView, TimeLimit
 from services.cases.contract.types.forms import AnswerWarning
+from services.cases.contract.types.objections import Objection, ObjectionKind
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.types.parties import (
@@ -108,6 +109,8 @@ class CaseRow(Message):
     """The outcome that awaits approval; set only in lists, for staff."""
     proposal_returned: bool = False
     """Whether an approver has sent the proposal back; set only in lists, for staff."""
+    objection_kinds: list[ObjectionKind] = []
+    """The kinds of objection that the case has; for staff only, and not for API keys."""
 
     @computed_field(json_schema_extra={"deprecated": True})  # type: ignore[prop-decorator]  # as pydantic documents it
     @property
@@ -161,6 +164,10 @@ class CaseView(CaseRow):
     """Meter numbers that conflict with an earlier case or each other; visible to staff only."""
     opinions: list[OpinionView] = []
     """Requests for other units' opinions, oldest first; visible to staff only."""
+    objections: list[Objection] = []
+    """What must be confirmed before a decision; for staff only, and not for API keys."""
+    acceptance_blocked_by: list[ObjectionKind] = []
+    """The objections that prevented automatic acceptance; visible like `objections`."""
     decision: DecisionView | None
     earlier_decisions: list[DecisionView] = []
     """Decisions superseded by a reopening or an appeal, oldest first."""

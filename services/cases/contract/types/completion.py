@@ -9,6 +9,7 @@ from pydantic import Field
 
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.enums import ItemStatus, OrderKind, Texts
+from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import CaseLink, FirmRef, PersonRef
 from services.chassis.messages import Lines, Message
 from services.chassis.messages.photos import Taken
@@ -135,6 +136,8 @@ class OwedDocumentation(Message):
     due_at: datetime | None
     missing: list[Texts]
     """Labels of the missing items and conditions."""
+    objection_kinds: list[ObjectionKind] = []
+    """As in `CaseRow`."""
 
 
 class OwedDocumentations(Message):
@@ -153,6 +156,8 @@ class UncheckedDocumentation(Message):
     delivered_at: datetime
     """Delivery time of the oldest unreviewed item."""
     parts: list[Texts]
+    objection_kinds: list[ObjectionKind] = []
+    """As in `CaseRow`."""
 
 
 class UncheckedDocumentations(Message):

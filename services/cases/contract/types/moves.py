@@ -7,6 +7,7 @@ from typing import ClassVar
 from pydantic import AwareDatetime, Field
 
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.orders import OrderView
 from services.chassis.messages import Command
 
@@ -56,3 +57,13 @@ class Judgement(StaffMove):
 
     seen: AwareDatetime | None = None
     """The case's `updated_at` when the caller read it; None skips the check."""
+
+
+class ConfirmsObjections(StaffMove):
+    """Base class of staff actions that need a confirmation if the case has `objections`."""
+
+    confirmed_objections: ObjectionIds | None = None
+    """The `objection_id` of each objection that the user has confirmed; None skips the check.
+
+    Raises InvalidRequest if the case has any other objection.
+    """

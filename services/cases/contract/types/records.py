@@ -23,6 +23,7 @@ RecordSubject = Literal[
     "withdraw",
     "close",
     "reopen",
+    "reopen_notice",
     "lapse",
     "appeal",
     "withdraw_appeal",

@@ -5,6 +5,9 @@ from __future__ import annotations
 from typing import Any, Literal
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.objections import (
+    ensure_confirmed,
+)
 from services.cases.case.texts import TextsForCase
 from services.cases.contract.events.decisions import (
     DecisionProposed,
@@ -41,6 +44,8 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     question is unanswered or no other approver is available, unless confirmed with `sure`.
     """
     case, actor = LockedCase.load(work, request.case_id), work.actor
+    case.ensure_open("propose_decision")
+    ensure_confirmed(case, request.confirmed_objections)
     case.apply("propose_decision", facts={"outcome": request.outcome})
     others = case.other_approvers(actor.user_id)
     case.ensure_no_question(
@@ -124,6 +129,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("decide", seen=request.seen)
+    ensure_confirmed(case, request.confirmed_objections)
     case.ensure_no_question(sure=request.sure)
     row = case.row
     decision = _decision(case, request)
@@ -150,9 +156,9 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
 def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
     """Return the event that `decide_case` would publish, without saving.
 
-    Raises the same errors, except for an unanswered question.
+    Raises the same errors, except for an unanswered question and objections.
     """
-    move = request.move.model_copy(update={"sure": True})
+    move = request.move.model_copy(update={"sure": True, "confirmed_objections": None})
     return work.rehearse(lambda: decide_case(move, work), DecisionRecorded)
 
 
@@ -215,6 +221,8 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
     with `sure`.
     """
     case = LockedCase.load(work, request.case_id)
+    case.ensure_open("answer_statement")
+    ensure_confirmed(case, request.confirmed_objections)
     case.apply("answer_statement")
     case.ensure_no_question(sure=request.sure)
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
@@ -240,7 +248,7 @@ def answer_statement(request: AnswerStatement, work: Work) -> CaseView:
 def preview_statement(request: PreviewStatement, work: Work) -> StatementGiven:
     """Return the event that `answer_statement` would publish, without saving.
 
-    Raises the same errors, except for an unanswered question.
+    Raises the same errors, except for an unanswered question and objections.
     """
-    move = request.move.model_copy(update={"sure": True})
+    move = request.move.model_copy(update={"sure": True, "confirmed_objections": None})
     return work.rehearse(lambda: answer_statement(move, work), StatementGiven)

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from services.cases.case import completion_letter, records
+from services.cases.case import completion_letter, records, surveys
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
+from services.cases.case.objections import (
+    ensure_confirmed,
+    ensure_survey_explained,
+)
 from services.cases.contract.errors import BadExtension
 from services.cases.contract.events.endings import CaseClosed, CaseReopened
 from services.cases.contract.events.waiting import CaseExtended, WorkStarted
@@ -13,6 +17,7 @@ from services.cases.contract.operations.endings import (
     CloseCase,
     ExtendCase,
     ReopenCase,
+    ReopenNotice,
     ReportStart,
 )
 from services.cases.contract.types.case import CaseView
@@ -20,11 +25,11 @@ from services.cases.domain.deadlines import FAR_AHEAD, local_day
 from services.cases.domain.documentation import ensure_day_of_work
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.order_moves import HOLDS_A_CREW
-from services.cases.domain.transitions.base import APPROVED
+from services.cases.domain.transitions.base import APPROVED, IN_FORCE
 from services.cases.domain.transitions.ending import ANSWERED
 from services.cases.domain.water import Water
 from services.cases.orders.locked_order import LockedOrder
-from services.cases.store import cases, clocks, orders
+from services.cases.store import cases, clocks, completion, fees, orders
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
@@ -38,6 +43,9 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("close", seen=request.seen)
+    ensure_confirmed(case, request.confirmed_objections)
+    if request.confirmed_objections is not None:
+        ensure_survey_explained(case, request.reason)
     if not request.sure and (left := _left_open(case)):
         raise InvalidRequest(errors=[FieldError(field="sure", code=code) for code in left])
     if case.row.status == "received":
@@ -81,6 +89,7 @@ def accept_notice(request: AcceptNotice, work: Work) -> CaseView:
     accept(
         case,
         seen=request.seen,
+        confirmed_objections=request.confirmed_objections,
         sure=request.sure,
         check_meters=request.check_meters,
         reason=request.reason,
@@ -103,7 +112,35 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     case.apply("reopen", outcome=outcome, facts={"reason": request.reason})
     if not outcome:
         case.set_decision_aside()
+    elif outcome in IN_FORCE:
+        surveys.refresh_comparison(case)
     case.emit(CaseReopened, reason=request.reason, record=records.of_step(case.last_step))
+    return case.view()
+
+
+def reopen_notice(request: ReopenNotice, work: Work) -> CaseView:
+    """Undo a notice's acceptance: credit its fee, cancel its pending orders and process it again.
+
+    Raises CaseNotFound, RoleMissing, ActionNotOpen, and InvalidRequest if the water is off with no
+    order to turn it on, which the firm could then no longer place.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.apply("reopen_notice", facts={"reason": request.reason})
+    if Water(orders.list_of_case(work.session, case.row.id)).lacks_turn_on_order:
+        raise InvalidRequest(errors=[FieldError(field="reason", code="water_off")])
+    if case.row.completed_on:  # the acceptance approved the form's files as documentation
+        for delivery in completion.list_deliveries(work.session, case.row.id).values():
+            work.session.delete(delivery)
+    case.set_decision_aside()
+    case.emit(
+        CaseReopened,
+        reason=request.reason,
+        record=records.of_step(case.last_step),
+        acceptance_undone=True,
+        fee_credited=fees.credit_case(work, case.row, request.reason),
+    )
+    take_if_unassigned(case)
+    LockedOrder.end_all(case, request.reason)
     return case.view()
 
 

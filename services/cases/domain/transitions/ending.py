@@ -44,6 +44,11 @@ def reopen(*sources: Status) -> Transition:
     )
 
 
+REOPEN_NOTICE = replace(
+    reopen("approved", "closed"), action="reopen_notice", guards=("handles_cases", "only_accepted")
+)
+"""Undoing a mistaken acceptance, which needs the same role as accepting."""
+
 ANSWERED: tuple[Status, ...] = (*DECIDED, *BUILDING, "statement_given")
 """Statuses that a decided or answered case can have had before it was closed."""
 

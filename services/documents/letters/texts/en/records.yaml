@@ -24,6 +24,7 @@ record:
     answer_duty: Obligation reported as fulfilled
     withdraw: The case is withdrawn
     close: The case is closed
+    reopen_notice: The notice has been reopened
     reopen: The case is reopened
     lapse: The permit has lapsed
     appeal: Appeal against the decision

@@ -24,6 +24,7 @@ record:
     answer_duty: Melding om oppfylt plikt
     withdraw: Saken er trukket
     close: Saken er avsluttet
+    reopen_notice: Meldingen er åpnet igjen
     reopen: Saken er gjenåpnet
     lapse: Tillatelsen har falt bort
     appeal: Klage på vedtak

@@ -24,6 +24,7 @@ record:
     answer_duty: Melding om oppfylt plikt
     withdraw: Saka er trekt
     close: Saka er avslutta
+    reopen_notice: Meldinga er opna att
     reopen: Saka er opna att
     lapse: Løyvet har falle bort
     appeal: Klage på vedtak

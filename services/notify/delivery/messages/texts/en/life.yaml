@@ -13,4 +13,6 @@ completeness:
   own_case: "This is a separate case: {kind}, {number}."
 reopened:
   anew: It will be processed again.
+  not_accepted: "The notice is no longer accepted, and the letters that say so do not apply. Do not start work until you have a new answer. If the notice should not be processed, you can withdraw it."
+  credited: "The fee has been credited."
   as_before: It has returned to the status it had before it was closed.

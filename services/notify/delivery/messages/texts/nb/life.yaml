@@ -13,4 +13,6 @@ completeness:
   own_case: "Det er en egen sak: {kind}, {number}."
 reopened:
   anew: "Den blir behandlet på nytt."
+  not_accepted: "Meldingen er ikke lenger tatt til etterretning, og brevene om det gjelder ikke. Ikke start arbeid før du har fått nytt svar. Skal meldingen ikke behandles, kan du trekke den."
+  credited: "Gebyret er kreditert."
   as_before: "Den er som før den ble avsluttet."

@@ -13,4 +13,6 @@ completeness:
   own_case: "Det er ei eiga sak: {kind}, {number}."
 reopened:
   anew: "Ho blir handsama på nytt."
+  not_accepted: "Meldinga er ikkje lenger teken til etterretning, og breva om det gjeld ikkje. Ikkje start arbeid før du har fått nytt svar. Skal meldinga ikkje handsamast, kan du trekkje henne."
+  credited: "Gebyret er kreditert."
   as_before: "Ho er som før ho vart avslutta."

@@ -1,0 +1,33 @@
+"""What staff must have seen before they decide a case."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from services.chassis.messages import Message
+from services.chassis.messages.as_built import PermitAspect
+
+ObjectionKind = Literal[
+    "opinion_answered", "opinion_open", "unread_message", "survey_differs", "survey_pending"
+]
+"""Every answered opinion counts, because the portal cannot tell a yes from a no."""
+
+ObjectionIds = Annotated[list[Annotated[str, Field(max_length=100)]], Field(max_length=1000)]
+
+
+class Objection(Message):
+    """An opinion, an unread message from a firm, or a survey that may not match the permit."""
+
+    objection_id: str
+    """The kind and the id of its source, joined by a colon. It changes with the content."""
+    kind: ObjectionKind
+    by: str = ""
+    """The unit or the message's author."""
+    at: datetime | None = None
+    text: str = ""
+    """The question, answer or message. For a survey, the reasons given for its differences."""
+    aspects: list[PermitAspect] = []
+    """Where the survey differs."""

@@ -37,6 +37,8 @@ class Actor(BaseModel):
     """The firm's qualifications that the utility has verified and that have not expired."""
     session_id: str = ""
     language: Literal["nb", "nn", "en"] = "nb"
+    stepped_up_until: datetime | None = None
+    """When the latest second factor stops covering sensitive operations; None without a login."""
 
     @classmethod
     def system(cls, name: str, utility: str = "") -> Actor:

@@ -10,6 +10,7 @@ from services.chassis.messages import Message
 from services.identity.contract.errors import NoLoginProvider, ProviderDenied
 from services.identity.contract.events.sessions import ProviderAccessEnded, ProviderVouched
 from services.identity.contract.types.enums import StaffRole
+from services.identity.domain.acting import Acting
 from services.identity.domain.oidc import LoginProvider
 from services.identity.login.model.sessions import ProviderAccount
 from services.identity.login.store import at_rest, provider_logins, sessions
@@ -22,7 +23,7 @@ from services.identity.login.store.oidc_client import (
 from services.identity.model.people import Person
 from services.identity.people.account import Account, EndReason, end_session
 from services.identity.settings import identity_settings
-from services.identity.store import calendars, people
+from services.identity.store import people
 
 MAX_NAME_LENGTH = 120
 
@@ -107,11 +108,11 @@ def apply_recheck(work: Work, account: ProviderAccount, result: Recheck) -> None
 
 
 def deprovision(work: Work, account: ProviderAccount, why: Literal["no_role", "gone"]) -> None:
-    """Remove the staff position, with its sessions, invitations and calendar feed URLs."""
+    """Remove the staff position, with its sessions, invitations, calendar feeds and practice."""
     people.leave_staff(work.session, account.person_id, account.utility)
     _end_sessions(work, account, "locked")
-    calendars.delete_for_membership(work.session, account.person_id, account.utility, firm_id="")
     leaver = Account(work, people.get(work.session, account.person_id))
+    leaver.end_derived_access(Acting(account.utility))
     leaver.withdraw_invitations(account.utility)
     leaver.publish(account.utility)
     ended = ProviderAccessEnded(person_id=account.person_id, issuer=account.issuer, why=why)

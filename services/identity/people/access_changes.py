@@ -9,11 +9,12 @@ from services.chassis.db.work import Work
 from services.chassis.messages import RoleMissing
 from services.identity.contract.errors import LastAdministrator
 from services.identity.contract.events.standing import StandingChange, StandingChanged
+from services.identity.domain.acting import Acting
 from services.identity.domain.roles import ensure_may_administer_users
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.account import Account
-from services.identity.store import calendars, staff, users, utilities
+from services.identity.store import staff, users, utilities
 from services.identity.store.staff import StaffMember
 from services.identity.store.users import FirmUser
 
@@ -50,7 +51,7 @@ class MembershipEditor(Generic[P]):
         self.publish("roles")
 
     def lock(self, *, may_be_last: bool = False) -> None:
-        """Lock the membership and immediately end all the person's sessions and login attempts.
+        """Lock the membership and immediately end the person's access.
 
         Raises LastAdministrator unless `may_be_last` is set.
         """
@@ -84,15 +85,11 @@ class MembershipEditor(Generic[P]):
         self.publish(how)
 
     def delete(self) -> None:
-        """Delete the membership and its calendar feeds without notifications.
+        """Delete the membership without notifications. The caller must end the access.
 
         Raises LastAdministrator.
         """
         before = list(self.row.roles) if self.row.locked_at is None else []
-        firm_id = self.firm.firm_id if self.firm else ""
-        calendars.delete_for_membership(
-            self.work.session, self.person.person_id, self.row.utility, firm_id
-        )
         self.work.session.delete(self.row)
         self._ensure_administered(before)
 
@@ -129,7 +126,8 @@ class MembershipEditor(Generic[P]):
             raise LastAdministrator
 
     def _revoke_access(self) -> None:
-        Account(self.work, self.person).end_all_logins("locked")
+        membership = Acting(self.row.utility, self.firm.firm_id if self.firm else "")
+        Account(self.work, self.person).end_access("locked", membership=membership)
         self._withdraw_invitations()
 
     def _withdraw_invitations(self) -> None:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any, Literal, Self, TypeVar
 
 from services.chassis.db import ended_sessions
 from services.chassis.db.work import Work
-from services.chassis.messages import Event
+from services.chassis.messages import Actor, Event
 from services.identity.catalogue.common_passwords import is_common
 from services.identity.contract.events.factors import FactorChange, FactorChanged, PasswordChanged
 from services.identity.contract.events.invitations import InvitationWithdrawn
@@ -16,6 +17,7 @@ from services.identity.contract.events.secrets import MobileEnrolled
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.events.standing import PhoneReleased
 from services.identity.contract.types.people import FirmPlace, StaffPost
+from services.identity.domain.acting import Acting
 from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.rules.passwords import validate_password
@@ -28,8 +30,9 @@ from services.identity.login.store import (
     sessions,
 )
 from services.identity.model.people import Person
+from services.identity.model.practice import Practice
 from services.identity.people.store import personal_data
-from services.identity.store import hashing, invitations, people
+from services.identity.store import calendars, hashing, invitations, people, practices
 
 E = TypeVar("E", bound=Event)
 ERASED = "–"
@@ -96,17 +99,24 @@ class Account:
         self.work.emit(changed, utility=utility)
 
     def end_sessions(self, why: EndReason, *, keep: str = "") -> None:
-        """End the person's sessions on both portals, except the one whose id is `keep`."""
+        """End the person's practice, and their sessions except the one whose id is `keep`."""
+        self.end_practice()
         session = self.work.session
         for open_session in sessions.of_person(session, self.person.person_id, self.work.now):
             if open_session.session_id != keep:
                 end_session(self.work, open_session, why)
 
     def end_remembered_sessions(self) -> None:
-        """End the person's sessions on remembered devices."""
+        """End the person's sessions on remembered devices, and the practice, wherever it runs."""
+        self.end_practice()
         for session in sessions.of_person(self.work.session, self.person.person_id, self.work.now):
             if session.remembered:
                 end_session(self.work, session, "ended_elsewhere")
+
+    def end_practice(self) -> None:
+        """Close the person's practice sandbox, whose sessions belong to fictional accounts."""
+        if practice := practices.lock_of(self.work.session, self.person.person_id):
+            close_practice(self.work, practice)
 
     def withdraw_invitations(self, utility: str, firm_id: str | None = None) -> None:
         """Withdraw the open invitations that the person sent for a firm or for the staff."""
@@ -114,10 +124,21 @@ class Account:
         for each in invitations.withdraw_by(work.session, person_id, firm_id, utility, work.now):
             work.emit(InvitationWithdrawn(invitation_id=each), utility=utility)
 
-    def end_all_logins(self, why: EndReason) -> None:
-        """End all the person's sessions and login attempts in progress."""
+    def end_access(
+        self, why: EndReason, *, keep: str = "", membership: Acting | None = None
+    ) -> None:
+        """End all of the person's lasting access, except the session whose id is `keep`.
+
+        With `membership`, the calendar feeds of the person's other memberships remain.
+        """
         attempts.invalidate_all(self.work.session, self.person.person_id, self.work.now)
-        self.end_sessions(why)
+        self.end_sessions(why, keep=keep)
+        self.end_derived_access(membership)
+
+    def end_derived_access(self, membership: Acting | None) -> None:
+        """End what a login created and what works without one. Add any new kind of it here."""
+        calendars.delete_of(self.work.session, self.person.person_id, membership)
+        self.end_practice()
 
     def change_factor(self, change: FactorChange, name: str = "") -> None:
         """Handle a changed second factor: end the other sessions and email the owner."""
@@ -133,14 +154,14 @@ class Account:
         self.publish(utility)
 
     def release_mobile(self, checked: str) -> None:
-        """Remove a lost phone's number and all other second factors, and end all sessions.
+        """Remove a lost phone's number and all other second factors, and end all access.
 
         The owner enrols a new mobile with a token emailed at the next login, so the lost phone and
         the password together no longer give access.
         """
         person, old = self.person, self.person.mobile
         factors.remove_all(self.work.session, person.person_id)
-        self.end_all_logins("credentials_changed")
+        self.end_access("credentials_changed")
         if old is None:
             return
         person.mobile, person.mobile_changed_at = None, self.work.now
@@ -150,7 +171,7 @@ class Account:
     def set_password(
         self, password: str, *, how: Literal["changed", "reset"], utility: str, keep: str = ""
     ) -> None:
-        """Set a new password, invalidate reset links and end all sessions except `keep`.
+        """Set a new password, invalidate reset links and end all access but the session `keep`.
 
         Logins that need no password are revoked too, since an intruder may have added one. Notifies
         the owner's email address and mobile. Raises WeakPassword.
@@ -161,13 +182,13 @@ class Account:
         resets.invalidate_links(self.work.session, person.person_id, self.work.now)
         passkeys.require_password(self.work.session, person.person_id)
         ansattporten_links.remove(self.work.session, person.person_id)
-        self.end_sessions("credentials_changed", keep=keep)
+        self.end_access("credentials_changed", keep=keep)
         self.notify_owner(PasswordChanged, utility=utility, how=how, mobile=person.mobile)
 
     def deactivate(self, utility: str) -> None:
         """Deactivate an inactive account, blocking login until an administrator reactivates it."""
         self.person.active, self.person.deactivated_at = False, self.work.now
-        self.end_all_logins("locked")
+        self.end_access("locked")
         self.publish(utility)
 
     def erase(self, utility: str) -> None:
@@ -176,7 +197,9 @@ class Account:
         The audit log retains the id and the actor names recorded at the time.
         """
         work, person = self.work, self.person
-        self.end_all_logins("locked")
+        self.end_access("locked")
+        for player, sandbox in practices.players_of(work.session, person.person_id):
+            Account(work, player).erase(sandbox)
         personal_data.erase(work.session, person)
         personal_data.scrub_events(work.session, person.person_id, person.email)
         person.name = ERASED
@@ -187,6 +210,16 @@ class Account:
         work.emit(
             PersonErased(person_id=person.person_id, revision=person.revision), utility=utility
         )
+
+
+def close_practice(work: Work, practice: Practice) -> None:
+    """End a sandbox and all access to it. A periodic task erases it later."""
+    practice.ended_at = work.now
+    practices.end_api_keys(work.session, practice)
+    there = replace(work, actor=Actor.system("identity", practice.utility))
+    for person in practices.people_in(work.session, practice):
+        person.active = False  # the owner may have added a passkey to the account
+        Account(there, person).end_access("locked")
 
 
 def end_session(work: Work, session: LoginSession, why: EndReason) -> None:

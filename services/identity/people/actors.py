@@ -12,6 +12,7 @@ from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
 from services.identity.contract.types.login import ActingChoice
 from services.identity.domain.api_keys import roles_of_firm_key, roles_of_utility_key
+from services.identity.domain.lifetimes import step_up_expiry
 from services.identity.login.model.sessions import LoginSession
 from services.identity.model.firms import ApiKey, Firm, FirmAtUtility
 from services.identity.model.people import CalendarAddress, Person, Staff
@@ -96,12 +97,16 @@ def utilities_to_choose(positions: Sequence[Staff]) -> list[ActingChoice]:
 
 
 def _person(person: Person, session: ActingContext) -> dict[str, Any]:
+    stepped_up_until = None
+    if isinstance(session, LoginSession):
+        stepped_up_until = step_up_expiry(session.opened_at, session.stepped_up_at)
     return {
         "user_id": person.person_id,
         "name": person.name,
         "utility": session.utility,
         "session_id": session.session_id,
         "language": person.language,
+        "stepped_up_until": stepped_up_until,
     }
 
 

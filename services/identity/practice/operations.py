@@ -15,9 +15,10 @@ from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.practice import PracticeCount, PracticeDoor
 from services.identity.domain.roles import ensure_administrator
 from services.identity.login.pending_login import LoginContext, PendingLogin
-from services.identity.practice import sandbox, store
+from services.identity.people.account import close_practice
+from services.identity.practice import sandbox
 from services.identity.practice.rules import OWN_FIRM, TICKET_LIFETIME
-from services.identity.store import people, utilities
+from services.identity.store import people, practices, utilities
 
 
 def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
@@ -28,13 +29,13 @@ def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
     """
     actor, session = work.actor, work.session
     inside = is_practice(actor.utility)
-    owner_id = store.owner_of(session, actor.utility) if inside else actor.user_id
+    owner_id = practices.owner_of(session, actor.utility) if inside else actor.user_id
     owner = people.lock(session, owner_id)
-    mine, cast = store.lock_of(session, owner_id), None
+    mine, cast = practices.lock_of(session, owner_id), None
     came_from = mine.came_from if inside and mine else actor.utility
     firm_name = mine.firm_name if inside and mine else actor.firm_name or OWN_FIRM
     if mine and request.afresh:
-        sandbox.end(work, mine)
+        close_practice(work, mine)
         session.flush()
         mine = None
     if mine is None:
@@ -58,7 +59,7 @@ def count_practices(request: CountPractices, work: Work) -> PracticeCount:
     """Count the active practice sandboxes of this utility's users. Raises RoleMissing."""
     del request
     ensure_administrator(work.actor)
-    return PracticeCount(count=store.count(work.session, work.actor.utility))
+    return PracticeCount(count=practices.count(work.session, work.actor.utility))
 
 
 def end_practices(request: EndPractices, work: Work) -> PracticeCount:
@@ -68,9 +69,9 @@ def end_practices(request: EndPractices, work: Work) -> PracticeCount:
     """
     del request
     ensure_administrator(work.actor)
-    ended = store.lock_active(work.session, came_from=work.actor.utility)
+    ended = practices.lock_active(work.session, came_from=work.actor.utility)
     for each in ended:
-        sandbox.end(work, each)
+        close_practice(work, each)
     work.record(
         "practices_ended",
         chain=f"utility:{work.actor.utility}",

@@ -1,4 +1,4 @@
-"""Creation and closing of practice sandboxes: separate utilities with fictional people and firms.
+"""Creation of practice sandboxes: separate utilities with fictional people and firms.
 
 The fictional accounts have no password, and nothing done with them affects the owner's real
 account.
@@ -23,12 +23,12 @@ from services.identity.firms.firm_record import REGISTRANT_ROLES, FirmRecord
 from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.model.firms import Utility
 from services.identity.model.people import Person
+from services.identity.model.practice import Practice
 from services.identity.people.account import Account
 from services.identity.people.actors import signer
 from services.identity.people.views import configured_columns, configured_view, utility_configured
-from services.identity.practice import rules, store
-from services.identity.practice.model import Practice
-from services.identity.store import firms, people, utilities
+from services.identity.practice import rules
+from services.identity.store import firms, people, practices, utilities
 
 
 def begin(
@@ -65,18 +65,10 @@ def begin(
 
 
 def _ensure_not_too_many(work: Work, owner: Person) -> None:
-    begun = store.list_begun(work.session, owner.person_id, since=work.now - rules.RATE_WINDOW)
+    begun = practices.list_begun(work.session, owner.person_id, since=work.now - rules.RATE_WINDOW)
     if len(begun) >= rules.MAX_STARTS:
         wait = begun[-rules.MAX_STARTS] + rules.RATE_WINDOW - work.now
         raise TooManyPractices(retry_after=int(wait.total_seconds()) + 1)
-
-
-def end(work: Work, practice: Practice) -> None:
-    """Close a sandbox and end all its sessions."""
-    practice.ended_at = work.now
-    there = replace(work, actor=Actor.system("identity", practice.utility))
-    for person in store.people_in(work.session, practice):
-        Account(there, person).end_all_logins("locked")
 
 
 def _make_utility(work: Work, code: str) -> None:

@@ -12,6 +12,7 @@ from services.chassis.db.work import Work
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import CalendarAddressNotFound
 from services.identity.contract.types.enums import Portal
+from services.identity.domain.acting import Acting
 from services.identity.model.people import CalendarAddress, Person
 
 
@@ -75,12 +76,9 @@ def get_by_secret(session: Session, secret: str, portal: Portal) -> tuple[Calend
     return row[0], row[1]
 
 
-def delete_for_membership(session: Session, person_id: str, utility: str, firm_id: str) -> None:
-    """Delete a person's calendar feeds for a firm, or their staff feeds if `firm_id` is empty."""
-    session.execute(
-        delete(CalendarAddress).where(
-            CalendarAddress.person_id == person_id,
-            CalendarAddress.utility == utility,
-            CalendarAddress.firm_id == firm_id,
-        )
-    )
+def delete_of(session: Session, person_id: str, membership: Acting | None) -> None:
+    """Delete a person's calendar feeds for one firm or staff position, or else all of them."""
+    gone = delete(CalendarAddress).filter_by(person_id=person_id)
+    if membership:
+        gone = gone.filter_by(utility=membership.utility, firm_id=membership.firm_id)
+    session.execute(gone)

@@ -93,11 +93,12 @@ def end_session(request: EndSession, work: Work) -> Nothing:
 
 
 def end_every_session(request: EndEverySession, work: Work) -> Nothing:
-    """End all the caller's sessions on both portals, including the current one.
+    """End all the caller's sessions on both portals, including the current one and practice.
 
     From an SSO session, ends only sessions opened by the same provider.
     """
     del request
+    account.Account.lock(work, work.actor.user_id).end_practice()
     for session in _visible_sessions(work):
         current = session.session_id == work.actor.session_id
         account.end_session(work, session, "logged_out" if current else "ended_elsewhere")

@@ -30,6 +30,7 @@ from services.identity.contract.operations.invitations import AcceptInvitation, 
 from services.identity.contract.operations.login import CompleteFactor
 from services.identity.contract.operations.mobile import BeginMobileChange
 from services.identity.contract.operations.people import GetMe, UpdateMe
+from services.identity.contract.operations.practice import EnterPractice, OpenPractice
 from services.identity.contract.operations.privacy import EraseMe, ExportMe
 from services.identity.contract.operations.sessions import (
     ActFor,
@@ -225,3 +226,13 @@ def test_portal_factor_at_sso_login_counts_as_the_users_own(provider: Provider, 
         "operator",
         "contractor",
     }
+
+
+def test_removal_ends_the_practice(provider: Provider, desk: Desk) -> None:
+    provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
+    door = desk.ask(OpenPractice(), desk.actor(provider.opened(SIRI), "operator"))
+    secret = desk.ask(EnterPractice(ticket=door.ticket)).secret
+    provider.change(SIRI, groups=["skole"])
+    with pytest.raises(ProviderDenied):
+        provider.log_in(SIRI)
+    assert desk.refused(CheckSession(secret=secret, portal="operator")).code == "SessionEnded"

@@ -14,7 +14,7 @@ from services.identity.contract.operations.calendars import (
     MakeCalendarAddress,
 )
 from services.identity.contract.operations.privacy import EraseMe, ExportMe
-from services.identity.contract.operations.users import LeaveFirm, LockUser, RemoveUser, UnlockUser
+from services.identity.contract.operations.users import LeaveFirm, RemoveUser
 from services.identity.contract.types.enums import Portal
 from services.identity.people.account import Account
 from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
@@ -80,13 +80,8 @@ def test_creating_a_url_requires_recent_step_up(desk: Desk, nora: Actor) -> None
     assert isinstance(desk.refused(MakeCalendarAddress(), nora), StepUpNeeded)
 
 
-def test_url_is_suspended_by_a_lock_and_revoked_on_leaving(
-    desk: Desk, nora: Actor, ola: Actor
-) -> None:
+def test_url_is_revoked_on_leaving(desk: Desk, nora: Actor, ola: Actor) -> None:
     made = desk.ask(MakeCalendarAddress(), ola)
-    desk.ask(LockUser(person_id=ola.user_id), nora)
-    assert not reads(desk, made.secret)
-    desk.ask(UnlockUser(person_id=ola.user_id), nora)
     assert reads(desk, made.secret)
     desk.ask(LeaveFirm(), desk.actor(desk.log_in(OLA, OLAS_MOBILE)))
     assert not reads(desk, made.secret)
@@ -130,7 +125,7 @@ def test_leaving_a_firm_revokes_only_that_users_url_for_that_firm(
     assert [reads(desk, each.secret) for each in made] == [True, False, True]
 
 
-def test_url_is_suspended_when_the_account_is_deactivated(desk: Desk, nora: Actor) -> None:
+def test_url_is_revoked_when_the_account_is_deactivated(desk: Desk, nora: Actor) -> None:
     made = desk.ask(MakeCalendarAddress(), nora)
     with begin(SYSTEM) as work:
         Account.lock(work, nora.user_id).deactivate(BERGEN)

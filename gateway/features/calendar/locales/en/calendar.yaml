@@ -16,7 +16,7 @@ calendar:
     duty: Deadline
   subscribe: Add the calendar to your phone or Outlook
   lead: Create a link and paste it into your calendar app. The calendar then updates automatically.
-  secret: This link is personal. Anyone who has it can view the calendar without logging in, so do not share it. It stops working when you leave the firm or the utility.
+  secret: This link is personal. Anyone who has it can view the calendar without logging in, so do not share it. It stops working when you get a new password, report your phone lost, are locked, or leave the firm or the utility.
   make: Create link
   made: Link created
   copy_now: Copy it now. It will not be shown again.

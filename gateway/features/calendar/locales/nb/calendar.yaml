@@ -16,7 +16,7 @@ calendar:
     duty: Siste dag
   subscribe: Få kalenderen på telefonen eller i Outlook
   lead: Lag en adresse og lim den inn i kalenderprogrammet ditt. Det som er nytt, kommer da av seg selv.
-  secret: Adressen er din egen. Den som har den, kan lese kalenderen uten å logge inn, så ikke del den. Den slutter å virke når du slutter i foretaket eller hos vannverket.
+  secret: Adressen er din egen. Den som har den, kan lese kalenderen uten å logge inn, så ikke del den. Den slutter å virke når du får nytt passord, melder telefonen mistet, blir sperret eller slutter i foretaket eller hos vannverket.
   make: Lag adresse
   made: Adressen er laget
   copy_now: Kopier den nå. Den vises bare denne ene gangen.

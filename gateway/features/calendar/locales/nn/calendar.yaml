@@ -16,7 +16,7 @@ calendar:
     duty: Siste dag
   subscribe: Få kalenderen på telefonen eller i Outlook
   lead: Lag ei adresse og lim ho inn i kalenderprogrammet ditt. Det som er nytt, kjem då av seg sjølv.
-  secret: Adressa er di eiga. Den som har ho, kan lese kalenderen utan å logge inn, så ikkje del ho. Ho sluttar å verke når du sluttar i føretaket eller hos vassverket.
+  secret: Adressa er di eiga. Den som har ho, kan lese kalenderen utan å logge inn, så ikkje del ho. Ho sluttar å verke når du får nytt passord, melder telefonen mista, blir sperra eller sluttar i føretaket eller hos vassverket.
   make: Lag adresse
   made: Adressa er laga
   copy_now: Kopier ho no. Ho blir vist berre denne eine gongen.

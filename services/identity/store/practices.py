@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import func, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.db.erasing import erase_practice
 from services.identity.model.base import Base
-from services.identity.model.firms import FirmAtUtility
+from services.identity.model.firms import ApiKey, FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
-from services.identity.practice.model import Practice
+from services.identity.model.practice import Practice
 
 BATCH_SIZE = 10
 
@@ -75,6 +75,18 @@ def people_in(session: Session, practice: Practice) -> list[Person]:
         for table in (Membership, Staff)
     )
     return list(session.scalars(select(Person).where(or_(*map(Person.person_id.in_, queries)))))
+
+
+def players_of(session: Session, owner_id: str) -> list[tuple[Person, str]]:
+    """Return the owner's account and the utility of each sandbox, ended or not."""
+    found = select(Person, Practice.utility).join(Practice, Practice.player_id == Person.person_id)
+    return [(row[0], row[1]) for row in session.execute(found.where(Practice.owner_id == owner_id))]
+
+
+def end_api_keys(session: Session, practice: Practice) -> None:
+    """End the API keys that were created in a sandbox, at the time when it ended."""
+    live = update(ApiKey).filter_by(utility=practice.utility, ended_at=None)
+    session.execute(live.values(ended_at=practice.ended_at))
 
 
 def erase(session: Session, utility: str, people: Sequence[str]) -> None:

@@ -307,4 +307,5 @@ class NotifyService:
     on_feed_extended = listen(webhooks_reactions.on_feed_extended)
     deliver_webhooks = pump(webhooks_workers.deliver_webhooks, every=5.0, at_once=12)
     deliver_slow_webhooks = pump(webhooks_workers.deliver_slow_webhooks, every=5.0, at_once=6)
+    expire_webhooks = sweep(webhooks_sweeps.expire_webhooks, every=600)
     purge_webhook_deliveries = sweep(webhooks_sweeps.purge_webhook_deliveries, every=3600, pace=1)

@@ -67,7 +67,7 @@ async def pause_webhook(caller: Manager, webhook_id: PathId) -> WebhookView:
     return await caller.call(PauseWebhook(webhook_id=webhook_id))
 
 
-@router.post(ONE + "/resume", summary="Send everything that is queued now")
+@router.post(ONE + "/resume", summary="Send everything that is queued now, and renew for a year")
 async def resume_webhook(caller: Manager, webhook_id: PathId) -> WebhookView:
     return await caller.call(ResumeWebhook(webhook_id=webhook_id))
 

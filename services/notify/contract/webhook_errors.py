@@ -27,3 +27,7 @@ class TooManyWebhooks(Refusal):
 
 class WebhookFirmNotApproved(Refusal):
     """Nothing is sent for a firm that is waiting for approval or is suspended."""
+
+
+class WebhookInPractice(Refusal):
+    """A practice utility sends nothing, so it has no webhooks."""

@@ -31,6 +31,9 @@ class Webhook(Base):
     key_id: Mapped[str | None]
     """The API key that created or last resumed the webhook; revoking the key pauses it."""
     created_at: Mapped[datetime]
+    expires_at: Mapped[datetime | None]
+    """None for a webhook from a release without expiry."""
+    warned_at: Mapped[datetime | None]
     paused: Mapped[PauseReason | None] = mapped_column(Text)
     failures: Mapped[int]
     failing_since: Mapped[datetime | None]

@@ -10,8 +10,16 @@ from services.chassis import outbound
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.chassis.messages import Actor, FieldError, InvalidRequest, Nothing, RoleMissing
+from services.chassis.messages import (
+    Actor,
+    FieldError,
+    InvalidRequest,
+    Nothing,
+    RoleMissing,
+    is_practice,
+)
 from services.chassis.seal import seal
+from services.identity.contract.errors import StepUpNeeded
 from services.notify.contract.operations.webhooks import (
     CreateWebhook,
     DeleteWebhook,
@@ -36,6 +44,7 @@ from services.notify.contract.webhook_errors import (
     TooManyWebhooks,
     WebhookDeliveryNotFound,
     WebhookFirmNotApproved,
+    WebhookInPractice,
     WebhookPaused,
 )
 from services.notify.webhooks import client, queue, rules, store
@@ -50,8 +59,11 @@ PAGE_SIZE = 50
 def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
     """Create a webhook. The secret is returned once and stored sealed."""
     actor = _manager(work)
+    if is_practice(actor.utility):
+        raise WebhookInPractice
     _ensure_valid(request, actor)
     _ensure_firm_approved(work)
+    _ensure_stepped_up(work)
     store.lock_owner(work.session, actor)
     if len(store.list_of(work.session, actor)) >= rules.MAX_WEBHOOKS:
         raise TooManyWebhooks(most=rules.MAX_WEBHOOKS)
@@ -66,6 +78,7 @@ def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
         sealed_secret=seal(secret),
         key_id=_key_id(actor),
         created_at=work.now,
+        expires_at=work.now + rules.LIFETIME,
         paused="by_owner" if request.paused else None,
         failures=0,
         slow=False,
@@ -73,7 +86,7 @@ def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
     )
     work.session.add(webhook)
     work.record("webhook_created", **queue.audit_fields(webhook))
-    return WebhookWithSecret(**dict(webhook_view(work.session, webhook)), secret=secret)
+    return _issue_secret(work, webhook, secret)
 
 
 def list_webhooks(_request: ListWebhooks, work: Work) -> Webhooks:
@@ -105,11 +118,14 @@ def pause_webhook(request: PauseWebhook, work: Work) -> WebhookView:
 
 
 def resume_webhook(request: ResumeWebhook, work: Work) -> WebhookView:
-    """Send the waiting deliveries now, also if the webhook was only waiting for a retry."""
+    """Renew the webhook and send its waiting deliveries now, whether or not it was paused."""
     webhook = _lock(work, request.webhook_id)
     _ensure_firm_approved(work)
+    _ensure_stepped_up(work)
     webhook.paused, webhook.failures, webhook.failing_since = None, 0, None
-    webhook.key_id = _key_id(work.actor)
+    webhook.key_id = _key_id(work.actor) or webhook.key_id
+    if webhook.expires_at:
+        webhook.expires_at, webhook.warned_at = work.now + rules.LIFETIME, None
     store.queue_again(work.session, webhook.webhook_id, work.now)
     _send_now(work, webhook)
     work.record("webhook_resumed", **queue.audit_fields(webhook))
@@ -119,10 +135,11 @@ def resume_webhook(request: ResumeWebhook, work: Work) -> WebhookView:
 def rotate_webhook_secret(request: RotateWebhookSecret, work: Work) -> WebhookWithSecret:
     """Replace the secret, retaining the previous one for the overlap."""
     webhook, secret = _lock(work, request.webhook_id), rules.new_secret()
+    _ensure_stepped_up(work)
     webhook.sealed_previous, webhook.sealed_secret = webhook.sealed_secret, seal(secret)
     webhook.rotated_at = work.now
     work.record("webhook_secret_rotated", **queue.audit_fields(webhook))
-    return WebhookWithSecret(**dict(webhook_view(work.session, webhook)), secret=secret)
+    return _issue_secret(work, webhook, secret)
 
 
 def send_webhook_test(request: SendWebhookTest, work: Work) -> WebhookDeliveryView:
@@ -173,6 +190,20 @@ def _manager(work: Work) -> Actor:
     if not actor.has(role, KEY_ROLE) or not actor.utility or is_firm != bool(actor.firm_id):
         raise RoleMissing(needs=[role])
     return actor
+
+
+def _ensure_stepped_up(work: Work) -> None:
+    """Require a person's recent second factor. An API key was itself created with one."""
+    until = work.actor.stepped_up_until
+    if not work.actor.has(KEY_ROLE) and (until is None or until <= work.now):
+        raise StepUpNeeded
+
+
+def _issue_secret(work: Work, webhook: Webhook, secret: str) -> WebhookWithSecret:
+    """Return the secret, and mail the owner in case the caller acts without authority."""
+    host = outbound.parse(webhook.url).host
+    queue.mail_owner(work, webhook, "webhook_secret_issued", created_by=work.actor.name, host=host)
+    return WebhookWithSecret(**dict(webhook_view(work.session, webhook)), secret=secret)
 
 
 def _key_id(actor: Actor) -> str | None:

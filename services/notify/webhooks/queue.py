@@ -18,6 +18,12 @@ from services.notify.directory import store as contacts
 from services.notify.webhooks import rules, store
 from services.notify.webhooks.model import Webhook, WebhookDelivery
 
+FOR_STAFF = {
+    "webhook_expiring": "webhook_expiring_staff",
+    "webhook_secret_issued": "webhook_secret_issued_staff",
+    "webhook_stopped": "webhook_stopped_staff",
+}
+
 
 def add_changes(work: Work, webhook: Webhook, changes: Sequence[Change]) -> None:
     """Queue the changes that the webhook subscribes to."""
@@ -58,14 +64,19 @@ def stop(work: Work, webhook: Webhook, why: PauseReason) -> None:
     """Pause a webhook that its owner did not pause, and mail the owner."""
     webhook.paused = why
     work.record("webhook_paused", **audit_fields(webhook))
+    mail_owner(work, webhook, "webhook_stopped")
+
+
+def mail_owner(work: Work, webhook: Webhook, message: str, **more: str) -> None:
+    """Mail the firm's own address, or the administrators if the webhook is the utility's."""
     page = f"/webhooks/{webhook.webhook_id}"
     if webhook.firm_id:
-        message, link = "webhook_stopped", links.contractor(f"/foretak{page}")
+        link = links.contractor(f"/foretak{page}")
         recipients = contacts.find(work.session, firms=[webhook.firm_id])
     else:
-        message, link = "webhook_stopped_staff", links.operator(page)
+        message, link = FOR_STAFF[message], links.operator(page)
         recipients = contacts.staff_with(work.session, webhook.utility, ["administrator"])
-    values = {"name": webhook.name, "link": link}
+    values = {"name": webhook.name, "link": link, **more}
     queue_message(
         work, message, recipients, lambda _: values, about=new_id(), utility=webhook.utility
     )

@@ -20,6 +20,9 @@ RETRY_SECONDS = (5, 30, 120, 300, 900, 1800, 3600)
 """The wait after each consecutive failure; the last is repeated."""
 RETRY_PERIOD = timedelta(days=3)
 RETENTION = timedelta(days=35)
+LIFETIME = timedelta(days=365)
+"""The longest lifetime of an API key, so a webhook never expires before the key that made it."""
+EXPIRY_WARNING = timedelta(days=14)
 SECRET_OVERLAP = timedelta(hours=24)
 SLOW_MILLISECONDS = 2000
 """A receiver that takes longer shares the workers of the failing ones."""

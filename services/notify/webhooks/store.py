@@ -15,7 +15,7 @@ from services.notify.contract.operations.webhooks import ListWebhookDeliveries
 from services.notify.contract.webhook_errors import WebhookNotFound
 from services.notify.directory.model import FirmStanding
 from services.notify.webhooks.model import Webhook, WebhookDelivery
-from services.notify.webhooks.rules import RETENTION
+from services.notify.webhooks.rules import EXPIRY_WARNING, RETENTION
 
 PURGE_BATCH_SIZE = 2000
 _IS_PENDING = WebhookDelivery.state == "pending"
@@ -69,6 +69,15 @@ def lock_started_by(session: Session, key_id: str) -> Sequence[Webhook]:
     """Lock and return the running webhooks that an API key created or resumed."""
     running = select(Webhook).where(Webhook.key_id == key_id, Webhook.paused.is_(None))
     return session.scalars(running.with_for_update()).all()
+
+
+def lock_expiring(session: Session, now: datetime) -> Sequence[Webhook]:
+    """Lock and return the running webhooks that have expired, or are due a warning of it."""
+    needs_warning = (Webhook.expires_at <= now + EXPIRY_WARNING) & Webhook.warned_at.is_(None)
+    due = select(Webhook).where(
+        Webhook.paused.is_(None), (Webhook.expires_at <= now) | needs_warning
+    )
+    return session.scalars(due.with_for_update(skip_locked=True)).all()
 
 
 def hand_over(session: Session, utility: str, firm_id: str, into: str) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from sqlalchemy.orm import Session
 
+from services.chassis import clock
 from services.notify.contract.types.webhooks import WebhookDeliveryView, WebhookView
 from services.notify.webhooks import store
 from services.notify.webhooks.model import Webhook, WebhookDelivery
@@ -11,15 +12,17 @@ from services.notify.webhooks.model import Webhook, WebhookDelivery
 
 def webhook_view(session: Session, webhook: Webhook) -> WebhookView:
     """Build the view of a webhook, which omits the secret."""
+    has_expired = webhook.expires_at is not None and webhook.expires_at <= clock.now()
     return WebhookView(
         webhook_id=webhook.webhook_id,
         name=webhook.name,
         url=webhook.url,
         types=webhook.types,
-        paused=webhook.paused,
+        paused="expired" if webhook.paused and has_expired else webhook.paused,
         failing_since=webhook.failing_since,
         pending=store.count_pending(session, webhook.webhook_id),
         created_at=webhook.created_at,
+        expires_at=webhook.expires_at,
     )
 
 

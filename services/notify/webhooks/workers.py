@@ -14,7 +14,7 @@ from datetime import timedelta
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor
+from services.chassis.messages import Actor, is_practice
 from services.chassis.seal import unseal
 from services.chassis.wake import wake
 from services.notify.contract.types.webhooks import WebhookAttempt
@@ -59,6 +59,8 @@ def _deliver(*, slow: bool) -> int:
 
 
 def _send(webhook: Webhook, delivery: WebhookDelivery) -> Outcome:
+    if is_practice(webhook.utility):
+        return Outcome(None, "target_not_allowed", 0)
     now, sealed = clock.now(), [webhook.sealed_secret]
     overlaps = webhook.rotated_at and now < webhook.rotated_at + rules.SECRET_OVERLAP
     if webhook.sealed_previous and overlaps:

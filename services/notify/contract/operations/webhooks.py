@@ -2,6 +2,7 @@
 
 They are open to a firm's administrator, the utility's administrator, and their API keys with the
 scope `webhooks:manage`. Those that name a webhook raise WebhookNotFound for another owner's.
+Creating, resuming and replacing the secret raise StepUpNeeded for a person.
 """
 
 from __future__ import annotations
@@ -24,7 +25,10 @@ from services.notify.contract.types.webhooks import (
 
 
 class CreateWebhook(Command[WebhookWithSecret]):
-    """Send the changes from now on to a URL. Raises TooManyWebhooks, WebhookFirmNotApproved."""
+    """Send the changes from now on to a URL.
+
+    Raises TooManyWebhooks, WebhookFirmNotApproved, WebhookInPractice.
+    """
 
     secret_reply: ClassVar[bool] = True
     name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
@@ -58,7 +62,7 @@ class PauseWebhook(Command[WebhookView]):
 
 
 class ResumeWebhook(Command[WebhookView]):
-    """Send everything that is queued now. Raises WebhookFirmNotApproved."""
+    """Send everything that is queued now, and renew the webhook. Raises WebhookFirmNotApproved."""
 
     webhook_id: str
 

@@ -7,7 +7,7 @@ from typing import Literal
 
 from services.chassis.messages import Message
 
-PauseReason = Literal["by_owner", "failing", "gone", "key_revoked"]
+PauseReason = Literal["by_owner", "failing", "gone", "key_revoked", "expired"]
 WebhookDeliveryState = Literal["pending", "delivered", "failed"]
 WebhookFailure = Literal[
     "http_status",
@@ -35,6 +35,8 @@ class WebhookView(Message):
     pending: int
     """The number of deliveries that are waiting."""
     created_at: datetime
+    expires_at: datetime | None = None
+    """When the webhook is paused unless it is renewed by resuming it; None for never."""
 
 
 class WebhookWithSecret(WebhookView):

@@ -16,6 +16,7 @@ closes: {nb: 17. april, nn: 17. april, en: 17 April}
 code: "123456"
 completeness: {nb: Alle punktene er besvart., nn: Alle punkta er svara på., en: All items are answered.}
 count: "3"
+host: ordre.example
 created_by: Ada Rørvik
 customer: Kari Kunde
 day: {nb: 20. mars, nn: 20. mars, en: 20 March}

@@ -6,7 +6,7 @@ import socket
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
@@ -44,22 +44,31 @@ from services.notify.contract.webhook_errors import (
     WebhookPaused,
 )
 from services.notify.settings import AllowedTargets
-from services.notify.webhooks import client, workers
-from services.notify.webhooks.sweeps import purge_webhook_deliveries
+from services.notify.webhooks import client, sweeps, workers
 from tests.storage.notify.case_events import approved
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
 from tests.support.waiting import until
 from tests.support.webhook_receiver import Receiver, receiving
 
 FIRM_ID = approved().firm_id
+ALWAYS = datetime.max.replace(tzinfo=UTC)
 FIRM = Actor(
     audience="contractor",
     user_id="nora",
     firm_id=FIRM_ID,
     utility=UTILITY,
     roles=frozenset({"firm_admin"}),
+    name="Nora Nippel",
+    stepped_up_until=ALWAYS,
 )
-ADMINISTRATOR = staff("administrator")
+ADMINISTRATOR = staff("administrator").model_copy(update={"stepped_up_until": ALWAYS})
+KEY = FIRM.model_copy(
+    update={
+        "session_id": "key-1",
+        "roles": frozenset({"webhook_manager"}),
+        "stepped_up_until": None,
+    }
+)
 
 
 @pytest.fixture
@@ -252,9 +261,10 @@ def test_nothing_is_sent_while_the_firm_is_suspended(desk: Desk, receiver: Recei
     assert sequences(receiver) == [1]
 
 
-def test_revoking_a_key_pauses_the_webhooks_it_created(desk: Desk, receiver: Receiver) -> None:
-    key = FIRM.model_copy(update={"session_id": "key-1", "roles": frozenset({"webhook_manager"})})
-    create(desk, receiver, key)
+def test_revoking_a_key_pauses_the_webhooks_it_created_also_after_a_resume(
+    desk: Desk, receiver: Receiver
+) -> None:
+    desk.ask(ResumeWebhook(webhook_id=create(desk, receiver, KEY).webhook_id), FIRM)
     create(desk, receiver)
     desk.hear(
         SessionEnded(person_id="key-1", session_id="key-1", portal="contractor", why="key_revoked")
@@ -352,7 +362,7 @@ def test_log_is_paged_cleared_of_disposed_cases_and_purged(desk: Desk, receiver:
             "SELECT DISTINCT payload #>> '{data,own_reference}' FROM webhook_delivery"
         )
         assert work.session.scalars(references).all() == [""]
-        assert purge_webhook_deliveries(work) == 60
+        assert sweeps.purge_webhook_deliveries(work) == 60
 
 
 def test_creation_is_validated_and_limited(desk: Desk, receiver: Receiver) -> None:
@@ -394,3 +404,90 @@ def test_administrators_are_mailed_about_a_new_utility_key(known: Desk) -> None:
     [(to, mail)] = known.post.mails
     assert to == "adam@vann.example"
     assert "«GIS»" in mail.text
+
+
+def mails_about_webhooks(desk: Desk) -> list[str]:
+    return sorted(each.message for each in desk.deliveries() if each.message.startswith("webhook"))
+
+
+def expire() -> None:
+    with begin(SYSTEM) as work:
+        sweeps.expire_webhooks(work)
+
+
+def test_person_needs_a_step_up_to_grant_access_but_not_to_end_it(
+    desk: Desk, receiver: Receiver
+) -> None:
+    webhook_id = create(desk, receiver).webhook_id
+    stale = FIRM.model_copy(update={"stepped_up_until": clock.now()})
+    unknown = FIRM.model_copy(update={"stepped_up_until": None})
+    granting: list[Any] = [
+        CreateWebhook(name="Ordre", url=receiver.origin),
+        RotateWebhookSecret(webhook_id=webhook_id),
+        ResumeWebhook(webhook_id=webhook_id),
+    ]
+    for request in granting:
+        assert {desk.refused(request, who) for who in (stale, unknown)} == {"StepUpNeeded"}
+        desk.ask(request, KEY)
+    desk.ask(PauseWebhook(webhook_id=webhook_id), stale)
+    desk.ask(DeleteWebhook(webhook_id=webhook_id), stale)
+
+
+def test_owner_is_mailed_about_a_new_webhook_and_a_new_secret(
+    desk: Desk, receiver: Receiver
+) -> None:
+    desk.ask(RotateWebhookSecret(webhook_id=create(desk, receiver).webhook_id), FIRM)
+    assert mails_about_webhooks(desk) == ["webhook_secret_issued"] * 2
+    desk.deliver()
+    _, mail = desk.post.mails[-1]
+    assert "Nora Nippel" in mail.text
+    assert "127." in mail.text
+    assert "/contractor" not in mail.text, "the path may hold a token"
+
+
+def test_webhook_expires_after_a_warning_and_can_be_renewed(desk: Desk, receiver: Receiver) -> None:
+    webhook_id = create(desk, receiver).webhook_id
+    for days, warnings in ((350, 0), (2, 1), (1, 1)):
+        desk.later(days=days)
+        expire()
+        assert mails_about_webhooks(desk).count("webhook_expiring") == warnings
+    desk.later(days=13)
+    expire()
+    change(desk, 1)
+    send()
+    assert receiver.received == []
+    assert desk.ask(GetWebhook(webhook_id=webhook_id), FIRM).paused == "expired"
+    assert "webhook_stopped" in mails_about_webhooks(desk)
+    desk.ask(ResumeWebhook(webhook_id=webhook_id), KEY)
+    desk.later(days=355)
+    expire()
+    send()
+    assert sequences(receiver) == [1]
+    assert mails_about_webhooks(desk).count("webhook_expiring") == 2
+
+
+def test_webhook_of_an_earlier_release_does_not_expire(desk: Desk, receiver: Receiver) -> None:
+    webhook_id = create(desk, receiver).webhook_id
+    with begin(SYSTEM) as work:
+        work.session.execute(text("UPDATE webhook SET expires_at = NULL"))
+    desk.ask(ResumeWebhook(webhook_id=webhook_id), KEY)
+    desk.later(days=800)
+    expire()
+    change(desk, 1)
+    send()
+    assert sequences(receiver) == [1]
+
+
+def test_practice_sends_nothing(desk: Desk, receiver: Receiver) -> None:
+    practice = "ovingsvann-0123456789ab"
+    create(desk, receiver, ADMINISTRATOR)
+    with begin(SYSTEM) as work:  # as an earlier release allowed
+        work.session.execute(text("UPDATE webhook SET utility = :code"), {"code": practice})
+    change(desk, 1, reader="", utility=practice)
+    send()
+    assert receiver.received == []
+    player = FIRM.model_copy(update={"utility": practice})
+    assert (
+        desk.refused(CreateWebhook(name="Ordre", url=receiver.origin), player)
+        == "WebhookInPractice"
+    )

@@ -25,6 +25,8 @@ webhooks:
   retry: Retry now
   pause: Pause
   resume: Resume
+  renew: Renew for one year
+  expires: Valid until {when}.
   more: Replace the secret or delete
   rotate: Create a new signing secret
   rotate_help: The old signing secret works for another 24 hours, so that the software has time to switch.
@@ -45,13 +47,14 @@ webhooks:
   done:
     test: The test is being sent. Refresh the log to see the answer.
     pause: The webhook is paused.
-    resume: Waiting messages are being sent now.
+    resume: The webhook is active. Waiting messages are being sent now.
     replay: The message is queued again.
   why:
     by_owner: You have paused the webhook.
     failing: The webhook was paused because sending failed for three days.
     gone: The webhook was paused because the receiver asked for it (HTTP 410).
     key_revoked: The webhook was paused because the API key that set it up was removed.
+    expired: The webhook is paused because it has not been renewed for a year.
   failure:
     target_not_allowed: The address points to an internal network and was not contacted.
     name_not_found: The name in the address was not found in DNS.
@@ -73,8 +76,13 @@ refusal:
   WebhookPaused: The webhook is paused. Resume it first.
   TooManyWebhooks: There is no room for more webhooks.
   WebhookFirmNotApproved: Webhooks work only while the firm is approved.
+  WebhookInPractice: Nothing is sent from practice, so you cannot add a webhook here.
 refusal_detail:
   TooManyWebhooks: Delete one of them first. The limit is {most}.
 sent_message:
   webhook_stopped: The firm's webhook has stopped
   webhook_stopped_staff: The utility's webhook has stopped
+  webhook_secret_issued: New webhook or signing secret at the firm
+  webhook_secret_issued_staff: New webhook or signing secret at the utility
+  webhook_expiring: A webhook expires soon at the firm
+  webhook_expiring_staff: A webhook expires soon at the utility

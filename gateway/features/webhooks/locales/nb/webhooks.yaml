@@ -25,6 +25,8 @@ webhooks:
   retry: Prøv igjen nå
   pause: Stans
   resume: Start igjen
+  renew: Forny for ett år
+  expires: Gjelder til {when}.
   more: Bytt nøkkel eller slett
   rotate: Lag ny signeringsnøkkel
   rotate_help: Den gamle signeringsnøkkelen virker i ett døgn til, så programmet rekker å bytte.
@@ -45,13 +47,14 @@ webhooks:
   done:
     test: Testen sendes nå. Oppdater loggen for å se svaret.
     pause: Webhooken er stanset.
-    resume: Meldinger som venter, sendes nå.
+    resume: Webhooken er aktiv. Meldinger som venter, sendes nå.
     replay: Meldingen er lagt i kø på nytt.
   why:
     by_owner: Webhooken er stanset av dere.
     failing: Webhooken ble stanset fordi sendingen feilet i tre døgn.
     gone: Webhooken ble stanset fordi mottakeren ba om det (HTTP 410).
     key_revoked: Webhooken ble stanset fordi API-nøkkelen som satte den opp, er fjernet.
+    expired: Webhooken er stanset fordi den ikke er fornyet på ett år.
   failure:
     target_not_allowed: Adressen peker til et internt nett og ble ikke kontaktet.
     name_not_found: Navnet i adressen finnes ikke i DNS.
@@ -73,8 +76,13 @@ refusal:
   WebhookPaused: Webhooken er stanset. Start den igjen først.
   TooManyWebhooks: Det er ikke plass til flere webhooks.
   WebhookFirmNotApproved: Webhooks virker bare så lenge foretaket er godkjent.
+  WebhookInPractice: Ingenting sendes ut fra øvingen, så du kan ikke legge til en webhook her.
 refusal_detail:
   TooManyWebhooks: Slett en av dem først. Grensen er {most}.
 sent_message:
   webhook_stopped: Foretakets webhook er stanset
   webhook_stopped_staff: Vannverkets webhook er stanset
+  webhook_secret_issued: Ny webhook eller signeringsnøkkel i foretaket
+  webhook_secret_issued_staff: Ny webhook eller signeringsnøkkel hos vannverket
+  webhook_expiring: En webhook går snart ut i foretaket
+  webhook_expiring_staff: En webhook går snart ut hos vannverket

@@ -25,6 +25,8 @@ webhooks:
   retry: Prøv igjen no
   pause: Stans
   resume: Start igjen
+  renew: Forny for eitt år
+  expires: Gjeld til {when}.
   more: Byt nøkkel eller slett
   rotate: Lag ny signeringsnøkkel
   rotate_help: Den gamle signeringsnøkkelen verkar i eitt døgn til, så programmet rekk å byte.
@@ -45,13 +47,14 @@ webhooks:
   done:
     test: Testen blir send no. Oppdater loggen for å sjå svaret.
     pause: Webhooken er stansa.
-    resume: Meldingar som ventar, blir sende no.
+    resume: Webhooken er aktiv. Meldingar som ventar, blir sende no.
     replay: Meldinga er lagd i kø på nytt.
   why:
     by_owner: Webhooken er stansa av dykk.
     failing: Webhooken vart stansa fordi sendinga feila i tre døgn.
     gone: Webhooken vart stansa fordi mottakaren bad om det (HTTP 410).
     key_revoked: Webhooken vart stansa fordi API-nøkkelen som sette han opp, er fjerna.
+    expired: Webhooken er stansa fordi han ikkje er fornya på eitt år.
   failure:
     target_not_allowed: Adressa peikar til eit internt nett og vart ikkje kontakta.
     name_not_found: Namnet i adressa finst ikkje i DNS.
@@ -73,8 +76,13 @@ refusal:
   WebhookPaused: Webhooken er stansa. Start han igjen først.
   TooManyWebhooks: Det er ikkje plass til fleire webhooks.
   WebhookFirmNotApproved: Webhooks verkar berre så lenge føretaket er godkjent.
+  WebhookInPractice: Ingenting blir sendt ut frå øvinga, så du kan ikkje leggje til ein webhook her.
 refusal_detail:
   TooManyWebhooks: Slett ein av dei først. Grensa er {most}.
 sent_message:
   webhook_stopped: Webhooken til føretaket er stansa
   webhook_stopped_staff: Webhooken til vassverket er stansa
+  webhook_secret_issued: Ny webhook eller signeringsnøkkel i føretaket
+  webhook_secret_issued_staff: Ny webhook eller signeringsnøkkel hos vassverket
+  webhook_expiring: Ein webhook går snart ut i føretaket
+  webhook_expiring_staff: Ein webhook går snart ut hos vassverket

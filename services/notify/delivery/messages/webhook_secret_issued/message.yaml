@@ -1,0 +1,4 @@
+audience: firm
+urgency: ordinary
+channels: [email]
+values: [name, created_by, host, link]

@@ -1,0 +1,4 @@
+audience: caseworker
+urgency: ordinary
+channels: [email]
+values: [name, created_by, host, link]

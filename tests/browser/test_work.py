@@ -63,6 +63,8 @@ def test_a_plumber_orders_documents_and_is_done(
         zone.press(words)
         expect(zone.page.locator("details[open]")).to_contain_text("er det riktig bestilling?")
         zone.page.click("details[open] [type=submit]")
+    zone.page.get_by_label("Arbeidet er utført før tiden").check()
+    zone.page.click("details[open] [type=submit]")
     expect(zone.page.locator(".tag, .ds-tag").first).to_contain_text("Utført")
 
     firm.open(f"/saker/{approved_case}")

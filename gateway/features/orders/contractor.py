@@ -8,6 +8,7 @@ from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
 
+from gateway.features.orders.turn_on import following_turn_on
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, Contractor
@@ -27,7 +28,6 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.moves import OrderAction
-from services.cases.contract.types.orders import OrderView
 from services.chassis.norway import show_phone
 from services.identity.contract.operations.qualifications import GetApplicant
 
@@ -167,20 +167,10 @@ async def show_order(request: Request, caller: Contractor, order_id: str) -> Res
         "contractor/order.html",
         order=order,
         case=case,
-        turn_on=_following_turn_on(order, case.orders if case else []),
+        turn_on=following_turn_on(order, case.orders if case else []),
         days=days.items if days else [],
         asks=asks,
     )
-
-
-def _following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | None:
-    """Return the turn-on that ends a shut-off: the first valid one placed with it or after it."""
-    valid = [each for each in orders if each.status not in ("rejected", "cancelled")]
-    ids = [each.order_id for each in valid]
-    if order.kind != "shut_off" or order.order_id not in ids:
-        return None
-    later = valid[ids.index(order.order_id) :]
-    return next((each for each in later if each.kind == "turn_on"), None)
 
 
 MOVES: dict[str, type[OrderAction]] = {

@@ -46,7 +46,9 @@ class WorkOrder(Base):
     """The firm that currently owns the case, which may differ from the firm that ordered."""
     firm_id: Mapped[str]
     firm: Mapped[FirmRef] = mapped_column(Json(FirmRef))
-    """The ordering firm, with its name at the time."""
+    """The ordering firm with its name at the time, or the applicant once that firm has left."""
+    placed_by: Mapped[FirmRef | None] = mapped_column(Json(FirmRef))
+    """The firm that placed the order and pays for it; None means `firm`."""
     contact: Mapped[PersonRef | None] = mapped_column(Json(PersonRef))
     kind: Mapped[OrderKind] = mapped_column(Text)
     status: Mapped[OrderStatus] = mapped_column(Text)
@@ -63,6 +65,8 @@ class WorkOrder(Base):
     details: Mapped[OrderDetails] = mapped_column(Json(OrderDetails))
     radius_metres: Mapped[int | None]
     """How far from the property a shut-off reaches, if the firm has stated it."""
+    with_shut_off: Mapped[bool] = mapped_column(default=False, server_default="false")
+    """Whether this turn-on's latest change was made through its shut-off."""
     wasted_trips: Mapped[int] = mapped_column(default=0)
     log: Mapped[list[OrderEntry]] = mapped_column(Json(list[OrderEntry]), default=list)
     created_at: Mapped[datetime]

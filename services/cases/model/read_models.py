@@ -122,7 +122,7 @@ class KnownUtility(Base):
     sequence: Mapped[int] = mapped_column(BigInteger)
 
 
-def current_firm(firm_id: Mapped[str], utility: Mapped[str]) -> ScalarSelect[Any]:
+def current_firm(firm_id: Mapped[str] | str, utility: Mapped[str] | str) -> ScalarSelect[Any]:
     """Build a subquery for a firm's current identity, following a merger; NULL if the firm is
     unknown.
 

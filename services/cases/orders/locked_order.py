@@ -50,20 +50,22 @@ class LockedOrder(VisibleOrder):
         self.case = case
 
     @classmethod
-    def load(cls, work: Work, order_id: str, *, seen: int | None = None) -> Self:
+    def load(
+        cls, work: Work, order_id: str, *, seen: int | None = None, sets_time: bool = False
+    ) -> Self:
         """Load an order for changing and lock its case.
 
         `seen` is the length of the order's log when the caller read it. Raises OrderNotFound, and
-        OrderMoved if the order has been rescheduled since.
+        OrderMoved if the order has been rescheduled since. A request that `sets_time` may override
+        the time that a turn-on got from its shut-off, so a client can move the two in turn.
         """
         row = orders.get(work, order_id)
         case = cases.lock_for_event(work.session, row.case_id, row.utility)
         if case is None:
             raise OrderNotFound
         work.session.refresh(row)  # it may have changed while waiting for the case lock
-        if seen is not None and any(
-            entry.action in RESCHEDULING_ACTIONS for entry in row.log[seen:]
-        ):
+        log = row.log[:-1] if sets_time and row.with_shut_off else row.log
+        if seen is not None and any(entry.action in RESCHEDULING_ACTIONS for entry in log[seen:]):
             raise OrderMoved
         return cls(LockedCase(work, case), row)
 
@@ -200,7 +202,11 @@ class LockedOrder(VisibleOrder):
         Raises ActionNotOpen, RoleMissing, ChangeTooLate.
         """
         move = self.ensure_open(action)
-        self.row.status = status or move.target or self.row.status
+        self.record(action, status or move.target or self.row.status, reason)
+
+    def record(self, action: str, status: OrderStatus, reason: str = "") -> None:
+        """Perform an order action without checking that it is allowed."""
+        self.row.status = status
         self._write(action, reason)
         fees.record_order_action(self.work, self.case.row, self.row, action)
         self.case.note(f"order_{action}", {**self.facts(), "reason": reason})
@@ -338,7 +344,7 @@ class LockedOrder(VisibleOrder):
             reason=reason,
             window=self.shown_window,
         )
-        row.log = [*row.log, entry]
+        row.log, row.with_shut_off = [*row.log, entry], False
 
     def view(self) -> OrderView:
         """Flush pending changes and build the order's view for the actor."""

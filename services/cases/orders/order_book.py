@@ -94,7 +94,7 @@ class OrderBook:
                 earliest=self.earliest.isoformat(),
             )
         for hours in self._hours(wanted):
-            if booked := self._find(Interval.of(day, hours)):
+            if booked := self.find(Interval.of(day, hours)):
                 return booked
         raise WindowTaken(next=self._next_free(day))
 
@@ -114,7 +114,7 @@ class OrderBook:
         else:
             hours = self._hours(wanted)
         for each in hours:
-            if booked := self._find(Interval.of(wanted.day, each), crew):
+            if booked := self.find(Interval.of(wanted.day, each), crew):
                 return booked
         raise WindowTaken(next=self._next_free(wanted.day))
 
@@ -131,7 +131,8 @@ class OrderBook:
             raise NoWorkThatDay(errors=[FieldError(field="wanted.from", code="no_such_window")])
         return windows
 
-    def _find(self, at: Interval, crew: str = "") -> Booked | None:
+    def find(self, at: Interval, crew: str = "") -> Booked | None:
+        """Pick the named crew, or else the first free one, for a time; None if it is taken."""
         if has_no_crews(self.rules, self.zone):
             return Booked(at, "")
         crews = self._crews_with_code(crew) or crews_for(self.rules, self.zone, self.rule.kind)

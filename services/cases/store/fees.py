@@ -11,8 +11,10 @@ from sqlalchemy.orm import Session
 
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.fees import WASTED_TRIP, Fee
+from services.cases.contract.types.parties import FirmRef
 from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
 from services.cases.model import Case, CaseHistory, FeeLine, WorkOrder
+from services.cases.model.read_models import current_firm
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -68,6 +70,7 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
     is_wasted = action == "wasted_trip"
     item = WASTED_TRIP if is_wasted else order_item(order.kind)
     if fee := prices_at(work.session, order.utility, order.created_at).get(item):
+        payer = _payer(work.session, order)
         _charge(
             work,
             case,
@@ -77,8 +80,9 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
             item=item,
             title=WASTED_TRIP_TITLE if is_wasted else order_kinds()[order.kind].label,
             order_number=order.number,
-            firm_name=order.firm.name,
-            firm_orgnr=order.firm.orgnr,
+            firm_name=payer.name,
+            firm_orgnr=payer.orgnr,
+            own_reference=case.own_reference if payer.firm_id == case.firm.firm_id else "",
         )
 
 
@@ -87,6 +91,12 @@ def credit(work: Work, line: FeeLine, reason: str) -> bool:
     copied = {column.name: getattr(line, column.name) for column in FeeLine.__table__.columns}
     changed = {"cause": f"credit:{line.id}", "kind": "credit", "amount_ore": -line.amount_ore}
     return _add(work, {**copied, **changed, "credits": line.id, "reason": reason})
+
+
+def _payer(session: Session, order: WorkOrder) -> FirmRef:
+    """Return the firm that placed the order, or the firm that it was merged into."""
+    firm = order.placed_by or order.firm
+    return session.scalar(select(current_firm(firm.firm_id, order.utility))) or firm
 
 
 def _cause(order: WorkOrder, offset: int = 0) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import UTC, date, datetime, timedelta
 
-from sqlalchemy import ColumnElement, DateTime, and_, cast, or_, select, type_coerce, update
+from sqlalchemy import ColumnElement, DateTime, and_, cast, func, or_, select, type_coerce, update
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session, aliased
 
@@ -13,7 +13,7 @@ from services.cases.contract.operations.orders import ListOrders
 from services.cases.contract.order_errors import OrderNotFound
 from services.cases.domain.order_moves import HOLDS_A_CREW, OPEN
 from services.cases.domain.order_times import Booking, Interval
-from services.cases.model import Case, WorkOrder
+from services.cases.model import Case, KnownFirm, WorkOrder
 from services.cases.store.access import side_of, visible
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
@@ -89,15 +89,24 @@ def list_between(work: Work, first: date, last: date, zone: str = "") -> Sequenc
 
 
 def reassign_to_applicant(session: Session, case: Case, firm_id: str) -> None:
-    """Reassign the open orders of a firm that has left the case to the applicant."""
+    """Reassign the open orders of a firm that has left the case to the applicant.
+
+    The firm that placed an order still pays for it.
+    """
+    merged = select(KnownFirm.firm_id).filter_by(utility=case.utility, merged_into=firm_id)
     session.execute(
         update(WorkOrder)
         .where(
             WorkOrder.case_id == case.id,
-            WorkOrder.firm_id == firm_id,
+            or_(WorkOrder.firm_id == firm_id, WorkOrder.firm_id.in_(merged)),
             WorkOrder.status.in_(OPEN),
         )
-        .values(firm_id=case.firm.firm_id, firm=case.firm, contact=case.contact)
+        .values(
+            firm_id=case.firm.firm_id,
+            firm=case.firm,
+            contact=case.contact,
+            placed_by=func.coalesce(WorkOrder.placed_by, WorkOrder.firm),
+        )
     )
 
 

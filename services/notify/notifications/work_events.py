@@ -67,6 +67,31 @@ def moved_order(event: orders.OrderPlanned, language: Language) -> Words:
     return {**order_with_reason(event, language), "before": earlier}
 
 
+def planned_shut_off(event: orders.OrderPlanned, language: Language) -> Words:
+    """Return a shut-off's template values, with its turn-on and the firm's duty to notify."""
+    plan = [
+        word(f"order.{key}", language, window=_window(each.starts_at, each.ends_at, language))
+        for key, each in (("moved_from", event.before), ("turn_on", event.turn_on))
+        if each
+    ]
+    if event.must_notify:
+        plan.append(
+            word("order.notify_again" if event.told_wrong_time else "order.notify", language)
+        )
+    return {**order_with_reason(event, language), "plan": " ".join(plan)}
+
+
+def _planned_message(event: orders.OrderPlanned) -> str | None:
+    """Return the key of the one message that announces a scheduled order, if it needs one."""
+    if event.with_shut_off:
+        return None
+    if event.told_wrong_time and not event.turn_on:
+        return "order_to_tell_anew"
+    if event.turn_on or event.must_notify:
+        return "shut_off_planned"
+    return "order_moved" if event.before else "order_planned"
+
+
 def order_with_reason(event: orders.OrderEvent, language: Language) -> Words:
     """Return an order's template values, with the reason."""
     return {**order(event, language), "reason": event.reason}
@@ -295,21 +320,28 @@ WORK_NOTIFICATIONS = (
         "order_planned",
         orderer,
         order_with_reason,
-        when=lambda event: event.before is None and not event.told_wrong_time,
+        when=lambda event: _planned_message(event) == "order_planned",
     ),
     Notification(
         orders.OrderPlanned,
         "order_moved",
         orderer,
         moved_order,
-        when=lambda event: event.before is not None and not event.told_wrong_time,
+        when=lambda event: _planned_message(event) == "order_moved",
     ),
     Notification(
         orders.OrderPlanned,
         "order_to_tell_anew",
         orderer,
         order_with_reason,
-        when=lambda event: event.told_wrong_time,
+        when=lambda event: _planned_message(event) == "order_to_tell_anew",
+    ),
+    Notification(
+        orders.OrderPlanned,
+        "shut_off_planned",
+        orderer,
+        planned_shut_off,
+        when=lambda event: _planned_message(event) == "shut_off_planned",
     ),
     Notification(
         orders.OrderProgressed,

@@ -15,7 +15,8 @@ Ring = Sequence[Mapping[str, float]]
 METRES_PER_DEGREE = 111_400
 """The length of a degree of latitude in Norway."""
 CORNERS = 12
-_HOUSE_NUMBER = re.compile(r"(?<=[^\W\d]) \d+ ?[^\W\d]?$")
+_AFTER_STREET = re.compile(r",|(?<!^)(?<!\d)\d++(?!\. ?[a-zæøå])|^\d++(?!\.)")
+"""A comma, or a number that is not an ordinal as in "17. mai-gata" or "Haakon 7. gate"."""
 
 
 def around(lat: float | None, lon: float | None, metres: int) -> list[Ring]:
@@ -46,5 +47,5 @@ def _crossings(ring: Ring, lat: float, lon: float) -> int:
 
 
 def street_of(place: str) -> str:
-    """Return an address without its house number, which would identify the firm's customer."""
-    return _HOUSE_NUMBER.sub("", place.strip()[:200])
+    """Return an address's street; the house number would identify the firm's customer."""
+    return _AFTER_STREET.split(place.strip()[:200], maxsplit=1)[0].strip()

@@ -56,8 +56,10 @@ def _apply(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
     order.phase = outage.phase
     if outage.phase in SCHEDULED:
         order.starts_at = outage.starts_at
-        if outage.end_confirmed or not is_public:
+        if outage.end_confirmed:
             order.ends_at = outage.ends_at
+        elif outage.ends_at is None or outage.starts_at != applied[0]:
+            order.ends_at = None
     if (was, applied) == (order.phase, (order.starts_at, order.ends_at)):
         return
     if notice is not None and notice.kind not in FOLLOWED:
@@ -86,6 +88,8 @@ def _draft(work: Work, order: ShutOff, outage: Outage, area: str) -> None:
 def _update_draft(work: Work, order: ShutOff, draft: PublicNotice, applied: Times) -> None:
     """Give a draft the new times. One that staff have edited waits for a postponed order."""
     if order.phase in SCHEDULED:
+        if order.ends_at is None and (draft.ends_at, order.starts_at) == (applied[1], applied[0]):
+            draft.ends_at = None  # the turn-on that gave this end no longer has a time
         _write(work, draft, _first_kind(order), _times(work, order, draft, applied))
     elif order.phase in {"cancelled", "restored"} or not draft.writer_id:
         order.matter = None

@@ -12,7 +12,9 @@ from fastapi import Query, Request, Response
 from gateway.features.cases.operator.case import case_page
 from gateway.features.orders.contacts import contacts_of, number_to_call, route_url
 from gateway.features.orders.notices import notice_of
+from gateway.features.orders.turn_on import following_turn_on
 from gateway.platform.refusals import PageNotFound
+from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui.agenda import WORKING_DAYS, Week
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
@@ -34,6 +36,7 @@ from services.cases.contract.operations.orders import (
     ReportWastedTrip,
     StartOrder,
 )
+from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.zones import ListZones
 from services.cases.contract.types.moves import OrderAction
 from services.cases.contract.types.orders import Crew, OrderView
@@ -122,11 +125,15 @@ async def show_order(request: Request, caller: Staff, order_id: str) -> Response
         caller.call(GetOrder(order_id=order_id)), caller.call(GetOrderRules())
     )
     crews = [crew for crew in rules.crews if crew.zone == order.zone]
+    case = None
+    if order.kind == "shut_off" and order.case.number:
+        case = await or_none(caller.call(GetCase(case_id=order.case.case_id)))
     return await page(
         request,
         caller,
         "operator/order.html",
         order=order,
+        turn_on=following_turn_on(order, case.orders if case else []),
         notices=await notice_of(caller, order),
         crews=crews,
         contact=(await contacts_of(caller, [order])).get(order.order_id),
@@ -151,7 +158,8 @@ MOVES: dict[str, type[OrderAction]] = {
 }
 MOVES_WITHOUT_REASON = ("accept", "start")
 MOVES_WITH_NOTE = ("complete", "report_fault")
-MOVES_NEEDING_CONFIRMATION = ("move", "reject")
+MOVES_NEEDING_CONFIRMATION = ("move", "reject", "complete")
+MOVES_WITH_TIME_CHECK = ("move", "complete")
 CHECKED = {"approve": True, "return": False, "undo": None}
 """Maps each review button to the checklist item's `approved` value."""
 
@@ -174,6 +182,8 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
         said["internal_note"] = form.text("internal_note")
     if move in MOVES_NEEDING_CONFIRMATION:
         said["sure"] = form.text("sure") == "yes"
+    if move in MOVES_WITH_TIME_CHECK:
+        said["check_time"] = True
     await submit(request, caller, MOVES[move], order_id=order_id, **said)
     return redirect(f"/bestillinger/{order_id}")
 

@@ -11,12 +11,14 @@ async function drop(cell) {
     await call("POST", `/orders/${times.order}/actions/move`, {
       wanted,
       crew,
+      check_time: true,
       seen: Number(times.seen),
     });
     location.reload();
   } catch (problem) {
     const status = document.querySelector("[data-week-said]");
-    status.textContent = problem instanceof Refused ? problem.problem.title : status.dataset.failed;
+    const refusal = problem instanceof Refused ? problem.problem : {};
+    status.textContent = refusal.errors?.[0]?.message ?? refusal.title ?? status.dataset.failed;
   }
 }
 

@@ -101,6 +101,12 @@ class OrderPlanned(OrderEvent):
     """Whether affected residents were given a different time, so the firm must notify them
     again.
     """
+    turn_on: OrderWindow | None = None
+    """For a shut-off, the confirmed time window of its turn-on."""
+    must_notify: bool = False
+    """For a shut-off, whether the firm has yet to notify the affected residents."""
+    with_shut_off: bool = False
+    """For a turn-on, whether its shut-off's event gives the same recipient this time."""
 
 
 class OrderRejected(OrderEvent):

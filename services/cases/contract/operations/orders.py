@@ -116,13 +116,19 @@ class ReportTold(OrderAction):
 
 
 class AcceptOrder(OrderAction):
-    """Accept an order for the requested time window (zone)."""
+    """Accept an order for the requested time window (zone).
+
+    A shut-off's turn-on is accepted with it. Accepting that turn-on afterwards changes nothing.
+    """
 
     action = "accept"
 
 
 class MoveOrder(OrderAction):
-    """Reschedule an order or change its crew (zone). Raises WindowTaken, NoSuchCrew."""
+    """Reschedule an order or change its crew (zone). Raises WindowTaken, NoSuchCrew.
+
+    A shut-off that is moved past its turn-on, or to an earlier day, takes the turn-on with it.
+    """
 
     action = "move"
     wanted: WantedTime
@@ -131,6 +137,8 @@ class MoveOrder(OrderAction):
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
     sure: bool = False
     """Confirms a time at night or on a non-working day. Urgent orders do not need it."""
+    check_time: bool = False
+    """Whether moving a turn-on to a later day also needs `sure`."""
 
 
 class RejectOrder(OrderAction):
@@ -156,6 +164,9 @@ class CompleteOrder(OrderAction):
     """Optional remark for the firm."""
     internal_note: Annotated[str, Field(max_length=2000), Lines] = ""
     """Optional note for colleagues. It is added to the case, and the firm never sees it."""
+    check_time: bool = False
+    """Whether to refuse before the order's window has begun, unless `sure` is set."""
+    sure: bool = False
 
 
 class ReportFault(OrderAction):

@@ -51,10 +51,13 @@ from services.cases.contract.types.orders import (
     Orders,
     OrderView,
 )
+from services.cases.domain.deadlines import local_day
 from services.cases.domain.fees import order_item
-from services.cases.domain.order_moves import CONFIRMED
+from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
+from services.cases.domain.roles import ensure_role
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
+from services.cases.orders.turn_ons import TurnOn
 from services.cases.store import fees, order_rules, orders
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
@@ -193,16 +196,19 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
     Raises OrderNotFound, ActionNotOpen, RoleMissing, ChangeTooLate, and the window and answer
     errors of `place_order`.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
     order.ensure_open("change")
-    book = order.open_book()
+    book, turn_on = order.open_book(), TurnOn(order)
     details = request.details or order.row.details
     _ensure_answered(book.rule, details)
     order.book(book.take_for_firm(request.wanted))
+    turn_on.move()
     order.ensure_water_in_order()
     order.row.details, order.row.urgent = details, False
     order.apply("change")
+    turn_on.record("change")
     order.emit(OrderPlaced, changed=True, zone_email=order.zone_email)
+    turn_on.emit()
     return order.view()
 
 
@@ -236,13 +242,19 @@ def report_told(request: ReportTold, work: Work) -> OrderView:
 
 
 def accept_order(request: AcceptOrder, work: Work) -> OrderView:
-    """Accept an order as placed and notify the firm.
+    """Accept an order as placed, a shut-off with its turn-on, and notify the firm.
 
     Raises OrderNotFound, ActionNotOpen, RoleMissing.
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    if order.row.with_shut_off and order.row.status in CONFIRMED:  # a client may accept both
+        ensure_role(work.actor, *ORDER_HANDLERS)
+        return order.view()
+    turn_on = TurnOn(order)
     order.apply("accept")
-    order.emit(OrderPlanned, told_wrong_time=order.told_wrong_time)
+    turn_on.record("accept")
+    order.emit(OrderPlanned, told_wrong_time=order.told_wrong_time, **turn_on.facts)
+    turn_on.emit()
     return order.view()
 
 
@@ -254,26 +266,38 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
     Raises OrderNotFound, ActionNotOpen, RoleMissing, NoSuchCrew, NoWorkThatDay, WindowTaken, and
     InvalidRequest for an unusual time that is not confirmed with `sure`.
     """
-    order = LockedOrder.load(work, request.order_id, seen=request.seen)
+    order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
     order.ensure_open("move")
     before, status, book = order.window, order.row.status, order.open_book()
     booked = book.take_for_zone(request.wanted, request.crew)
+    turn_on = TurnOn(order)
     order.book(booked)
+    turn_on.move()
     order.ensure_water_in_order()
     moved = before != order.window
-    if moved and book.is_unusual(booked.at) and not (request.sure or order.row.urgent):
-        raise InvalidRequest(errors=[FieldError(field="wanted.date", code="odd_time")])
+    is_delayed = before is not None and local_day(before.starts_at) < request.wanted.day
+    doubts = {
+        "odd_time": moved and book.is_unusual(booked.at) and not order.row.urgent,
+        "longer_outage": request.check_time and order.row.kind == "turn_on" and is_delayed,
+    }
+    errors = [FieldError(field="wanted.date", code=code) for code in doubts if doubts[code]]
+    if errors and not request.sure:
+        raise InvalidRequest(errors=errors)
     unchanged = status in CONFIRMED and not moved
     order.apply("move", reason=request.reason, status=status if unchanged else None)
+    turn_on.record("move", sure=request.sure)
     if unchanged and not request.reason:
         order.emit(OrderProgressed)
+        turn_on.emit(is_announced=False)
         return order.view()
     order.emit(
         OrderPlanned,
         reason=request.reason,
         before=before if moved else None,
         told_wrong_time=order.told_wrong_time,
+        **turn_on.facts,
     )
+    turn_on.emit()
     return order.view()
 
 
@@ -303,8 +327,14 @@ def complete_order(request: CompleteOrder, work: Work) -> OrderView:
 
     The firm is also warned if the water is off with no turn-on order.
 
-    Raises OrderNotFound, ActionNotOpen, RoleMissing.
+    Raises OrderNotFound, ActionNotOpen, RoleMissing, and with `check_time` InvalidRequest before
+    the order's window, unless confirmed with `sure`.
     """
+    if request.check_time and not request.sure:
+        order = LockedOrder.load(work, request.order_id, seen=request.seen)
+        order.ensure_open("complete")
+        if order.row.starts_at and work.now < order.row.starts_at:
+            raise InvalidRequest(errors=[FieldError(field="sure", code="before_window")])
     return _progress(request, work, request.reason, request.internal_note)
 
 

@@ -55,6 +55,10 @@ parts: {nb: "– Kumkort: Målene mangler.", nn: "– Kumkort: Måla manglar.", 
 phone: "+47 90 00 00 01"
 own_reference: Ordre 4471
 place: Storgata 14, gnr. 164 bnr. 123
+plan:
+  nb: Vannet settes på igjen torsdag 12. mars 12.00–14.30. Dere må varsle de berørte.
+  nn: Vatnet blir sett på att torsdag 12. mars 12.00–14.30. De må varsle dei det gjeld.
+  en: "The water is turned back on Thursday 12 March 12:00–14:30. You must notify those affected."
 professions: {nb: rørlegger og entreprenør, nn: røyrleggjar og entreprenør, en: plumber and contractor}
 question: "Kommer dere innom nye krav til innmåling?"
 duties:

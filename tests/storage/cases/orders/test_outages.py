@@ -38,9 +38,9 @@ def test_outage_lasts_from_the_shut_off_to_the_turn_on(desk: Desk, approved: Cas
             desk.later(minutes=1)
             desk.ask(action(order_id=order.order_id), ZONE)
             seen += [(each.phase, each.end_confirmed) for each in outages(desk)]
-    assert seen == [("confirmed", False), ("confirmed", True), ("off", True), ("restored", False)]
+    assert seen == [("confirmed", True), ("confirmed", True), ("off", True), ("restored", False)]
     revisions = [event["revision"] for event in desk.told("order_")]
-    assert revisions == sorted(set(revisions))
+    assert revisions == sorted(revisions)
     desk.at(MONDAY)
     desk.ask(ordering(approved, FRIDAY, kind="inspection"), FIRM)
     assert outages(desk) == []

@@ -222,18 +222,16 @@ def test_undo_does_not_double_book_a_crew(desk: Desk, approved: CaseView) -> Non
     assert (back.status, back.crew) == ("sent", "")
 
 
-def test_shut_off_stays_before_turn_on_whichever_order_is_moved(
-    desk: Desk, approved: CaseView
-) -> None:
-    off = desk.ask(ordering(approved, THURSDAY), FIRM)
-    desk.ask(ordering(approved, THURSDAY, kind="turn_on"), FIRM)
-    late = WantedTime(day=THURSDAY, from_=time(12))
+def test_turn_on_cannot_be_moved_before_its_shut_off(desk: Desk, approved: CaseView) -> None:
+    desk.ask(ordering(approved, FRIDAY), FIRM)
+    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    early = WantedTime(day=THURSDAY, from_=time(12))
     for change, who in (
-        (ChangeOrder(order_id=off.order_id, wanted=late), FIRM),
-        (MoveOrder(order_id=off.order_id, wanted=WantedTime(day=FRIDAY)), ZONE),
+        (ChangeOrder(order_id=on.order_id, wanted=early), FIRM),
+        (MoveOrder(order_id=on.order_id, wanted=early), ZONE),
     ):
-        assert [error.code for error in desk.refused(change, who).errors] == ["after_turn_on"]
-    assert desk.ask(GetOrder(order_id=off.order_id), FIRM).window == off.window
+        assert [error.code for error in desk.refused(change, who).errors] == ["before_shut_off"]
+    assert desk.ask(GetOrder(order_id=on.order_id), FIRM).window == on.window
 
 
 def test_cancellation_leaves_completed_orders_unchanged(desk: Desk, approved: CaseView) -> None:

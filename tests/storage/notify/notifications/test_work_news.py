@@ -292,3 +292,15 @@ def test_caseworker_is_notified_of_a_resubmitted_item(known: Desk) -> None:
     [(to, mail)] = known.post.mails
     assert to == "sara@vann.example"
     assert "Grøften kan stå åpen til dere har sett på det igjen" in mail.text
+
+
+def test_one_message_confirms_the_shut_off_and_its_turn_on(known: Desk) -> None:
+    on = OrderWindow(starts_at=local(2026, 12, 30, 13), ends_at=local(2026, 12, 30, 14))
+    known.hear(happened(OrderPlanned, order=order(kind="turn_on"), with_shut_off=True))
+    known.hear(happened(OrderPlanned, order=order(), turn_on=on, must_notify=True, before=TUESDAY))
+    known.deliver()
+    [(_, sms)], [(_, mail)] = known.telephone.texts, known.post.mails
+    for text in (sms, mail.text):
+        assert "Vannet settes på igjen onsdag 30. desember" in text
+        assert "Dere må varsle de berørte" in text
+        assert "tirsdag 29. desember" in text

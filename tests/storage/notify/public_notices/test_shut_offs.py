@@ -192,3 +192,39 @@ def test_acceptance_that_arrives_after_the_cancellation_drafts_nothing(known: De
     known.hear(changed(11, "cancelled"))
     known.hear(changed(10))
     assert shown(known, "drafts", SONJA) == []
+
+
+def test_draft_has_only_an_end_that_the_zone_has_accepted(drafted: Desk) -> None:
+    ends = []
+    for event in (
+        changed(11, ends_at=at(7, 14)),
+        changed(12, ends_at=at(7, 14), end_confirmed=True),
+        changed(13),
+    ):
+        drafted.hear(event)
+        ends.append(notices(drafted)[0].ends_at)
+    assert ends == [at(6, 12), at(7, 14), at(6, 12)]
+
+
+@pytest.mark.parametrize("requested", [None, at(10, 14)])
+def test_moved_notice_drops_the_end_of_a_rejected_turn_on(announced: Desk, requested: Any) -> None:
+    announced.hear(changed(11, ends_at=at(6, 14), end_confirmed=True))
+    announced.hear(changed(13, starts_at=at(6, 12), ends_at=requested))
+    assert notices(announced)[0].ends_at == at(6, 18)
+
+
+@pytest.mark.parametrize(
+    ("place", "area"),
+    [
+        ("Lukkeveien 12 B, 5003 Fjordby", "Lukkeveien"),
+        ("Lukkeveien 12-14 5003 Fjordby", "Lukkeveien"),
+        ("Lukkeveien12b H0201", "Lukkeveien"),
+        ("Kong Oscars gt. 3", "Kong Oscars gt."),
+        ("17. mai-gata 2", "17. mai-gata"),
+        ("Haakon 7. gate 2", "Haakon 7. gate"),
+        ("4601-164/123", "B-2026-000012"),
+    ],
+)
+def test_draft_names_the_street_only(known: Desk, place: str, area: str) -> None:
+    known.hear(changed(10).model_copy(update={"place": place}))
+    assert notices(known)[0].area == area

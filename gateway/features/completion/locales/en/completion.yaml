@@ -78,6 +78,8 @@ field:
   trench_not_in_order: The inspection failed. Order a new inspection, or describe what you have fixed.
   phone_missing: Enter a mobile number too, so that the crew can call.
   several_firms: Several firms match. Select one below.
+  before_window: The order's time has not begun. Open the order that you meant, or tick the box to confirm that the work is done.
+  longer_outage: The water will be off until that day. To move the whole job, move the shut-off. Otherwise confirm the time on the order.
   after_turn_on: The water is due to be turned on before that date. Reschedule that order first.
   before_shut_off: The water must be shut off before it is turned on. Choose a later date.
   no_approved_firm: There is no approved firm with this number.
@@ -121,6 +123,7 @@ sent_message:
   documentation_kept: Documentation to keep
   order_called_off: Order cancelled
   turn_on_cancelled: Water is off and the turn-on is cancelled
+  shut_off_planned: Shut-off confirmed
   order_to_tell_anew: Those affected must be notified again
   order_changed: New time for an order
   documentation_overdue: Notice of missing documentation

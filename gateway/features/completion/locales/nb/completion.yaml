@@ -78,6 +78,8 @@ field:
   trench_not_in_order: Befaringen var ikke i orden. Bestill ny befaring, eller skriv hva dere har rettet.
   phone_missing: Skriv mobilnummeret også, så mannskapet kan ringe.
   several_firms: Flere foretak passer. Velg ett nedenfor.
+  before_window: Tiden for bestillingen har ikke begynt. Åpne bestillingen du mente, eller kryss av for at arbeidet er utført.
+  longer_outage: Vannet blir stengt helt til den dagen. Skal hele jobben flyttes, flytter du stengingen. Ellers bekrefter du tiden på bestillingen.
   after_turn_on: Vannet skal settes på før den dagen. Flytt den bestillingen først.
   before_shut_off: Vannet må stenges før det settes på. Velg en senere dag.
   no_approved_firm: Vi har ikke et godkjent foretak med dette nummeret.
@@ -121,6 +123,7 @@ sent_message:
   documentation_kept: Dokumentasjon å ta vare på
   order_called_off: Bestilling avlyst
   turn_on_cancelled: Vannet er stengt, og påsetting avbestilt
+  shut_off_planned: Stenging av vann er bekreftet
   order_to_tell_anew: Berørte må varsles på nytt
   order_changed: Ny tid for en bestilling
   documentation_overdue: Varsel om at dokumentasjon mangler

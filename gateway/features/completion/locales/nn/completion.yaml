@@ -78,6 +78,8 @@ field:
   trench_not_in_order: Synfaringa var ikkje i orden. Bestill ny synfaring, eller skriv kva de har retta.
   phone_missing: Skriv mobilnummeret òg, så mannskapet kan ringe.
   several_firms: Fleire føretak passar. Vel eitt nedanfor.
+  before_window: Tida for bestillinga har ikkje byrja. Opne bestillinga du meinte, eller kryss av for at arbeidet er utført.
+  longer_outage: Vatnet blir stengt heilt til den dagen. Skal heile jobben flyttast, flyttar du stenginga. Elles stadfestar du tida på bestillinga.
   after_turn_on: Vatnet skal setjast på før den dagen. Flytt den bestillinga først.
   before_shut_off: Vatnet må stengjast før det blir sett på. Vel ein seinare dag.
   no_approved_firm: Vi har ikkje eit godkjent føretak med dette nummeret.
@@ -121,6 +123,7 @@ sent_message:
   documentation_kept: Dokumentasjon å ta vare på
   order_called_off: Bestilling avlyst
   turn_on_cancelled: Vatnet er stengt, og påsetjing avbestilt
+  shut_off_planned: Stenging av vatn er stadfesta
   order_to_tell_anew: Dei det gjeld må varslast på nytt
   order_changed: Ny tid for ei bestilling
   documentation_overdue: Varsel om at dokumentasjon manglar

@@ -60,6 +60,8 @@ orders:
   water_off: The water is off here
   water_off_help: There is no order to turn it back on. Arrange this with the firm.
   reject_anyway: Reject anyway
+  complete_anyway: The work was done early
+  turn_on_follows: The turn-on is confirmed and moved with the shut-off. If it is still waiting afterwards, open it.
   no_crew: No crew
   day_off: Non-working day
   free: Available

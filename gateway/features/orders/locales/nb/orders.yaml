@@ -60,6 +60,8 @@ orders:
   water_off: Vannet er stengt her
   water_off_help: Ingen har bestilt at det skal på igjen. Avtal det med foretaket.
   reject_anyway: Avvis likevel
+  complete_anyway: Arbeidet er utført før tiden
+  turn_on_follows: Påsettingen bekreftes og flyttes sammen med stengingen. Står den fortsatt og venter etterpå, må du åpne den.
   no_crew: Uten lag
   day_off: Fri
   free: Ledig

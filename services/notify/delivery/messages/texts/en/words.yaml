@@ -84,6 +84,10 @@ place:
 order:
   urgent: urgent, time to be agreed
   untimed: no time agreed
+  moved_from: "Moved from {window}."
+  turn_on: "The water is turned back on {window}."
+  notify: You must notify those affected.
+  notify_again: You must notify those affected again.
   called_off:
     nothing_to_turn_on: the shut-off is not going ahead
     done: the work is reported done

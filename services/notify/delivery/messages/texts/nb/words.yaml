@@ -84,6 +84,10 @@ place:
 order:
   urgent: haster, tid avtales
   untimed: tid ikke avtalt
+  moved_from: "Flyttet fra {window}."
+  turn_on: "Vannet settes på igjen {window}."
+  notify: Dere må varsle de berørte.
+  notify_again: Dere må varsle de berørte på nytt.
   called_off:
     nothing_to_turn_on: vannet ikke blir stengt likevel
     done: arbeidet er meldt ferdig

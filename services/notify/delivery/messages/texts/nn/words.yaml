@@ -84,6 +84,10 @@ place:
 order:
   urgent: hastar, tid blir avtalt
   untimed: tid ikkje avtalt
+  moved_from: "Flytta frå {window}."
+  turn_on: "Vatnet blir sett på att {window}."
+  notify: De må varsle dei det gjeld.
+  notify_again: De må varsle dei det gjeld på nytt.
   called_off:
     nothing_to_turn_on: vatnet ikkje blir stengt likevel
     done: arbeidet er meldt ferdig

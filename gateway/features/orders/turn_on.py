@@ -1,0 +1,15 @@
+"""The turn-on that is shown with a shut-off."""
+
+from __future__ import annotations
+
+from services.cases.contract.types.orders import OrderView
+
+
+def following_turn_on(order: OrderView, orders: list[OrderView]) -> OrderView | None:
+    """Return the turn-on that ends a shut-off: the first valid one placed with it or after it."""
+    valid = [each for each in orders if each.status not in ("rejected", "cancelled")]
+    ids = [each.order_id for each in valid]
+    if order.kind != "shut_off" or order.order_id not in ids:
+        return None
+    later = valid[ids.index(order.order_id) :]
+    return next((each for each in later if each.kind == "turn_on"), None)

@@ -1,0 +1,122 @@
+"""Confirm and move a turn-on order together with its shut-off. See docs/shut-offs.md."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from typing import Any
+
+from services.cases.contract.events.orders import OrderPlaced, OrderPlanned, OrderProgressed
+from services.cases.contract.types.enums import OrderStatus
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.order_moves import CONFIRMED, OPEN, UPCOMING
+from services.cases.domain.order_times import Interval
+from services.cases.domain.water import Water
+from services.cases.model import WorkOrder
+from services.cases.orders.locked_order import LockedOrder
+from services.cases.orders.order_book import Booked
+from services.cases.store import orders
+from services.chassis.clock import OSLO
+from services.chassis.norway import at_local_time
+
+
+class TurnOn:
+    """The turn-on that follows an order. Without one, the methods change nothing.
+
+    Create it before the order is changed. Publish events only when both orders are changed, because
+    each event reports the whole outage.
+    """
+
+    def __init__(self, order: LockedOrder) -> None:
+        self._shut_off, self._old_start = order, _last_start(order.row)
+        self._order = _find(order)
+        self._before = self._order.window if self._order else None
+        self._is_recorded = False
+
+    def move(self) -> None:
+        """Shift it as far as the shut-off has moved, by the local clock.
+
+        It stays if the shut-off only moves within its day or closer to it, as when a client has
+        moved the turn-on first.
+        """
+        on, window = self._order, self._before
+        old, new = self._old_start, self._shut_off.row.starts_at
+        if on is None or window is None or old is None or new is None:
+            return
+        if local_day(old) <= local_day(new) and new <= window.starts_at:
+            return
+        shift = new.astimezone(OSLO) - old.astimezone(OSLO)
+        start = (window.starts_at.astimezone(OSLO) + shift).astimezone(UTC)
+        at = Interval(start, start + (window.ends_at - window.starts_at))
+        book = on.open_book()
+        on.book(book.find(at, on.row.crew) or book.find(at) or Booked(at, ""))
+
+    def record(self, action: str, *, sure: bool = False) -> None:
+        """Record the shut-off's action on it too.
+
+        The zone's action confirms it, unless it has no crew, or an unusual time without `sure`.
+        """
+        on = self._order
+        if on is None or on.window is None:
+            return
+        is_unusual = on.open_book().is_unusual(Interval(on.window.starts_at, on.window.ends_at))
+        confirms = action != "change" and not on.lacks_crew and (sure or not is_unusual)
+        status: OrderStatus
+        if on.window != self._before:
+            status = "planned" if confirms else "sent"
+        elif confirms and on.row.status == "sent":
+            action, status = "accept", "accepted"
+        else:
+            return
+        on.record(action, status)
+        on.row.with_shut_off = self._is_recorded = True
+
+    @property
+    def facts(self) -> dict[str, Any]:
+        """The fields of `OrderPlanned` that are particular to a shut-off."""
+        on, row = self._order, self._shut_off.row
+        is_untold = row.details.is_told_by_firm and row.status != "told"
+        return {
+            "turn_on": on.window if on and on.row.status in CONFIRMED else None,
+            "must_notify": row.kind == "shut_off" and is_untold,
+        }
+
+    def emit(self, *, is_announced: bool = True) -> None:
+        """Publish its event. `is_announced` is whether the shut-off's event had `facts`."""
+        on = self._order
+        if on is None or not self._is_recorded:
+            return
+        if on.row.status in CONFIRMED:
+            off = self._shut_off.row
+            same_recipient = (on.row.firm_id, on.row.contact) == (off.firm_id, off.contact)
+            before = self._before if on.window != self._before else None
+            on.emit(OrderPlanned, before=before, with_shut_off=is_announced and same_recipient)
+        elif on.case.by_firm:
+            on.emit(OrderPlaced, changed=True, zone_email=on.zone_email)
+        else:
+            on.emit(OrderProgressed)
+
+
+def _find(order: LockedOrder) -> LockedOrder | None:
+    """Return the turn-on that ends this shut-off and no other, if the actor may move it."""
+    is_offered = any(each.kind == "turn_on" and each.offered for each in order.rules.kinds)
+    if order.row.kind != "shut_off" or not is_offered:
+        return None
+    placed = orders.list_of_case(order.work.session, order.row.case_id)
+    coming = [row for row in placed if row.kind in {"shut_off", "turn_on"} and row.status in OPEN]
+    coming.sort(key=lambda row: (_last_start(row) or row.created_at, row.number))
+    shut_offs, was_off = list[WorkOrder](), Water(placed).is_off
+    for row in coming:
+        if row.kind == "shut_off":
+            shut_offs.append(row)
+        elif shut_offs == [order.row] and not was_off and row.status in UPCOMING:
+            found = LockedOrder(order.case, row)
+            return found if not order.case.by_firm or found.is_own else None
+        else:
+            shut_offs, was_off = [], False
+    return None
+
+
+def _last_start(row: WorkOrder) -> datetime | None:
+    """Return the start of the order's window, or of the one that it was postponed from."""
+    logged = (entry.window for entry in reversed(row.log) if entry.window)
+    return row.starts_at or next((at_local_time(each.day, each.from_) for each in logged), None)

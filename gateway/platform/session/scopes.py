@@ -66,6 +66,7 @@ ROUTES: dict[ApiScope, tuple[str, ...]] = {
         "DELETE /api/v1/cases/{case_id}/form",
         "POST /api/v1/case-invitations/{party_id}/{answer}",
         "POST /api/v1/cases/{case_id}/contact",
+        "PUT /api/v1/cases/{case_id}/own-reference",
         "POST /api/v1/cases/{case_id}/parties",
         "POST /api/v1/parties/{party_id}/end",
         "POST /api/v1/cases/{case_id}/completion-letter",

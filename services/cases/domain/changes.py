@@ -92,6 +92,7 @@ _EVENTS: dict[ChangeType, tuple[type[CaseEvent], ...]] = {
         firm_requests.TakeoverRequested,
         firm_requests.TakeoverSettled,
         firms_on_case.NewApplicationNeeded,
+        firms_on_case.OwnReferenceChanged,
         life.CaseFollowed,
         routing.CaseRouted,
         urgent_work.ApplicationOwed,

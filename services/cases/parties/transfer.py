@@ -7,6 +7,7 @@ from typing import Any
 from services.cases.case import changes
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
+from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
 from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
@@ -74,6 +75,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
     parties.copy_to_case(work.session, row)
     changes.record_access_ended(work, row, previous.firm_id)
     row.firm, row.contact = firm, None
+    case.set_form(without_reference(row.form))
     orders.reassign_to_applicant(work.session, row, previous.firm_id)
     case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])
 
@@ -84,7 +86,7 @@ def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> No
     case_type = case_types.get_newest(work.session, row.utility, row.type, work.now)
     answers = {
         name: value
-        for name, value in row.form.items()
+        for name, value in without_reference(row.form).items()
         if name in case_type.fields and name not in case_type.attachment_fields
     }
     form, unfinished = case_type.read_draft(case_type.outdated_as_typed(answers))

@@ -17,6 +17,7 @@ from sqlalchemy import (
     and_,
     bindparam,
     func,
+    literal_column,
     select,
     true,
     union,
@@ -26,6 +27,7 @@ from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.queue import MAX_TOTAL
 from services.cases.model import Case
+from services.cases.model.case_indexes import OWN_REFERENCE_FIELD, PIECES, SEARCH
 from services.cases.store import filters, list_rows, message_search, sorting
 from services.cases.store.access import side_of
 from services.cases.store.list_rows import ListedCase
@@ -41,6 +43,15 @@ from services.cases.store.words import (
 from services.chassis.db.work import Work
 
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
+_SHARED_ANSWERS = (
+    "replace(' ' || answers_text || ' ', "
+    f"' ' || coalesce(form ->> '{OWN_REFERENCE_FIELD}', '') || ' ', ' ')"
+)
+SEARCHED_BY_PARTY: tuple[Any, ...] = (
+    *(literal_column(sql.replace("answers_text", _SHARED_ANSWERS)) for sql in (SEARCH, PIECES)),
+    Case.search_text,
+)
+"""`SEARCHED` without the applicant's own reference, computed for each of a party's cases."""
 Conditions = tuple[ColumnElement[bool], ...]
 Hits = Sequence[tuple[str, str | datetime]]
 """The ids and sort keys of a page and of the first case after it, in list order."""
@@ -118,8 +129,9 @@ def _count_hits(listing: _Listing, q: str) -> Select[int]:
     work, cases = listing.work, select(Case.id).where(*listing.conditions)
     if number := full_number(q):
         return _count_union(cases.where(Case.number == number))
-    hits = cases.where(matching(q, *SEARCHED).is_(True))
-    if share_of_cases(work.session, q) <= FREQUENT:
+    shared = listing.wanted.shared
+    hits = cases.where(matching(q, *(SEARCHED_BY_PARTY if shared else SEARCHED)).is_(True))
+    if not shared and share_of_cases(work.session, q) <= FREQUENT:
         hits = hits.where(in_index(work.session, q))
     return _count_union(hits, cases.where(message_search.has_matching_message(work.actor, q)))
 
@@ -163,6 +175,9 @@ def _searched_with_messages(listing: _Listing) -> tuple[Hits, dict[str, str]]:
 def _searched(listing: _Listing) -> Hits:
     """Search with the query plan expected to be fastest for these terms (decision 43)."""
     work, wanted, conditions = listing.work, listing.wanted, listing.conditions
+    if wanted.shared:
+        fits = matching(wanted.q, *SEARCHED_BY_PARTY).is_(True)
+        return listing.first(select(Case.id).where(*conditions, fits))
     in_utility = side_of(work.actor) == "staff"
     if share_of_cases(work.session, wanted.q) > FREQUENT:
         if not in_utility:
@@ -238,7 +253,7 @@ def _among_all(work: Work, wanted: ListCases, conditions: Conditions) -> Select[
     Used for a firm's own cases, filtered lists and sort orders that do not follow half-years.
     """
     at = sorting.key(wanted.sort)
-    own = side_of(work.actor) == "firm" and not wanted.shared
+    own = side_of(work.actor) == "firm"
     mark = firm_mark(work.actor.utility, work.actor.firm_id) if own else None
     every = (
         select(Case.id, at.label("at"))

@@ -392,6 +392,7 @@
   routes:
     POST /api/v1/cases/{case_id}/parties: {body: {orgnr: "{other_orgnr}", role: UTF}}
     POST /api/v1/cases/{case_id}/contact:
+    PUT /api/v1/cases/{case_id}/own-reference: {body: {own_reference: P-1}}
     POST /api/v1/cases/{case_id}/time-requests: {body: {until: "2020-01-15", reason: Ferie}}
 
 - rule: The same on pages, where no machine comes
@@ -401,6 +402,7 @@
   404: [foreign]
   routes:
     POST /saker/{case_id}/foretak: {form: {orgnr: "{other_orgnr}", role: UTF}}
+    POST /saker/{case_id}/referanse: {form: {own_reference: P-1}}
     POST /saker/{case_id}/kontakt: {form: {}}
     POST /saker/{case_id}/mer-tid: {form: {until: "2020-01-15", reason: Ferie}}
 

@@ -21,6 +21,7 @@ from services.cases.contract.operations.parties import (
     InviteParty,
     ListFormerCases,
     ListInvitations,
+    SetOwnReference,
     TakeContact,
     TransferCase,
 )
@@ -65,6 +66,13 @@ async def answer_case_invitation(
 @router.post("/cases/{case_id}/contact", summary="Become the firm's contact on a case")
 async def take_contact(caller: Contractor, case_id: PathId) -> LabelledCase:
     return with_labels(await caller.call(TakeContact(case_id=case_id)), caller.language)
+
+
+@router.put("/cases/{case_id}/own-reference", summary="Set the firm's own reference on a case")
+async def set_own_reference(
+    caller: Contractor, request: Annotated[SetOwnReference, from_body(SetOwnReference, "case_id")]
+) -> LabelledCase:
+    return with_labels(await caller.call(request), caller.language)
 
 
 @router.post("/cases/{case_id}/transfer", summary="Transfer a case to another firm")

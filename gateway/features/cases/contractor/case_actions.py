@@ -15,7 +15,12 @@ from services.cases.contract.operations.appeals import AppealDecision, WithdrawA
 from services.cases.contract.operations.deficiencies import SupplementCase
 from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import ReportStart
-from services.cases.contract.operations.parties import EndParty, InviteParty, TakeContact
+from services.cases.contract.operations.parties import (
+    EndParty,
+    InviteParty,
+    SetOwnReference,
+    TakeContact,
+)
 
 router = contractor_pages()
 
@@ -129,3 +134,12 @@ async def take_contact(request: Request, caller: Contractor, case_id: str) -> Re
     """Make the caller the firm's contact person on the case."""
     await submit(request, caller, TakeContact, case_id=case_id)
     return redirect(f"/saker/{case_id}#foretak-tittel")
+
+
+@router.post("/saker/{case_id}/referanse")
+@on_refusal(case_page)
+async def set_own_reference(request: Request, caller: Contractor, case_id: str) -> Response:
+    """Set the firm's own reference for the case."""
+    typed = (await read_form(request)).text("own_reference")
+    await submit(request, caller, SetOwnReference, case_id=case_id, own_reference=typed)
+    return redirect(f"/saker/{case_id}")

@@ -42,6 +42,10 @@ class ContactChanged(CaseEvent):
     """The applicant's contact person for the case changed."""
 
 
+class OwnReferenceChanged(CaseEvent):
+    """The applicant changed its own reference for the case."""
+
+
 class FirmChangedOnCase(CaseEvent):
     """The case was transferred to another firm; `firm` is the new owner."""
 

@@ -13,7 +13,7 @@ from services.cases.contract.types.parties import (
     Invitations,
     PartyRight,
 )
-from services.chassis.messages import Command, Lines, Nothing, Query
+from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
 from services.chassis.norway import Orgnr
 
 
@@ -54,6 +54,13 @@ class TakeContact(Command[CaseView]):
     """Make the caller, a member of the applicant firm, the case's contact person."""
 
     case_id: str
+
+
+class SetOwnReference(Command[CaseView]):
+    """Set or clear the applicant's own reference on a submitted case, as after a transfer."""
+
+    case_id: str
+    own_reference: Annotated[str, Field(max_length=100), OneLine]
 
 
 class TransferCase(Command[CaseView]):

@@ -9,6 +9,7 @@ from datetime import timedelta
 from typing import Any
 
 from services.cases.case.locked import LockedCase
+from services.cases.case.own_reference import may_be_foreign
 from services.cases.case.texts import TextsForCase
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.case_type import CaseType
@@ -48,6 +49,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.roles import ensure_role
 from services.cases.domain.submissions import changed_fields, files_of
 from services.cases.model import Submission
+from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
 from services.cases.store import identity, letters, submissions
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, Refusal
@@ -232,16 +234,17 @@ def get_submissions(request: GetSubmissions, work: Work) -> Submissions:
     case = VisibleCase.load(work, request.case_id)
     versions = submissions.list_versions(work.session, request.case_id)
     earlier: list[Submission | None] = [None, *versions]
+    hidden = {OWN_REFERENCE_FIELD} if may_be_foreign(case.row, work.actor) else set()
     return Submissions(
         items=[
-            _submission_view(case.type, version, before)
+            _submission_view(case.type, version, before, hidden)
             for version, before in zip(versions, earlier, strict=False)
         ]
     )
 
 
 def _submission_view(
-    case_type: CaseType, version: Submission, before: Submission | None
+    case_type: CaseType, version: Submission, before: Submission | None, hidden: set[str]
 ) -> SubmissionView:
     names = case_type.attachment_fields
     old_files = files_of(before.form, (), names) if before else {}
@@ -262,6 +265,7 @@ def _submission_view(
         changes=[
             FieldChange(field=name, step=case_type.definition.step_of(name), before=old, after=new)
             for name, old, new in changed
+            if name not in hidden
         ],
         files=[
             FileChange.model_validate({"document_id": each, "field": field, "change": change})

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from services.cases.case import changes
 from services.cases.case.locked import LockedCase
-from services.cases.contract.errors import FirmNotApproved
+from services.cases.case.own_reference import without_reference
+from services.cases.contract.errors import ActionNotOpen, FirmNotApproved
 from services.cases.contract.events.firms_on_case import (
     ContactChanged,
+    OwnReferenceChanged,
     PartyAnswered,
     PartyEnded,
     PartyInvited,
@@ -20,6 +22,7 @@ from services.cases.contract.operations.parties import (
     InviteParty,
     ListFormerCases,
     ListInvitations,
+    SetOwnReference,
     TakeContact,
 )
 from services.cases.contract.party_errors import CaseInvitationNotFound, FirmCannotTakePart
@@ -32,7 +35,9 @@ from services.cases.contract.types.parties import (
     PersonRef,
 )
 from services.cases.domain.roles import FIRM_WRITERS, ensure_role
+from services.cases.domain.statuses import ENDED
 from services.cases.model import Case, CaseParty, PreviousFirm
+from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
 from services.cases.store import identity, orders, parties, previous_firms
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -147,6 +152,27 @@ def take_contact(request: TakeContact, work: Work) -> CaseView:
         case.row.contact = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
         case.note("take_contact", {"from": before, "to": work.actor.name})
         case.emit(ContactChanged)
+    return case.view()
+
+
+def set_own_reference(request: SetOwnReference, work: Work) -> CaseView:
+    """Set the applicant's own reference. It is not news to staff, so the timeline omits it.
+
+    Raises CaseNotFound, NotYourPart, RoleMissing, InvalidForm if the form has no such field, and
+    ActionNotOpen for a draft or a case that has ended.
+    """
+    case = LockedCase.load(work, request.case_id)
+    case.ensure_applicant()
+    row = case.row
+    if row.status in {"draft", *ENDED}:
+        raise ActionNotOpen(action="set_own_reference", status=row.status, reason="status")
+    answer = case.type.normalise({OWN_REFERENCE_FIELD: request.own_reference})
+    if request.own_reference != row.own_reference:
+        case.set_form(
+            {**row.form, **answer} if request.own_reference else without_reference(row.form)
+        )
+        row.version, row.updated_at = row.version + 1, work.now
+        case.emit(OwnReferenceChanged)
     return case.view()
 
 

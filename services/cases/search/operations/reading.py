@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase, case_row
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.types.case import CasePage, CaseView, MatchedAnswer, Timeline
@@ -36,7 +37,7 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
             request = request.model_copy(update={"q": nearest})
             rows, following = search.page(work, request)
             searched_for = nearest if rows else ""
-    matched = _matched_answers(work, [row.id for row in rows], request.q)
+    matched = _matched_answers(work, [row.id for row in rows], request.q, shared=request.shared)
     items = [case_row(row, matched.get(row.id, ())) for row in rows]
     total = None
     if request.with_total:
@@ -44,13 +45,16 @@ def list_cases(request: ListCases, work: Work) -> CasePage:
     return CasePage(items=items, next=following, searched_for=searched_for, total=total)
 
 
-def _matched_answers(work: Work, case_ids: list[str], q: str) -> dict[str, list[MatchedAnswer]]:
+def _matched_answers(
+    work: Work, case_ids: list[str], q: str, *, shared: bool
+) -> dict[str, list[MatchedAnswer]]:
     if not q or not case_ids:
         return {}
     matched = {}
     for form in answers.list_forms(work.session, case_ids, q):
         case_type = case_types.get(work.session, form.type, form.type_version)
-        matched[form.case_id] = match_answers(case_type.text_answers(form.values), q, form.stems)
+        values = without_reference(form.values) if shared else form.values
+        matched[form.case_id] = match_answers(case_type.text_answers(values), q, form.stems)
     return matched
 
 

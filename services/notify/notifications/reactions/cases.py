@@ -53,6 +53,7 @@ SILENT_EVENTS = (
     life.CaseCreated,
     waiting.WorkStarted,
     firms_on_case.ContactChanged,
+    firms_on_case.OwnReferenceChanged,
     parties.FirmReplaced,
 )
 """Case events that only update the read model and cause no notification."""

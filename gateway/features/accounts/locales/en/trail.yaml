@@ -80,6 +80,7 @@ trail:
     case_withdrawn: Case withdrawn
     catalogue_configured: Old forms configured
     code_issued: One-time code sent
+    own_reference_changed: Firm's reference changed
     contact_changed: Contact changed
     contact_configured: Contact point configured
     data_exported: Personal data downloaded

@@ -80,6 +80,7 @@ trail:
     case_withdrawn: Sak trukket
     catalogue_configured: Gamle skjema satt opp
     code_issued: Engangskode sendt
+    own_reference_changed: Foretakets referanse endret
     contact_changed: Kontaktperson endret
     contact_configured: Kontaktpunkt satt opp
     data_exported: Egne opplysninger lastet ned

@@ -80,6 +80,7 @@ trail:
     case_withdrawn: Sak trekt
     catalogue_configured: Gamle skjema sette opp
     code_issued: Eingongskode send
+    own_reference_changed: Referansen til føretaket endra
     contact_changed: Kontaktperson endra
     contact_configured: Kontaktpunkt sett opp
     data_exported: Eigne opplysningar lasta ned

@@ -14,6 +14,9 @@ parties:
   waiting: Awaiting reply
   contact: Contact person
   no_contact: No one selected yet
+  reference: Your reference
+  change_reference: Change the reference
+  save_reference: Save the reference
   take_contact: Become the contact person
   invite: Invite a firm
   invite_help: The firm must be approved by this utility. It can see the case once it accepts.

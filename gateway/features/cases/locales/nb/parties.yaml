@@ -14,6 +14,9 @@ parties:
   waiting: Venter på svar
   contact: Kontaktperson
   no_contact: Ingen er valgt ennå
+  reference: Deres referanse
+  change_reference: Endre referansen
+  save_reference: Lagre referansen
   take_contact: Bli kontaktperson
   invite: Inviter et foretak
   invite_help: Foretaket må være godkjent her. Det ser saken når det har sagt ja.

@@ -14,6 +14,9 @@ parties:
   waiting: Ventar på svar
   contact: Kontaktperson
   no_contact: Ingen er vald enno
+  reference: Dykkar referanse
+  change_reference: Endre referansen
+  save_reference: Lagre referansen
   take_contact: Bli kontaktperson
   invite: Inviter eit føretak
   invite_help: Føretaket må vere godkjent her. Det ser saka når det har sagt ja.

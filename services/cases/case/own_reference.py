@@ -1,0 +1,19 @@
+"""The applicant's own reference: a form answer that is shown to no other firm."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from services.cases.model import Case
+from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
+from services.chassis.messages import Actor
+
+
+def without_reference(form: dict[str, Any]) -> dict[str, Any]:
+    """Return the other answers."""
+    return {name: value for name, value in form.items() if name != OWN_REFERENCE_FIELD}
+
+
+def may_be_foreign(case: Case, actor: Actor) -> bool:
+    """Return whether a reference in the case's history may be that of another firm."""
+    return actor.firm_id in case.parties or bool(actor.firm_id and case.previous_firms)

@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "cases_0063"
-down_revision = "cases_0062"
+revision = "cases_0064"
+down_revision = "cases_0063"
 branch_labels = None
 depends_on = None
 

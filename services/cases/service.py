@@ -154,6 +154,7 @@ class CasesService:
     list_invitations = expose(parties.list_invitations, open_to="firm")
     answer_invitation = expose(parties.answer_invitation, open_to="firm")
     end_party = expose(parties.end_party, open_to="firm")
+    set_own_reference = expose(parties.set_own_reference, open_to="firm")
     take_contact = expose(parties.take_contact, open_to="firm")
     transfer_case = expose(transfer_case.transfer_case, open_to="staff")
     list_former_cases = expose(parties.list_former_cases, open_to="firm")

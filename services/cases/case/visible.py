@@ -11,6 +11,7 @@ from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
 )
+from services.cases.case.own_reference import without_reference
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.comparison import newer_version
 from services.cases.catalogue.orders import order_kinds
@@ -88,6 +89,11 @@ class VisibleCase(GuardedCase):
             raise ActionNotOpen(action=action, status=self.row.status, reason="status")
 
     @property
+    def by_party(self) -> bool:
+        """Whether the actor's firm is a party to another firm's case."""
+        return access.access_level_of(self.row, self.actor) not in {"applicant", "utility"}
+
+    @property
     def sees_pipes(self) -> bool:
         """Whether the actor is the applicant firm of approved work that has not ended."""
         row, actor = self.row, self.actor
@@ -104,6 +110,8 @@ class VisibleCase(GuardedCase):
             self.refresh_related()
         row, session, after = self.row, self.work.session, self._after_approval_fields()
         listed, applicant = shared_fields(row), self._applicant()
+        if self.by_party:
+            listed["own_reference"] = ""
         prepared, newer = self._prepared_letter(), self._newer_version()
         actions = lifecycle.available_actions(self.context)
         related = self.related
@@ -123,7 +131,7 @@ class VisibleCase(GuardedCase):
             complete_at=row.complete_at,
             zone_contact=related.zone,
             zone_name=related.zone.name if related.zone else "",
-            values=row.form,
+            values=without_reference(row.form) if self.by_party else row.form,
             unfinished=row.unfinished,
             origin=row.origin,
             properties=self.type.properties(row.form),

@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import Text, and_, any_, bindparam, func, null, select
+from sqlalchemy import Text, and_, any_, bindparam, case, func, null, select
 from sqlalchemy.dialects.postgresql import ARRAY
 
 from services.cases.contract.types.decisions import ProposalView
@@ -132,11 +132,12 @@ def read(work: Work, case_ids: Sequence[str]) -> list[ListedCase]:
 @cache
 def _statement(side: access.Side) -> str:
     by_firm = side == "firm"
+    reference = func.coalesce(Case.form[OWN_REFERENCE_FIELD].astext, "")
     derived = {
         "has_decision": Case.decision.is_not(None),
         "current_firm_json": Case.current_firm,
         "proposal_json": null() if by_firm else Case.proposal,
-        "own_reference": func.coalesce(Case.form[OWN_REFERENCE_FIELD].astext, ""),
+        "own_reference": case((Case.parties.has_key(access.FIRM_ID), ""), else_=reference),
         "fitter": func.coalesce(Case.form[FITTER_FIELD].astext, ""),
         "zone_name": Zone.name,
         "tasks": firm_tasks.task_list() if by_firm else null(),

@@ -53,6 +53,7 @@ from services.cases.contract.types.legacy_cases import (
     LegacyRemark,
     LegacyState,
 )
+from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.opinions import OpinionState
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.properties import MeterEvent
@@ -313,6 +314,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "start.task.": frozenset(get_args(FirmTask)),
     "status.": frozenset(get_args(Status)),
     "stored_files.kind.": frozenset(get_args(FileFault)),
+    "objections.kind.": frozenset(get_args(ObjectionKind)),
     "as_built.aspect.": frozenset(get_args(PermitAspect)),
     "as_built.file.": frozenset(get_args(SurveyFileProblem)),
     "as_built.material.": frozenset(as_built.MATERIALS),

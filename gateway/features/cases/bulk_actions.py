@@ -20,6 +20,7 @@ from services.cases.contract.operations.decisions import DecideCase
 from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.handling import AssignCases
 from services.cases.contract.types.handovers import Handover
+from services.cases.contract.types.objections import ObjectionIds
 from services.chassis.messages import FieldError, InvalidRequest, Message
 
 BulkActionName = Literal["take", "assign", "accept", "approve"]
@@ -42,6 +43,8 @@ class SelectedCase(Message):
 
     If omitted, `take` expects `none`, and `assign` does not check.
     """
+    confirmed_objections: ObjectionIds = []
+    """Ids from the case's `objections`. `accept` and `approve` refuse a case with any other."""
 
 
 class BulkAction(Message):
@@ -101,9 +104,10 @@ def _ensure_complete(request: BulkAction) -> None:
 
 
 def _judgement(request: BulkAction, case: SelectedCase) -> AcceptNotice | DecideCase:
+    shown = case.model_dump(exclude={"instead_of"})
     if request.action == "approve":
-        return DecideCase(case_id=case.case_id, seen=case.seen)
-    return AcceptNotice(case_id=case.case_id, seen=case.seen, check_meters=request.check_meters)
+        return DecideCase(**shown)
+    return AcceptNotice(**shown, check_meters=request.check_meters)
 
 
 async def _judge(

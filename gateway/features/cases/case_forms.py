@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 from urllib.parse import parse_qsl
 
+from gateway.features.cases.objections import read_confirmation
 from gateway.ui.forms import PostedForm
 from gateway.ui.prose import without_bullet
 from services.cases.contract.operations import (
@@ -20,7 +21,7 @@ from services.cases.contract.operations import (
     sent_letters,
 )
 from services.cases.contract.types.deficiencies import MissingItem
-from services.cases.contract.types.moves import Judgement, Move, StaffMove
+from services.cases.contract.types.moves import ConfirmsObjections, Judgement, Move, StaffMove
 from services.chassis.messages.contracts import declared_in
 
 Read = Callable[[PostedForm], dict[str, Any]]
@@ -192,6 +193,7 @@ FORMS: dict[str, tuple[type[Move], Read]] = {
     "returner-dokumentasjon": (completion.ReturnDocumentation, _nothing),
     "avslutt-ubesvart": (deficiencies.CloseUnanswered, _reason),
     "apne-igjen": (endings.ReopenCase, _reason),
+    "angre-etterretning": (endings.ReopenNotice, _reason),
     "behandle-klage": (appeals.AdmitAppeal, _reason),
     "oversendelse": (appeals.PrepareAppeal, _appeal_letter),
     "klageinstans": (appeals.SendOnAppeal, _reason),
@@ -212,5 +214,9 @@ def read_move(move: type[Move], read: Read, form: PostedForm) -> dict[str, Any]:
 
     For a `Judgement` action, also read `seen`: the case version that the user's page showed.
     """
-    seen = {"seen": form.text("seen") or None} if issubclass(move, Judgement) else {}
-    return {**read(form), **seen}
+    values = read(form)
+    if issubclass(move, Judgement):
+        values["seen"] = form.text("seen") or None
+    if issubclass(move, ConfirmsObjections):
+        values["confirmed_objections"] = read_confirmation(form)
+    return values

@@ -22,6 +22,11 @@ class MainAction:
     leads_on: bool = True
     """Whether the user is then finished with the case, and goes on to the next."""
 
+    @property
+    def decides_at_once(self) -> bool:
+        """Whether one press answers or ends the case, without opening a form."""
+        return self in (ACCEPT, TAKE_NOTE, DECIDE, APPROVE_DOCUMENTATION)
+
 
 TAKE = MainAction("assign", "ta", "action.assign", leads_on=False)
 ACCEPT = MainAction("accept_notice", "til-etterretning", "action.accept_notice")

@@ -62,5 +62,5 @@ def _statuses(timeline: Sequence[TimelineEntry]) -> set[Status]:
 
 def _since_opened(timeline: Sequence[TimelineEntry]) -> Sequence[TimelineEntry]:
     """Return the timeline since the case was last reopened."""
-    again = [at for at, entry in enumerate(timeline) if entry.action == "reopen"]
+    again = [at for at, entry in enumerate(timeline) if entry.action in {"reopen", "reopen_notice"}]
     return timeline[again[-1] if again else 0 :]

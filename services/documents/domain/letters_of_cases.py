@@ -161,6 +161,7 @@ def _acceptance(event: NoticeAccepted, published_at: datetime, contact: Contact)
         rule=event.rule,
         completed_on=event.completed_on,
         duties=event.duties,
+        replaces=True,  # the letter of an acceptance that was undone
         client=event.client,
     )
 

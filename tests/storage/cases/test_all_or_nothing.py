@@ -45,6 +45,7 @@ from services.cases.contract.operations.endings import (
     CloseCase,
     ExtendCase,
     ReopenCase,
+    ReopenNotice,
     ReportStart,
 )
 from services.cases.contract.operations.handling import AssignCase
@@ -178,6 +179,13 @@ def test_actions_from_approval_to_completion_are_atomic(careful: CarefulDesk, de
     careful.ask(DeliverItem(case_id=case_id, item="as_built_plan", text="Ny plan"), FIRM)
     careful.ask(DeliverFinalDocumentation(case_id=case_id), FIRM)
     assert careful.ask(ApproveDocumentation(case_id=case_id), CASEWORKER).status == "closed"
+
+
+@breaks("reopen_notice")
+def test_reopening_a_notice_is_atomic(careful: CarefulDesk, desk: Desk) -> None:
+    case = desk.ask(AcceptNotice(case_id=desk.assigned().case_id), CASEWORKER)
+    reopening = ReopenNotice(case_id=case.case_id, reason=REASON)
+    assert careful.ask(reopening, CASEWORKER).status == "in_progress"
 
 
 @breaks("answer_duty", "remind_of_duty")

@@ -46,6 +46,7 @@ from services.cases.contract.operations.endings import (
     CloseCase,
     ExtendCase,
     ReopenCase,
+    ReopenNotice,
     ReportStart,
 )
 from services.cases.contract.operations.handling import AssignCase
@@ -85,6 +86,7 @@ REASONED: dict[str, type[Request[CaseView]]] = {
     "close_unanswered": CloseUnanswered,
     "withdraw_letter": WithdrawLetter,
     "reopen": ReopenCase,
+    "reopen_notice": ReopenNotice,
 }
 
 

@@ -14,6 +14,7 @@ from gateway.features.cases.case_forms import REASON_ONLY_MOVES
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.main_action import ACCEPT, TAKE_NOTE, main_action
+from gateway.features.cases.objections import with_shown_messages
 from gateway.features.cases.operator.case_context import WRITERS, case_context, proposed_letter
 from gateway.features.cases.operator.letter_forms import letter_form_values
 from gateway.features.cases.photo_distances import photo_distances
@@ -111,6 +112,7 @@ async def case_page(request: Request, caller: Caller, case_id: str, **more: Any)
         mark_messages_read(caller, case_id, data.dialogue),
     )
     values = _values(caller, data) | letter_forms
+    values["case"] = with_shown_messages(data.case, data.dialogue, await read_form(request))
     refused = refused_form(request)
     if refused and refused.problem.code == "CaseChanged":
         refused.typed["outcome"] = ""  # the outcome was chosen for an older case version

@@ -116,6 +116,7 @@ def _bulk_action(form: PostedForm) -> BulkAction:
             "case_id": case_id,
             "seen": form.text(f"seen.{case_id}") or None,
             "instead_of": form.text(f"had.{case_id}") if assigning else None,
+            "confirmed_objections": form.text("confirmed_objections").split(),
         }
         for case_id in form.all("case_ids")
     ]

@@ -208,6 +208,7 @@ async def check_item(request: Request, caller: Checker, case_id: str, item: str)
         case_id=case_id,
         item=item,
         approved=CHECKED.get(form.text("go"), False),
+        check_survey=True,
         reason=form.text("reason"),
         seen=form.text("seen") or None,
     )

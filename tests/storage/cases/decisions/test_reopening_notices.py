@@ -17,6 +17,7 @@ from tests.storage.cases.desk import Desk, reasons
 from tests.storage.cases.fees.test_fees import EVERYTHING, lines, set_price
 from tests.storage.cases.meter_forms import swap
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
+from tests.storage.cases.orders.test_water import shut_off
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
 
 CHARGE, CREDIT = ("case", 45_050), ("credit", -45_050)
@@ -91,3 +92,9 @@ def test_decided_started_or_documented_notice_is_not_reopened(desk: Desk) -> Non
     desk.ask(ApproveDocumentation(case_id=documented.case_id), CASEWORKER)
     for case in (started, documented, desk.decided(outcome="approved")):
         assert desk.refused(reopening(case), CASEWORKER).code == "ActionNotOpen"
+
+
+def test_notice_is_not_reopened_while_the_water_is_left_off(desk: Desk) -> None:
+    case = accept(desk, desk.submitted())
+    shut_off(desk, case)
+    assert [each.code for each in desk.refused(reopening(case), CASEWORKER).errors] == ["water_off"]

@@ -9,6 +9,7 @@ from zipfile import ZipFile
 import pytest
 
 from gateway.features.as_built.api import zipped
+from services.cases.contract.events.surveys import SurveyComparisonRequested
 from services.chassis.messages import Actor
 from services.chassis.messages.as_built import AsBuiltBasis, AsBuiltFile
 from services.chassis.messages.photos import Taken
@@ -30,6 +31,7 @@ from tests.storage.documents.stories import (
     hear,
     received,
     send_in,
+    sent_events,
     sha256,
     trail,
     uploaded,
@@ -88,6 +90,15 @@ def test_the_firm_and_the_checker_get_the_comparison_and_nobody_else(store: Obje
         assert {each.findings[0].reason for each in hidden.aspects} == {"no_survey"}
         with pytest.raises(NoAsBuiltData):
             package(store, asked.basis, actor)
+
+
+def test_the_cases_service_gets_the_aspects_that_differ(store: ObjectStore) -> None:
+    ids = delivered(store, {"a.sos": survey(dimension="40", displaced=6)}).survey_ids
+    hear(
+        SurveyComparisonRequested(case_id=CASE, fingerprint="f", permit=permit(), document_ids=ids)
+    )
+    [result] = sent_events("survey_compared.v1")
+    assert (result["fingerprint"], result["differences"]) == ("f", ["dimension", "connection"])
 
 
 def test_a_file_in_quarantine_is_neither_read_nor_left_out_silently(store: ObjectStore) -> None:

@@ -116,6 +116,10 @@ def _reminded(when: str) -> LetterReminded:
         (happened(CaseClosed, status="closed", reason="Tatt til etterretning"), ["etterretning"]),
         (happened(CaseReopened, reason="Feil faktum"), ["åpnet", "Feil faktum"]),
         (
+            happened(CaseReopened, reason="Feil", acceptance_undone=True, fee_credited=True),
+            ["Ikke start arbeid", "Gebyret er kreditert"],
+        ),
+        (
             happened(
                 CaseClosedUnanswered,
                 status="closed_unanswered",

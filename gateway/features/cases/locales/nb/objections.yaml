@@ -1,0 +1,30 @@
+objections:
+  title: Les dette før du avgjør saken
+  confirm: Jeg har lest varslene øverst i saken og vil fortsette
+  reason: "Begrunnelse: {text}"
+  no_reason: Ingen har begrunnet dette.
+  why: Hvorfor kan avviket godtas?
+  see_survey:
+    one: Se avviket
+    other: Se {count} avvik
+  blocked_by: "Årsak: {kind}"
+  reopen_words: Meldingen behandles på nytt, og foretaket får beskjed. Et gebyr krediteres, og bestillinger som venter, avbestilles.
+  kind:
+    opinion_answered: Uttalelse er gitt
+    opinion_open: Venter på uttalelse
+    unread_message: Ulest melding fra foretaket
+    survey_differs: Avvik i innmålingen
+    survey_pending: Innmålingen er ikke sammenlignet ennå
+field:
+  opinion_answered: En annen enhet har uttalt seg. Les uttalelsen i saken, og bekreft.
+  opinion_open: Saken venter på en uttalelse. Bekreft i saken hvis du ikke vil vente.
+  unread_message: Foretaket har sendt en melding. Les den i saken, og bekreft.
+  survey_differs: Innmålingen avviker fra tillatelsen. Se avvikene i saken, og bekreft.
+  survey_pending: Innmålingen er ikke sammenlignet med tillatelsen ennå. Vent litt, eller bekreft.
+  difference_unexplained: Foretaket har ikke forklart avviket i innmålingen. Skriv hvorfor det kan godtas, eller send innmålingen tilbake.
+action:
+  reopen_notice: Angre og åpne meldingen igjen
+timeline:
+  reopen_notice: Meldingen er ikke lenger tatt til etterretning
+reason:
+  nothing_to_undo: Meldingen er ikke tatt til etterretning, eller arbeidet er startet.

@@ -1,0 +1,30 @@
+objections:
+  title: Les dette før du avgjer saka
+  confirm: Eg har lese varsla øvst i saka og vil halde fram
+  reason: "Grunngjeving: {text}"
+  no_reason: Ingen har grunngjeve dette.
+  why: Kvifor kan avviket godtakast?
+  see_survey:
+    one: Sjå avviket
+    other: Sjå {count} avvik
+  blocked_by: "Årsak: {kind}"
+  reopen_words: Meldinga blir behandla på nytt, og føretaket får melding. Eit gebyr blir kreditert, og bestillingar som ventar, blir avbestilte.
+  kind:
+    opinion_answered: Uttale er gitt
+    opinion_open: Ventar på uttale
+    unread_message: Ulesen melding frå føretaket
+    survey_differs: Avvik i innmålinga
+    survey_pending: Innmålinga er ikkje samanlikna enno
+field:
+  opinion_answered: Ei anna eining har uttalt seg. Les uttalen i saka, og stadfest.
+  opinion_open: Saka ventar på ein uttale. Stadfest i saka om du ikkje vil vente.
+  unread_message: Føretaket har sendt ei melding. Les henne i saka, og stadfest.
+  survey_differs: Innmålinga avvik frå løyvet. Sjå avvika i saka, og stadfest.
+  survey_pending: Innmålinga er ikkje samanlikna med løyvet enno. Vent litt, eller stadfest.
+  difference_unexplained: Føretaket har ikkje forklart avviket i innmålinga. Skriv kvifor det kan godtakast, eller send innmålinga tilbake.
+action:
+  reopen_notice: Angre og opne meldinga att
+timeline:
+  reopen_notice: Meldinga er ikkje lenger teken til etterretning
+reason:
+  nothing_to_undo: Meldinga er ikkje teken til etterretning, eller arbeidet er starta.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.contract.types.deficiencies import DeficiencyView
 from services.cases.model import Case
 from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
 from services.chassis.messages import Actor
@@ -17,3 +18,12 @@ def without_reference(form: dict[str, Any]) -> dict[str, Any]:
 def may_be_foreign(case: Case, actor: Actor) -> bool:
     """Return whether a reference in the case's history may be that of another firm."""
     return actor.firm_id in case.parties or bool(actor.firm_id and case.previous_firms)
+
+
+def without_corrected_reference(letter: DeficiencyView) -> DeficiencyView:
+    """Return a deficiency letter without any reference that was given in reply to it."""
+    items = [
+        item.model_copy(update={"value": None}) if item.target == OWN_REFERENCE_FIELD else item
+        for item in letter.items
+    ]
+    return letter.model_copy(update={"items": items})

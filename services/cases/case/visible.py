@@ -11,7 +11,11 @@ from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
 )
-from services.cases.case.own_reference import without_reference
+from services.cases.case.own_reference import (
+    may_be_foreign,
+    without_corrected_reference,
+    without_reference,
+)
 from services.cases.case.visible_order import VisibleOrder
 from services.cases.catalogue.comparison import newer_version
 from services.cases.catalogue.orders import order_kinds
@@ -116,6 +120,9 @@ class VisibleCase(GuardedCase):
         actions = lifecycle.available_actions(self.context)
         related = self.related
         placed = orders.list_of_case(session, row.id) if related.orders else []
+        sent = letters.list_views(session, row.id) if related.letters else []
+        if may_be_foreign(row, self.actor):
+            sent = [without_corrected_reference(each) for each in sent]
         requests = self._requests() if related.requests else []
         return CaseView(
             **listed,
@@ -136,7 +143,7 @@ class VisibleCase(GuardedCase):
             origin=row.origin,
             properties=self.type.properties(row.form),
             client=self.type.client(row.form),
-            deficiencies=letters.list_views(session, row.id) if related.letters else [],
+            deficiencies=sent,
             prepared=prepared,
             proposal=None if self.by_firm else self._proposal(),
             away=self._absence_views(),

@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from services.cases.contract.operations import parties
-from services.cases.contract.operations.deficiencies import GetSubmissions, SupplementCase
+from services.cases.contract.operations.deficiencies import (
+    GetSubmissions,
+    RequestInformation,
+    SupplementCase,
+)
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.operations.rules import SetRules
+from services.cases.contract.types.deficiencies import Answer, MissingItem
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.feed.test_feed import read
 from tests.storage.cases.parties.test_parties import PRO, joined, know
@@ -59,3 +64,15 @@ def test_only_the_applicant_sets_the_reference(desk: Desk) -> None:
     assert read(desk, PRO)[-1].own_reference == "Dompap"
     assert len(desk.ask(ListCases(q="Dompap"), PRO).items) == 1
     assert desk.ask(own.model_copy(update={"own_reference": ""}), PRO).values == before.values
+
+
+def test_corrected_reference_is_hidden_in_the_deficiency_letter(desk: Desk) -> None:
+    case = desk.assigned()
+    item = MissingItem(code="correct_field", text="Oppgi referanse", target="own_reference")
+    asked = desk.ask(RequestInformation(case_id=case.case_id, missing=[item]), CASEWORKER)
+    answer = Answer(item_id=asked.deficiencies[0].items[0].item_id, value=REFERENCE)
+    desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
+    joined(desk, case)
+    assert REFERENCE not in repr(desk.look(case, PRO))
+    desk.ask(transfer(case), CASEWORKER)
+    assert REFERENCE not in repr(desk.look(case, PRO))

@@ -118,7 +118,7 @@ def test_two_colleagues_answering_one_letter_lose_nothing(
     expect(items.nth(1)).to_contain_text("Ada sitt svar")
     expect(items.nth(1).locator("textarea")).to_have_value("Mons sitt svar")
     mons.press("Send svar")
-    expect(items.nth(1)).to_contain_text("Nå: 40 mm")
+    expect(items.nth(1).locator("dd").last).to_have_text("40 mm")
     expect(items.nth(1)).not_to_contain_text("Ada sitt svar")
 
     mons.page.locator("#mangler textarea").fill("Det siste, fra Mons")

@@ -10,6 +10,7 @@ from typing import Any
 from fastapi import Response
 from starlette.background import BackgroundTask
 
+from gateway.features.cases.changes import changes_by_item, sketch
 from gateway.features.cases.dialogue import recent_messages
 from gateway.features.cases.progress import is_closed_unapproved, progress_steps
 from gateway.platform.rpc import or_none
@@ -17,10 +18,12 @@ from gateway.platform.session import Caller
 from gateway.ui.as_built import AsBuilt, as_built_of
 from gateway.ui.case_type import fields_of, type_of
 from gateway.ui.form_answers import answers_by_step
+from services.cases.contract.operations.deficiencies import GetSubmissions
 from services.cases.contract.operations.overview import MarkCaseSeen
 from services.cases.contract.operations.reading import GetCase, GetTimeline
 from services.cases.contract.types.case import CaseView, TimelineEntry
 from services.cases.contract.types.catalogue import CaseTypeView
+from services.cases.contract.types.deficiencies import SubmissionView
 from services.cases.contract.types.dialogue import Dialogue
 from services.documents.contract.operations import ListDocuments
 from services.documents.contract.types import DocumentView
@@ -39,6 +42,7 @@ class CasePageData:
     dialogue: Dialogue | None
     documents: list[DocumentView] | None
     as_built: AsBuilt | None = None
+    versions: Sequence[SubmissionView] = ()
 
     @property
     def values(self) -> dict[str, Any]:
@@ -68,6 +72,8 @@ class CasePageData:
             "as_built": self.as_built,
             "fields": fields_of(self.type),
             "steps": answers_by_step(self.type, self.case.values, by_id),
+            "item_changes": changes_by_item(self.case, self.versions),
+            "sketch": sketch,
             "on_map": self._is_on_map,
             "way": progress_steps(self.case, self.timeline),
             "closed_unapproved": is_closed_unapproved(self.case, self.timeline),
@@ -145,7 +151,17 @@ async def case_page_data(caller: Caller, case_id: str) -> CasePageData:
         list_documents(caller, case_id),
     )
     kind, as_built = await type_of(caller, case), await as_built_of(caller, case)
-    return CasePageData(case, kind, timeline.items, dialogue, documents, as_built)
+    versions = await _versions(caller, case)
+    return CasePageData(case, kind, timeline.items, dialogue, documents, as_built, versions)
+
+
+async def _versions(caller: Caller, case: CaseView) -> list[SubmissionView]:
+    """Return the submissions if a reply may have changed the form, and the caller may read them."""
+    items = (item for letter in case.deficiencies for item in letter.items)
+    if case.standing == "former" or not any(item.target and item.answered_at for item in items):
+        return []
+    found = await or_none(caller.call(GetSubmissions(case_id=case.case_id)))
+    return found.items if found else []
 
 
 async def list_documents(caller: Caller, case_id: str) -> list[DocumentView] | None:

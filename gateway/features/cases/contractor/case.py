@@ -11,7 +11,7 @@ from gateway.features.addresses.form_rows import pick_value
 from gateway.features.cases.case_page_data import CasePageData, case_page_data, mark_case_seen
 from gateway.features.cases.contractor import case_highlights
 from gateway.features.cases.contractor.cases import ENDED
-from gateway.features.cases.corrections import fields_to_correct, show_corrections
+from gateway.features.cases.corrections import Corrections
 from gateway.features.cases.dialogue import mark_messages_read
 from gateway.features.cases.versions import versions_page
 from gateway.platform.rpc import or_none
@@ -87,7 +87,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         "letters": case_highlights.current_letters(case, documents),
         "photos": case_highlights.photos_of(documents),
         "names": case_highlights.document_names(case, documents, caller.language),
-        "corrections": show_corrections(fields_to_correct(data.case, data.type)),
+        "corrections": Corrections(case, data.type).show(),
         "takes_reference": "own_reference" in values["fields"] and case.status not in ENDED,
         "lookup": None,
         "pick_value": pick_value,

@@ -8,7 +8,7 @@ from typing import Any
 from fastapi import Request, Response
 
 from gateway.features.cases.contractor.case import case_page
-from gateway.features.cases.corrections import fields_to_correct, read_corrections, show_corrections
+from gateway.features.cases.corrections import Corrections
 from gateway.features.drafts.row_buttons import complete_properties, press_row_button
 from gateway.platform.problem import Problem
 from gateway.platform.session import Caller, Contractor
@@ -40,11 +40,12 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
     form = await read_form(request)
     caller = with_idempotency_key(caller, form)
     case = await caller.call(GetCase(case_id=case_id))
-    fields = fields_to_correct(case, await type_of(caller, case))
-    values = read_corrections(form, fields)
+    corrections = Corrections(case, await type_of(caller, case))
+    corrections.read(form)
+    fields, values = corrections.fields, corrections.edited
     if pressed := await press_row_button(request, caller, form, fields.values()):
-        shown = show_corrections(fields, {**values, pressed.name: pressed.rows})
-        more = {"typed": form.typed(), "corrections": shown, "lookup": pressed.lookup}
+        values[pressed.name] = pressed.rows
+        more = {"typed": form.typed(), "corrections": corrections.show(), "lookup": pressed.lookup}
         return await case_page(request, caller, case_id, **more)
     lookup = await complete_properties(request, caller, form, fields.values(), values)
     answers: list[dict[str, Any]] = []
@@ -53,14 +54,14 @@ async def answer_items(request: Request, caller: Contractor, case_id: str) -> Re
             value = values.get(f"answers.{item.item_id}.value")
             if answer := await _answer(request, caller, form, item, value):
                 answers.append(answer)
+        corrections.check()
         if not answers:
             raise EmptyAnswer(errors=_first_open(case))
         supplement = validate(SupplementCase, {"case_id": case_id, "answers": answers})
         await caller.call_with_retry(supplement, "DocumentNotReady")
     except FAILURES as failure:
         problem = _by_item(problem_for(caller, failure), answers)
-        shown = show_corrections(fields, values, problem)
-        more = {"corrections": shown, "lookup": lookup}
+        more = {"corrections": corrections.show(problem), "lookup": lookup}
         return await _show_again(request, caller, case_id, problem=problem, form=form, more=more)
     return redirect(f"/saker/{case_id}#status")
 

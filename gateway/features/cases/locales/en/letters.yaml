@@ -28,11 +28,18 @@ items:
   about: "Relates to: {what}"
   unanswered: Not answered
   value_answered: 'Answer: {value}'
+  after: "After"
+  correct_help: "The field replaces the whole answer. Leave in what is correct."
+  correct_above: "Correct the field in item {number}"
+  files_replace: "New files replace:"
+  files_add: "New files are added to:"
   value_help: "Current value: {value}"
 refusal:
   UnknownTarget: An item refers to a field or file that is not in the case.
   NothingPrepared: There is no draft deficiency letter to send.
 field:
+  correction_emptied: The field cannot be emptied. If it no longer applies, say so in your answer.
+  corrected_meanwhile: This value has changed since you opened the page. Check the current value, and send again to replace it.
   odd_time: The time is at night, on a non-working day or more than two months ahead. Change it, or tick the box to confirm it.
   item_not_open: Select items that are still awaiting a reply.
   unknown_target: Select a field or file from the case.

@@ -28,11 +28,18 @@ items:
   about: 'Gjelder: {what}'
   unanswered: Ikke besvart
   value_answered: 'Svar: {value}'
+  after: "Etter"
+  correct_help: "Feltet erstatter hele svaret. La det som er riktig, stå."
+  correct_above: "Rett feltet i punkt {number}"
+  files_replace: "Nye filer erstatter:"
+  files_add: "Nye filer kommer i tillegg til:"
   value_help: 'Nå: {value}'
 refusal:
   UnknownTarget: Et punkt gjelder et felt eller en fil som ikke finnes i saken.
   NothingPrepared: Det er ikke skrevet noe mangelbrev å sende.
 field:
+  correction_emptied: Feltet kan ikke tømmes. Gjelder ikke opplysningen lenger, skriver du det i svaret.
+  corrected_meanwhile: Opplysningen er endret etter at du åpnet siden. Se hva som står nå, og send på nytt hvis ditt skal stå i stedet.
   odd_time: Tiden er om natten, på en fridag eller mer enn to måneder fram. Rett den, eller kryss av for at den er riktig.
   item_not_open: Velg punkter som fortsatt venter på svar.
   unknown_target: Velg et felt eller en fil i saken.

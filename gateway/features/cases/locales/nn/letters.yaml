@@ -28,11 +28,18 @@ items:
   about: 'Gjeld: {what}'
   unanswered: Ikkje svart på
   value_answered: 'Svar: {value}'
+  after: "Etter"
+  correct_help: "Feltet erstattar heile svaret. Lat det som er rett, stå."
+  correct_above: "Rett feltet i punkt {number}"
+  files_replace: "Nye filer erstattar:"
+  files_add: "Nye filer kjem i tillegg til:"
   value_help: 'No: {value}'
 refusal:
   UnknownTarget: Eit punkt gjeld eit felt eller ei fil som ikkje finst i saka.
   NothingPrepared: Det er ikkje skrive noko mangelbrev å sende.
 field:
+  correction_emptied: Feltet kan ikkje tømmast. Gjeld ikkje opplysninga lenger, skriv du det i svaret.
+  corrected_meanwhile: Opplysninga er endra etter at du opna sida. Sjå kva som står no, og send på nytt om ditt skal stå i staden.
   odd_time: Tida er om natta, på ein fridag eller meir enn to månader fram. Rett henne, eller kryss av for at ho er rett.
   item_not_open: Vel punkt som framleis ventar på svar.
   unknown_target: Vel eit felt eller ei fil i saka.

@@ -80,6 +80,7 @@ nav:
       - Map layers: map-layers.md
       - Fees: fees.md
       - Rules and opinions: behaviour/rules.md
+      - Objections: behaviour/objections.md
       - Messages: behaviour/messages.md
       - Reports: behaviour/reports.md
       - Emergencies: behaviour/emergencies.md

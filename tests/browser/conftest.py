@@ -18,7 +18,7 @@ from tests.journeys.cases import approved
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
-from tests.support.waiting import TIMEOUT_SECONDS
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 expect.set_options(timeout=TIMEOUT_SECONDS * 1000)  # the same as Playwright's default for actions
 
@@ -112,6 +112,15 @@ class Window:
         self.page.click(f'[data-main-action]:has-text("{words}")')
         self.page.wait_for_selector(".finished")
         self.open(case)
+
+    def open_compared(self, case_id: str) -> None:
+        """Open a case as staff, once its survey has been compared with the permit."""
+
+        def is_compared() -> bool:
+            self.open(f"/saker/{case_id}")
+            return "ikke sammenlignet ennå" not in self.page.locator("#innvendinger").inner_text()
+
+        until(is_compared, what="the survey's comparison")
 
     def log_out(self) -> None:
         """Log out with the button in the page header."""

@@ -60,7 +60,7 @@ def test_from_draft_to_closed(enter: Enter, phones: Phones, files: dict[str, Pat
 
     caseworker.open(f"/saker/{case_id}")
     view(caseworker, "IMG_0042.HEIC")
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.open_compared(case_id)
     caseworker.finish("Godkjenn dokumentasjonen")
     expect(caseworker.page.locator("#hode")).to_contain_text("Avsluttet")
     firm.open(f"/saker/{case_id}")

@@ -79,7 +79,7 @@ def test_a_plumber_orders_documents_and_is_done(
 
     caseworker = enter("operator")
     caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{approved_case}")
+    caseworker.open_compared(approved_case)
     caseworker.finish("Godkjenn dokumentasjonen")
     expect(caseworker.page.locator("#hode")).to_contain_text("Avsluttet")
     firm.open(f"/saker/{approved_case}")

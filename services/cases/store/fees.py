@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import exists, select
+from sqlalchemy import exists, func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
@@ -13,6 +13,7 @@ from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.types.fees import WASTED_TRIP, Fee
 from services.cases.contract.types.parties import FirmRef
 from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
+from services.cases.domain.statuses import UNANSWERED
 from services.cases.model import Case, CaseHistory, FeeLine, WorkOrder
 from services.cases.model.read_models import current_firm
 from services.chassis.db.planned import run_planned
@@ -34,18 +35,22 @@ def prices_at(session: Session, utility: str, at: datetime) -> dict[str, Fee]:
 def charge_case(work: Work, case: Case) -> None:
     """Charge for a case whose handling has ended, unless it was charged before a reopening.
 
-    A withdrawn case is free if no member of staff had done anything with it.
+    A withdrawn case is free if no member of staff had done anything with it. After `credit_case`,
+    a notice is charged again only if it is answered.
     """
     item, sent_at = case_item(case.type), case.submitted_at
     fee = prices_at(work.session, case.utility, sent_at).get(item) if sent_at else None
     is_withdrawn = case.status == "withdrawn"
     if fee is None or (is_withdrawn and not _was_handled(work.session, case.id)):
         return
+    cause = _case_cause(work.session, case.id)
+    if cause != "case" and _is_dropped(work.session, case):
+        return
     _charge(
         work,
         case,
         fee,
-        cause="case",
+        cause=cause,
         kind="withdrawn_case" if is_withdrawn else "case",
         item=item,
         title=case.type_title,
@@ -53,6 +58,30 @@ def charge_case(work: Work, case: Case) -> None:
         firm_name=case.firm_name,
         firm_orgnr=case.firm_orgnr,
     )
+
+
+def credit_case(work: Work, case: Case, reason: str) -> bool:
+    """Credit the fee of an undone acceptance. Return False if it had none, or it was waived."""
+    cause = _case_cause(work.session, case.id)
+    line = work.session.scalar(select(FeeLine).filter_by(case_id=case.id, cause=cause))
+    return line is not None and credit(work, line, reason, cause="reopened")
+
+
+def _case_cause(session: Session, case_id: str) -> str:
+    """Identify the case's current charge; each `credit_case` makes room for a new one."""
+    of_case = select(func.count()).where(FeeLine.case_id == case_id)
+    with session.no_autoflush:
+        credited = session.scalar(of_case.where(FeeLine.cause.startswith("reopened:")))
+    return f"case:{credited}" if credited else "case"
+
+
+def _is_dropped(session: Session, case: Case) -> bool:
+    """Return whether a reopened notice ends unanswered. Closing answers only one without work."""
+    of_work = exists().where(CaseHistory.case_id == case.id, CaseHistory.action == "accept_notice")
+    if case.status != "closed":
+        return case.status in UNANSWERED
+    with session.no_autoflush:
+        return bool(session.scalar(select(of_work)))
 
 
 def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -> None:
@@ -86,10 +115,10 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
         )
 
 
-def credit(work: Work, line: FeeLine, reason: str) -> bool:
+def credit(work: Work, line: FeeLine, reason: str, *, cause: str = "credit") -> bool:
     """Add the credit that cancels a charge. Return False if it already has one."""
     copied = {column.name: getattr(line, column.name) for column in FeeLine.__table__.columns}
-    changed = {"cause": f"credit:{line.id}", "kind": "credit", "amount_ore": -line.amount_ore}
+    changed = {"cause": f"{cause}:{line.id}", "kind": "credit", "amount_ore": -line.amount_ore}
     return _add(work, {**copied, **changed, "credits": line.id, "reason": reason})
 
 

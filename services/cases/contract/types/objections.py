@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Message
+from services.chassis.messages import Message, OneLine
 from services.chassis.messages.as_built import PermitAspect
 
 ObjectionKind = Literal[
@@ -15,7 +15,9 @@ ObjectionKind = Literal[
 ]
 """Every answered opinion counts, because the portal cannot tell a yes from a no."""
 
-ObjectionIds = Annotated[list[Annotated[str, Field(max_length=100)]], Field(max_length=1000)]
+ObjectionIds = Annotated[
+    list[Annotated[str, Field(max_length=100), OneLine]], Field(max_length=1000)
+]
 
 
 class Objection(Message):

@@ -1,0 +1,84 @@
+"""Staff confirm objections in the preview and on the case, and undo a mistaken acceptance."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import expect
+
+from deploy.local.description import Description
+from tests.browser.conftest import Enter
+from tests.browser.maps import look
+from tests.browser.test_as_built import deliver_all, permitted
+from tests.browser.test_axe import WIDE
+from tests.journeys.cases import received
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.visitor import Visitor
+
+pytestmark = pytest.mark.proof
+
+STOP = "NB: feil adresse. Ikke behandle denne meldingen."
+
+
+def opposed(bed: Description) -> str:
+    case_id = received(bed, "VMAL")
+    with Visitor(bed) as firm:
+        firm.log_in(*FIRM_ADMIN)
+        firm.post(f"/cases/{case_id}/messages", {"kind": "notice", "text": STOP})
+    return case_id
+
+
+def test_preview_accepts_only_with_a_confirmation(bed: Description, enter: Enter) -> None:
+    case_id, desk = opposed(bed), enter("operator", viewport=WIDE)
+    desk.log_in(*STAFF["caseworker"])
+    preview = desk.page.locator("#forhandsvisning")
+    for confirmed, result in ((False, "har sendt en melding"), (True, "tatt til etterretning")):
+        desk.open(f"/?vis=alle&se={case_id}")
+        expect(preview).to_contain_text(STOP)
+        preview.get_by_role("checkbox").set_checked(confirmed)
+        look(desk.page, "objections-preview")
+        preview.locator("[data-main-action]").click()
+        expect(desk.page.locator("#resultat")).to_contain_text(result)
+
+
+def test_message_is_confirmed_and_the_acceptance_undone_without_scripts(
+    bed: Description, enter: Enter
+) -> None:
+    case_id, desk = opposed(bed), enter("operator", java_script_enabled=False)
+    desk.log_in(*STAFF["caseworker"])
+    desk.open(f"/saker/{case_id}")
+    page = desk.page
+    page.click("[data-main-action]")
+    expect(page.locator(".summary")).to_contain_text("har sendt en melding")
+    expect(page.locator("#innvendinger")).to_contain_text(STOP)
+    page.check("#innvendinger input")
+    desk.finish("Ta til etterretning")
+
+    page.click("summary:has-text('Angre og åpne')")
+    page.fill("#f-angre-etterretning-reason", "Feil adresse")
+    page.click("#skjema-angre-etterretning button")
+    expect(page.locator("#tidslinje")).to_contain_text("ikke lenger tatt til etterretning")
+
+
+def test_survey_that_differs_is_approved_with_a_reason(bed: Description, enter: Enter) -> None:
+    with Visitor(bed) as firm, Visitor(bed, "operator") as siri, Visitor(bed, "operator") as geir:
+        firm.log_in(*FIRM_ADMIN)
+        siri.log_in(*STAFF["caseworker"])
+        geir.log_in(*STAFF["approver"])
+        case_id = permitted(firm, siri, geir)
+        deliver_all(firm, case_id)
+        firm.act(case_id, "deliver_final_documentation")
+    desk = enter("operator", viewport=WIDE)
+    desk.log_in(*STAFF["caseworker"])
+    desk.open_compared(case_id)
+    page = desk.page
+    desk.open("/dokumentasjon")
+    look(page, "objections-documentation")
+    page.click(f"li:has-text('Avvik i innmålingen') a[href='/saker/{case_id}']")
+    expect(page.get_by_role("link", name="Se 2 avvik")).to_be_in_viewport()
+    page.check("#innvendinger input")
+    page.click("[data-main-action]")
+    expect(page.locator(".summary")).to_contain_text("ikke forklart avviket")
+    look(page, "objections-case")
+    page.get_by_label("Hvorfor kan avviket godtas?").fill("Avtalt på befaring.")
+    desk.finish("Godkjenn dokumentasjonen")
+    expect(page.locator("#hode")).to_contain_text("Avsluttet")

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from importlib import import_module
+
 import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
 
 from services.cases.contract.operations.completion import (
     ApproveDocumentation,
@@ -14,12 +18,13 @@ from services.cases.contract.operations.completion import (
 )
 from services.cases.contract.operations.endings import CloseCase
 from services.cases.contract.types.case import CaseView
+from services.chassis.db.transaction import begin
 from services.chassis.messages.as_built import PermitAspect
 from services.documents.contract.events import DocumentAccepted, SurveyCompared
 from tests.storage.cases.completion.test_as_built_basis import complete, deliver
 from tests.storage.cases.decisions.test_objections import codes, kinds, shown
 from tests.storage.cases.desk import Desk
-from tests.storage.cases.people import CASEWORKER, FIRM
+from tests.storage.cases.people import CASEWORKER, FIRM, SYSTEM
 
 REQUESTED, WHY = "survey_comparison_requested", "Fjell i traseen"
 
@@ -110,3 +115,18 @@ def test_approved_revision_is_compared_again(desk: Desk, case: CaseView) -> None
     revision = desk.decided("REV", "approved", followed_case=case.number, changed_parts=["route"])
     desk.swept("request_survey_comparisons")
     assert desk.told(REQUESTED)[-1]["permit"]["revised"] == {"route": revision.number}
+
+
+def test_survey_from_before_the_upgrade_is_compared(desk: Desk, case: CaseView) -> None:
+    deliver_survey(desk, case)
+    without_survey = desk.decided("SAN", "approved")
+    deliver(desk, without_survey, "trench_photos")
+    with begin(SYSTEM) as work:
+        connection = work.session.connection()
+        with Operations.context(MigrationContext.configure(connection)) as op:
+            op.execute("DELETE FROM survey_comparison")
+            import_module("services.cases.migrations.cases_0063_objections").backfill()
+
+    desk.swept("request_survey_comparisons")
+    answer(desk, "route")
+    assert (kinds(desk, case), kinds(desk, without_survey)) == (["survey_differs"], [])

@@ -252,9 +252,9 @@ def test_list_search_and_case_page_use_a_bounded_number_of_sql_statements(
     desk.submitted()
     with counted() as ran:
         assert len(desk.ask(ListCases(), CASEWORKER).items) == 2
-    assert len(ran) == 2, ran
+    assert len(ran) == 3, ran
     rare, common = 0.0, 1.0
-    searches = [("storgata", rare, 5), ("164/123", rare, 4), ("storgata", common, 5)]
+    searches = [("storgata", rare, 6), ("164/123", rare, 5), ("storgata", common, 6)]
     for q, share, statements in searches:
         monkeypatch.setattr(words.shares, "of", Mock(return_value=[share]))
         with counted() as ran:

@@ -22,6 +22,7 @@ IN_ANOTHER_WAY = {
     "WriteShiftNote": "adds to a log",
     "MendLegacyRow": "one administrator imports",
     "ReplaceContact": "one choice, shown to everybody on the case",
+    "SetOwnReference": "one value, shown at the top of the case",
     "CorrectParty": "two choices, shown to everybody on the case",
     "ChangePassword": "one's own",
     "SaveView": "one's own",

@@ -50,7 +50,7 @@ class TurnOn:
         book = on.open_book()
         on.book(book.find(at, on.row.crew) or book.find(at) or Booked(at, ""))
 
-    def record(self, action: str, *, sure: bool = False) -> None:
+    def apply(self, action: str, *, sure: bool = False) -> None:
         """Record the shut-off's action on it too.
 
         The zone's action confirms it, unless it has no crew, or an unusual time without `sure`.

@@ -70,8 +70,8 @@ def moved_order(event: orders.OrderPlanned, language: Language) -> Words:
 def planned_shut_off(event: orders.OrderPlanned, language: Language) -> Words:
     """Return a shut-off's template values, with its turn-on and the firm's duty to notify."""
     plan = [
-        word(f"order.{key}", language, window=_window(each.starts_at, each.ends_at, language))
-        for key, each in (("moved_from", event.before), ("turn_on", event.turn_on))
+        word(key, language, window=_window(each.starts_at, each.ends_at, language))
+        for key, each in (("order.moved_from", event.before), ("order.turn_on", event.turn_on))
         if each
     ]
     if event.must_notify:

@@ -15,7 +15,7 @@ Ring = Sequence[Mapping[str, float]]
 METRES_PER_DEGREE = 111_400
 """The length of a degree of latitude in Norway."""
 CORNERS = 12
-_AFTER_STREET = re.compile(r",|(?<!^)(?<!\d)\d++(?!\. ?[a-zæøå])|^\d++(?!\.)")
+_AFTER_STREET = re.compile(r",|\d(?!\d?\. ?[a-zæøå])")
 """A comma, or a number that is not an ordinal as in "17. mai-gata" or "Haakon 7. gate"."""
 
 

@@ -38,6 +38,7 @@ SAID: dict[str, Any] = {
     "outcome": "approved",
     "text": "Tekst",
     "reason": "Grunn",
+    "own_reference": "P-1",
     "up_to": 1,
     "orgnr": "312124718",
     "role": "PRO",

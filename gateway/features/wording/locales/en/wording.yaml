@@ -95,6 +95,7 @@ wording:
     orgnr: Organisation number
     outcome: Outcome
     parts: The parts concerned
+    plan: The earlier time, when the water is turned on, and whether the firm must notify
     place: Address or place
     professions: Trades
     question: The question

@@ -95,6 +95,7 @@ wording:
     orgnr: Organisasjonsnummer
     outcome: Resultat
     parts: Delene det gjelder
+    plan: Tidligere tid, når vannet settes på, og om foretaket må varsle
     place: Adresse eller sted
     professions: Fag
     question: Spørsmålet

@@ -95,6 +95,7 @@ wording:
     orgnr: Organisasjonsnummer
     outcome: Resultat
     parts: Delane det gjeld
+    plan: Tidlegare tid, når vatnet blir sett på, og om føretaket må varsle
     place: Adresse eller stad
     professions: Fag
     question: Spørsmålet

@@ -142,6 +142,7 @@ class DocumentsService:
     list_legal_bases = expose(shielding.list_legal_bases, open_to="staff")
     shield_document = expose(shielding.shield_document, open_to="staff")
     lift_shielding = expose(shielding.lift_shielding, open_to="staff")
+    find_redaction_matches = expose(redaction.find_redaction_matches, open_to="staff")
     preview_redaction = expose(redaction.preview_redaction, open_to="staff")
     redact_document = expose(redaction.redact_document, open_to="staff")
 

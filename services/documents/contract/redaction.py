@@ -9,6 +9,7 @@ from pydantic import Field
 from services.chassis.messages import Message, OneLine
 
 MAX_PAGES = 100
+MAX_MATCHES = 5000
 Fraction = Annotated[float, Field(ge=0, le=1)]
 
 
@@ -37,3 +38,24 @@ class Redaction(Message):
     Text inside a picture or a scan is not found.
     """
     areas: list[Area] = Field(default=[], max_length=500)
+
+
+class PhraseMatch(Message):
+    """One occurrence of a phrase."""
+
+    phrase: int = Field(ge=0)
+    """The phrase's index in the request."""
+    context: str
+    """The text as the document has it, with a few words around it."""
+    areas: list[Area] = Field(min_length=1)
+    """What is blacked out. A match can cover several lines, and two pages."""
+
+
+class RedactionMatches(Message):
+    """What the phrases of a redaction would remove."""
+
+    counts: list[int]
+    """The number of matches of each phrase, in the order of the request."""
+    matches: list[PhraseMatch]
+    pages_without_text: list[int]
+    """Pages that are empty, scanned or in fonts that cannot be decoded. They need areas."""

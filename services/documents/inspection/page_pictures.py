@@ -87,13 +87,18 @@ def _extract_text(file: BinaryIO, format: str, number: int) -> bytes:
     return _answer(len(document), width, height, [f"{words}\n".encode("utf-8", "replace")])
 
 
+def render_page(page: pypdfium2.PdfPage, scale: float) -> Image.Image:
+    """Render a PDF page. A redacted copy uses this too, so that it shows what the preview shows."""
+    return cast(Image.Image, page.render(scale=scale, rev_byteorder=True).to_pil())
+
+
 def _render_pdf(file: BinaryIO, _format: str, number: int, longest: int) -> RenderedPage:
     document = pypdfium2.PdfDocument(file)
     document.init_forms()
     page = document[number - 1]
     width, height = page.get_size()
-    bitmap = page.render(scale=longest / max(width, height, 1), rev_byteorder=True)
-    return RenderedPage(bitmap.to_pil(), len(document), width, height)
+    picture = render_page(page, longest / max(width, height, 1))
+    return RenderedPage(picture, len(document), width, height)
 
 
 def _render_image(file: BinaryIO, format: str, number: int, longest: int) -> RenderedPage:

@@ -7,9 +7,10 @@ from the original: no text, metadata, attachments, hidden layers or earlier revi
 from __future__ import annotations
 
 import json
-import sys
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
+from itertools import chain, groupby, pairwise
 from typing import Any, BinaryIO
 
 import pikepdf
@@ -17,14 +18,19 @@ import pypdfium2
 from PIL import Image, ImageDraw
 
 from services.documents.inspection.binding import add_picture
+from services.documents.inspection.page_pictures import render_page
+from services.documents.inspection.pdf_glyphs import GlyphReader
 from services.documents.inspection.search_text import SearchText
 from services.documents.inspection.structure import Structure
+from services.documents.inspection.text_layout import SPACE, Box, Glyph, PageLayout
 
 PIXELS_PER_POINT = 150 / 72
 MAX_SIDE = 4800
 MARGIN = 2
 """Pixels added around a blacked-out character, for its antialiased edge."""
-Box = tuple[float, float, float, float]
+STEPS = 100_000
+"""The resolution of an area, per side of the page."""
+MAX_CONTEXT = 400
 
 
 def redact(
@@ -35,85 +41,101 @@ def redact(
     areas: Sequence[Mapping[str, Any]],
     description: str,
     max_pages: int,
+    list_matches: int = 0,
 ) -> None:
-    """Write a JSON line with the page count and each phrase's number of matches, then the PDF.
+    """Write a JSON line that says what was found, then the PDF.
 
+    With `list_matches`, the line describes up to that many matches, and no PDF follows.
     `description` is each page's alternative text. Parser errors propagate.
     """
     source = pypdfium2.PdfDocument(file)
     if len(source) > max_pages:
         raise ValueError("too many pages")
     source.init_forms()
-    wanted, matches = [SearchText(phrase) for phrase in phrases], [0] * len(phrases)
+    reader = GlyphReader(file, source)
+    found = list(_search(source, reader, phrases)) if phrases or list_matches else []
+    counts = Counter(match["phrase"] for match in found)
+    header = {
+        "pages": len(source),
+        "matches": [counts[index] for index in range(len(phrases))],
+        "listed": found[:list_matches],
+        "pages_without_text": reader.pages_without_text,
+    }
+    out.write(json.dumps(header).encode() + b"\n")
+    if not list_matches:
+        matched = [area for match in found for area in match["areas"]]
+        _copy(source, [*areas, *matched], description).save(out)
+
+
+def _copy(
+    source: pypdfium2.PdfDocument, areas: Sequence[Mapping[str, Any]], description: str
+) -> pikepdf.Pdf:
     result = pikepdf.new()
     structure = Structure(result)
-    for index in range(len(source)):
-        page = _flattened(source, index)
-        scale = min(PIXELS_PER_POINT, MAX_SIDE / max(*page.get_size(), 1))
-        bitmap = page.render(scale, draw_annots=False, may_draw_forms=False, rev_byteorder=True)
-        picture, text = bitmap.to_pil().convert("RGB"), _PageText(page, bitmap)
-        boxes = [_in_pixels(area, picture) for area in areas if area["page"] == index + 1]
-        for number, phrase in enumerate(wanted):
-            found = list(text.find(phrase))
-            matches[number] += len(found)
-            boxes += [box for match in found for box in match]
-        _black_out(picture, boxes)
+    for number, page in enumerate(source, 1):
+        picture = render_page(page, _scale(page)).convert("RGB")
+        _black_out(picture, [_in_pixels(area, picture) for area in areas if area["page"] == number])
         structure.describe(add_picture(result, picture, *page.get_size()), description)
+        page.close()
     structure.finish()
-    out.write(json.dumps({"pages": len(source), "matches": matches}).encode() + b"\n")
-    result.save(out)
+    return result
 
 
-def _flattened(source: pypdfium2.PdfDocument, index: int) -> pypdfium2.PdfPage:
-    """Load a page with its form fields and comments as page content, so that they are searched."""
-    page = source[index]
-    if not pypdfium2.raw.FPDFPage_Flatten(page, pypdfium2.raw.FLAT_NORMALDISPLAY):
-        raise pypdfium2.PdfiumError("the page cannot be flattened")
-    page.close()
-    return source[index]
+def _scale(page: pypdfium2.PdfPage) -> float:
+    return float(min(PIXELS_PER_POINT, MAX_SIDE / max(*page.get_size(), 1)))
 
 
-class _PageText:
-    """A page's text, and where each of its characters is in the rendered image."""
+def _search(
+    source: pypdfium2.PdfDocument, reader: GlyphReader, phrases: Sequence[str]
+) -> Iterator[dict[str, Any]]:
+    """Yield each visible match. Only two pages' text is in memory at a time."""
+    wanted = [SearchText(phrase) for phrase in phrases]
+    load = lru_cache(maxsize=2)(source.get_page)
+    layouts = (PageLayout(reader.read(index + 1)) for index in range(len(source)))
+    for layout, following in pairwise(
+        chain((each for each in layouts if each.lines), [PageLayout([])])
+    ):
+        for index, phrase in enumerate(wanted):
+            for match in layout.find(phrase, following):
+                areas = [
+                    {"page": number, **sides}
+                    for number, glyphs in groupby(match.glyphs, lambda glyph: glyph.page)
+                    for box in _joined(glyphs)
+                    if (sides := _as_shown(box, load(number - 1)))
+                ]
+                if areas:
+                    context = "".join(filter(str.isprintable, match.context))[:MAX_CONTEXT]
+                    yield {"phrase": index, "context": " ".join(context.split()), "areas": areas}
 
-    def __init__(self, page: pypdfium2.PdfPage, bitmap: pypdfium2.PdfBitmap) -> None:
-        self._characters, self._position = page.get_textpage(), bitmap.get_posconv(page)
-        codes = (
-            pypdfium2.raw.FPDFText_GetUnicode(self._characters, index)
-            for index in range(self._characters.count_chars())
-        )
-        self._text = SearchText(chr(code) if code <= sys.maxunicode else " " for code in codes)
 
-    def find(self, phrase: SearchText) -> Iterator[list[Box]]:
-        """Yield the boxes that cover each match."""
-        for indexes in self._text.find(phrase):
-            yield _joined([self._box(index) for index in indexes])
-
-    def _box(self, index: int) -> Box:
-        """Return the union of the font's box and the glyph's own, which can exceed it."""
-        boxes = (self._characters.get_charbox(index, loose=loose) for loose in (True, False))
-        corners = [self._position.to_bitmap(*xy) for box in boxes for xy in (box[:2], box[2:])]
-        xs, ys = zip(*corners, strict=True)
-        return min(xs) - MARGIN, min(ys) - MARGIN, max(xs) + MARGIN, max(ys) + MARGIN
-
-
-def _joined(boxes: list[Box]) -> list[Box]:
+def _joined(glyphs: Iterable[Glyph]) -> list[Box]:
     """Merge neighbours into one box, as gaps and an uneven edge would hint at the words."""
-    runs = boxes[:1]
-    for previous, box in pairwise(boxes):
-        if _longest_side(_union(previous, box)) <= 3 * _longest_side(previous):
-            runs[-1] = _union(runs[-1], box)
+    boxes: list[Box] = []
+    for previous, glyph in pairwise(chain([SPACE], glyphs)):
+        if boxes and previous.adjoins(glyph):
+            boxes[-1] = _union(boxes[-1], glyph.box)
         else:
-            runs.append(box)
-    return runs
+            boxes.append(glyph.box)
+    return boxes
 
 
 def _union(a: Box, b: Box) -> Box:
     return min(a[0], b[0]), min(a[1], b[1]), max(a[2], b[2]), max(a[3], b[3])
 
 
-def _longest_side(box: Box) -> float:
-    return max(box[2] - box[0], box[3] - box[1])
+def _as_shown(box: Box, page: pypdfium2.PdfPage) -> dict[str, float] | None:
+    """Return a box with its margin in fractions of the displayed page, or None if it is outside."""
+    margin, view = MARGIN / _scale(page), pypdfium2.PdfPosConv(page, (0, 0, STEPS, STEPS, 0))
+    corners = (
+        view.to_bitmap(box[0] - margin, box[1] - margin),
+        view.to_bitmap(box[2] + margin, box[3] + margin),
+    )
+    (left, right), (top, bottom) = (
+        sorted(min(1, max(0, each / STEPS)) for each in axis) for axis in zip(*corners, strict=True)
+    )
+    if left == right or top == bottom:
+        return None
+    return {"left": left, "top": top, "right": right, "bottom": bottom}
 
 
 def _in_pixels(area: Mapping[str, Any], picture: Image.Image) -> Box:

@@ -1,4 +1,4 @@
-"""Operations that preview and add a redacted copy of a shielded PDF."""
+"""Operations that search a shielded PDF, and preview and add its redacted copy."""
 
 from __future__ import annotations
 
@@ -15,12 +15,19 @@ from services.chassis.messages import Busy, FieldError, InvalidRequest, Message
 from services.chassis.objects import content_key
 from services.documents.contract.errors import NotAccepted, NotRedactable
 from services.documents.contract.operations import (
+    FindRedactionMatches,
     PreviewRedaction,
     RedactDocument,
     StartUpload,
 )
 from services.documents.contract.parts import part_key
-from services.documents.contract.redaction import MAX_PAGES, Redaction
+from services.documents.contract.redaction import (
+    MAX_MATCHES,
+    MAX_PAGES,
+    PhraseMatch,
+    Redaction,
+    RedactionMatches,
+)
 from services.documents.contract.types import BoundFiles, DocumentView, Entry
 from services.documents.domain.shielding import ensure_may_shield
 from services.documents.files.intake import create_upload, quarantine
@@ -36,7 +43,7 @@ from services.documents.store import documents
 from services.documents.store.files import MERGED_PDF_PREFIX, objects, staging_file
 
 MAX_BYTES = 100 * 1024 * 1024
-MAX_HEADER_BYTES = 4096
+MAX_HEADER_BYTES = 8 * 1024 * 1024
 
 
 class _Header(Message):
@@ -44,6 +51,19 @@ class _Header(Message):
 
     pages: int
     matches: list[int]
+    listed: list[PhraseMatch]
+    pages_without_text: list[int]
+
+
+def find_redaction_matches(request: FindRedactionMatches, work: Work) -> RedactionMatches:
+    """Search the PDF as a redaction does, without making a copy."""
+    with staging_file() as reply:
+        header, _ = _run(work, _original(work, request), request, reply, list_matches=MAX_MATCHES)
+    if sum(header.matches) > MAX_MATCHES:
+        raise InvalidRequest(errors=[FieldError(field="phrases", code="too_many_matches")])
+    return RedactionMatches(
+        counts=header.matches, matches=header.listed, pages_without_text=header.pages_without_text
+    )
 
 
 def preview_redaction(request: PreviewRedaction, work: Work) -> BoundFiles:
@@ -89,25 +109,34 @@ def _original(work: Work, request: Redaction) -> Document:
 @contextmanager
 def _redacted(work: Work, row: Document, request: Redaction) -> Iterator[tuple[BinaryIO, int]]:
     """Yield a file that is positioned at the redacted PDF, and the PDF's size."""
+    with staging_file() as reply:
+        header, size = _run(work, row, request, reply)
+        _ensure_all_applied(request, header)
+        yield reply, size
+
+
+def _run(
+    work: Work, row: Document, request: Redaction, reply: BinaryIO, *, list_matches: int = 0
+) -> tuple[_Header, int]:
+    """Run the sandboxed process; return its header, and the size of what is left in `reply`."""
     job = {
         **request.model_dump(include={"phrases", "areas"}),
         "description": catalogue().text("contents.redacted_page", work.actor.language),
         "max_pages": MAX_PAGES,
+        "list_matches": list_matches,
     }
-    with staging_file() as reply:
-        try:
-            with parsing_slot(), local_copy(content_key(row.sha256 or "")) as file:
-                copy_isolated({"redaction": job}, file, reply, MAX_BYTES)
-        except InspectionFailed:
-            raise Busy(retry_after=3) from None
-        size = cut_to_content(reply)
-        try:
-            header = _Header.model_validate_json(reply.readline(MAX_HEADER_BYTES) if size else b"")
-        except ValidationError:
-            raise NotRedactable from None
-        _ensure_all_applied(request, header)
-        record_read(work, row)
-        yield reply, size - reply.seek(0, os.SEEK_CUR)
+    try:
+        with parsing_slot(), local_copy(content_key(row.sha256 or "")) as file:
+            copy_isolated({"redaction": job}, file, reply, MAX_BYTES)
+    except InspectionFailed:
+        raise Busy(retry_after=3) from None
+    size = cut_to_content(reply)
+    try:
+        header = _Header.model_validate_json(reply.readline(MAX_HEADER_BYTES) if size else b"")
+    except ValidationError:
+        raise NotRedactable from None
+    record_read(work, row)
+    return header, size - reply.seek(0, os.SEEK_CUR)
 
 
 def _ensure_all_applied(request: Redaction, header: _Header) -> None:

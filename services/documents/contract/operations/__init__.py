@@ -19,7 +19,7 @@ from services.chassis.norway import Day
 from services.documents.contract.journals import JournalPage, JournalView
 from services.documents.contract.manual import PictureName, PrintedManual, PrintedPart
 from services.documents.contract.pages import MOST_PAGES, OpenedPage, PageSize
-from services.documents.contract.redaction import Redaction
+from services.documents.contract.redaction import Redaction, RedactionMatches
 from services.documents.contract.stored_files import StoredFiles
 from services.documents.contract.surveys import SurveyCase, SurveyMap, SurveyView
 from services.documents.contract.types import (
@@ -347,6 +347,16 @@ class LiftShielding(Command[DocumentView]):
 
     document_id: str
     reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
+
+
+class FindRedactionMatches(Query[RedactionMatches], Redaction):
+    """List every match that `RedactDocument` would remove, and the pages that it cannot search.
+
+    A phrase that does not occur has the count 0. Raises InvalidRequest for over 5,000 matches.
+    """
+
+    heavy: ClassVar[bool] = True
+    seconds: ClassVar[float] = 60.0
 
 
 class PreviewRedaction(Query[BoundFiles], Redaction):

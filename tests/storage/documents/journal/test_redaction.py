@@ -15,7 +15,12 @@ from services.cases.contract.events.endings import CaseClosed
 from services.chassis.messages import InvalidRequest, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.errors import NotRedactable, NotShielded
-from services.documents.contract.operations import OpenContent, PreviewRedaction, RedactDocument
+from services.documents.contract.operations import (
+    FindRedactionMatches,
+    OpenContent,
+    PreviewRedaction,
+    RedactDocument,
+)
 from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.documents.entries import ARCHIVIST, AUDITOR, lift, seen, shield
 from tests.storage.documents.stories import (
@@ -124,6 +129,37 @@ def test_the_firm_gets_a_copy_without_text_or_metadata_even_in_a_closed_case(
     with pikepdf.open(io.BytesIO(content)) as pdf:
         assert "Kvikk" not in repr(list(pdf.objects))
         assert not {"/Metadata", "/AcroForm"} & set(pdf.Root.keys())
+
+
+def test_matches_are_listed_with_the_areas_that_the_copy_blacks_out(store: ObjectStore) -> None:
+    original = shielded(store, pdf_with_secrets(90))
+    request = FindRedactionMatches(document_id=original, phrases=[*PHRASES, "Ukjent"])
+    found = ask(request, ARCHIVIST)
+    assert (found.counts, len(found.matches), found.pages_without_text) == ([4, 2, 0], 6, [])
+    assert found.matches[0].context == f"Naboen {SECRET} klager."
+    areas = [area for match in found.matches for area in match.areas]
+    by_area, by_phrase = (
+        draft(store, original, areas=areas),
+        draft(store, original, phrases=PHRASES),
+    )
+    assert [coloured(by_area, page) for page in (0, 1)] == [
+        coloured(by_phrase, page) for page in (0, 1)
+    ]
+    with pytest.raises(RoleMissing):
+        ask(request, AUDITOR)
+
+
+def test_form_that_restricts_editing_is_searched(store: ObjectStore) -> None:
+    with pikepdf.open(io.BytesIO(pdf_with_secrets())) as pdf:
+        pdf.save(out := io.BytesIO(), encryption=pikepdf.Encryption(owner="eier", user=""))
+    assert coloured(draft(store, shielded(store, out.getvalue()), phrases=PHRASES))[0] == 0
+
+
+def test_too_many_matches_are_refused_rather_than_cut(store: ObjectStore) -> None:
+    original = shielded(store, typst.compile(b"ja " * 5001))
+    with pytest.raises(InvalidRequest) as refusal:
+        ask(FindRedactionMatches(document_id=original, phrases=["ja"]), ARCHIVIST)
+    assert refusal.value.errors[0].code == "too_many_matches"
 
 
 def test_an_area_is_removed_from_its_page_only(store: ObjectStore) -> None:

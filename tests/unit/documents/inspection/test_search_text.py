@@ -16,6 +16,9 @@ from services.documents.inspection.search_text import SearchText
         ("Åse Fiske", "A\u030ase\r\n\ufb01s\u0002ke kom", ["A\u030ase\ufb01\ufb01ske"]),
         ("Nord-Hansen", "til Nord Hansen", ["NordHansen"]),
         ("1234 56 78903", "konto 1234.56.78903.", ["12345678903"]),
+        ("Nord-Tveit", "Nord\u2011Tveit, Nord\u2212Tveit\u2014og", ["NordTveit"] * 2),
+        ("Nord\u2013Tveit", "Nord-\u200bTveit", ["NordTveit"]),
+        ("O\u2019Li", "O'Li O\u00b4Li O\u02bcLi", ["O'Li", "O\u00b4Li", "O\u02bcLi"]),
         ("--", "a -- b", []),
     ],
 )

@@ -122,11 +122,16 @@ def test_caseworker_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
     page.fill("[name=phrases]", "finnes ikke i filen")
     page.fill("[name=title]", "Driftsinstruks uten priser")
     desk.press("Lagre og vis for foretakene")
+    expect(page.locator("main")).to_contain_text("finnes ikke i filen: Ingen treff")
+    desk.press("Lagre og vis for foretakene")
     expect(page.locator(".summary")).to_contain_text("Teksten på linje 1 finnes ikke")
     expect(page.get_by_label("Område 1")).to_be_checked()
-    look(page, "sladding")
 
-    page.fill("[name=phrases]", "")
+    page.fill("[name=phrases]", "Eksempel Bilverksted\noljeutskiller")
+    desk.press("Vis treff")
+    expect(page.locator("main")).to_contain_text("Eksempel Bilverksted: 1")
+    expect(page.locator(".redaction-page[data-drawable] path").first).to_be_visible()
+    look(page, "sladding")
     with page.context.expect_event("response", lambda each: each.url.endswith("/sladd")) as draft:
         page.get_by_role("button", name="Last ned utkast").click()
     assert draft.value.headers["content-type"] == "application/pdf"

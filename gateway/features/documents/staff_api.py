@@ -15,6 +15,7 @@ from gateway.platform.session import Caller, operator
 from services.cases.contract.readers import STAFF_READERS
 from services.documents.contract.journals import JournalPage
 from services.documents.contract.operations import (
+    FindRedactionMatches,
     LiftShielding,
     ListJournal,
     ListLegalBases,
@@ -23,6 +24,7 @@ from services.documents.contract.operations import (
     ShieldDocument,
 )
 from services.documents.contract.operations.journal import CorrectEntry
+from services.documents.contract.redaction import RedactionMatches
 from services.documents.contract.types import DocumentView, LegalBases
 
 router = resource("operator: journal", *WRITES)
@@ -94,4 +96,15 @@ async def settle_follow_up(
 async def redact_document(
     caller: Shielder, request: Annotated[RedactDocument, from_body(RedactDocument, "document_id")]
 ) -> DocumentView:
+    return await caller.call(request)
+
+
+@router.post(
+    "/operator/documents/{document_id}/redact/matches",
+    summary="List what a redaction would remove, and the pages without text",
+)
+async def find_redaction_matches(
+    caller: Shielder,
+    request: Annotated[FindRedactionMatches, from_body(FindRedactionMatches, "document_id")],
+) -> RedactionMatches:
     return await caller.call(request)

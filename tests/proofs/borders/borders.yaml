@@ -264,6 +264,7 @@
       form: {basis: PERSONLIGE_FORHOLD, reason: Grenseprøve, sure: "yes"}
       with: {document_id: letter_id}
     POST /api/v1/operator/documents/{document_id}/redact: {body: {title: Grenseprøve}, with: {document_id: letter_id}}
+    POST /api/v1/operator/documents/{document_id}/redact/matches: {body: {}, with: {document_id: letter_id}}
     GET /saker/{case_id}/dokumenter/{document_id}/sladd: {with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/sladd: {form: {title: Grenseprøve}, with: {document_id: letter_id}}
     POST /api/v1/operator/documents/{document_id}/correct: {body: {reason: Grenseprøve}, with: {document_id: letter_id}}

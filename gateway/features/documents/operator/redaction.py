@@ -15,7 +15,12 @@ from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.documents.contract.errors import NotRedactable, NotShielded
-from services.documents.contract.operations import GetDocument, PreviewRedaction, RedactDocument
+from services.documents.contract.operations import (
+    FindRedactionMatches,
+    GetDocument,
+    PreviewRedaction,
+    RedactDocument,
+)
 from services.documents.contract.redaction import MAX_PAGES, Area
 
 router = operator_pages()
@@ -28,6 +33,12 @@ async def show_redaction(
     request: Request, caller: Shielder, case_id: str, document_id: str
 ) -> Response:
     """Show the document's pages, with the form for what to remove from them."""
+    return await _show(request, caller, case_id, document_id, found=None)
+
+
+async def _show(
+    request: Request, caller: Caller, case_id: str, document_id: str, **values: Any
+) -> Response:
     document = await caller.call(GetDocument(document_id=document_id))
     if document.case_id != case_id:
         raise PageNotFound
@@ -43,18 +54,23 @@ async def show_redaction(
         document=document,
         pages=pages,
         access_request=access_request_of(request),
+        **values,
     )
 
 
 @router.post(PATH)
 @on_refusal(show_redaction, phrases="phrases", areas="areas")
 async def redact(request: Request, caller: Shielder, case_id: str, document_id: str) -> Response:
-    """Download the redacted PDF for checking, or add it to the case."""
+    """Show the matches, download a draft, or add the copy once its matches have been shown."""
     form = await read_form(request)
     values = {"document_id": document_id, **_removals(form)}
     if form.text("preview"):
         draft = await caller.call(validate(PreviewRedaction, values))
         return await serve_once(request, draft, "utkast.pdf")
+    if form.text("search") or (values["phrases"] and values["phrases"] != form.all("reviewed")):
+        found = await caller.call(validate(FindRedactionMatches, values))
+        shown = {"found": found, "phrases": values["phrases"], "typed": form.typed()}
+        return await _show(request, caller, case_id, document_id, **shown)
     await submit(request, caller, RedactDocument, title=form.text("title"), **values)
     return redirect(page_after_redaction(request, case_id, document_id))
 

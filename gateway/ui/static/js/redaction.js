@@ -10,7 +10,7 @@ function place(box, [left = 0, top = 0, right = 1, bottom = 1]) {
 function showAreas(page) {
   const sheet = page.querySelector(".redaction-page");
   const boxes = [...page.querySelectorAll("input:checked")].map((input) => place(document.createElement("span"), input.value.split(",").slice(1).map(Number)));
-  sheet.replaceChildren(sheet.querySelector("img"), ...boxes);
+  sheet.replaceChildren(...sheet.querySelectorAll("img, svg"), ...boxes);
 }
 
 function addArea(page, sides) {

@@ -12,10 +12,17 @@ redaction:
   area: Area
   preview: Download a draft
   save: Save and show to firms
+  search: Show matches
+  found: "Matches to be redacted: {number}"
+  review: Nothing is saved yet. Check the matches, which are outlined on the pages, and then save.
+  no_matches: No matches. Check the spelling, or remove the line and mark the area.
+  pages_without_text: Pages without searchable text
+  no_text: The portal cannot search the content of this page. Read it yourself, and mark what should be removed.
 refusal:
   NotRedactable: Only PDFs of up to 100 pages that the portal can display can be redacted here. Redact the file in another program, and upload it.
 field:
   nothing_to_redact: Enter a text or mark an area to remove.
   phrase_not_found: One of the texts is not in the document. Check its spelling, or mark the area.
+  too_many_matches: The texts have too many matches to show. Use longer texts, or remove whole pages.
 field_detail:
   phrase_not_found: The text on line {line} is not in the document. Check its spelling, or mark the area.

@@ -12,10 +12,17 @@ redaction:
   area: Område
   preview: Last ned utkast
   save: Lagre og vis for foretakene
+  search: Vis treff
+  found: "Treff som blir sladdet: {number}"
+  review: Ingenting er lagret ennå. Se over treffene, som er rammet inn på sidene, og lagre.
+  no_matches: Ingen treff. Sjekk stavemåten, eller fjern linjen og merk området.
+  pages_without_text: Sider uten søkbar tekst
+  no_text: Portalen kan ikke søke i innholdet på denne siden. Les den selv, og merk det som skal fjernes.
 refusal:
   NotRedactable: Bare PDF-er på inntil 100 sider som portalen kan vise, kan sladdes her. Sladd filen i et annet program, og last den opp.
 field:
   nothing_to_redact: Skriv en tekst eller merk et område som skal fjernes.
   phrase_not_found: En av tekstene finnes ikke i dokumentet. Sjekk stavemåten, eller merk området.
+  too_many_matches: Tekstene gir for mange treff til at de kan vises. Bruk lengre tekster, eller fjern hele sider.
 field_detail:
   phrase_not_found: Teksten på linje {line} finnes ikke i dokumentet. Sjekk stavemåten, eller merk området.

@@ -12,10 +12,17 @@ redaction:
   area: Område
   preview: Last ned utkast
   save: Lagre og vis for føretaka
+  search: Vis treff
+  found: "Treff som blir sladda: {number}"
+  review: Ingenting er lagra enno. Sjå over treffa, som er ramma inn på sidene, og lagre.
+  no_matches: Ingen treff. Sjekk stavemåten, eller fjern linja og merk området.
+  pages_without_text: Sider utan søkbar tekst
+  no_text: Portalen kan ikkje søkje i innhaldet på denne sida. Les henne sjølv, og merk det som skal fjernast.
 refusal:
   NotRedactable: Berre PDF-ar på inntil 100 sider som portalen kan vise, kan sladdast her. Sladd fila i eit anna program, og last henne opp.
 field:
   nothing_to_redact: Skriv ein tekst eller merk eit område som skal fjernast.
   phrase_not_found: Ein av tekstane finst ikkje i dokumentet. Sjekk stavemåten, eller merk området.
+  too_many_matches: Tekstane gir for mange treff til at dei kan visast. Bruk lengre tekstar, eller fjern heile sider.
 field_detail:
   phrase_not_found: Teksten på linje {line} finst ikkje i dokumentet. Sjekk stavemåten, eller merk området.

@@ -53,12 +53,13 @@ from services.cases.sites import operations as sites
 from services.cases.standard_texts import operations as standard_texts
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
-from services.cases.updates.reactions import documents, identity, notify
+from services.cases.updates.reactions import documents, identity, notify, shielding
 from services.cases.zones.operations import handling, zones
 from services.chassis import housekeeping
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
 from services.chassis.transport.unit_of_work import UnitOfWork
+from services.documents.contract.events import DocumentShielded, ShieldingLifted
 
 
 class CasesService:
@@ -335,8 +336,9 @@ class CasesService:
     on_document_accepted = listen(documents.on_document_accepted)
     on_document_rejected = listen(documents.on_document_rejected)
     on_document_published = listen(documents.on_document_published)
-    on_document_shielded = listen(documents.on_document_shielded)
-    on_shielding_lifted = listen(documents.on_shielding_lifted)
+    on_document_shielded = listen(shielding.on_shielding_changed, DocumentShielded)
+    on_shielding_lifted = listen(shielding.on_shielding_changed, ShieldingLifted)
+    on_text_withheld = listen(shielding.on_text_withheld)
     on_survey_compared = listen(documents.on_survey_compared)
     on_letter_issued = listen(documents.on_letter_issued)
     on_decision_unopened = listen(documents.on_decision_unopened)

@@ -20,6 +20,7 @@ from services.cases.contract.events.decisions import (
     StatementGiven,
 )
 from services.cases.contract.events.deficiencies import (
+    AnswerDateSet,
     InformationRequested,
     ItemsWaived,
     LetterExtended,
@@ -34,23 +35,36 @@ from services.cases.contract.events.endings import (
     CaseClosedUnanswered,
     CaseReopened,
 )
+from services.cases.contract.events.firm_requests import TimeRequested, TimeRequestSettled
 from services.cases.contract.events.firms_on_case import (
     FirmChangedOnCase,
+    NewApplicationNeeded,
     PartyAnswered,
     PartyCorrected,
     PartyEnded,
 )
+from services.cases.contract.events.journal import OpinionRecorded
 from services.cases.contract.events.life import (
     CaseAssigned,
     CaseCreated,
     CaseWithdrawn,
 )
+from services.cases.contract.events.orders import (
+    OrderCancelled,
+    OrderPlaced,
+    OrderPlanned,
+    OrderPostponed,
+    OrderProgressed,
+    OrderRejected,
+    OrderReopened,
+)
 from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
-from services.cases.contract.events.waiting import CaseLapsed, InterimAnswerGiven
+from services.cases.contract.events.waiting import CaseExtended, CaseLapsed, InterimAnswerGiven
 from services.chassis import housekeeping
 from services.chassis.transport import UnitOfWork, expose, listen, sweep
 from services.chassis.transport.batches import expose_batch
+from services.documents.access_requests import journal as access_journal
 from services.documents.access_requests.operations import answer, decisions, registration
 from services.documents.archive import operations as archive
 from services.documents.as_built import operations as as_built
@@ -200,6 +214,19 @@ class DocumentsService:
         ProposalDeclined,
         ProposalTakenBack,
         SupplementAccepted,
+        AnswerDateSet,
+        CaseExtended,
+        NewApplicationNeeded,
+        OpinionRecorded,
+        OrderCancelled,
+        OrderPlaced,
+        OrderPlanned,
+        OrderPostponed,
+        OrderProgressed,
+        OrderRejected,
+        OrderReopened,
+        TimeRequested,
+        TimeRequestSettled,
     )
     on_files_sent = listen(
         cases.on_files_sent, CaseAppealed, DutyAnswered, ItemDelivered, MessageSent, SupplementSent
@@ -247,5 +274,7 @@ class DocumentsService:
     forget_virus_checks = sweep(files_sweeps.forget_virus_checks, every=3600)
     register_entries = sweep(journal_sweeps.register_entries, every=3)
     order_disposals = sweep(retention_sweeps.order_disposals, every=3600, pace=5)
+    apply_inherited_shieldings = sweep(journal_sweeps.apply_inherited_shieldings, every=60)
+    journal_access_requests = sweep(access_journal.journal_access_requests, every=600, pace=1)
     lift_ended_shieldings = sweep(journal_sweeps.lift_ended_shieldings, every=30)
     remind_of_unopened_decisions = sweep(opening.remind_of_unopened_decisions, every=600)

@@ -8,6 +8,7 @@ from typing import Any, Literal
 from services.cases.contract.events.dialogue import NoteWritten
 from services.cases.contract.events.exemptions import ExemptionGranted, ExemptionRevoked
 from services.cases.contract.events.freezes import FreezeChanged
+from services.cases.contract.events.journal import OpinionRecorded
 from services.chassis.messages import Actor, Envelope
 from services.documents.contract.events import (
     DecisionOpened,
@@ -68,6 +69,7 @@ _TOPICS: dict[str, tuple[str, Audience, str]] = {
     ExemptionRevoked.type_name(): ("notices", "firm_and_staff", "firm_id"),
     NoteWritten.type_name(): ("case", "staff", "case_id"),
     DecisionOpened.type_name(): ("case", "staff", "case_id"),
+    OpinionRecorded.type_name(): ("case", "staff", "case_id"),
     JournalKept.type_name(): ("case", "staff", "case_id"),
     FreezeChanged.type_name(): ("notices", "all", "freeze_id"),
     NewsPublished.type_name(): ("news", "all", "slug"),
@@ -137,7 +139,11 @@ def topic_note(envelope: Envelope, actor: Actor) -> Note | None:
 def case_audience_of(envelope: Envelope) -> CaseAudience | None:
     """Return who may see the case in an event from the cases service; None for other events."""
     firm = envelope.data.get("firm")
-    if envelope.source != "cases" or not isinstance(firm, dict):
+    if (
+        envelope.source != "cases"
+        or not isinstance(firm, dict)
+        or envelope.type == OpinionRecorded.type_name()
+    ):
         return None
     return CaseAudience(
         firm_id=str(firm.get("firm_id", "")),

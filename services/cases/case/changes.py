@@ -32,6 +32,10 @@ def record(work: Work, row: Case, event: CaseEvent) -> None:
     readers = _readers(row, reach, with_utility=with_utility)
     has_as_built = isinstance(event, DocumentationApproved) and event.has_as_built
     _append(work, row, name, readers, order_id, has_as_built=has_as_built)
+    if name == "case.proposal_changed":  # firms see the new status, but not the proposal
+        _append(work, row, "case.updated", _readers(row, "parties", with_utility=False))
+    elif name == "case.documentation_approved" and row.status == "closed":
+        _append(work, row, "case.closed", readers)
 
 
 def record_access_ended(work: Work, row: Case, firm_id: str) -> None:

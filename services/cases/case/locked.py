@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self, TypeVar
 
-from services.cases.case import changes, obligations, records
+from services.cases.case import changes, obligations, records, step_records
 from services.cases.case.map_answers import with_map_answers
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
@@ -48,6 +48,8 @@ class LockedCase(VisibleCase):
 
     last_step: CaseHistory
     """The history entry of the last `apply`."""
+    _unpublished: tuple[CaseHistory, ...] = ()
+    """The history entries that the next event carries to the journal."""
 
     @classmethod
     def load(cls, work: Work, case_id: str) -> Self:
@@ -211,6 +213,9 @@ class LockedCase(VisibleCase):
 
     def emit(self, event: type[E], *, actor: Actor | None = None, **facts: Any) -> None:
         """Publish a case event with the fields common to all, and record it for the change feed."""
+        if self._unpublished:
+            facts["steps"] = step_records.of_steps(self.work.session, self._unpublished)
+            self._unpublished = ()
         built = self.event(event, **facts)
         self.work.emit(built, utility=self.row.utility, by=actor or self.actor)
         changes.record(self.work, self.row, built)
@@ -220,6 +225,8 @@ class LockedCase(VisibleCase):
         row, actor = self.row, self.actor
         if (record := facts.get("record")) and actor.firm_id not in ("", row.firm.firm_id):
             facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
+        if row.withheld and facts.get("client"):  # letters go to the firm
+            facts["client"] = self.type.client(row.withheld.form(row.form))
         return event(
             case_id=row.id,
             revision=row.version,
@@ -233,7 +240,7 @@ class LockedCase(VisibleCase):
             contact=row.contact,
             caseworker=row.caseworker,
             place=row.place,
-            customer=row.customer,
+            customer="" if row.withheld and row.withheld.client else row.customer,
             own_reference=row.own_reference,
             properties=[each.line for each in self.type.properties(row.form)],
             parties=row.parties,
@@ -337,4 +344,6 @@ class LockedCase(VisibleCase):
             facts=facts,
         )
         self.work.append(entry)
+        if action in step_records.ACTIONS and row.received_at:
+            self._unpublished += (entry,)
         return entry

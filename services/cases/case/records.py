@@ -9,12 +9,12 @@ from typing import cast, get_args
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.receipt import format_answer
 from services.cases.contract.types.enums import Texts
-from services.cases.contract.types.records import CaseRecord, RecordSubject
+from services.cases.contract.types.records import CaseRecord, RecordSubject, StepSubject
 from services.cases.model import CaseHistory, CaseMessage, Duty, LetterItem, Submission
 from services.chassis.i18n import LANGUAGES, show_date, show_number
 
 Row = tuple[Texts, Texts]
-RECORDED_ACTIONS = frozenset(get_args(RecordSubject)) - {"supplement"}
+RECORDED_ACTIONS = frozenset(get_args(RecordSubject)) - {"supplement", *get_args(StepSubject)}
 """Lifecycle actions whose history entry is a record. A supplement is built from its submission."""
 COMPLETED_ON: Texts = {"nb": "Ferdig", "nn": "Ferdig", "en": "Completed"}
 

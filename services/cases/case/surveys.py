@@ -23,7 +23,7 @@ RETRY_AFTER = timedelta(minutes=5)
 def current_permit(case: GuardedCase, *, all_revisions: bool = False) -> Permit:
     """Return the permit, with the aspects that approved later cases have changed.
 
-    Unless `all_revisions` is set, only the cases that the caller may see count.
+    Unless `all_revisions` is set, only the cases and answers that the caller may see count.
     """
     work, row = case.work, case.row
     revised: dict[PermitAspect, str] = {}
@@ -38,7 +38,7 @@ def current_permit(case: GuardedCase, *, all_revisions: bool = False) -> Permit:
         ):
             aspects = revised_aspects(GuardedCase(work, later).type, later.form)
             revised |= dict.fromkeys(aspects, later.number or "")
-    return permit_of(case.type, row.form, revised)
+    return permit_of(case.type, row.form if all_revisions else row.form_for(work.actor), revised)
 
 
 def refresh_comparison(case: GuardedCase) -> None:

@@ -38,6 +38,7 @@ from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.transitions.base import APPROVED, BUILDING, IN_FORCE
 from services.cases.domain.water import Water
+from services.cases.domain.withheld import shown_to
 from services.cases.model import Absence, Case, WorkOrder, Zone
 from services.cases.store import (
     absences,
@@ -79,7 +80,9 @@ class VisibleCase(GuardedCase):
         A separate appeal case returns the appeal stored on the case whose decision it contests.
         """
         appealed = self.find_appealed_case()
-        return appealed.appeal if appealed else self.row.appeal
+        if appealed and appealed.appeal:
+            return shown_to(self.actor, appealed.withheld, appealed.appeal)
+        return self.row.appeal
 
     def ensure_own_draft(self, action: str) -> None:
         """Require the actor's own draft.
@@ -110,6 +113,10 @@ class VisibleCase(GuardedCase):
 
         `same_related` saves a query if the operation added no row that `related` has a flag for.
         """
+        return shown_to(self.actor, self.row.withheld, self.whole_view(same_related=same_related))
+
+    def whole_view(self, *, same_related: bool = False) -> CaseView:
+        """Build the view with its shielded text, for a snapshot that is masked when it is read."""
         if not same_related:
             self.refresh_related()
         row, session, after = self.row, self.work.session, self._after_approval_fields()
@@ -206,14 +213,15 @@ class VisibleCase(GuardedCase):
 
     def _order_views(self, placed: Sequence[WorkOrder]) -> list[OrderView]:
         taken = order_rules.get(self.work.session, self.row.utility)
-        return [VisibleOrder(self.work, each, taken).view() for each in placed]
+        return [VisibleOrder(self.work, each, taken).whole_view() for each in placed]
 
     def _duties(self) -> list[DutyView]:
         own = utility_rules.get(self.work.session, self.row.utility)
         return [duty.view(self.row, own) for duty in self.after_approval.duties]
 
     def _opinions(self) -> list[OpinionView]:
-        return [] if self.by_firm else opinions.list_views(self.work, self.row)
+        is_staff = access.reads_internal_text(self.actor)
+        return opinions.list_views(self.work, self.row) if is_staff else []
 
     def _requests(self) -> list[FirmRequestView]:
         if access.access_level_of(self.row, self.actor) not in {"applicant", "utility"}:

@@ -10,6 +10,7 @@ from services.cases.contract.types.parties import CaseLink
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.order_moves import UPCOMING, OrderContext, available_actions
 from services.cases.domain.order_times import Interval
+from services.cases.domain.withheld import shown_to
 from services.cases.model import WorkOrder
 from services.cases.store import identity
 from services.chassis.db.work import Work
@@ -84,6 +85,10 @@ class VisibleOrder:
 
     def view(self) -> OrderView:
         """Build the order's view, including the actions available now."""
+        return shown_to(self.work.actor, self.row.withheld, self.whole_view())
+
+    def whole_view(self) -> OrderView:
+        """Build the view with its shielded text, as part of a case's view."""
         row = self.row
         return OrderView(
             order_id=row.id,

@@ -26,7 +26,6 @@ from services.cases.contract.events import (
     waiting,
 )
 from services.cases.contract.events.case_event import CaseEvent
-from services.cases.contract.types.enums import Status
 from services.cases.contract.types.feed import ChangeType
 
 UTILITY = ""
@@ -71,6 +70,7 @@ _EVENTS: dict[ChangeType, tuple[type[CaseEvent], ...]] = {
     "case.transferred": (firms_on_case.FirmChangedOnCase,),
     "case.message_sent": (dialogue.MessageSent,),
     "case.document_published": (documents.DocumentPutIn,),
+    "case.shielding_changed": (journal.ShieldingChanged,),
     "case.proposal_changed": (
         decisions.DecisionProposed,
         decisions.ProposalDeclined,
@@ -118,6 +118,7 @@ OMITTED = frozenset(
         duties.DutyReminded,
         exemptions.FreezeComesUp,
         journal.JournalRestated,
+        journal.OpinionRecorded,
         waiting.LetterReminded,
         waiting.LapseWarned,
     }
@@ -138,8 +139,3 @@ def reach_of(event: CaseEvent) -> Reach:
     if isinstance(event, completion.ItemChecked) and not event.at_once:
         return "utility"
     return "applicant" if isinstance(event, _APPLICANT_ONLY) else "parties"
-
-
-def status_for(reader: str, status: Status) -> Status:
-    """Return the status that a reader's feed shows; a firm's does not reveal a proposal."""
-    return "in_progress" if reader != UTILITY and status == "awaiting_approval" else status

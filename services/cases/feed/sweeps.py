@@ -6,7 +6,6 @@ from collections import defaultdict
 
 from services.cases.contract.events.feed import FeedExtended
 from services.cases.contract.types.feed import Change
-from services.cases.domain.changes import status_for
 from services.cases.feed import store
 from services.cases.feed.views import change_view
 from services.cases.model import Feed, FeedItem, PendingChange
@@ -52,7 +51,7 @@ def _next_item(work: Work, feed: Feed, change: PendingChange) -> FeedItem:
         case_number=change.case_number,
         case_type=change.case_type,
         revision=change.revision,
-        status=status_for(feed.reader, change.status),
+        status=change.status,
         own_reference=change.own_reference if feed.reader == change.applicant else "",
         order_id=change.order_id,
         has_as_built=change.has_as_built,

@@ -56,7 +56,8 @@ def settle(
         case.emit(TakeoverSettled, **parties, settled=outcome, reason=answer)
     else:
         if outcome != "obsolete":
-            case.note(f"time_{outcome}", {"reason": answer})
+            granted = {"until": str(request.until)} if outcome == "granted" else {}
+            case.note(f"time_{outcome}", {"reason": answer, **granted})
         limit = time_limits.current(row.status, row.due_at, row.lapses_at)
         case.emit(
             TimeRequestSettled,

@@ -7,7 +7,16 @@ from collections.abc import Sequence
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
-from services.cases.model import Case, CaseMessage, JournalBacklog, LetterItem, PreviousFirm
+from services.cases.model import (
+    Case,
+    CaseMessage,
+    DeliveredItem,
+    FirmRequest,
+    JournalBacklog,
+    LetterItem,
+    Opinion,
+    PreviousFirm,
+)
 
 BATCH_SIZE = 20
 
@@ -28,11 +37,9 @@ def take_backlog(session: Session) -> Sequence[Case]:
 
 
 def list_messages(session: Session, case_id: str) -> Sequence[CaseMessage]:
-    """List the messages between firms and the utility, without internal notes."""
+    """List the messages and internal notes."""
     return session.scalars(
-        select(CaseMessage)
-        .where(CaseMessage.case_id == case_id, CaseMessage.kind != "internal_note")
-        .order_by(CaseMessage.number)
+        select(CaseMessage).where(CaseMessage.case_id == case_id).order_by(CaseMessage.number)
     ).all()
 
 
@@ -48,3 +55,18 @@ def list_previous_firms(session: Session, case_id: str) -> Sequence[PreviousFirm
     return session.scalars(
         select(PreviousFirm).where(PreviousFirm.case_id == case_id).order_by(PreviousFirm.until)
     ).all()
+
+
+def list_opinions(session: Session, case_id: str) -> Sequence[Opinion]:
+    """List the requests for an opinion, answered or not."""
+    return session.scalars(select(Opinion).filter_by(case_id=case_id)).all()
+
+
+def list_deliveries(session: Session, case_id: str) -> Sequence[DeliveredItem]:
+    """List the documentation items, including those of earlier decisions."""
+    return session.scalars(select(DeliveredItem).filter_by(case_id=case_id)).all()
+
+
+def list_takeovers(session: Session, case_id: str) -> Sequence[FirmRequest]:
+    """List other firms' requests to take over the case."""
+    return session.scalars(select(FirmRequest).filter_by(case_id=case_id, kind="takeover")).all()

@@ -28,7 +28,8 @@ def list_messages(request: ListMessages, work: Work) -> Dialogue:
     """Return the latest page of a case's messages, or older ones by cursor. Raises CaseNotFound."""
     cases.ensure_visible(work, request.case_id)
     messages, older = dialogue.list_page(work.session, work.actor, request)
-    return Dialogue(items=_entries(work, messages), next=older)
+    page = Dialogue(items=_entries(work, messages), next=older)
+    return cases.masked(work, request.case_id, page) if messages else page
 
 
 def list_colleagues(request: ListColleagues, work: Work) -> Colleagues:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import Computed, ForeignKeyConstraint, Text, UniqueConstraint
+from sqlalchemy import Computed, ForeignKeyConstraint, Text, UniqueConstraint, select
 from sqlalchemy.dialects.postgresql import JSONB, TSVECTOR
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
@@ -17,6 +17,7 @@ from services.cases.contract.types.enums import CaseClass, Status, Texts, Waitin
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
 from services.cases.domain.transitions.base import LifecycleName
+from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
 from services.cases.model.base import Base, Json
 from services.cases.model.case_indexes import (
@@ -30,6 +31,7 @@ from services.cases.model.case_indexes import (
 )
 from services.cases.model.read_models import current_firm, current_name
 from services.chassis.db.planned import PLANNED
+from services.chassis.messages import Actor
 
 
 class Case(Base):
@@ -104,6 +106,8 @@ class Case(Base):
     answers_text: Mapped[str] = mapped_column(default="", deferred=True)
     """The form's free-text answers and the last digits of its meter numbers, for search."""
     form: Mapped[dict[str, Any]]
+    withheld: Mapped[Withheld | None] = mapped_column(Json(Withheld))
+    """What is shielded from firms; None if nothing ever was."""
     unfinished: Mapped[dict[str, Any]] = mapped_column(default=dict)
     """A draft's incomplete or invalid input, as typed. A field is never both here and in `form`."""
     parties: Mapped[dict[str, PartyRight]] = mapped_column(JSONB, default=dict)
@@ -177,6 +181,10 @@ class Case(Base):
     )
     """Unstemmed, space-separated tokens of the case's text, for prefix search."""
     search_text: Mapped[str] = mapped_column(Computed(SEARCH_TEXT, persisted=True), deferred=True)
+
+    def form_for(self, actor: Actor) -> dict[str, Any]:
+        """Return the answers that the actor may see."""
+        return withheld_from(actor, self.withheld).form(self.form)
 
     @property
     def draft_values(self) -> dict[str, Any]:
@@ -295,3 +303,9 @@ class Case(Base):
     def may_be_appealed(self) -> bool:
         """Whether the case has an appealable decision, regardless of the appeal deadline."""
         return self.decision is not None and self.decision.appeal_until is not None
+
+
+def withheld_of(case_id: Mapped[str]) -> Mapped[Withheld | None]:
+    """Map `Case.withheld` on a row that is shown without its case being loaded."""
+    found = select(Case.withheld).where(Case.id == case_id).correlate_except(Case)
+    return column_property(found.scalar_subquery(), expire_on_flush=False)

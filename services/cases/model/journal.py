@@ -11,7 +11,7 @@ from services.cases.model.base import Base
 
 
 class JournalBacklog(Base):
-    """A case that was received before applications, answers and messages were journalled."""
+    """A case with records from an earlier release, or from its draft, that the journal lacks."""
 
     __tablename__ = "journal_backlog"
 

@@ -10,8 +10,9 @@ from sqlalchemy.orm import Mapped, column_property, mapped_column
 from services.cases.contract.types.enums import OrderKind, OrderStatus
 from services.cases.contract.types.orders import Crew, OrderDetails, OrderEntry, OrderRule
 from services.cases.contract.types.parties import FirmRef, PersonRef
+from services.cases.domain.withheld import Withheld
 from services.cases.model.base import Base, Json
-from services.cases.model.case import Case
+from services.cases.model.case import Case, withheld_of
 from services.cases.model.case_indexes import PLACED_LAT, PLACED_LON
 
 
@@ -37,6 +38,7 @@ class WorkOrder(Base):
     utility: Mapped[str]
     number: Mapped[str]
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"))
+    withheld: Mapped[Withheld | None] = withheld_of(case_id)
     case_number: Mapped[str | None] = column_property(
         select(Case.number).where(Case.id == case_id).scalar_subquery(), expire_on_flush=False
     )

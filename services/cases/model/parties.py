@@ -16,7 +16,9 @@ from services.cases.contract.types.parties import (
     PartyView,
     PersonRef,
 )
+from services.cases.domain.withheld import Withheld
 from services.cases.model.base import Base, Json
+from services.cases.model.case import withheld_of
 from services.cases.model.read_models import current_firm
 
 INVITED_OR_ACTIVE = text("state IN ('invited', 'active')")
@@ -94,6 +96,7 @@ class PreviousFirm(Base):
     utility: Mapped[str]
     until: Mapped[datetime]
     snapshot: Mapped[CaseView] = mapped_column("seen", Json(CaseView))
+    withheld: Mapped[Withheld | None] = withheld_of(case_id)
 
     def view(self) -> CaseView:
         """Return the snapshot as a read-only case view with no actions."""

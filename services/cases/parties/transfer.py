@@ -12,6 +12,7 @@ from services.cases.case.visible import VisibleCase
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
 from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
 from services.cases.contract.types.parties import Confirmation, FirmRef
+from services.cases.domain.withheld import Withheld
 from services.cases.store import (
     case_types,
     identity,
@@ -67,7 +68,7 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
         utility=row.utility,
         roles=frozenset({"reader"}),
     )
-    previous_firms.save(work, row, VisibleCase(work, row, actor=reader).view())
+    previous_firms.save(work, row, VisibleCase(work, row, actor=reader).whole_view())
     previous_firms.delete(work.session, row, firm.firm_id)
     for party in parties.list_current(work.session, row.id):
         if party.firm_id == firm.firm_id:
@@ -86,7 +87,7 @@ def _ask_for_new_application(case: LockedCase, firm: FirmRef, reason: str) -> No
     case_type = case_types.get_newest(work.session, row.utility, row.type, work.now)
     answers = {
         name: value
-        for name, value in without_reference(row.form).items()
+        for name, value in without_reference((row.withheld or Withheld()).form(row.form)).items()
         if name in case_type.fields and name not in case_type.attachment_fields
     }
     form, unfinished = case_type.read_draft(case_type.outdated_as_typed(answers))

@@ -26,7 +26,9 @@ def get_property_history(request: GetPropertyHistory, work: Work) -> PropertyHis
     session, asked = work.session, Property(**dict(request))
     found, total = store.list_cases(work, asked.plot)
     cases = [
-        views.TypedCase(row, keys, case_types.get(session, row.type, row.type_version))
+        views.TypedCase(
+            row, keys, case_types.get(session, row.type, row.type_version), row.form_for(work.actor)
+        )
         for row, keys in found
     ]
     former = _transferred(work, asked, besides={case.row.id for case in cases})

@@ -42,6 +42,8 @@ class TypedCase:
     row: Case
     meter_keys: dict[str, str | None]
     type: CaseType
+    form: dict[str, Any]
+    """The answers that the caller may see."""
 
     @property
     def link(self) -> CaseLink:
@@ -100,7 +102,7 @@ def _meter_reports(case: TypedCase) -> Iterator[tuple[str, str, PropertyMeterRep
     at = case.row.submitted_at
     if at is None or not case.counts or not any(case.meter_keys.values()):
         return
-    shown = case.type.visible(case.row.form)
+    shown = case.type.visible(case.form)
     events: dict[str, MeterEvent] = {
         NEW_METER: "fitted",
         OLD_METER: "removed" if removes_old_meter(shown) else "mentioned",
@@ -124,8 +126,8 @@ def separators(session: Session, cases: Sequence[TypedCase]) -> list[PropertySep
             case=case.link,
             type_title=case.row.type_title,
             status=case.row.status,
-            make=str(case.row.form.get(SEPARATOR_MAKE) or ""),
-            size=_number(case.row.form.get(SEPARATOR_SIZE)),
+            make=str(case.form.get(SEPARATOR_MAKE) or ""),
+            size=_number(case.form.get(SEPARATOR_SIZE)),
             duties=[
                 SeparatorDuty(
                     label=duty.terms.label, due_at=duty.due_at, answered_at=duty.answered_at
@@ -169,7 +171,7 @@ def surveys(session: Session, cases: Sequence[TypedCase]) -> list[PropertySurvey
 
 def _attached_surveys(cases: Sequence[TypedCase]) -> Iterator[PropertySurvey]:
     for case in cases:
-        attached = case.type.attachments(case.row.form).items()
+        attached = case.type.attachments(case.form).items()
         files = [document_id for document_id, field in attached if field.kind == SURVEY_KIND]
         if files and (at := case.row.submitted_at):
             yield PropertySurvey(
@@ -201,7 +203,7 @@ def _delivered_surveys(session: Session, cases: Sequence[TypedCase]) -> list[Pro
 def drawings(cases: Sequence[TypedCase]) -> Iterator[PropertyDrawing]:
     """Yield the routes and areas of the cases that are not void."""
     for case in cases:
-        for field, corners in case.type.drawings(case.row.form) if case.counts else ():
+        for field, corners in case.type.drawings(case.form) if case.counts else ():
             path = [(corner.lon, corner.lat) for corner in corners]
             is_area = field.type == "area"
             shape = (

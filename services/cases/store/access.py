@@ -11,9 +11,20 @@ from __future__ import annotations
 
 from typing import Any, Literal
 
-from sqlalchemy import BindParameter, ColumnElement, Text, and_, bindparam, exists, false, or_
+from sqlalchemy import (
+    BindParameter,
+    ColumnElement,
+    Text,
+    and_,
+    bindparam,
+    exists,
+    false,
+    or_,
+    type_coerce,
+)
+from sqlalchemy.dialects.postgresql import JSONB
 
-from services.cases.contract.readers import CASE_READERS, FIRM_READERS
+from services.cases.contract.readers import CASE_READERS, FIRM_READERS, STAFF_READERS
 from services.cases.contract.types.parties import Standing
 from services.cases.model import Case, KnownFirm
 from services.chassis.messages import Actor
@@ -23,6 +34,7 @@ Value = str | BindParameter[str]
 """A literal string, or a bind parameter of a cached statement."""
 UTILITY, FIRM_ID, ME = (bindparam(name, type_=Text) for name in ("utility", "firm_id", "me"))
 """The actor in a cached statement; `parameters` gives their values."""
+HAS_WITHHELD_ANSWERS = (type_coerce(Case.withheld, JSONB)["answers"].astext != "{}").is_(True)
 
 
 def parameters(actor: Actor) -> dict[str, Any]:
@@ -36,6 +48,11 @@ def side_of(actor: Actor) -> Side:
         return "firm"
     is_staff = actor.audience == "operator" and bool(actor.utility) and actor.has(*CASE_READERS)
     return "staff" if is_staff else "nobody"
+
+
+def reads_internal_text(actor: Actor) -> bool:
+    """Return whether the actor may read notes and opinions: staff, but not the utility's keys."""
+    return actor.audience == "operator" and actor.has(*STAFF_READERS)
 
 
 def is_firm_reader(actor: Actor) -> bool:

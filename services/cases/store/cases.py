@@ -15,6 +15,7 @@ from services.cases.contract.types.enums import Status
 from services.cases.contract.types.parties import CaseLink, ZoneView
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.transitions.base import APPEALED_OR_CLOSED
+from services.cases.domain.withheld import View, shown_to
 from services.cases.model import Case, CaseHistory
 from services.cases.store.access import (
     Side,
@@ -230,3 +231,15 @@ def next_number(session: Session, utility: str, at: datetime) -> str:
 def list_history(session: Session, case_id: str) -> Sequence[CaseHistory]:
     """Return the history entries of a case, oldest first."""
     return session.scalars(_HISTORY, {"case_id": case_id}).all()
+
+
+_WITHHELD = (
+    select(Case.withheld).where(Case.id == bindparam("case_id")).execution_options(**PLANNED)
+)
+
+
+def masked(work: Work, case_id: str, view: View) -> View:
+    """Return a view without what is shielded from the actor, for a case that is not loaded."""
+    if work.actor.audience != "contractor":
+        return view
+    return shown_to(work.actor, work.session.scalar(_WITHHELD, {"case_id": case_id}), view)

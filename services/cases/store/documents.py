@@ -79,8 +79,8 @@ def add_letter(work: Work, event: LetterIssued) -> bool:
     return work.session.execute(_ADD_LETTER, values).first() is not None
 
 
-def upsert_shielding(work: Work, event: DocumentShielded | ShieldingLifted) -> None:
-    """Store whether a document is shielded (hidden from firms), ignoring older revisions."""
+def upsert_shielding(work: Work, event: DocumentShielded | ShieldingLifted) -> bool:
+    """Store whether a document is hidden from firms. Return False for an outdated revision."""
     facts = {
         "shielded": isinstance(event, DocumentShielded),
         "shielding_revision": event.revision,
@@ -98,13 +98,12 @@ def upsert_shielding(work: Work, event: DocumentShielded | ShieldingLifted) -> N
         published=False,
         **facts,
     )
-    work.session.execute(
-        row.on_conflict_do_update(
-            index_elements=["document_id"],
-            set_=facts,
-            where=CaseDocument.shielding_revision < event.revision,
-        )
+    newer = row.on_conflict_do_update(
+        index_elements=["document_id"],
+        set_=facts,
+        where=CaseDocument.shielding_revision < event.revision,
     )
+    return work.session.scalar(newer.returning(CaseDocument.document_id)) is not None
 
 
 _SHIELDED = (

@@ -14,7 +14,7 @@ from services.chassis.db.work import Work
 
 BATCH_SIZE = 100
 _LAST_FORMS = """
-SELECT form FROM "case" WHERE id = ANY(ARRAY(
+SELECT form FROM "case" WHERE coalesce(withheld -> 'answers' = '{}', true) AND id = ANY(ARRAY(
     SELECT DISTINCT ON (type COLLATE "C") id FROM (
         SELECT id, type, contact_id, submitted_at FROM "case"
         WHERE utility = %(utility)s AND firm_id = %(firm_id)s

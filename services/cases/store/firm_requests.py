@@ -17,6 +17,7 @@ from services.cases.contract.types.firm_requests import (
 )
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.transitions.base import APPROVED
+from services.cases.domain.withheld import shown_to
 from services.cases.model import Case, FirmRequest, Letter
 from services.chassis.db.work import Work
 
@@ -95,7 +96,7 @@ def view(work: Work, request: FirmRequest, case: Case, *, waiting: bool) -> Firm
     """Build the view, hiding the case from a firm that has only asked to take it over."""
     actor = work.actor
     sees_case = actor.audience != "contractor" or actor.firm_id == case.firm.firm_id
-    return FirmRequestView(
+    whole = FirmRequestView(
         firm_request_id=request.id,
         kind=request.kind,
         state=state_of(request, work.now, waiting=waiting),
@@ -112,3 +113,4 @@ def view(work: Work, request: FirmRequest, case: Case, *, waiting: bool) -> Firm
         answer=request.answer,
         settled_at=request.settled_at,
     )
+    return shown_to(actor, case.withheld, whole)

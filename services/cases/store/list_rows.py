@@ -7,8 +7,8 @@ from datetime import datetime
 from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import Text, and_, any_, bindparam, case, func, null, select
-from sqlalchemy.dialects.postgresql import ARRAY
+from sqlalchemy import Text, and_, any_, bindparam, case, func, null, select, type_coerce
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from services.cases.contract.types.decisions import ProposalView
 from services.cases.contract.types.drafts import Edited
@@ -133,11 +133,14 @@ def read(work: Work, case_ids: Sequence[str]) -> list[ListedCase]:
 def _statement(side: access.Side) -> str:
     by_firm = side == "firm"
     reference = func.coalesce(Case.form[OWN_REFERENCE_FIELD].astext, "")
+    hides_client = type_coerce(Case.withheld, JSONB)["client"].as_boolean()
+    client = case((hides_client, ""), else_=Case.client_text)
     derived = {
         "has_decision": Case.decision.is_not(None),
         "current_firm_json": Case.current_firm,
         "proposal_json": null() if by_firm else Case.proposal,
         "own_reference": case((Case.parties.has_key(access.FIRM_ID), ""), else_=reference),
+        "client_text": client if by_firm else Case.client_text,
         "fitter": func.coalesce(Case.form[FITTER_FIELD].astext, ""),
         "zone_name": Zone.name,
         "tasks": firm_tasks.task_list() if by_firm else null(),

@@ -1,16 +1,27 @@
-"""Full-text search in case messages. Internal notes match for staff only."""
+"""Full-text search in the case messages that the caller may read."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, func, literal_column, select
-from sqlalchemy.dialects.postgresql import distinct_on
-from sqlalchemy.orm import Session
+from sqlalchemy import (
+    ColumnElement,
+    and_,
+    exists,
+    false,
+    func,
+    literal_column,
+    select,
+    true,
+    type_coerce,
+)
+from sqlalchemy.dialects.postgresql import JSONB, distinct_on
+from sqlalchemy.orm import Session, aliased
 
 from services.cases.model import Case, CaseMessage
 from services.cases.model.dialogue import MESSAGE_WORDS
+from services.cases.store.access import reads_internal_text
 from services.cases.store.dialogue import readable_by
 from services.chassis.messages import Actor
 
@@ -39,10 +50,18 @@ def excerpts(session: Session, actor: Actor, case_ids: Collection[str], q: str) 
 def _matches(actor: Actor, q: str) -> ColumnElement[bool]:
     return and_(
         CaseMessage.utility == actor.utility,
-        readable_by(actor.audience),
+        _readable(actor),
         literal_column(MESSAGE_WORDS).op("@@")(_query(q)),
         func.querytree(_query(q)) != "T",  # `-word` alone would match almost every message
     )
+
+
+def _readable(actor: Actor) -> ColumnElement[bool]:
+    if actor.audience != "contractor":
+        return true() if reads_internal_text(actor) else false()
+    case = aliased(Case)
+    withheld = type_coerce(case.withheld, JSONB)["messages"].has_key(CaseMessage.id)
+    return readable_by(actor.audience) & ~exists().where(case.id == CaseMessage.case_id, withheld)
 
 
 def _query(q: str) -> ColumnElement[Any]:

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Sequence
 
 from sqlalchemy.orm import Session
 
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.objections import Objection, ObjectionKind
 from services.cases.domain.statuses import BEING_HANDLED, ENDED
+from services.cases.store.access import reads_internal_text
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
@@ -47,8 +47,7 @@ ORDER BY o.at, o.id
 
 def are_visible_to(actor: Actor) -> bool:
     """Return whether the actor is staff or the system; firms and API keys see no objections."""
-    is_staff = actor.audience == "operator" and actor.has(*STAFF_READERS)
-    return is_staff or actor.audience == "system"
+    return reads_internal_text(actor) or actor.audience == "system"
 
 
 def list_by_case(

@@ -2,7 +2,7 @@
 
 The export covers the person's activity in the current portal and utility. Text written under their
 own name is always included. Form content belongs to the firm, so it is included only while the
-person can still see the case.
+person can still see the case and none of its answers is shielded.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ from services.cases.model import (
     WorkOrder,
 )
 from services.cases.store import chain_names
-from services.cases.store.access import visible
+from services.cases.store.access import HAS_WITHHELD_ANSWERS, visible
 from services.chassis.db.own_data import ACTIVITY, Rows, Section
 from services.chassis.housekeeping import Records
 from services.chassis.messages import Actor
@@ -62,7 +62,7 @@ def _key(case_id: Any, number: Any) -> ColumnElement[str]:
 
 
 def _if_visible(actor: Actor, content: Any, name: str) -> ColumnElement[Any]:
-    return case((visible(actor), content), else_=None).label(name)
+    return case((visible(actor) & ~HAS_WITHHELD_ANSWERS, content), else_=None).label(name)
 
 
 def _current_firm_name() -> ColumnElement[Any]:

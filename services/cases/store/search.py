@@ -29,7 +29,7 @@ from services.cases.contract.types.queue import MAX_TOTAL
 from services.cases.model import Case
 from services.cases.model.case_indexes import OWN_REFERENCE_FIELD, PIECES, SEARCH
 from services.cases.store import filters, list_rows, message_search, sorting
-from services.cases.store.access import side_of
+from services.cases.store.access import HAS_WITHHELD_ANSWERS, side_of
 from services.cases.store.list_rows import ListedCase
 from services.cases.store.words import (
     firm_mark,
@@ -87,6 +87,16 @@ class _Listing(NamedTuple):
     def conditions(self) -> Conditions:
         return _conditions(self.shape, self.wanted.sort, continued=self.continued)
 
+    @property
+    def not_by_withheld(self) -> Conditions:
+        """For firms, a case with withheld answers must match without its form."""
+        if side_of(self.work.actor) != "firm":
+            return ()
+        names = Case.number, Case.title, Case.place, Case.property_text, Case.type_text
+        text = func.concat_ws(" ", *names, Case.firm_name, Case.form[OWN_REFERENCE_FIELD].astext)
+        words = func.to_tsvector("norwegian", text), func.pieces_of(text), func.plain_text(text)
+        return (~HAS_WITHHELD_ANSWERS | matching(self.wanted.q, *words),)
+
     def run(self, statement: Select[Any, Any]) -> Hits:
         return self.work.session.connection().execute(statement, self.values).all()
 
@@ -131,6 +141,7 @@ def _count_hits(listing: _Listing, q: str) -> Select[int]:
         return _count_union(cases.where(Case.number == number))
     shared = listing.wanted.shared
     hits = cases.where(matching(q, *(SEARCHED_BY_PARTY if shared else SEARCHED)).is_(True))
+    hits = hits.where(*listing.not_by_withheld)
     if not shared and share_of_cases(work.session, q) <= FREQUENT:
         hits = hits.where(in_index(work.session, q))
     return _count_union(hits, cases.where(message_search.has_matching_message(work.actor, q)))
@@ -174,7 +185,8 @@ def _searched_with_messages(listing: _Listing) -> tuple[Hits, dict[str, str]]:
 
 def _searched(listing: _Listing) -> Hits:
     """Search with the query plan expected to be fastest for these terms (decision 43)."""
-    work, wanted, conditions = listing.work, listing.wanted, listing.conditions
+    work, wanted = listing.work, listing.wanted
+    conditions = (*listing.conditions, *listing.not_by_withheld)
     if wanted.shared:
         fits = matching(wanted.q, *SEARCHED_BY_PARTY).is_(True)
         return listing.first(select(Case.id).where(*conditions, fits))

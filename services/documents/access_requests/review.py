@@ -8,7 +8,7 @@ from services.chassis.db.work import Work
 from services.chassis.i18n import as_language
 from services.documents.access_requests import rules, store
 from services.documents.contract.access_requests import Obstacle, WholeRelease
-from services.documents.journal.store import naming_letters
+from services.documents.journal.store import repetitions
 from services.documents.letters.letter import catalogue
 from services.documents.model import AccessRequest, Document, RequestedDocument, Shielding
 from services.documents.store import documents
@@ -83,9 +83,9 @@ def review(work: Work, request: AccessRequest, *, lock: bool = False) -> list[Re
             shielding.scope if shielding else None,
             is_party=request.is_party,
             is_internal=row.direction == "internal",
-            only_names_file=shielding.along if shielding else _names_shielded_file(work, row),
+            may_reveal_another=shielding.along if shielding else _is_beside_shielding(work, row),
         )
-        title = (shielding.public_title or untitled) if shielding else row.title
+        title = (shielding.public_title or untitled) if shielding else row.public_title
         return Reviewed(item, row, shielding, copy, whole_release, title)
 
     return [
@@ -94,6 +94,6 @@ def review(work: Work, request: AccessRequest, *, lock: bool = False) -> list[Re
     ]
 
 
-def _names_shielded_file(work: Work, row: Document) -> bool:
-    is_generated = row.upload_id is None
-    return is_generated and naming_letters.find_cause(work.session, row, work.now) is not None
+def _is_beside_shielding(work: Work, row: Document) -> bool:
+    """Every generated document has the address, which any shielding masks in the public journal."""
+    return row.upload_id is None and repetitions.has_shielding(work.session, row.case_id)

@@ -42,13 +42,13 @@ def dates(details: AccessRequestDetails, today: date) -> tuple[date, date]:
 
 
 def whole_release(
-    scope: ShieldScope | None, *, is_party: bool, is_internal: bool, only_names_file: bool
+    scope: ShieldScope | None, *, is_party: bool, is_internal: bool, may_reveal_another: bool
 ) -> WholeRelease:
     """Return whether a document with a shielding of this scope may be released whole.
 
-    `only_names_file` marks a letter whose only secret is the name of a shielded file.
+    `may_reveal_another` marks a generated document whose only secrets are those of another entry.
     """
-    if only_names_file or (scope == "public" and is_party):
+    if may_reveal_another or (scope == "public" and is_party):
         return "needs_confirmation"
     if scope is not None:
         return "forbidden"

@@ -15,6 +15,7 @@ from services.chassis.clock import OSLO
 from services.documents.catalogue import legal_bases
 from services.documents.domain.case_rules import CLOSED
 from services.documents.model import ArchiveCase, ArchiveSettings, CaseAccess, Document, Shielding
+from services.documents.model.documents import NEUTRAL_TITLE
 
 CREATE = "no.ks.fiks.arkiv.v1.arkivering.arkivmelding.opprett"
 UPDATE = "no.ks.fiks.arkiv.v1.arkivering.arkivmelding.oppdater"
@@ -177,7 +178,9 @@ def _add_document(entry: Element, document: Document) -> None:
     kind = document.record or document.letter or document.kind
     _add_code(description, "dokumenttype", _DOCUMENT_TYPES.get(kind, "DOKUMENT"))
     _add_code(description, "dokumentstatus", "F")
-    _add(description, "tittel", _clean(document.filename) or name)
+    # Archives publish this title too, and a later shielding does not update it.
+    _add(description, "tittel", document.filename if is_generated else NEUTRAL_TITLE)
+    _add(description, "beskrivelse", None if is_generated else document.filename)
     _add_code(description, "tilknyttetRegistreringSom", "H")
     file = SubElement(description, "dokumentobjekt")
     _add(file, "versjonsnummer", 1)
@@ -198,8 +201,12 @@ def _add_titles(parent: Element, entry: Entry) -> None:
     _add(
         parent,
         "offentligTittel",
-        (_clean(shielding.public_title) or MASKED) if shielding else title,
+        (_clean(shielding.public_title) or MASKED) if shielding else _public_title(entry.document),
     )
+
+
+def _public_title(document: Document) -> str:
+    return _clean(document.public_title) or NEUTRAL_TITLE
 
 
 def _add_shielding(element: Element, shielding: Shielding) -> None:

@@ -143,9 +143,13 @@ class DecisionUnopened(Event):
 class DocumentPublished(DocumentEvent):
     """The utility added a document to the case, and the case's firms can now see it."""
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"filename"})
+
 
 class DocumentShielded(DocumentEvent):
     """A document was hidden from firms. `revision` increases with each change to its shielding."""
+
+    unaudited: ClassVar[frozenset[str]] = frozenset({"filename"})
 
     revision: int
     media_type: str | None
@@ -159,10 +163,28 @@ class ShieldingLifted(DocumentEvent):
     Staff lifted the shielding or limited it to the public, or it expired.
     """
 
+    unaudited: ClassVar[frozenset[str]] = frozenset({"filename"})
+
     revision: int
     media_type: str | None
     why: Literal["lifted", "ended"]
     reason: str
+
+
+class TextWithheld(Event):
+    """All that firms may not read on a case because its journal entries are shielded from them."""
+
+    aggregate_kind: ClassVar[str] = "case"
+    aggregate_field: ClassVar[str] = "case_id"
+    audited: ClassVar[bool] = False
+
+    case_id: str
+    revision: int
+    """The event with the highest revision replaces the others."""
+    sources: list[str]
+    """The `CaseRecord.source` of each shielded record."""
+    passages: list[str]
+    """The entries' free text, as `passages_of` returns it."""
 
 
 class JournalKept(Event):
@@ -244,8 +266,11 @@ class DisposalOrdered(Event):
 
     aggregate_kind: ClassVar[str] = "case"
     aggregate_field: ClassVar[str] = "case_id"
+    unaudited: ClassVar[frozenset[str]] = frozenset({"sources"})
 
     case_id: str
     rule_id: str
     unchanged_since: datetime
     """A case that changed after this time is retained."""
+    sources: list[str] | None = None
+    """The `CaseRecord.source` of each archived record. None in events of earlier releases."""

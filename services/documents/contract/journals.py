@@ -36,6 +36,10 @@ class PublicJournalSettings(Message):
     since: date | None = None
     """The first published day. None if the public journal is off."""
     delay_days: int = 3
+    omitted_types: list[str] = []
+    """The codes of the case types that are not published."""
+    types_without_address: list[str] = []
+    """The codes of the case types that are published without the case's address."""
     version: str = ""
     """Send as `seen` to detect a concurrent change."""
 

@@ -48,7 +48,7 @@ LetterKind = Literal[
     "firm_decision",
     "completion",
 ]
-RecordKind = Literal["application", "answer", "message", "appeal", "outcome"]
+RecordKind = Literal["application", "answer", "message", "appeal", "outcome", "order", "internal"]
 """What a generated journal entry records. Outcomes that have a letter are entered as letters."""
 CorrectedField = Literal["title", "correspondent", "dated_on"]
 ShieldScope = Literal["party", "public"]

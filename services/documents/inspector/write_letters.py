@@ -15,10 +15,10 @@ from services.documents.domain.letter_content import CONTENTS
 from services.documents.inspector.idle import machine_is_idle
 from services.documents.inspector.metrics import LETTERS
 from services.documents.inspector.quarantine import inspector
-from services.documents.journal.letter_shielding import shield_new_letter
+from services.documents.journal.letter_shielding import shield_new
 from services.documents.letters import issuing
 from services.documents.letters.letter import Letter, compose
-from services.documents.model import Document, LetterJob
+from services.documents.model import LetterJob
 from services.documents.store import documents, letters
 from services.documents.store.files import store_content
 
@@ -85,7 +85,7 @@ def _enter(claim: Claim, letter: Letter, sha256: str) -> bool:
         issuing.enter(
             work, letter, job.document_id, job.case_id, sha256=sha256, size=len(letter.pdf)
         )
-        shield_new_letter(work, work.session.get_one(Document, job.document_id))
+        shield_new(work, job.case_id, [job.document_id])
         return True
 
 

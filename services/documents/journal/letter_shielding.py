@@ -1,4 +1,4 @@
-"""Keeps the shielding of letters in step with that of the files that they mention."""
+"""Applies an entry's shielding to the documents that reveal it, and to its text on the case."""
 
 from __future__ import annotations
 
@@ -7,24 +7,33 @@ from typing import Literal
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
+from services.documents.contract.events import TextWithheld
 from services.documents.contract.types import Shield, ShieldScope
 from services.documents.journal.locked_document import LockedDocument
-from services.documents.journal.store import naming_letters
-from services.documents.model import Document
+from services.documents.journal.store import repetitions
+from services.documents.model import CaseAccess, Document
 
 
 def shield_with_letters(
     document: LockedDocument, shield: Shield, chosen: Collection[str] | None = None
 ) -> None:
-    """Shield a document and the `chosen` letters that mention it; None chooses them all.
-
-    A letter that has its own `public` shielding retains its terms. Only its scope is widened, for
-    as long as the file is hidden from firms.
-    """
+    """Shield a document and the `chosen` ones that reveal it; None chooses them all."""
     work = document.work
-    mentioning = naming_letters.list_mentioning(work.session, document.row, shield.scope)
     document.shield(shield)
-    for row in mentioning:
+    shield_revealing(work, document.row, shield, chosen)
+    relax_letters(work, document.row.case_id, "lifted", work.actor)
+
+
+def shield_revealing(
+    work: Work, entry: Document, shield: Shield, chosen: Collection[str] | None = None
+) -> None:
+    """Shield the generated documents that reveal a shielded entry.
+
+    One that has its own `public` shielding retains its terms. Only its scope is widened, for as
+    long as the entry is hidden from firms.
+    """
+    _lock_case(work, entry.case_id)  # a letter that is being issued is seen here, or sees this
+    for row in repetitions.list_revealing(work.session, entry, shield.scope):
         if chosen is not None and row.id not in chosen:
             continue
         letter = LockedDocument.lock(work, row)
@@ -35,56 +44,78 @@ def shield_with_letters(
             _shield_along(letter, shield, shield.scope)
         else:
             letter.shield(current.terms(scope="party"), widened=True)
-    relax_letters(work, document.row.case_id, "lifted", work.actor)
 
 
-def shield_new_letter(work: Work, row: Document) -> None:
-    """Shield a newly issued letter from the public if it mentions a shielded file."""
-    if cause := naming_letters.find_cause(work.session, row, work.now):
-        _shield_along(LockedDocument.lock(work, row), cause, "public")
+def shield_new(work: Work, case_id: str, document_ids: Collection[str]) -> None:
+    """Shield newly generated documents that reveal a shielded entry.
 
-
-def shield_new_record(work: Work, row: Document) -> None:
-    """Shield a new generated entry that mentions a shielded file.
-
-    An application that an upgrade adds is hidden from firms with the file, as its receipt was.
-    Firms can read other records on the case page, so those are hidden from the public only.
+    One that only names a file was written for the firm, and is hidden from the public alone. An
+    application that an upgrade adds is hidden from firms with the file, as its receipt was.
     """
-    if cause := naming_letters.find_cause(work.session, row, work.now):
-        scope = cause.scope if row.record == "application" else "public"
-        _shield_along(LockedDocument.lock(work, row), cause, scope)
+    if not document_ids or not repetitions.has_shielding(work.session, case_id):
+        return
+    for document_id in document_ids:
+        row = work.session.get_one(Document, document_id)
+        if cause := repetitions.find_cause(work.session, row, work.now):
+            same_scope = cause.is_repeated or row.record == "application"
+            scope = cause.terms.scope if same_scope else "public"
+            _shield_along(LockedDocument.lock(work, row), cause.terms, scope)
+    publish_withheld(work, case_id)
 
 
 def relax_letters(
     work: Work, case_id: str, why: Literal["lifted", "ended"], by: Actor, reason: str = ""
 ) -> None:
-    """Lift or narrow the shieldings of a case's letters that their files no longer require."""
-    work.session.flush()
-    for row in naming_letters.list_dependent(work.session, case_id):
+    """Lift or narrow the shieldings of a case's documents that no entry requires any longer."""
+    _lock_case(work, case_id)
+    for row in repetitions.list_dependent(work.session, case_id):
         letter = LockedDocument.lock(work, row)
-        current, cause = letter.shielding, naming_letters.find_cause(work.session, row, work.now)
-        if current is None or (cause and cause.scope == "party"):
+        current, cause = letter.shielding, repetitions.find_cause(work.session, row, work.now)
+        if current is None or (cause and cause.terms.scope == "party"):
             continue
         if current.widened:
             letter.shield(current.terms(scope="public"))
         elif current.along and cause is None:
             letter.lift_shielding(why, by=by, reason=reason)
         elif current.along and cause and current.scope == "party":
-            _shield_along(letter, cause, "public")
+            _shield_along(letter, cause.terms, "public")
+    publish_withheld(work, case_id)
 
 
-def expire(document: LockedDocument, by: Actor) -> None:
-    """End an expired shielding. A letter stays shielded while a file still requires it."""
+def end(
+    document: LockedDocument, why: Literal["lifted", "ended"], by: Actor, reason: str = ""
+) -> None:
+    """End a shielding, or replace it with that of an entry which the document would reveal.
+
+    Staff release such a document by lifting the replacement too. Raises NotShielded.
+    """
     work, current = document.work, document.shielding
-    if current and (current.along or current.widened):
-        cause = naming_letters.find_cause(work.session, document.row, work.now)
-        if cause:
-            _shield_along(document, cause, cause.scope if current.scope == "party" else "public")
+    cause = repetitions.find_cause(work.session, document.row, work.now)
+    if current and cause:
+        is_dependent = current.along or current.widened
+        if (why == "ended") if is_dependent else cause.is_repeated:
+            scope = cause.terms.scope if current.scope == "party" else "public"
+            _shield_along(document, cause.terms, scope)
             return
-    document.lift_shielding("ended", by=by)
+    document.lift_shielding(why, by=by, reason=reason)
+
+
+def publish_withheld(work: Work, case_id: str, *, again: bool = False) -> None:
+    """Publish what firms may not read on the case, if that has changed or `again` is set."""
+    case = _lock_case(work, case_id)
+    found = repetitions.find_withheld(work.session, case_id)
+    last = case.withheld or {"revision": 0, "sources": [], "passages": []}
+    if again or last != last | found:
+        case.withheld = {**found, "revision": last["revision"] + 1}
+        work.emit(TextWithheld(case_id=case_id, **case.withheld), utility=case.utility)
+
+
+def _lock_case(work: Work, case_id: str) -> CaseAccess:
+    work.session.flush()
+    return work.session.get_one(CaseAccess, case_id, with_for_update=True, populate_existing=True)
 
 
 def _shield_along(letter: LockedDocument, cause: Shield, scope: ShieldScope) -> None:
-    """Apply a file's terms to a letter, whose own title does not name the file."""
+    """Apply an entry's terms to a generated document, whose own title reveals nothing."""
     own = {"scope": scope, "public_title": letter.row.title[:200]}
     letter.shield(cause.model_copy(update=own), along=True)

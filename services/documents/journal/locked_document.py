@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any, Literal
 
+from sqlalchemy import null
+
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor
@@ -249,6 +251,7 @@ class LockedDocument:
             public_correspondent=shield.public_correspondent,
             along=along,
             widened=widened,
+            apply_at=null(),
             shielded_at=work.now,
             shielded_by_id=work.actor.user_id,
             shielded_by_name=work.actor.name,

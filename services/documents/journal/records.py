@@ -20,17 +20,19 @@ DOCUMENT_KINDS: dict[RecordKind, str] = {
     "message": "MELDING",
     "appeal": "KLAGEBREV",
     "outcome": "UTFALL",
+    "order": "BESTILLING",
+    "internal": "NOTAT",
 }
 
 
 def add_records(
     work: Work, case: LockedCase, event: CaseEvent, written: Iterable[CaseRecord]
-) -> list[str]:
-    """Add the records that the case lacks, and return their ids for the caller to number.
+) -> dict[str, CaseRecord]:
+    """Add the records that the case lacks, and return them by id for the caller to number.
 
     Like a receipt, each has its text fixed now and its PDF rendered on first access.
     """
-    added = []
+    added = {}
     for record in written:
         # Only earlier releases accepted a notice without a letter.
         if record.subject == "accept_notice" and records.has_letter(
@@ -44,7 +46,7 @@ def add_records(
             id=document_id,
             utility=case.utility,
             case_id=case.case_id,
-            journal_type="I" if record.incoming else "U",
+            journal_type="X" if record.internal else "I" if record.incoming else "U",
             firm_id=(record.firm_id or event.firm.firm_id) if record.incoming else None,
             filename=composed.filename,
             title=composed.title,
@@ -52,11 +54,11 @@ def add_records(
             kind=DOCUMENT_KINDS[composed.kind],
             record=composed.kind,
             source=record.source,
-            correspondent=composed.correspondent,
+            correspondent="" if record.internal else composed.correspondent,
             by=record.by or composed.sheet["sender"],
             at=record.at,
             sheet=composed.sheet,
         )
         if is_new:
-            added.append(document_id)
+            added[document_id] = record
     return added

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.documents.journal import letter_shielding
 from services.documents.journal.locked_document import LockedDocument
-from services.documents.journal.store import registration
+from services.documents.journal.store import registration, repetitions
 from services.documents.store import documents
+
+ROLLOUT = timedelta(hours=1)
+"""How long an earlier release may run beside this one, and discard events that it does not know."""
 
 
 def register_entries(work: Work) -> int:
@@ -23,7 +28,27 @@ def lift_ended_shieldings(work: Work) -> int:
     found = documents.lock_ended_shieldings(work.session, work.now)
     for shielding, row in found:
         system = Actor.system("documents", row.utility)
-        letter_shielding.expire(LockedDocument(work, row, shielding), system)
+        letter_shielding.end(LockedDocument(work, row, shielding), "ended", system)
     for case_id, utility in sorted({(row.case_id, row.utility) for _, row in found}):
         letter_shielding.relax_letters(work, case_id, "ended", Actor.system("documents", utility))
     return len(found)
+
+
+def apply_inherited_shieldings(work: Work) -> int:
+    """Extend the shieldings of earlier releases, which hid only the PDF, to the entries' text.
+
+    Each is published once more after the rollout.
+    """
+    rows = repetitions.list_inherited(work.session, work.now)
+    for row in rows:
+        shielding = LockedDocument.lock(work, row).shielding
+        if shielding is None or shielding.apply_at is None:
+            continue
+        is_first, shielding.apply_at = shielding.apply_at < shielding.shielded_at, None
+        if row.upload_id or shielding.along or shielding.widened:
+            continue
+        if is_first:
+            letter_shielding.shield_revealing(work, row, shielding.terms())
+            shielding.apply_at = work.now + ROLLOUT
+        letter_shielding.publish_withheld(work, row.case_id, again=True)
+    return len(rows)

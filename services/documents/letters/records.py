@@ -26,6 +26,7 @@ _KINDS: dict[RecordSubject, RecordKind] = {
     "answer_duty": "answer",
     "message": "message",
     "appeal": "appeal",
+    "time_requested": "answer",
 }
 
 
@@ -64,6 +65,8 @@ def compose(
     texts = catalogue().bound(language)
     firm = record.firm_name or case.firm.name
     sender, recipient = (firm, utility) if record.incoming else (utility, firm)
+    if record.internal:
+        recipient = utility
     title, local = _title(record, case, texts), record.at.astimezone(OSLO)
     references = {
         "common.number": case.number,
@@ -79,7 +82,8 @@ def compose(
         "sender": sender,
         "date": [local.year, local.month, local.day],
         "recipient": [recipient],
-        "references": [[texts(label), value] for label, value in references.items() if value],
+        "references": [[texts(label), value] for label, value in references.items() if value]
+        + [[texts(f"record.fact.{name}"), _say(value, language)] for name, value in record.facts],
         "body": _body(record, texts),
         "greeting": [texts("record.sent_by"), record.by, sender],
         "unsigned": texts("record.generated"),
@@ -88,10 +92,16 @@ def compose(
         "page": texts("common.page"),
         "of": texts("common.of"),
     }
-    kind = _KINDS.get(record.subject, "outcome")
+    kind = _kind(record)
     name = f"{texts(f'record.filename.{kind}')} {case.number or ''}".rstrip()
     journal_title = _title(record, case, catalogue().bound(JOURNAL_LANGUAGE))
     return ComposedRecord(kind, journal_title, f"{name}.pdf", firm, sheet)
+
+
+def _kind(record: CaseRecord) -> RecordKind:
+    if record.internal:
+        return "internal"
+    return "order" if record.subject.startswith("order_") else _KINDS.get(record.subject, "outcome")
 
 
 def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
@@ -100,7 +110,9 @@ def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
     if subject == "message":
         subject = "message_in" if record.incoming else "message_out"
     case_type = _say(case.type_title, texts.language)
-    return texts(f"record.title.{subject}", type=case_type, letter=record.letter or "").strip()
+    order = _say(dict(record.facts).get("order", {}), texts.language)
+    values = {"type": case_type, "letter": record.letter or "", "order": order}
+    return texts(f"record.title.{subject}", **values).strip()
 
 
 def _body(record: CaseRecord, texts: BoundTexts) -> list[bodies.Block]:

@@ -35,6 +35,7 @@ class AccessRequest(Base):
     note: Mapped[str] = mapped_column(default="")
     letter: Mapped[dict[str, Any] | None] = mapped_column(deferred=True)
     """The answer letter's layout input, which fully determines its PDF."""
+    is_journalled: Mapped[bool] = mapped_column(default=False, server_default="false")
 
     @property
     def reference(self) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from sqlalchemy import Index, text
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.cases.contract.types.enums import Status, WaitingOn
@@ -60,6 +61,9 @@ class CaseAccess(Base):
     firm_name: Mapped[str] = mapped_column(server_default="")
     firm_orgnr: Mapped[str] = mapped_column(server_default="")
     caseworker: Mapped[str] = mapped_column(server_default="")
+
+    withheld: Mapped[dict[str, Any] | None] = mapped_column(JSONB(none_as_null=True))
+    """The fields of the case's last `TextWithheld` event."""
 
     @property
     def journal_title(self) -> str:

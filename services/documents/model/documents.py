@@ -5,12 +5,13 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any, Literal
 
-from sqlalchemy import BigInteger, Index, UniqueConstraint, text
+from sqlalchemy import BigInteger, ColumnElement, Index, UniqueConstraint, case, func, text
 from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
-from services.documents.catalogue import legal_bases
+from services.documents.catalogue import kinds, legal_bases
 from services.documents.contract.parts import part_count
 from services.documents.contract.surveys import SurveyView
 from services.documents.contract.types import (
@@ -28,8 +29,10 @@ from services.documents.contract.types import (
     ShieldScope,
     UploadView,
 )
+from services.documents.domain import filenames
 from services.documents.model.base import Base
 
+NEUTRAL_TITLE = "Vedlegg"
 ENTRY_WORDS = "journal_words(title, correspondent, filename)"
 """SQL for the searchable words of a journal entry, as they are indexed."""
 
@@ -253,6 +256,21 @@ class Document(Base):
         """
         return DIRECTIONS[self.journal_type]
 
+    @hybrid_property
+    def public_title(self) -> str:
+        """The title that the public may see while the entry is unshielded; never a file name."""
+        is_file_name = self.title in (self.filename, filenames.stem(self.filename))
+        is_chosen = self.title in kinds.table().titles.values() or self.letter or self.record
+        return NEUTRAL_TITLE if is_file_name and not is_chosen else self.title
+
+    @public_title.inplace.expression
+    @classmethod
+    def _public_title_sql(cls) -> ColumnElement[str]:
+        stem = func.regexp_replace(cls.filename, r"\.[^.]*$", "")
+        is_file_name = cls.title.in_((cls.filename, stem)) & cls.upload_id.is_not(None)
+        is_chosen = cls.title.in_(list(kinds.table().titles.values()))
+        return case((is_file_name & ~is_chosen, NEUTRAL_TITLE), else_=cls.title)
+
     def view(self, shielding: Shielding | None = None) -> DocumentView:
         """Return the document's view, with its active shielding if given."""
         opening = self.remind_at and Opening(opened_at=self.opened_at, reminded_at=self.reminded_at)
@@ -319,9 +337,7 @@ class Shielding(Base):
     ends_at: Mapped[datetime | None]
     """The expiry instant: midnight after `ends_on`."""
     along: Mapped[bool] = mapped_column(default=False)
-    """Whether this letter was hidden because it mentions a shielded file, and reappears with that
-    file.
-    """
+    """Whether the document is shielded only because it reveals another entry."""
     scope: Mapped[ShieldScope] = mapped_column(default="party", server_default="party")
     public_correspondent: Mapped[bool] = mapped_column(default=False, server_default="false")
     """Whether the public journal may show the sender or recipient."""
@@ -329,6 +345,8 @@ class Shielding(Base):
     """Whether this is a letter's own `public` shielding, which has the scope `party` only while
     the letter mentions a file that is hidden from firms.
     """
+    apply_at: Mapped[datetime | None] = mapped_column(server_default="epoch")
+    """When a periodic task is to apply it to the entry's text; set only for earlier releases."""
     shielded_at: Mapped[datetime]
     shielded_by_id: Mapped[str]
     shielded_by_name: Mapped[str]

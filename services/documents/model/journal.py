@@ -69,3 +69,5 @@ class PublicJournal(Base):
     """The first published day. None switches the public journal off."""
     delay_days: Mapped[int]
     """Days that staff have to shield an entry before it is published."""
+    omitted_types: Mapped[list[Any]] = mapped_column(server_default="[]")
+    types_without_address: Mapped[list[Any]] = mapped_column(server_default="[]")

@@ -58,4 +58,4 @@ class Disposal(Base):
     disposed_at: Mapped[datetime | None]
     archive_number: Mapped[str]
     documents: Mapped[int]
-    """The number of documents deleted."""
+    """The number of documents deleted; until then, the journal's length at the order."""

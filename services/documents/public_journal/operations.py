@@ -45,10 +45,16 @@ def set_public_journal(request: SetPublicJournal, work: Work) -> PublicJournalSe
         raise RoleMissing
     utility = work.actor.utility
     stored = work.session.get(PublicJournal, utility, with_for_update=True)
-    request.ensure_newest(_settings(stored).version)
-    row = PublicJournal(utility=utility, since=request.since, delay_days=request.delay_days)
+    before = _settings(stored)
+    request.ensure_newest(before.version)
+    types = {"omitted_types", "types_without_address"}
+    chosen = before.model_dump(include=types) | request.model_dump(include=types, exclude_none=True)
+    row = PublicJournal(
+        utility=utility, since=request.since, delay_days=request.delay_days, **chosen
+    )
     work.session.merge(row)
     facts = request.model_dump(mode="json", include={"since", "delay_days"})
+    facts |= {name: codes for name, codes in chosen.items() if codes}
     work.record("public_journal_set", chain=f"utility:{utility}", facts=facts)
     return _settings(row)
 

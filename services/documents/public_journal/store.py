@@ -18,6 +18,7 @@ from services.chassis.db import cursors
 from services.chassis.norway import end_of_day, start_of_day
 from services.documents.contract.operations.journal import ListPublicJournal
 from services.documents.model import CaseAccess, Document, Shielding
+from services.documents.model.journal import PublicJournal
 
 _NUMBER = re.compile(r"[0-9]{1,9}")
 _other, _its_shielding = aliased(Document), aliased(Shielding)
@@ -32,7 +33,7 @@ def _case_has_shielded(*which: ColumnElement[bool]) -> ColumnElement[bool]:
     )
 
 
-_TITLE = case((Shielding.id.is_(None), Document.title), else_=Shielding.public_title)
+_TITLE = case((Shielding.id.is_(None), Document.public_title), else_=Shielding.public_title)
 _CORRESPONDENT = case(
     (
         _case_has_shielded(
@@ -43,7 +44,8 @@ _CORRESPONDENT = case(
     else_=Document.correspondent,
 )
 """A name that is shielded in one entry is masked in all the entries of the case."""
-_PLACE = case((_case_has_shielded(), ""), else_=CaseAccess.place)
+_HIDES_ADDRESS = PublicJournal.types_without_address.has_key(CaseAccess.type)
+_PLACE = case((_HIDES_ADDRESS | _case_has_shielded(), ""), else_=CaseAccess.place)
 """An address identifies the people who live there, so any shielding in the case masks it."""
 
 
@@ -68,6 +70,7 @@ def list_entries(
             _PLACE.label("place"),
         )
         .join(CaseAccess, CaseAccess.case_id == Document.case_id)
+        .join(PublicJournal, PublicJournal.utility == Document.utility)
         .outerjoin(
             Shielding, and_(Shielding.document_id == Document.id, Shielding.lifted_at.is_(None))
         )
@@ -78,6 +81,7 @@ def list_entries(
             Document.journal_type.in_(("I", "U")),
             Document.sent_at >= start_of_day(first),
             Document.sent_at < end_of_day(last),
+            ~PublicJournal.omitted_types.has_key(CaseAccess.type),
             *_matching(wanted.q),
         )
         .order_by(Document.journal_year.desc(), Document.journal_sequence.desc())

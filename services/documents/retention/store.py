@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, Row, and_, delete, exists, func, select, t
 from sqlalchemy.orm import Session
 
 from services.cases.contract.types.enums import Status
+from services.documents.access_requests import journal
 from services.documents.access_requests.store import has_open_request
 from services.documents.archive.store import delete_for_case, is_confirmed
 from services.documents.contract.retention import RetentionRuleNotFound
@@ -77,7 +78,8 @@ def cutoff(rule: RetentionRule, now: datetime) -> datetime:
 def _is_old_enough(rule: RetentionRule, now: datetime) -> ColumnElement[bool]:
     """Filter to ended cases of the rule's type. One without entries was never archived."""
     entries = Document.case_id == CaseAccess.case_id, Document.journal_number.is_not(None)
-    last_entry = select(func.max(Document.sent_at)).where(*entries).scalar_subquery()
+    is_casework = Document.source.startswith(journal.SOURCE).is_not(True)
+    last_entry = select(func.max(Document.sent_at)).where(*entries, is_casework).scalar_subquery()
     return and_(
         CaseAccess.utility == rule.utility,
         CaseAccess.type == rule.type,
@@ -102,12 +104,20 @@ def count_reached(session: Session, rule: RetentionRule, now: datetime) -> tuple
 def list_due(
     session: Session, rule: RetentionRule, now: datetime, limit: int
 ) -> Sequence[CaseAccess]:
-    """List cases that are due for disposal and have no recent order."""
+    """List cases that are due for disposal and have no recent order with as many entries."""
     ordered = exists().where(
-        Disposal.case_id == CaseAccess.case_id, Disposal.ordered_at > now - ORDER_AGAIN_AFTER
+        Disposal.case_id == CaseAccess.case_id,
+        Disposal.ordered_at > now - ORDER_AGAIN_AFTER,
+        Disposal.documents == CaseAccess.journal_length,
     )
     due = select(CaseAccess).where(_is_old_enough(rule, now), _may_be_deleted(), ~ordered)
     return session.scalars(due.limit(limit)).all()
+
+
+def list_sources(session: Session, case_id: str) -> list[str]:
+    """List the sources of the case's records."""
+    sources = session.scalars(select(Document.source).where(Document.case_id == case_id))
+    return sorted(filter(None, sources))
 
 
 def archive_number(session: Session, case_id: str) -> str:

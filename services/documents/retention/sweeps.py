@@ -30,11 +30,14 @@ def order_disposals(work: Work) -> int:
                     rule_id=rule.id,
                     ordered_at=work.now,
                     archive_number=store.archive_number(work.session, case.case_id),
-                    documents=0,
+                    documents=case.journal_length,
                 )
             )
             order = DisposalOrdered(
-                case_id=case.case_id, rule_id=rule.id, unchanged_since=store.cutoff(rule, work.now)
+                case_id=case.case_id,
+                rule_id=rule.id,
+                unchanged_since=store.cutoff(rule, work.now),
+                sources=store.list_sources(work.session, case.case_id),
             )
             work.emit(order, utility=case.utility, by=Actor.system("documents", case.utility))
             ordered += 1

@@ -12,7 +12,7 @@ from services.chassis.db.tables import Audit
 from services.chassis.db.trail import ids_of
 from services.chassis.housekeeping import Records
 from services.chassis.messages import Actor
-from services.documents.model import AccessRequest, CaseAccess, Document, Upload
+from services.documents.model import AccessRequest, CaseAccess, Disposal, Document, Upload
 from services.documents.store.access import is_on_side_of, shown_to_firms
 
 NUMBER = func.coalesce(CaseAccess.number, "").label("about")
@@ -63,7 +63,8 @@ def sent_cases_only() -> ColumnElement[bool]:
     """Filter out audit entries about drafts, whose files are private to the firm."""
     case_id = func.split_part(Audit.chain, ":", 2)
     sent = exists().where(CaseAccess.case_id == case_id, CaseAccess.number.is_not(None))
-    return or_(~Audit.chain.startswith("case:") & ~Audit.chain.startswith("reads:"), sent)
+    disposed = exists().where(Disposal.case_id == case_id)
+    return or_(~Audit.chain.startswith("case:") & ~Audit.chain.startswith("reads:"), sent, disposed)
 
 
 def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mapping[str, str]:
@@ -72,7 +73,10 @@ def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mappin
     known = select(CaseAccess.case_id, CaseAccess.number).where(
         CaseAccess.case_id.in_(ids.values()), CaseAccess.utility == utility
     )
-    numbers = {case_id: number or "" for case_id, number in session.execute(known)}
+    disposed = select(Disposal.case_id, Disposal.number).where(
+        Disposal.case_id.in_(ids.values()), Disposal.utility == utility
+    )
+    numbers = {case_id: number or "" for case_id, number in session.execute(known.union(disposed))}
     if requests := ids_of(chains, "access_request"):
         rows = select(AccessRequest).where(
             AccessRequest.id.in_(requests.values()), AccessRequest.utility == utility

@@ -57,6 +57,7 @@ from services.cases.domain.documentation import documentation_due, ensure_day_of
 from services.cases.domain.inspections import needs_reinspection
 from services.cases.domain.transitions.base import TO_BE_BUILT
 from services.cases.domain.water import Water
+from services.cases.domain.withheld import shown_to
 from services.cases.model import DeliveredItem
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import completion, documents, freezes, objections, orders
@@ -67,14 +68,18 @@ from services.chassis.norway import start_of_day
 
 def get_checklist(request: GetChecklist, work: Work) -> Checklist:
     """Return the final documentation checklist; empty before approval. Raises CaseNotFound."""
-    return GuardedCase.load(work, request.case_id).after_approval.checklist()
+    case = GuardedCase.load(work, request.case_id)
+    return shown_to(work.actor, case.row.withheld, case.after_approval.checklist())
 
 
 def list_owed_documentation(request: ListOwedDocumentation, work: Work) -> OwedDocumentations:
     """List the visible cases with missing final documentation, soonest due first."""
     rows, following = completion.page_owed(work, request)
     kinds = objections.kinds_by_case(work, [row.id for row in rows])
-    items = [_owed(GuardedCase(work, row), kinds[row.id]) for row in rows]
+    items = [
+        shown_to(work.actor, row.withheld, _owed(GuardedCase(work, row), kinds[row.id]))
+        for row in rows
+    ]
     return OwedDocumentations(items=items, next=following)
 
 

@@ -49,12 +49,14 @@ class CaseEvent(Event):
     """Ids of the firms that owned the case before a transfer."""
     record: CaseRecord | None = None
     """What was written in this step, if it enters the journal without a letter or file."""
+    steps: list[CaseRecord] = []
+    """Records of transfers, deadlines, orders and opinions, which enter the journal too."""
 
     @classmethod
     def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
         """Omit personal details and written text from the audit log, which cannot be erased."""
         super().__pydantic_init_subclass__(**kwargs)
-        cls.unaudited |= {"customer", "own_reference", "record"}
+        cls.unaudited |= {"customer", "own_reference", "record", "steps"}
 
     @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
     @property

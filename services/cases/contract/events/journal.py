@@ -10,10 +10,22 @@ from services.chassis.messages import Event
 
 
 class JournalRestated(CaseEvent):
-    """Everything written on a case so far, oldest first. The journal adds what it lacks."""
+    """What was written on a case earlier, oldest first. The journal adds what it lacks."""
 
     unaudited: ClassVar[frozenset[str]] = frozenset({"records"})
     records: list[CaseRecord]
+
+
+class OpinionRecorded(CaseEvent):
+    """A unit's opinion, in `steps`, for the journal. Firms must not learn of it."""
+
+    audited: ClassVar[bool] = False
+
+
+class ShieldingChanged(CaseEvent):
+    """A document or text was hidden from the case's firms, or shown to them again."""
+
+    audited: ClassVar[bool] = False
 
 
 class CaseDisposed(Event):

@@ -141,6 +141,8 @@ class CaseView(CaseRow):
     complete_at: datetime | None
     zone_contact: ZoneView | None
     values: dict[str, Any]
+    withheld_fields: list[str] = []
+    """The fields that `values` lacks because their journal entry is shielded from firms."""
     unfinished: dict[str, Any] = {}
     """A draft's incomplete or invalid input, as typed, by field name."""
     origin: Origin

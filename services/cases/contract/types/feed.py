@@ -29,6 +29,7 @@ ChangeType = Literal[
     "case.transferred",
     "case.message_sent",
     "case.document_published",
+    "case.shielding_changed",
     "case.proposal_changed",
     "case.updated",
     "case.access_ended",

@@ -5,9 +5,33 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from services.cases.contract.types.enums import Texts
 from services.chassis.messages import Message
 
+StepSubject = Literal[
+    "reopen_notice",
+    "transfer",
+    "ask_for_new_application",
+    "extend",
+    "set_answer_date",
+    "time_requested",
+    "time_granted",
+    "time_refused",
+    "order_work",
+    "order_change",
+    "order_cancel",
+    "order_accept",
+    "order_move",
+    "order_reject",
+    "order_postpone",
+    "order_wasted_trip",
+    "order_complete",
+    "order_report_fault",
+    "order_reopen",
+]
+"""The timeline's actions that are published in `CaseEvent.steps`."""
 RecordSubject = Literal[
     "application",
     "answer",
@@ -23,7 +47,6 @@ RecordSubject = Literal[
     "withdraw",
     "close",
     "reopen",
-    "reopen_notice",
     "lapse",
     "appeal",
     "withdraw_appeal",
@@ -32,8 +55,11 @@ RecordSubject = Literal[
     "send_on_appeal",
     "overturn_decision",
     "uphold_decision",
+    StepSubject,
+    "opinion",
+    "notes",
 ]
-"""What was written. After the first four, each is the name of a lifecycle action."""
+"""What was written. Most are the name of an action in the case's timeline."""
 
 
 class CaseRecord(Message):
@@ -54,5 +80,15 @@ class CaseRecord(Message):
     text: str = ""
     rows: list[tuple[Texts, Texts]] = []
     """Questions and answers, or labels and values."""
+    facts: list[tuple[str, Texts]] = Field(default=[], exclude_if=lambda facts: not facts)
+    """Named details that nobody wrote, such as an order's number or a new deadline.
+
+    Not sent when empty, because earlier releases refuse a record with an unknown field.
+    """
     document_ids: list[str] = []
     """The enclosed files, which are entries of their own."""
+
+    @property
+    def internal(self) -> bool:
+        """Whether the record is for staff only."""
+        return self.subject in ("opinion", "notes")

@@ -135,7 +135,6 @@ def reopen_notice(request: ReopenNotice, work: Work) -> CaseView:
     case.emit(
         CaseReopened,
         reason=request.reason,
-        record=records.of_step(case.last_step),
         acceptance_undone=True,
         fee_credited=fees.credit_case(work, case.row, request.reason),
     )

@@ -48,6 +48,7 @@ from services.cases.deficiencies.store import statistics, unanswered
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.roles import ensure_role
 from services.cases.domain.submissions import changed_fields, files_of
+from services.cases.domain.withheld import shown_to
 from services.cases.model import Submission
 from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
 from services.cases.store import identity, letters, submissions
@@ -237,7 +238,9 @@ def get_submissions(request: GetSubmissions, work: Work) -> Submissions:
     hidden = {OWN_REFERENCE_FIELD} if may_be_foreign(case.row, work.actor) else set()
     return Submissions(
         items=[
-            _submission_view(case.type, version, before, hidden)
+            shown_to(
+                work.actor, case.row.withheld, _submission_view(case.type, version, before, hidden)
+            )
             for version, before in zip(versions, earlier, strict=False)
         ]
     )

@@ -42,7 +42,8 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
     source = _load_own(work, request.copy_of)
     copied, title = CopiedAnswers(), request.title
     if source is not None:
-        copied = copy_answers(source.type, source.row.form, case_type, local_day(work.now))
+        answers = source.row.form_for(actor)
+        copied = copy_answers(source.type, answers, case_type, local_day(work.now))
         title = title or copy_title(source.row.title, source.row.place, source.row.form)
     known = _known_answers(work, case_type, request.applicant or Applicant(), copied.values)
     if reference is not None:
@@ -100,7 +101,10 @@ def _load_own(work: Work, case_id: str | None) -> VisibleCase | None:
 
 def _reference_answers(reference: VisibleCase, case_type: CaseType) -> Form:
     """Return answers prefilled from the referenced case: its number and the shared fields."""
-    answers = {case_type.case_field: reference.row.number, **reference.row.form}
+    answers = {
+        case_type.case_field: reference.row.number,
+        **reference.row.form_for(reference.actor),
+    }
     return dict(fitting_answers([case_type.case_field, *prefill().reference], answers, case_type))
 
 

@@ -14,6 +14,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import CaseLink, PersonRef
 from services.cases.domain.zones import FALLBACK
 from services.cases.drafts.service_area import find_outside
+from services.cases.model.journal import JournalBacklog
 from services.cases.store import cases, documents, orders, submissions, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError
@@ -78,6 +79,7 @@ def _receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
     intake.route(case, zone)
     if may_have_orders:
         orders.move_to_zone(work.session, row.id, row.zone or zone)
+        work.session.add(JournalBacklog(case_id=row.id))
     case.schedule_interim_answer()
     # Allocate the number last: the counter's lock blocks the utility's other submissions.
     row.number = cases.next_number(work.session, row.utility, work.now)

@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from datetime import date, timedelta
 
+from services.cases.case import step_records
+from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen
+from services.cases.contract.events.journal import OpinionRecorded
 from services.cases.contract.events.opinions import (
     OpinionAnswered,
     OpinionRequested,
@@ -89,6 +92,7 @@ def answer_opinion(request: AnswerOpinion, work: Work) -> OpinionView:
         raise NotInUnit
     _close(work, opinion, case)
     opinion.answer = request.answer
+    LockedCase(work, case).emit(OpinionRecorded, steps=[step_records.of_opinion(opinion)])
     waiting = {opinion.asked_by.person_id, case.caseworker_id} - {work.actor.user_id}
     work.emit(
         OpinionAnswered(

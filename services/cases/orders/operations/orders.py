@@ -55,6 +55,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.fees import order_item
 from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
 from services.cases.domain.roles import ensure_role
+from services.cases.domain.withheld import restore_withheld
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
 from services.cases.orders.turn_ons import TurnOn
@@ -199,14 +200,14 @@ def change_order(request: ChangeOrder, work: Work) -> OrderView:
     order = LockedOrder.load(work, request.order_id, seen=request.seen, sets_time=True)
     order.ensure_open("change")
     book, turn_on = order.open_book(), TurnOn(order)
-    details = request.details or order.row.details
+    details = restore_withheld(request.details or order.row.details, order.row.details)
     _ensure_answered(book.rule, details)
     order.book(book.take_for_firm(request.wanted))
     turn_on.move()
     order.ensure_water_in_order()
     order.row.details, order.row.urgent = details, False
     order.apply("change")
-    turn_on.record("change")
+    turn_on.apply("change")
     order.emit(OrderPlaced, changed=True, zone_email=order.zone_email)
     turn_on.emit()
     return order.view()
@@ -252,7 +253,7 @@ def accept_order(request: AcceptOrder, work: Work) -> OrderView:
         return order.view()
     turn_on = TurnOn(order)
     order.apply("accept")
-    turn_on.record("accept")
+    turn_on.apply("accept")
     order.emit(OrderPlanned, told_wrong_time=order.told_wrong_time, **turn_on.facts)
     turn_on.emit()
     return order.view()
@@ -285,7 +286,7 @@ def move_order(request: MoveOrder, work: Work) -> OrderView:
         raise InvalidRequest(errors=errors)
     unchanged = status in CONFIRMED and not moved
     order.apply("move", reason=request.reason, status=status if unchanged else None)
-    turn_on.record("move", sure=request.sure)
+    turn_on.apply("move", sure=request.sure)
     if unchanged and not request.reason:
         order.emit(OrderProgressed)
         turn_on.emit(is_announced=False)

@@ -10,6 +10,7 @@ from services.cases.contract.operations.jobs import ListJobs
 from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.jobs import Job, Jobs, PhotoTarget
 from services.cases.domain.roles import FIRM_CORRESPONDENTS, FIRM_WRITERS
+from services.cases.domain.withheld import shown_to
 from services.cases.model import Case
 from services.cases.search.store import jobs
 from services.chassis.db.work import Work
@@ -22,10 +23,14 @@ def list_jobs(request: ListJobs, work: Work) -> Jobs:
     """List the firm's open cases and drafts, with the caller's own first."""
     return Jobs(
         items=[
-            Job(case=CaseRow(**shared_fields(row)), photos=_photo_targets(GuardedCase(work, row)))
+            shown_to(work.actor, row.withheld, _job(GuardedCase(work, row)))
             for row in jobs.list_open(work, request.limit)
         ]
     )
+
+
+def _job(case: GuardedCase) -> Job:
+    return Job(case=CaseRow(**shared_fields(case.row)), photos=_photo_targets(case))
 
 
 def _photo_targets(case: GuardedCase) -> list[PhotoTarget]:

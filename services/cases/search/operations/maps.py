@@ -40,7 +40,7 @@ def get_case_map(request: GetCaseMap, work: Work) -> CaseMap:
     case_type = GuardedCase(work, row).type
     own = [
         *_properties(row.ref, case_type.properties(row.form)),
-        *_drawings(row.ref, case_type.drawings(row.form)),
+        *_drawings(row.ref, case_type.drawings(row.form_for(work.actor))),
     ]
     around = _around(work, row.id, _start(own[0].geometry)) if own else ()
     return CaseMap(features=[*own, *around])

@@ -6,6 +6,7 @@ from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase, case_row
 from services.cases.contract.operations.reading import GetCase, GetTimeline, ListCases
 from services.cases.contract.types.case import CasePage, CaseView, MatchedAnswer, Timeline
+from services.cases.domain.withheld import shown_to, withheld_from
 from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
 from services.cases.store import case_types, cases, documents, previous_firms, search
@@ -19,7 +20,8 @@ def get_case(request: GetCase, work: Work) -> CaseView:
     """
     row = cases.find(work, request.case_id)
     if row is None:
-        return previous_firms.get(work, request.case_id).view()
+        previous = previous_firms.get(work, request.case_id)
+        return shown_to(work.actor, previous.withheld, previous.view())
     return VisibleCase(work, row).view()
 
 
@@ -54,6 +56,7 @@ def _matched_answers(
     for form in answers.list_forms(work.session, case_ids, q):
         case_type = case_types.get(work.session, form.type, form.type_version)
         values = without_reference(form.values) if shared else form.values
+        values = withheld_from(work.actor, form.withheld).form(values)
         matched[form.case_id] = match_answers(case_type.text_answers(values), q, form.stems)
     return matched
 
@@ -69,7 +72,7 @@ def get_timeline(request: GetTimeline, work: Work) -> Timeline:
     for_firm = work.actor.audience == "contractor"
     hidden = documents.list_shielded(work.session, request.case_id) if for_firm else frozenset()
     entries = cases.list_history(work.session, request.case_id)
-    return Timeline(
+    timeline = Timeline(
         items=[
             entry.view(for_firm=for_firm)
             for entry in entries
@@ -77,3 +80,4 @@ def get_timeline(request: GetTimeline, work: Work) -> Timeline:
             if entry.facts.get("document_id") not in hidden
         ]
     )
+    return cases.masked(work, request.case_id, timeline)

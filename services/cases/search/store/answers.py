@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from services.cases.domain.withheld import Withheld
 from services.cases.model import Case
 
 
@@ -18,11 +19,12 @@ class SearchedForm(NamedTuple):
     type: str
     type_version: int
     values: dict[str, Any]
+    withheld: Withheld | None
     stems: list[str]
 
 
 def list_forms(session: Session, case_ids: Collection[str], q: str) -> list[SearchedForm]:
     """Return the forms of cases that the caller has already been allowed to list."""
     stems = func.tsvector_to_array(func.to_tsvector("norwegian", q))
-    forms = select(Case.id, Case.type, Case.type_version, Case.form, stems)
+    forms = select(Case.id, Case.type, Case.type_version, Case.form, Case.withheld, stems)
     return [SearchedForm(*row) for row in session.execute(forms.where(Case.id.in_(case_ids)))]

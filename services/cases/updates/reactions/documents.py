@@ -30,10 +30,8 @@ from services.documents.contract.events import (
     DocumentAccepted,
     DocumentPublished,
     DocumentRejected,
-    DocumentShielded,
     DocumentUploaded,
     LetterIssued,
-    ShieldingLifted,
     SurveyCompared,
 )
 
@@ -173,13 +171,3 @@ def on_decision_unopened(event: DecisionUnopened, work: Work) -> None:
     row = cases.lock_for_event(work.session, event.case_id, work.actor.utility)
     if row is not None:
         LockedCase(work, row).emit(DecisionReminded, issued_at=event.issued_at)
-
-
-def on_document_shielded(event: DocumentShielded, work: Work) -> None:
-    """Hide a shielded document's timeline entry from firms."""
-    documents.upsert_shielding(work, event)
-
-
-def on_shielding_lifted(event: ShieldingLifted, work: Work) -> None:
-    """Show a document's timeline entry to firms again."""
-    documents.upsert_shielding(work, event)

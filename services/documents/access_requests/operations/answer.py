@@ -12,7 +12,7 @@ from services.chassis.i18n import as_language
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.objects import content_key
 from services.chassis.offload import outside
-from services.documents.access_requests import audit, rules, store, views
+from services.documents.access_requests import audit, journal, rules, store, views
 from services.documents.access_requests.letter import compose_answer
 from services.documents.access_requests.review import Reviewed, review
 from services.documents.contract.access_requests import (
@@ -47,6 +47,7 @@ def answer_access_request(request: AnswerAccessRequest, work: Work) -> AccessReq
         item = each.item
         item.title, item.dated_on = each.title, (each.document or item).dated_on
         item.copy_id = each.copy.id if each.copy and item.decision == "redacted" else None
+    journal.enter(work, row)
     decided = [audit.facts_of(each.item) for each in reviewed]
     work.record("access_request_answered", **audit.entry(row, documents=decided))
     return views.view_of(row, reviewed, work.now)

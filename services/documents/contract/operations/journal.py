@@ -11,6 +11,10 @@ from services.chassis.norway import Day
 from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
 from services.documents.contract.types import DocumentView
 
+_TypeCodes = Annotated[
+    list[Annotated[str, Field(pattern=r"^[A-Z][A-Z0-9_-]{0,39}$")]], Field(max_length=500)
+]
+
 
 class CorrectEntry(Command[DocumentView]):
     """Correct a journal entry. Omitted fields are unchanged; old values are retained."""
@@ -33,6 +37,10 @@ class SetPublicJournal(Edit[PublicJournalSettings]):
     """The first day whose entries are published. None switches the public journal off."""
     delay_days: int = Field(default=3, ge=0, le=30)
     """Days that staff have to shield an entry before it is published."""
+    omitted_types: _TypeCodes | None = None
+    """The codes of the case types that are not published. None changes nothing."""
+    types_without_address: _TypeCodes | None = None
+    """The codes of those that are published without the address. None changes nothing."""
 
 
 class ListPublicJournal(Query[PublicJournalPage]):

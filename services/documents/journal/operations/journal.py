@@ -30,7 +30,7 @@ from services.documents.domain.case_rules import STAFF_ROLES
 from services.documents.domain.shielding import SHIELDING_ROLES
 from services.documents.journal.corrections import list_corrections
 from services.documents.journal.locked_document import LockedDocument, record_read
-from services.documents.journal.store import journals, naming_letters
+from services.documents.journal.store import journals, repetitions
 from services.documents.letters.issuing import typeset_receipt
 from services.documents.model import Document
 from services.documents.store import cases, documents
@@ -77,7 +77,7 @@ def list_firm_letters(request: ListFirmLetters, work: Work) -> DocumentList:
 def get_document(request: GetDocument, work: Work) -> DocumentView:
     """Return a document. Raises DocumentNotFound.
 
-    Callers who may shield it also get the letters that mention it.
+    Callers who may shield it also get the generated documents that reveal it.
     """
     row = documents.find(work.session, work.actor, request.document_id)
     shieldings = documents.find_visible_shieldings(work.session, work.actor, [row.id])
@@ -87,7 +87,7 @@ def get_document(request: GetDocument, work: Work) -> DocumentView:
         view = view.model_copy(update={"corrections": corrections})
     if not work.actor.has(*SHIELDING_ROLES):
         return view
-    mentioning = naming_letters.list_mentioning(work.session, row, "public")
+    mentioning = repetitions.list_revealing(work.session, row, "public")
     named_in = [NamingLetter(document_id=each.id, title=each.title) for each in mentioning]
     return view.model_copy(update={"named_in": named_in})
 

@@ -36,7 +36,7 @@ def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
 
 
 def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
-    """Shield a document and the letters that mention it, or update its shielding.
+    """Shield a document and the documents that reveal it, or update its shielding.
 
     Raises DocumentNotFound, RoleMissing, NotAccepted, and InvalidRequest for an unknown basis, a
     past end date, or a document already sent to the firm unless `sure` is set.
@@ -63,6 +63,6 @@ def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
     document = LockedDocument.load(work, request.document_id)
     ensure_may_shield(work.actor)
     document.ensure_accepted()
-    document.lift_shielding("lifted", by=work.actor, reason=request.reason)
+    letter_shielding.end(document, "lifted", work.actor, request.reason)
     letter_shielding.relax_letters(work, document.row.case_id, "lifted", work.actor, request.reason)
     return document.view()

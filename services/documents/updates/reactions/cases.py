@@ -13,11 +13,10 @@ from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
 from services.documents.domain.letters_of_cases import letter_of, receipt_of
-from services.documents.journal.letter_shielding import shield_new_record
+from services.documents.journal.letter_shielding import shield_new
 from services.documents.journal.records import add_records
 from services.documents.letters import issuing
 from services.documents.letters.records import application_of
-from services.documents.model import Document
 from services.documents.store import cases, documents
 from services.documents.store.cases import LockedCase
 
@@ -25,11 +24,11 @@ from services.documents.store.cases import LockedCase
 def follow_case(event: CaseEvent, work: Work) -> None:
     """Update the case's read model, and enter the event's record in the journal."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    _enter(work, case, event, [event.record] if event.record else [])
+    _enter(work, case, event, _records(event))
 
 
 def on_journal_restated(event: JournalRestated, work: Work) -> None:
-    """Add the entries that an earlier release did not make, after the existing numbers."""
+    """Add the entries that the journal lacks, after the existing numbers."""
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
     _enter(work, case, event, event.records)
 
@@ -48,7 +47,7 @@ def on_files_sent(event: SentWithFiles, work: Work) -> None:
     is_new = documents.mark_sent(work.session, event.case_id, event.document_ids, sent_at)
     documents.mark_replaced(work.session, event.case_id, event.replaced)
     files = event.document_ids if is_new else []
-    _enter(work, case, event, [event.record] if event.record else [], files)
+    _enter(work, case, event, _records(event), files)
 
 
 def on_files_removed(event: FilesRemoved, work: Work) -> None:
@@ -74,10 +73,14 @@ def order_letter(event: CaseEvent, work: Work) -> None:
     if isinstance(event, SentWithFiles) and event.document_ids:
         on_files_sent(event, work)
     case = cases.upsert_from_event(work.session, event, work.actor.utility)
-    _enter(work, case, event, [])
+    _enter(work, case, event, event.steps)
     published_at = work.cause.at if work.cause else work.now
     files = documents.list_numbers(work.session, event.case_id)
     issuing.order(work, case, letter_of(event, published_at, case.contact, files), event.revision)
+
+
+def _records(event: CaseEvent) -> list[CaseRecord]:
+    return [event.record, *event.steps] if event.record else event.steps
 
 
 def _enter(
@@ -92,10 +95,9 @@ def _enter(
     Events may arrive in any order. The first that shows the case as received opens the journal.
     """
     added = add_records(work, case, event, records)
-    for document_id in added:
-        shield_new_record(work, work.session.get_one(Document, document_id))
-    entered = [*added, *files]
-    if case.is_received and (entered or case.has_waiting_files):
+    shield_new(work, case.case_id, added)
+    entered = [*(each for each, record in added.items() if not record.internal), *files]
+    if case.is_received and (added or files or case.has_waiting_files):
         cases.number_sent(work.session, case.case_id)
     if case.is_received and entered:
         work.emit(DocumentsEntered(case_id=case.case_id, document_ids=entered))

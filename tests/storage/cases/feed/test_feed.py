@@ -87,7 +87,8 @@ def test_firm_sees_no_proposal_or_internal_note(desk: Desk) -> None:
     desk.ask(SendMessage(case_id=case_id, text="Noe nytt?"), FIRM)
     desk.ask(DecideCase(case_id=case_id, sure=True), APPROVER)
     assert [(each.type, each.status) for each in read(desk, FIRM, firms)] == [
-        ("case.message_sent", "in_progress"),
+        ("case.updated", "awaiting_approval"),
+        ("case.message_sent", "awaiting_approval"),
         ("case.decided", "refused"),
     ]
     assert types(desk, KEY, utilitys) == [

@@ -92,7 +92,10 @@ def test_shielded_words_appear_nowhere_in_the_answer(store: ObjectStore) -> None
     ask(RedactDocument(document_id=to_redact, phrases=[MARKER], title=MARKER), ARCHIVIST)
     inspect_next_file()
     decisions = {to_redact: REDACTED, withheld: WITHHELD, unshielded: WITHHELD}
-    decide(request_id, {receipt.document_id: RELEASED, **decisions})
+    with pytest.raises(InvalidRequest):  # the receipt has the address of those concerned
+        decide(request_id, {receipt.document_id: RELEASED, **decisions})
+    confirmed = {"disclosure": "released", "confirmed": True}
+    decide(request_id, {receipt.document_id: confirmed, **decisions})
     answered = answer(request_id)
 
     packed = download(store, request_id)
@@ -151,7 +154,7 @@ def test_answer_is_frozen_and_outlives_its_case(store: ObjectStore) -> None:
     request_id = register(released, withheld)
     decide(request_id, {released: RELEASED, withheld: {**WITHHELD, "public_title": "Notat"}})
     answered, letter = answer(request_id), letter_of(request_id)
-    assert [each.title for each in answered.documents] == ["plan", "Notat"]
+    assert [each.title for each in answered.documents] == ["Vedlegg", "Notat"]
     with pytest.raises(AccessRequestAnswered):
         decide(request_id, {released: WITHHELD})
     with pytest.raises(AccessRequestAnswered):

@@ -44,7 +44,7 @@ access:
   release_rest: Release the remaining unrestricted documents
   forbidden: To release it whole, lift the restriction first.
   confirm: Release the whole document?
-  confirm_help: It is internal, is restricted, or mentions the name of a restricted file.
+  confirm_help: It is internal or restricted, or may repeat a name, address or text from a restricted document. Read it first.
   confirm_yes: Yes, I have read it, and all of it may be released
   public_title_help: Saving hides the document from the public. Without a public title, the answer calls it "Restricted document".
   shown_as: 'Title in the answer: {title}'

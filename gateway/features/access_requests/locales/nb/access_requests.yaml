@@ -44,7 +44,7 @@ access:
   release_rest: Gi innsyn i resten av de åpne dokumentene
   forbidden: Fullt innsyn krever at skjermingen oppheves.
   confirm: Skal hele dokumentet gis ut?
-  confirm_help: Det er internt, er skjermet eller nevner navnet på en skjermet fil.
+  confirm_help: Det er internt eller skjermet, eller kan gjengi navn, adresse eller tekst fra et skjermet dokument. Les det først.
   confirm_yes: Ja, jeg har lest det, og alt kan gis ut
   public_title_help: Dokumentet blir skjermet for offentligheten når du lagrer. Uten offentlig tittel heter det «Skjermet dokument» i svaret.
   shown_as: 'Tittel i svaret: {title}'

@@ -44,7 +44,7 @@ access:
   release_rest: Gi innsyn i resten av dei opne dokumenta
   forbidden: Fullt innsyn krev at skjerminga blir oppheva.
   confirm: Skal heile dokumentet givast ut?
-  confirm_help: Det er internt, er skjerma eller nemner namnet på ei skjerma fil.
+  confirm_help: Det er internt eller skjerma, eller kan gje att namn, adresse eller tekst frå eit skjerma dokument. Les det først.
   confirm_yes: Ja, eg har lese det, og alt kan givast ut
   public_title_help: Dokumentet blir skjerma for offentlegheita når du lagrar. Utan offentleg tittel heiter det «Skjerma dokument» i svaret.
   shown_as: 'Tittel i svaret: {title}'

@@ -97,7 +97,7 @@ trail:
     document_uploaded: File uploaded
     document_withdrawn: Virus found in accepted file
     documents_entered: Files entered in the journal
-    journal_restated: Journal completed after an upgrade
+    journal_restated: Journal completed
     entry_corrected: Journal entry corrected
     public_journal_set: Public journal changed
     retention_rule_proposed: Retention rule proposed

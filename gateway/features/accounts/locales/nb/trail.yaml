@@ -97,7 +97,7 @@ trail:
     document_uploaded: Fil lastet opp
     document_withdrawn: Virus funnet i godtatt fil
     documents_entered: Filer ført i journalen
-    journal_restated: Journalen fylt ut etter oppgradering
+    journal_restated: Journalen fylt ut
     entry_corrected: Journalpost rettet
     public_journal_set: Offentlig journal endret
     retention_rule_proposed: Kassasjonsregel foreslått

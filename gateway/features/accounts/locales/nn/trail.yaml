@@ -97,7 +97,7 @@ trail:
     document_uploaded: Fil lasta opp
     document_withdrawn: Virus funne i godteken fil
     documents_entered: Filer førte i journalen
-    journal_restated: Journalen fylt ut etter oppgradering
+    journal_restated: Journalen fylt ut
     entry_corrected: Journalpost retta
     public_journal_set: Offentleg journal endra
     retention_rule_proposed: Kassasjonsregel føreslått

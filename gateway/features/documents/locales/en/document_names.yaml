@@ -43,3 +43,5 @@ document_record:
   message: Message
   appeal: Appeal
   outcome: Outcome
+  order: Order
+  internal: Internal document

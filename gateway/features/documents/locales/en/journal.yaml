@@ -54,8 +54,8 @@ journal:
   shielded_public: Not public
   kept_public: Hidden from the public
   redacted_copy: 'Redacted version:'
-  letters: Letters that mention the file
-  letters_help: The letters you select are restricted in the same way until the restriction is lifted.
+  letters: Documents that repeat its content or file name
+  letters_help: Those you select are restricted in the same way until the restriction is lifted.
   shield_at_once: Restrict it immediately
   shielded: Restricted
   kept: Hidden from firms
@@ -76,6 +76,7 @@ journal:
   lift_reason: Reason for lifting it
   lift_help: The document is no longer restricted for anyone. Nor are the letters that were restricted with it.
   gaps: Gaps in the numbering are documents the firm cannot access, or files that are still being checked.
+  withheld_answers: The utility has restricted some of the answers, so they are not shown here.
 timeline:
   publish_document: Document added to the case
 documents:

@@ -54,8 +54,8 @@ journal:
   shielded_public: Unntatt offentlighet
   kept_public: Skjermet for offentligheten
   redacted_copy: 'Sladdet utgave:'
-  letters: Brev som nevner filen
-  letters_help: Brevene du krysser av for, skjermes på samme måte, fram til skjermingen oppheves.
+  letters: Dokumenter som gjengir innholdet eller filnavnet
+  letters_help: De du krysser av for, skjermes på samme måte, fram til skjermingen oppheves.
   shield_at_once: Skjerm med en gang
   shielded: Skjermet
   kept: Skjermet for foretakene
@@ -76,6 +76,7 @@ journal:
   lift_reason: Hvorfor oppheves den?
   lift_help: Dokumentet er ikke lenger skjermet for noen. Det gjelder også brevene som ble skjermet sammen med det.
   gaps: Numre som mangler i rekken, er dokumenter foretaket ikke har innsyn i, eller filer som ikke er ferdig kontrollert.
+  withheld_answers: Vannverket har skjermet noen av svarene, så de vises ikke her.
 timeline:
   publish_document: Dokument lagt i saken
 documents:

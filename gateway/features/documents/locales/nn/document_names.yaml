@@ -43,3 +43,5 @@ document_record:
   message: Melding
   appeal: Klage
   outcome: Utfall
+  order: Bestilling
+  internal: Internt dokument

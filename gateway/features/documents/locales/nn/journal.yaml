@@ -54,8 +54,8 @@ journal:
   shielded_public: Unnateke offentlegheit
   kept_public: Skjerma for offentlegheita
   redacted_copy: 'Sladda utgåve:'
-  letters: Brev som nemner fila
-  letters_help: Breva du kryssar av for, blir skjerma på same måte, fram til skjerminga blir oppheva.
+  letters: Dokument som gjev att innhaldet eller filnamnet
+  letters_help: Dei du kryssar av for, blir skjerma på same måte, fram til skjerminga blir oppheva.
   shield_at_once: Skjerm med ein gong
   shielded: Skjerma
   kept: Skjerma for føretaka
@@ -76,6 +76,7 @@ journal:
   lift_reason: Kvifor blir ho oppheva?
   lift_help: Dokumentet er ikkje lenger skjerma for nokon. Det gjeld òg breva som vart skjerma saman med det.
   gaps: Nummer som manglar i rekkja, er dokument føretaket ikkje har innsyn i, eller filer som ikkje er ferdig kontrollerte.
+  withheld_answers: Vassverket har skjerma nokre av svara, så dei blir ikkje viste her.
 timeline:
   publish_document: Dokument lagt i saka
 documents:

@@ -9,6 +9,18 @@ record:
     message: Message
     appeal: Appeal
     outcome: Outcome
+    order: Order
+    internal: Note
+  fact:
+    order: Order
+    kind: Work
+    starts_at: Time
+    until: New deadline
+    from: From firm
+    to: To firm
+    former: Released by
+    new: Taken over by
+    unit: Unit
   title:
     application: 'Submitted form: {type}'
     answer: Answer to request for information {letter}
@@ -34,3 +46,23 @@ record:
     send_on_appeal: The appeal is sent to the appeal body
     overturn_decision: The decision is overturned on appeal
     uphold_decision: The decision is upheld on appeal
+    transfer: The case is transferred to another firm
+    ask_for_new_application: The new firm must apply again
+    extend: Longer processing time
+    set_answer_date: New deadline for deficiency letter {letter}
+    time_requested: Request for more time
+    time_granted: More time is granted
+    time_refused: More time is refused
+    order_work: Order {order}
+    order_change: Order {order} is changed
+    order_cancel: Order {order} is cancelled
+    order_accept: Order {order} is confirmed
+    order_move: Order {order} is rescheduled
+    order_reject: Order {order} is rejected
+    order_postpone: Order {order} is postponed
+    order_wasted_trip: Wasted trip for order {order}
+    order_complete: Order {order} is completed
+    order_report_fault: Fault found at inspection {order}
+    order_reopen: Order {order} is reopened
+    opinion: Internal opinion
+    notes: Notes and remarks on the case

@@ -9,6 +9,18 @@ record:
     message: Melding
     appeal: Klage
     outcome: Utfall
+    order: Bestilling
+    internal: Notat
+  fact:
+    order: Bestilling
+    kind: Arbeid
+    starts_at: Tidspunkt
+    until: Ny frist
+    from: Fra foretak
+    to: Til foretak
+    former: Avgitt av
+    new: Overtatt av
+    unit: Enhet
   title:
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
@@ -34,3 +46,23 @@ record:
     send_on_appeal: Klagen er sendt til klageinstansen
     overturn_decision: Vedtaket er opphevet etter klage
     uphold_decision: Vedtaket er opprettholdt etter klage
+    transfer: Saken er overført til et annet foretak
+    ask_for_new_application: Nytt foretak må søke på nytt
+    extend: Lengre saksbehandlingstid
+    set_answer_date: Ny svarfrist for mangelbrev {letter}
+    time_requested: Søknad om lengre frist
+    time_granted: Lengre frist er innvilget
+    time_refused: Lengre frist er avslått
+    order_work: Bestilling {order}
+    order_change: Bestilling {order} er endret
+    order_cancel: Bestilling {order} er avbestilt
+    order_accept: Bestilling {order} er bekreftet
+    order_move: Bestilling {order} er planlagt på nytt
+    order_reject: Bestilling {order} er avvist
+    order_postpone: Bestilling {order} er utsatt
+    order_wasted_trip: Bomtur på bestilling {order}
+    order_complete: Bestilling {order} er utført
+    order_report_fault: Feil funnet ved kontroll {order}
+    order_reopen: Bestilling {order} er gjenåpnet
+    opinion: Intern uttalelse
+    notes: Notater og merknader i saken

@@ -9,6 +9,18 @@ record:
     message: Melding
     appeal: Klage
     outcome: Utfall
+    order: Bestilling
+    internal: Notat
+  fact:
+    order: Bestilling
+    kind: Arbeid
+    starts_at: Tidspunkt
+    until: Ny frist
+    from: Frå føretak
+    to: Til føretak
+    former: Gitt frå seg av
+    new: Overteken av
+    unit: Eining
   title:
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
@@ -34,3 +46,23 @@ record:
     send_on_appeal: Klaga er send til klageinstansen
     overturn_decision: Vedtaket er oppheva etter klage
     uphold_decision: Vedtaket står ved lag etter klage
+    transfer: Saka er overført til eit anna føretak
+    ask_for_new_application: Nytt føretak må søkje på nytt
+    extend: Lengre saksbehandlingstid
+    set_answer_date: Ny svarfrist for mangelbrev {letter}
+    time_requested: Søknad om lengre frist
+    time_granted: Lengre frist er innvilga
+    time_refused: Lengre frist er avslått
+    order_work: Bestilling {order}
+    order_change: Bestilling {order} er endra
+    order_cancel: Bestilling {order} er avbestilt
+    order_accept: Bestilling {order} er stadfesta
+    order_move: Bestilling {order} er planlagd på nytt
+    order_reject: Bestilling {order} er avvist
+    order_postpone: Bestilling {order} er utsett
+    order_wasted_trip: Bomtur på bestilling {order}
+    order_complete: Bestilling {order} er utført
+    order_report_fault: Feil funnen ved kontroll {order}
+    order_reopen: Bestilling {order} er opna att
+    opinion: Intern uttale
+    notes: Notat og merknader i saka

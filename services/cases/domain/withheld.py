@@ -1,0 +1,131 @@
+"""What a reader may not see of a case, and its removal from any view.
+
+The documents service decides what is shielded. Free text is recognised by its content, so that
+copies are withheld too: a condition in the checklist, or a reason in an order's log.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, TypeVar
+
+from pydantic import BaseModel, ConfigDict
+
+from services.cases.contract.types.case import CaseRow, CaseView
+from services.cases.contract.types.deficiencies import FieldChange, ItemView, SubmissionView
+from services.cases.contract.types.dialogue import DialogueEntry
+from services.cases.contract.types.duties import DutyView
+from services.cases.contract.types.enums import Texts
+from services.chassis.i18n import Language
+from services.chassis.messages import Actor
+from services.documents.contract.passages import passages_of
+
+View = TypeVar("View", bound=BaseModel)
+PLACEHOLDER: Texts = {"nb": "[Skjermet]", "nn": "[Skjerma]", "en": "[Restricted]"}
+_FREE_TEXT = frozenset(
+    {
+        *("text", "reason", "answer", "letter", "corrected", "conditions", "undocumented"),
+        *("description", "dimension", "on_site", "who"),
+        *("label", "missing", "items"),  # conditions, as items of the checklist
+    }
+)
+"""The fields of views and timeline facts that hold what someone wrote."""
+
+
+class Withheld(BaseModel):
+    """The parts of a case that are shielded from firms. The default withholds nothing."""
+
+    model_config = ConfigDict(frozen=True)
+
+    revision: int = 0
+    messages: list[str] = []
+    answers: dict[str, list[Any]] = {}
+    """The values that shielded submissions gave, by field. A later correction is not withheld."""
+    client: bool = False
+    """Whether the client is among the answers."""
+    passages: frozenset[str] = frozenset()
+
+    def hides_answer(self, field: str, value: Any) -> bool:
+        """Return whether this value of the field is withheld."""
+        return value in self.answers.get(field, ())
+
+    def hides_text(self, text: str) -> bool:
+        """Return whether any line of the text is withheld."""
+        return not self.passages.isdisjoint(passages_of(text))
+
+    def form(self, values: dict[str, Any]) -> dict[str, Any]:
+        """Return a form without the withheld answers."""
+        if not self.answers:
+            return values
+        return {name: value for name, value in values.items() if not self.hides_answer(name, value)}
+
+    def mask(self, view: View, language: Language) -> View:
+        """Return a view without the withheld answers, and with a placeholder for withheld text."""
+        if not (self.messages or self.answers or self.passages):
+            return view
+        fields = {name: self._masked(name, value, language) for name, value in view}
+        return view.model_copy(update=fields | self._by_source(view, language))
+
+    def _masked(self, name: str, value: Any, language: Language) -> Any:
+        match value:
+            case str() if name in _FREE_TEXT and self.hides_text(value):
+                return PLACEHOLDER[language]
+            case BaseModel():
+                return self.mask(value, language)
+            case list():
+                return [self._masked(name, each, language) for each in value]
+            case dict() if name == "facts":
+                return {key: self._masked(key, each, language) for key, each in value.items()}
+            case dict() if name in _FREE_TEXT:
+                return {key: self._masked(name, each, language) for key, each in value.items()}
+        return value
+
+    def _by_source(self, view: BaseModel, language: Language) -> dict[str, Any]:
+        """Return the new values of the fields that show a message or a form's answer."""
+        match view:
+            case DialogueEntry():
+                is_hidden = view.message_id in self.messages
+                return {"text": PLACEHOLDER[language] if is_hidden else view.text}
+            case CaseView():
+                values = self.form(view.values)
+                hidden = [name for name in view.values if name not in values]
+                client = {"client": None, "customer": ""} if self.client else {}
+                return {"values": values, "withheld_fields": hidden, **client}
+            case CaseRow() if self.client:
+                return {"customer": ""}
+            case ItemView() if self.hides_answer(view.target, view.value):
+                return {"value": None}
+            case SubmissionView():
+                return {"changes": list(self._changes(view))}
+        return {"number": None} if isinstance(view, DutyView) and self.hides_text(view.text) else {}
+
+    def _changes(self, submission: SubmissionView) -> Iterator[FieldChange]:
+        for change in submission.changes:
+            before = None if self.hides_answer(change.field, change.before) else change.before
+            if before != change.after and not self.hides_answer(change.field, change.after):
+                yield change.model_copy(update={"before": before})
+
+
+_NOTHING = Withheld()
+
+
+def withheld_from(actor: Actor, stored: Withheld | None) -> Withheld:
+    """Return what the actor may not see of a case with this value of `Case.withheld`."""
+    return stored if stored and actor.audience == "contractor" else _NOTHING
+
+
+def shown_to(actor: Actor, stored: Withheld | None, view: View) -> View:
+    """Return a view of a case as the actor may see it."""
+    return withheld_from(actor, stored).mask(view, actor.language)
+
+
+def restore_withheld(edited: View, stored: View) -> View:
+    """Return an edited view with the stored text wherever a placeholder was sent back."""
+    restored = {}
+    for name, before in stored:
+        after = getattr(edited, name)
+        if isinstance(after, BaseModel) and before:
+            restored[name] = restore_withheld(after, before)
+        elif after in PLACEHOLDER.values():
+            restored[name] = before
+    return edited.model_copy(update=restored)

@@ -1,0 +1,85 @@
+"""What users wrote in a generated document, and which other documents repeat it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from services.documents.contract.passages import passages_of
+from services.documents.contract.types import LetterKind, RecordKind
+
+_ITEM_NUMBER = re.compile(r"^[0-9]+\. ")
+_WRITTEN_FIELDS = {
+    "decision": ("text", "corrected"),
+    "statement": ("text",),
+    "appeal": ("letter", "view"),
+    "acceptance": ("remark",),
+    "closing": ("reason",),
+}
+_COMPOSED_BY_STAFF = ("deficiency", "decision", "statement", "acceptance")
+"""Letters that share standard texts with each other, and repeat only their own other versions."""
+
+
+@dataclass(frozen=True)
+class GeneratedText:
+    """A letter with its `LetterContent`, or a record with its layout input."""
+
+    letter: LetterKind | None
+    record: RecordKind | None
+    content: dict[str, Any]
+
+    @cached_property
+    def written(self) -> frozenset[str]:
+        """The passages that originate here.
+
+        Applications and messages have none, because they are recognised by their source.
+        """
+        if self.record in ("application", "message", "internal"):
+            return frozenset()
+        return passages_of(*self._written_texts())
+
+    @cached_property
+    def shown(self) -> frozenset[str]:
+        """The written passages and those quoted from other entries."""
+        if self.letter == "appeal":
+            return self.written | passages_of(self.content.get("text", ""))
+        if self.letter == "completion":
+            return passages_of(*(item["label"]["nb"] for item in self.content["summary"]["items"]))
+        if self.record in ("answer", "outcome"):
+            labels = [label for label, _ in self._blocks("rows")]
+            return self.written | passages_of(*labels, *(_ITEM_NUMBER.sub("", x) for x in labels))
+        return self.written
+
+    def repeats(self, entry: GeneratedText) -> bool:
+        """Return whether this document reveals something that was written in `entry`."""
+        client = self.content.get("client") or {}
+        if entry.record == "application":
+            return self.letter == "receipt" or bool(client)
+        if entry.record == "answer":
+            details = [value for part, value in client.items() if value and part != "kind"]
+            if any(each in answer for _, answer in entry._blocks("rows") for each in details):
+                return True
+        if self.letter in _COMPOSED_BY_STAFF and self._identity() != entry._identity():
+            return False
+        return not self.shown.isdisjoint(entry.written)
+
+    def _identity(self) -> tuple[object, object]:
+        """Return what all versions of one letter have in common."""
+        get = self.content.get
+        return self.letter, get("letter") or get("decided_at") or get("dated")
+
+    def _written_texts(self) -> Iterator[str]:
+        content = self.content
+        if self.record:
+            yield from self._blocks("lines")
+            yield from (value for _, value in self._blocks("rows"))
+            return
+        yield from (content.get(name, "") for name in _WRITTEN_FIELDS.get(self.letter or "", ()))
+        yield from content.get("conditions", ())
+        yield from (item["text"] for item in content.get("items", ()))
+
+    def _blocks(self, part: str) -> list[Any]:
+        return [each for block in self.content["body"] for each in block.get(part, ())]

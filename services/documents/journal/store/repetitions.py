@@ -1,0 +1,140 @@
+"""Queries for generated documents that reveal an entry, by its text or by its file name."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from sqlalchemy import ColumnElement, exists, func, or_, select
+from sqlalchemy.orm import Session
+
+from services.documents.contract.types import Shield, ShieldScope
+from services.documents.domain.generated_text import GeneratedText
+from services.documents.domain.shielding import names_file
+from services.documents.model import Document, LetterJob, RecordSheet, Shielding
+from services.documents.store.access import shown_to_firms
+
+
+class Cause(NamedTuple):
+    """The shielding that a generated document would defeat."""
+
+    terms: Shield
+    is_repeated: bool
+    """Whether the document repeats the entry's text, and does not merely name its file."""
+
+
+def list_revealing(session: Session, entry: Document, scope: ShieldScope) -> list[Document]:
+    """List the documents visible to firms that repeat the entry or name its file.
+
+    A name reveals nothing while another file with that name is visible within the scope.
+    """
+    case_id, is_other = entry.case_id, Document.id != entry.id
+    is_name_secret = entry.filename not in _names(session, case_id, is_other, _shown(scope))
+    own = _generated(session, case_id, ~is_other).get(entry)
+    return [
+        row
+        for row, text in _generated(session, case_id, shown_to_firms() & is_other).items()
+        if (own and text.repeats(own))
+        or (is_name_secret and names_file(text.content, entry.filename))
+    ]
+
+
+def list_dependent(session: Session, case_id: str) -> list[Document]:
+    """List the documents whose shielding, or its scope, is due to an entry that they reveal."""
+    return list(_generated(session, case_id, _shielded(or_(Shielding.along, Shielding.widened))))
+
+
+def has_shielding(session: Session, case_id: str) -> bool:
+    """Return whether any entry of the case is shielded."""
+    return bool(_names(session, case_id, _shielded()))
+
+
+def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
+    """Return the widest unexpired shielding of an entry that the document reveals."""
+    shielded = session.execute(
+        select(Document, Shielding)
+        .join(Shielding, Shielding.document_id == Document.id)
+        .where(
+            Document.case_id == row.case_id,
+            Document.id != row.id,
+            Shielding.lifted_at.is_(None),
+            ~Shielding.along,
+            or_(Shielding.ends_at.is_(None), Shielding.ends_at > now),
+        )
+        .order_by(Shielding.shielded_at)
+    ).all()
+    ids = [row.id, *(entry.id for entry, _ in shielded)]
+    texts = _generated(session, row.case_id, Document.id.in_(ids)) if shielded else {}
+    if row not in texts:
+        return None
+    scopes: tuple[ShieldScope, ...] = ("party", "public")
+    for scope in scopes:
+        reaching = {
+            entry: each.terms(scope=scope)
+            for entry, each in shielded
+            if scope == "public" or (each.scope == "party" and not each.widened)
+        }
+        for entry, terms in reaching.items():
+            if entry in texts and texts[row].repeats(texts[entry]):
+                return Cause(terms, is_repeated=True)
+        shown = _names(session, row.case_id, _shown(scope))
+        for entry, terms in reaching.items():
+            if entry.filename not in shown and names_file(texts[row].content, entry.filename):
+                return Cause(terms, is_repeated=False)
+    return None
+
+
+def find_withheld(session: Session, case_id: str) -> dict[str, list[str]]:
+    """Return the `sources` and `passages` of the entries that staff have shielded from firms.
+
+    A passage is no secret if a letter that firms can open has it too, such as a standard text.
+    """
+    own = _shielded(Shielding.scope == "party", ~Shielding.along, ~Shielding.widened)
+    entries = _generated(session, case_id, own & Document.journal_type.in_(("I", "U")))
+    passages = {passage for text in entries.values() for passage in text.written}
+    if passages:
+        is_open_letter = Document.letter.is_not(None) & shown_to_firms()
+        for text in _generated(session, case_id, is_open_letter).values():
+            passages -= text.shown
+    sources = [row.source for row in entries if row.source]
+    return {"sources": sorted(sources), "passages": sorted(passages)}
+
+
+def list_inherited(session: Session, now: datetime) -> Sequence[Document]:
+    """List a batch of documents whose shielding by an earlier release is due to be applied."""
+    due = select(Document).where(_shielded(Shielding.apply_at <= now))
+    return session.scalars(due.order_by(Document.case_id).limit(20)).all()
+
+
+def _shown(scope: ShieldScope) -> ColumnElement[bool]:
+    """Filter to the documents that firms (`party`) or the public may see."""
+    return shown_to_firms() if scope == "party" else shown_to_firms() & ~_shielded()
+
+
+def _generated(
+    session: Session, case_id: str, which: ColumnElement[bool]
+) -> dict[Document, GeneratedText]:
+    """Return the case's matching letters and records, oldest first."""
+    content = func.coalesce(LetterJob.content, RecordSheet.sheet)
+    its_job = (LetterJob.case_id == case_id) & (LetterJob.document_id == Document.id)
+    query = (
+        select(Document, content)
+        .outerjoin(LetterJob, its_job)
+        .outerjoin(RecordSheet, RecordSheet.document_id == Document.id)
+        .where(Document.case_id == case_id, content.is_not(None), which)
+        .order_by(Document.created_at, Document.id)
+    )
+    return {
+        row: GeneratedText(row.letter, row.record, each) for row, each in session.execute(query)
+    }
+
+
+def _names(session: Session, case_id: str, *which: ColumnElement[bool]) -> set[str]:
+    query = select(Document.filename).where(Document.case_id == case_id, *which)
+    return set(session.scalars(query))
+
+
+def _shielded(*how: ColumnElement[bool]) -> ColumnElement[bool]:
+    holds = Shielding.document_id == Document.id, Shielding.lifted_at.is_(None)
+    return exists().where(*holds, *how)

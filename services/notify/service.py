@@ -251,6 +251,7 @@ class NotifyService:
     on_firm_professions_decided = listen(firms.on_firm_professions_decided)
 
     on_case_event = listen(cases.on_case_event, *cases.EVENTS)
+    on_case_disposed = listen(cases.on_case_disposed)
     on_mail_answer_settled = listen(cases.on_mail_answer_settled)
     on_documentation_owed = listen(cases.on_documentation_owed)
     on_stand_in_began = listen(absences.on_stand_in_began)

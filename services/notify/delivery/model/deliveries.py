@@ -45,6 +45,7 @@ class Delivery(Base):
             "id",
             postgresql_where=text("state = 'failed' AND resent_at IS NULL"),
         ),
+        Index("ix_delivery_case_id", "case_id", postgresql_where=text("case_id IS NOT NULL")),
         Index("ix_delivery_slot", "slot_at", postgresql_where=text("slot_at IS NOT NULL")),
         Index("ix_delivery_person_id", "person_id", postgresql_where=text("person_id IS NOT NULL")),
     )

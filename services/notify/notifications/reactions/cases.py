@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
+from sqlalchemy import delete, update
+
 from services.cases.contract.events import (
     completion,
     decisions,
@@ -17,6 +19,7 @@ from services.cases.contract.events import (
     waiting,
 )
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.events.journal import CaseDisposed, ShieldingChanged
 from services.cases.contract.events.mail_answers import MailAnswerSettled
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
@@ -24,6 +27,7 @@ from services.notify.delivery import enqueue, links
 from services.notify.delivery.inbound import receipts
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import NO_NUMBER, in_language, message
+from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.store import deliveries
 from services.notify.directory import store as contacts
 from services.notify.directory.model import CaseParty
@@ -41,6 +45,7 @@ from services.notify.notifications.case_events import (
 )
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
 from services.notify.notifications.work_events import WORK_NOTIFICATIONS, orderer, zone
+from services.notify.privacy.personal_data import UNDER_WAY
 from services.notify.publishing.shut_offs import follow_order
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
@@ -50,6 +55,7 @@ SILENT_EVENTS = (
     completion.FileTakenBack,
     decisions.ProposalTakenBack,
     duties.DutyAnswered,
+    ShieldingChanged,
     life.CaseCreated,
     waiting.WorkStarted,
     firms_on_case.ContactChanged,
@@ -91,6 +97,18 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
     for notification in _NOTIFICATIONS_BY_EVENT.get(type(event), ()):
         if notification.when(event):
             _notify(notification, event, work)
+
+
+def on_case_disposed(event: CaseDisposed, work: Work) -> None:
+    """Delete the copy of a disposed case, and the content of the messages about it."""
+    session, about = work.session, Delivery.case_id == event.case_id
+    session.execute(delete(CaseParty).where(CaseParty.case_id == event.case_id))
+    session.execute(
+        update(Delivery)
+        .where(about, Delivery.state.in_(UNDER_WAY))
+        .values(state="expired", execute_after=None, updated_at=work.now)
+    )
+    session.execute(update(Delivery).where(about).values(recipient="", values={}))
 
 
 def on_documentation_owed(event: urgent_work.DocumentationOwed, work: Work) -> None:

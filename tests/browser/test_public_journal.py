@@ -85,3 +85,19 @@ def test_two_people_put_a_retention_rule_in_force(enter: Enter) -> None:
     expect(rule).to_contain_text("Godkjent av")
     rule.get_by_role("button", name="Avslutt regelen").click()
     expect(rule).to_have_count(0)
+
+
+def test_a_case_type_is_left_out_of_the_public_journal(enter: Enter, bed: Description) -> None:
+    received(bed, "SAN")
+    journal = f"{bed.base_url}/public-journal.xml"
+    title = httpx.get(f"{bed.base_url}/api/v1/catalogue/SAN").json()["title"]["nb"]
+    until(lambda: title in httpx.get(journal).text, what="the published entries")
+    archivist = enter("operator", java_script_enabled=False)
+    archivist.log_in(*ARCHIVIST)
+    archivist.open("/journal/offentlig")
+    archivist.page.get_by_text("Sakstyper som ikke publiseres (0)").click()
+    archivist.page.get_by_role("checkbox", name=title, exact=True).check()
+    look(archivist.page, "public-journal-types-1280")
+    archivist.press("Lagre")
+    expect(archivist.page.get_by_text("Sakstyper som ikke publiseres (1)")).to_be_visible()
+    assert title not in httpx.get(journal).text

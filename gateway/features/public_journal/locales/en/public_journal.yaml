@@ -21,6 +21,9 @@ public_journal:
   first_day_help: If you choose an earlier day, the older documents appear at once. Review their titles first.
   delay: Days before publication
   delay_help: The time that you have to correct and shield, from 0 to 30 days.
+  omitted_types: Case types that are not published
+  types_without_address: Case types that are published without the address
+  types: Case types
   switch_on: Publish the journal
   switch_off: Stop publishing
 field:

@@ -21,6 +21,9 @@ public_journal:
   first_day_help: Velger du en tidligere dag, vises de eldre dokumentene med en gang. Les gjennom titlene først.
   delay: Dager før publisering
   delay_help: Tiden dere har til å rette og skjerme, fra 0 til 30 dager.
+  omitted_types: Sakstyper som ikke publiseres
+  types_without_address: Sakstyper som publiseres uten adresse
+  types: Sakstyper
   switch_on: Publiser journalen
   switch_off: Stopp publiseringen
 field:

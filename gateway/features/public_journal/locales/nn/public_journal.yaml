@@ -21,6 +21,9 @@ public_journal:
   first_day_help: Vel du ein tidlegare dag, blir dei eldre dokumenta viste med ein gong. Les gjennom titlane først.
   delay: Dagar før publisering
   delay_help: Tida de har til å rette og skjerme, frå 0 til 30 dagar.
+  omitted_types: Sakstypar som ikkje blir publiserte
+  types_without_address: Sakstypar som blir publiserte utan adresse
+  types: Sakstypar
   switch_on: Publiser journalen
   switch_off: Stopp publiseringa
 field:

@@ -32,6 +32,7 @@ FULL_SIZE = {
     "SUBMISSIONS": "1000",
     "FEED_CASES": "1000",
     "ARCHIVED_CASES": "1000",
+    "LIVES": "2000",
     "RINGS": "60",
     "UPGRADE": "1",
     "MAIL_OUTAGE_SECONDS": "600",

@@ -28,6 +28,12 @@ PROOFS = (
         ("tests/proofs/test_feed.py",),
     ),
     Proof(
+        "lives",
+        "in 2,000 random lives of a case, nobody reads more than a model allows, and answers, "
+        "fees, notices, feeds and the archive agree with it",
+        ("tests/storage/lives/test_random_lives.py", "tests/journeys/test_disposal.py"),
+    ),
+    Proof(
         "client",
         "a client generated from the OpenAPI description runs the programmer's guide",
         ("tests/proofs/test_generated_client.py",),

@@ -1,0 +1,1 @@
+"""Model-based tests of whole case lives, across the gateway and all four services."""

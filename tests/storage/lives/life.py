@@ -1,0 +1,251 @@
+"""The steps of a case's life. Each acts on the portal and, unless it is refused, on the model."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from copy import deepcopy
+from datetime import date, time, timedelta
+from pathlib import Path
+
+from services.cases.contract.operations.appeals import AppealDecision, PrepareAppeal, SendOnAppeal
+from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
+from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
+from services.cases.contract.operations.dialogue import ReadMessages, SendMessage
+from services.cases.contract.operations.drafts import WithdrawCase
+from services.cases.contract.operations.endings import CloseCase, ExtendCase
+from services.cases.contract.operations.opinions import AnswerOpinion, RequestOpinion
+from services.cases.contract.operations.orders import AcceptOrder, MoveOrder, PlaceOrder
+from services.cases.contract.operations.parties import (
+    AnswerInvitation,
+    EndParty,
+    InviteParty,
+    TransferCase,
+)
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.sent_letters import AcceptSupplement
+from services.cases.contract.types.deficiencies import Answer, MissingItem
+from services.cases.contract.types.orders import WantedTime
+from services.chassis import clock
+from services.documents.archive import receiving, sending
+from services.documents.archive.folder import FolderArchive
+from services.documents.contract.operations import LiftShielding, ShieldDocument
+from services.identity.contract.operations.privacy import EraseMe
+from services.identity.contract.operations.users import ReleasePhone
+from services.notify.contract.operations.public_notices import GetOrderNotice, PublishPublicNotice
+from tests.storage.lives.portal import START
+from tests.storage.lives.town import ORGNRS
+from tests.support.arkivmelding import receipt
+from tests.support.markers import text_of
+
+DAYS = (date(2027, 1, 19), date(2027, 1, 21), date(2027, 1, 26))
+
+
+class Life:
+    def __init__(self, town):
+        town.portal.restore()
+        self.town, self.call, self.model = town, town.call, deepcopy(town.model)
+        self.on = {"case_id": town.case_id}
+        self.case, self.entries = self.call("staff", GetCase(**self.on)), town.entries()
+        self.submitted = self.case.values
+        self.archived, self.written = "", set(self.model.texts.values())
+
+    def do(self, who, request, *texts):
+        """Send a command. Its `texts` belong to the first journal entry that it makes."""
+        reply, known = self.call(who, request), len(self.entries)
+        self.town.settle()
+        self.case, self.entries = self.call("staff", GetCase(**self.on)), self.town.entries()
+        self.written |= self.model.found_in(request.model_dump_json())
+        for text in texts:
+            text.entry = next((each.document_id for each in self.entries[known:]), None)
+        return reply
+
+    def explain(self, who, command, field="reason", kind="reason", **more):
+        text = self.model.write(kind, who)
+        about = {} if "order_id" in more else self.on
+        return self.do(who, command(**about, **more, **{field: str(text)}), text)
+
+    @property
+    def ids(self):
+        """The values of the routes' parameters."""
+        return {
+            "case_id": [self.town.case_id],
+            "document_id": [each.document_id for each in self.entries],
+            "order_id": [each.order_id for each in self.case.orders],
+            "firm_id": [self.town.firm_ids["a"]],
+            "key": ["4601-164-123"],
+            "code": ["SAN"],
+            "part": ["cases", "documents", "notify"],
+        }
+
+    def last(self, kind):
+        return [text for text in self.model.texts.values() if text.kind == kind][-1]
+
+    def message(self, who):
+        text = self.model.write("message", who)
+        self.do(who, SendMessage(**self.on, kind="notice", text=str(text)), text)
+        self.call("staff", ReadMessages(**self.on, up_to=1000))
+
+    def note(self):
+        text = self.model.write("note", "staff")
+        self.do("staff", SendMessage(**self.on, kind="internal_note", text=str(text)))
+
+    def opinion(self):
+        unit = {"unit_id": self.town.unit_id, "due_on": DAYS[0]}
+        asked = self.explain("staff", RequestOpinion, "question", "opinion", **unit)
+        self.explain("approver", AnswerOpinion, "answer", "opinion", opinion_id=asked.opinion_id)
+
+    def extend(self):
+        until = self.case.expected_by.date() + timedelta(days=7)
+        self.explain("staff", ExtendCase, until=until, sure=True)
+
+    def correct(self, field):
+        model, firm = self.model, self.model.applicant
+        asked = model.write("deficiency", "staff")
+        item = MissingItem(code="correct_field", text=str(asked), target=field)
+        self.do("staff", RequestInformation(**self.on, missing=[item]), asked)
+        reply, value = model.write("answer", firm), model.write(field, firm)
+        item_id = self.case.deficiencies[-1].items[0].item_id
+        answer = Answer(item_id=item_id, text=str(reply), value=str(value))
+        self.do(firm, SupplementCase(**self.on, answers=[answer]), reply, value)
+        model.answers[field] = value
+        self.do("staff", AcceptSupplement(**self.on))
+
+    def propose(self, outcome):
+        self.proposed = [
+            self.model.write("proposal", "staff") for _ in range(1 if outcome == "refused" else 2)
+        ]
+        text, *conditions = map(str, self.proposed)
+        proposal = {"outcome": outcome, "text": text, "conditions": conditions}
+        self.do("staff", ProposeDecision(**self.on, **proposal, legal_basis="Vilkårene", sure=True))
+
+    def decide(self):
+        self.do("approver", DecideCase(**self.on), *self.proposed)
+        for text, kind in zip(self.proposed, ("decision", "condition"), strict=False):
+            text.kind = kind
+            text.readers |= {self.model.applicant}
+
+    def approve(self):
+        self.propose("approved_with_conditions")
+        self.decide()
+
+    def appeal(self):
+        self.explain(self.model.applicant, AppealDecision, "text", "appeal")
+
+    def forward_appeal(self):
+        self.explain(
+            "approver", PrepareAppeal, kind="assessment", letter="Vi sender klagen videre."
+        )
+        self.do("approver", SendOnAppeal(**self.on))
+
+    def settle_appeal(self, command):
+        self.explain("approver", command, kind="ruling")
+
+    def join(self, firm):
+        invitation = InviteParty(**self.on, orgnr=ORGNRS[firm], role="UTF", right="contribute")
+        self.case = self.call(self.model.applicant, invitation)
+        self.do(firm, AnswerInvitation(party_id=self._party_id(firm), accept=True))
+        self.model.parties.add(firm)
+
+    def leave(self, firm):
+        self.do(firm, EndParty(party_id=self._party_id(firm)))
+        self.model.parties.remove(firm)
+
+    def _party_id(self, firm):
+        return next(x.party_id for x in self.case.parties if x.firm.orgnr == ORGNRS[firm])
+
+    def transfer(self, firm):
+        model = self.model
+        confirmed = [{"side": side, "by": "Leder", "how": "phone"} for side in ("former", "new")]
+        self.explain("approver", TransferCase, orgnr=ORGNRS[firm], confirmations=confirmed)
+        model.texts[len(model.texts)].readers.add(firm)
+        model.former[model.applicant], model.applicant = len(model.texts), firm
+        model.former.pop(firm, None)
+        model.parties.discard(firm)
+        model.answers.pop("own_reference", None)
+
+    def order(self, firm, kind, day):
+        text = self.model.write("order", firm)
+        details = {"description": str(text), "dimension": "32 PE", "on_site": "Ada 90000100"}
+        details |= {"permit": "yes", "fee": "yes", "affected": {"who": "Naboene"}}
+        times = {"wanted": WantedTime(day=day, from_=time(8))}
+        if kind == "shut_off":
+            times["turn_on"] = WantedTime(day=day, from_=time(12))
+        self.do(firm, PlaceOrder(**self.on, kind=kind, details=details, **times), text)
+        for order in self.case.orders:
+            self.model.placed_by.setdefault(order.number, firm)
+
+    def accept(self, order):
+        self.do("staff", AcceptOrder(order_id=order.order_id))
+        for notice in self.call("staff", GetOrderNotice(order_id=order.order_id)).items:
+            if notice.published_at is None:
+                self.call(
+                    "staff",
+                    PublishPublicNotice(notice_id=notice.notice_id, revision=notice.desk.revision),
+                )
+
+    def move(self, order, day):
+        wanted = WantedTime(day=day, from_=time(12 if order.kind == "turn_on" else 8))
+        self.explain("staff", MoveOrder, order_id=order.order_id, wanted=wanted, sure=True)
+
+    def end_order(self, order, command):
+        self.explain("staff", command, order_id=order.order_id)
+
+    def shield(self, entry, scope="party"):
+        terms = {"basis": "PERSONLIGE_FORHOLD", "reason": "Helse", "scope": scope}
+        self.do("staff", ShieldDocument(document_id=entry, **terms, sure=True))
+        self.model.shielded[entry] = scope
+
+    def lift(self, entry):
+        self.do("staff", LiftShielding(document_id=entry, reason="Vurdert på nytt"))
+        del self.model.shielded[entry]
+
+    def lose_phone(self):
+        self.call(
+            "a", ReleasePhone(person_id=self.town.people["fitter"], checked="Møtte henne selv")
+        )
+        self.model.locked_out.add("fitter")
+
+    def erase(self):
+        self.call("fitter", EraseMe())
+        self.model.locked_out.add("fitter")
+
+    def end(self):
+        if self.case.decision:
+            self.explain("approver", CloseCase, sure=True)
+        else:
+            self.explain(self.model.applicant, WithdrawCase)
+
+    def dispose(self):
+        """Hand everything over to the archive, and apply the retention rule two years later."""
+        portal = self.town.portal
+        for _ in range(2):  # the first order may add the case's notes to the journal
+            self.town.settle()
+            self._hand_over()
+            now = clock.now()
+            portal.set_clock(START + timedelta(days=730))
+            portal.sweep("order_disposals")
+            portal.set_clock(now)
+        self.model.is_disposed = bool(portal.sql("cases", "SELECT FROM disposed_case"))
+        portal.sweep("extend_feeds")
+        if not self.model.is_disposed:
+            self.entries = self.town.entries()
+
+    def _hand_over(self):
+        root = Path(os.environ["ARCHIVE"].removeprefix("folder:"))
+        archive = FolderArchive(root)
+
+        def step():
+            for message in root.glob("*/messages/*"):
+                self.archived += " ".join(text_of(file.read_bytes()) for file in message.iterdir())
+                shutil.rmtree(message)
+                (message.parents[1] / "replies" / f"{message.name}.kvittering.xml").write_bytes(
+                    receipt()
+                )
+            return (
+                archive.receive(receiving.handle_reply)
+                or sending.send_next(archive)
+                or sending.queue_entries()
+            )
+
+        self.town.portal.work(step)

@@ -1,0 +1,93 @@
+"""Who may read what, written from the documentation and without the product's code."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+
+FIRMS = ("a", "b", "c")
+FIRM_OF = {"a": "a", "b": "b", "c": "c", "fitter": "a", "firm key": "a"}
+READERS = (*FIRM_OF, "staff", "utility key", "public")
+MARKER = re.compile(r"zq[kv]([0-9]+)x", re.IGNORECASE)
+INTERNAL = {"note", "opinion", "proposal"}
+OWN_DATA = re.compile(r"/me/export|mine-data")
+"""People always get a copy of what they wrote themselves, and of the messages sent to them."""
+AUDITED = {"reason", "condition", "order"}
+"""The kinds of text that remain in the audit log after a disposal; see docs/retention.md."""
+
+
+@dataclass(eq=False)
+class Text:
+    """Something that was written. A search for its first word must not reveal the second."""
+
+    number: int
+    kind: str
+    author: str
+    entry: str | None = None
+    """The journal entry that was made of it."""
+    readers: set[str] = field(default_factory=set)
+    """The firms that could ever read it."""
+
+    def __str__(self):
+        return f"zqk{self.number}x zqv{self.number}x"
+
+
+@dataclass
+class Model:
+    texts: dict[int, Text] = field(default_factory=dict)
+    answers: dict[str, Text] = field(default_factory=dict)
+    applicant: str = "a"
+    parties: set[str] = field(default_factory=set)
+    former: dict[str, int] = field(default_factory=dict)
+    """The firms that had the case, each with the number of texts when it lost it."""
+    shielded: dict[str, str] = field(default_factory=dict)
+    """The scope of each shielded entry."""
+    locked_out: set[str] = field(default_factory=set)
+    placed_by: dict[str, str] = field(default_factory=dict)
+    is_disposed: bool = False
+
+    def write(self, kind, author):
+        text = Text(len(self.texts) + 1, kind, author, readers={self.applicant, *self.parties})
+        self.texts[text.number] = text
+        return text
+
+    def found_in(self, content):
+        return {self.texts[int(number)] for number in MARKER.findall(content)}
+
+    def standing(self, reader):
+        firm = FIRM_OF.get(reader)
+        if reader in self.locked_out:
+            return "locked out"
+        if firm is None:
+            return reader
+        if firm == self.applicant:
+            return "applicant"
+        return "party" if firm in self.parties else "former" if firm in self.former else "outsider"
+
+    def secrecy(self, reader, text):
+        """Return why the reader may not read the text, or None."""
+        standing, firm = self.standing(reader), FIRM_OF.get(reader)
+        is_own_reference = text.kind == "own_reference" and FIRM_OF[text.author] == firm
+        reasons = {
+            "disposed": self.is_disposed,
+            "no access": standing in ("public", "outsider", "locked out"),
+            "scope": standing == "utility key" and text.kind in ("message", "note", "opinion"),
+            "internal": firm and text.kind in INTERNAL,
+            "later": standing == "former" and text.number > self.former[firm],
+            "foreign": firm and text.kind == "own_reference" and not is_own_reference,
+            "shielded": firm and self.shielded.get(text.entry) == "party" and not is_own_reference,
+        }
+        return next((reason for reason, holds in reasons.items() if holds), None)
+
+    def may_read(self, reader, text, route):
+        if reader in self.locked_out:
+            return False
+        if self.is_disposed:
+            return reader == "staff" and text.kind in AUDITED
+        if (
+            OWN_DATA.search(route)
+            and text.kind not in INTERNAL
+            and FIRM_OF.get(reader) in text.readers
+        ):
+            return True
+        return self.secrecy(reader, text) is None

@@ -1,0 +1,219 @@
+"""The gateway and the four services in one process, each service on its own database.
+
+Calls and events go straight to their handlers, as in the other storage tests, so a step has had all
+its effects when it returns. The journeys cover the broker.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import math
+import shutil
+from collections import defaultdict
+from datetime import UTC, datetime, timedelta
+from importlib import import_module
+
+import httpx
+from sqlalchemy import create_engine
+from sqlalchemy.orm import sessionmaker
+
+from gateway.app import build_app, build_gateway
+from gateway.platform.rpc.services import Services
+from gateway.settings import GatewaySettings, gateway_settings
+from services.chassis.clock import OSLO
+from services.chassis.db import transaction
+from services.chassis.messages import Actor, Envelope
+from services.chassis.settings import settings
+from services.chassis.transport.calls import Call
+from services.chassis.transport.specs import (
+    ListenerSpec,
+    StartSpec,
+    SweepSpec,
+    declared,
+    service_class,
+)
+from services.chassis.transport.topology import SERVICES
+from services.chassis.transport.unit_of_work import UnitOfWork
+from services.documents.settings import documents_settings
+from services.documents.store.files import objects
+from services.identity.settings import identity_settings
+from tests.support.markers import tables_matching
+from tests.support.prepared_data import RESTORE, SAVE
+
+START = datetime(2027, 1, 4, 9, tzinfo=OSLO)
+"""A Monday morning."""
+CACHED = (gateway_settings, identity_settings, documents_settings, objects)
+
+
+class DirectCalls(Services):
+    """The gateway's RPC client, without the broker."""
+
+    connected = True
+
+    def __init__(self, portal):
+        super().__init__("")
+        self._portal = portal
+        self.presence.ensure = lambda _service: asyncio.sleep(0)
+
+    async def _exchange(self, service, operation, body, headers, _seconds):
+        call = Call(
+            operation, body.encode(), "", "", math.inf, "", headers["x-token"], headers["x-key"]
+        )
+        self._portal.current = service
+        self._portal.called.add(service)
+        return getattr(self._portal.services[service], operation)(call).encode()
+
+    def deliver(self, envelope):
+        for listener in self._subscription.on_event:
+            listener(envelope)
+
+
+class Portal:
+    def __init__(self, databases, patch, folder, scanner):
+        self._patch, self._owners, self._engines = patch, {}, {}
+        self.services, self.events, self.called = {}, [], set()
+        self._listeners, self._sweeps, self._keys = defaultdict(list), {}, itertools.count()
+        for name, value in databases.environment("gateway").items():
+            patch.setenv(name, value)
+        for service in SERVICES:
+            self._add(service, databases.enter(service, patch))
+        self._objects = folder / "objects"
+        own = {
+            "OBJECT_STORE": f"folder:{self._objects}",
+            "ARCHIVE": f"folder:{folder}",
+            "STAGING_DIR": f"{folder}/staging",
+            "SPOOL_DIR": f"{folder}/spool",
+            "VIRUS_SCANNER": scanner.address,
+        }
+        limits = [
+            x for x in GatewaySettings.model_fields if x.endswith(("minute", "once", "burst"))
+        ]
+        for name, value in (own | dict.fromkeys(limits, "10000000")).items():
+            patch.setenv(name.upper(), value)
+        for cached in CACHED:
+            cached.cache_clear()
+        makers = {x: sessionmaker(self._engines[x], expire_on_commit=False) for x in SERVICES}
+        patch.setattr(transaction, "engine", lambda: self._engines[self.current])
+        patch.setattr(transaction, "sessions", lambda: makers[self.current])
+        patch.setattr("gateway.edge.observe.log.info", lambda *_, **__: None)  # the access log
+        self._loop = asyncio.new_event_loop()
+        self._app = build_app(gateway_settings(), lambda: None)
+        self._http = httpx.ASGITransport(self._app)
+        self._start()
+
+    def _add(self, service, url):
+        self._engines[service] = transaction.engine.__wrapped__()
+        self._owners[service] = create_engine(url)
+        declaration = service_class(import_module(f"services.{service}.service"))
+        self.services[service] = declaration()
+        for spec in declared(declaration, ListenerSpec):
+            self._listeners[spec.event.type_name()].append((service, spec))
+        self._sweeps |= {spec.name: (service, spec) for spec in declared(declaration, SweepSpec)}
+        for spec in declared(declaration, StartSpec):
+            with transaction.begin(Actor.system(service)) as work:
+                spec.run(work)
+
+    def _start(self):
+        """Begin with empty caches."""
+        self.set_clock(START)
+        self.events.clear()
+        for service in self.services.values():
+            service.unit_of_work = UnitOfWork()
+            service.unit_of_work.setup()
+        self._rpc = DirectCalls(self)
+        self._app.state.gateway = build_gateway(gateway_settings(), self._rpc)
+
+    def close(self):
+        for service in SERVICES:
+            self.sql(service, "DROP SCHEMA IF EXISTS prepared CASCADE")
+            self._engines[service].dispose()
+            self._owners[service].dispose()
+        self._loop.close()
+        for cached in (*CACHED, settings):
+            cached.cache_clear()
+
+    def set_clock(self, instant):
+        self._patch.setenv("CLOCK_OFFSET", str((instant - datetime.now(UTC)).total_seconds()))
+
+    def save(self):
+        shutil.copytree(self._objects, f"{self._objects}.prepared")
+        for service in SERVICES:
+            self.sql(
+                service,
+                f"TRUNCATE outbox, idempotency; CREATE SCHEMA prepared; {SAVE}",
+            )
+
+    def restore(self):
+        shutil.rmtree(self._objects)
+        shutil.copytree(f"{self._objects}.prepared", self._objects)
+        for service in SERVICES:
+            self.sql(service, f"SET LOCAL session_replication_role = replica; {RESTORE}")
+        self._start()
+        self.set_clock(START + timedelta(minutes=2))
+
+    def sql(self, service, statement):
+        with self._owners[service].begin() as connection:
+            result = connection.exec_driver_sql(statement.replace("%", "%%"))
+            return result.all() if result.returns_rows else None
+
+    def tables_with(self, pattern):
+        return {
+            f"{name}.{table}"
+            for name, owner in self._owners.items()
+            for table in tables_matching(owner, pattern)
+        }
+
+    @property
+    def routes(self):
+        return self._app.routes
+
+    def get(self, url, headers):
+        async def fetch():
+            response = await self._http.handle_async_request(
+                httpx.Request("GET", url, headers=headers)
+            )
+            await response.aread()
+            return response
+
+        self.called.clear()
+        return self._loop.run_until_complete(fetch())
+
+    def call(self, request, token=""):
+        """Return the reply, when a command's events have been handled. Raises RemoteRefusal."""
+        call = self._rpc.call(request, token=token, key=str(next(self._keys)))
+        reply = self._loop.run_until_complete(call)
+        if request.mutates:
+            self.deliver(request.served_by())
+        return reply
+
+    def sweep(self, name):
+        service, spec = self._sweeps[name]
+        self.current = service
+        with transaction.begin(Actor.system(service)) as work:
+            count = spec.run(work)
+        if work.pending.events or count:
+            self.deliver(service)
+
+    def work(self, step):
+        """Run a worker of the inspector until it is idle."""
+        self.current = "documents"
+        while step():
+            self.deliver("documents")
+            self.current = "documents"
+
+    def deliver(self, source):
+        """Handle the service's waiting events, and those that they cause."""
+        waiting = "UPDATE outbox SET published_at = at WHERE published_at IS NULL RETURNING *"
+        publishers = set()
+        for row in sorted(self.sql(source, waiting), key=lambda row: row.sequence):
+            envelope = Envelope(source=source, **row._asdict())
+            self.events.append(envelope)
+            self._loop.call_soon(self._rpc.deliver, envelope)
+            for service, spec in self._listeners[envelope.type]:
+                self.current = service
+                with transaction.begin(Actor.system(service, row.utility), cause=envelope) as work:
+                    spec.run(spec.event.model_validate(row.data), work)
+                    publishers |= {service} if work.pending.events else set()
+        for service in sorted(publishers):
+            self.deliver(service)

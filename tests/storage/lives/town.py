@@ -1,0 +1,164 @@
+"""The state that every life starts from: three firms, staff, and a case that has been received."""
+
+from __future__ import annotations
+
+import os
+
+from deploy.local.demo.world import read_world, system_steps
+from gateway.settings import gateway_settings
+from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
+from services.cases.contract.operations.fees import AddPrice
+from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.opinions import AddUnit
+from services.chassis import clock
+from services.chassis.messages import Actor
+from services.chassis.seal import unseal
+from services.documents.contract.operations import CompleteUpload, ListDocuments, StartUpload
+from services.documents.contract.operations.archive import SetArchiveSettings
+from services.documents.contract.operations.journal import SetPublicJournal
+from services.documents.contract.operations.retention import (
+    ApproveRetentionRule,
+    ProposeRetentionRule,
+)
+from services.documents.contract.parts import part_key
+from services.documents.inspector.inspect_files import inspect_next_file
+from services.documents.inspector.write_letters import typeset_next_receipt, write_next_letter
+from services.documents.store.files import objects
+from services.identity.contract.operations.api_keys import CreateApiKey, CreateUtilityKey
+from services.identity.contract.operations.calendars import MakeCalendarAddress
+from services.identity.contract.operations.firms import ImportFirm
+from services.identity.contract.operations.login import BeginLogin, CompleteFactor
+from services.identity.contract.operations.people import ImportPerson
+from services.identity.contract.operations.sessions import CheckSession
+from services.identity.people.actors import signer
+from tests.journeys.visitor import PASSWORD
+from tests.storage.cases.complete_forms import COMPLETE
+from tests.storage.lives.model import FIRM_OF, FIRMS, Model
+from tests.support.inputs.pdf import pdf_tall_report
+
+UTILITY = "fjordby"
+ORGNRS = dict(zip(FIRMS, ("311153056", "312000008", "313000001"), strict=True))
+NAMES = {"a": "Ada", "b": "Bo", "c": "Cato", "fitter": "Frida", "staff": "Siv", "approver": "Geir"}
+ROLES = {
+    "fitter": ["applicant"],
+    "staff": ["caseworker", "zone_operator", "duty_officer", "archivist", "administrator"],
+    "approver": ["approver", "archivist"],
+}
+PRICED = ("case:SAN", "order:shut_off", "order:turn_on", "order:tapping")
+
+
+class Town:
+    def __init__(self, portal):
+        self.portal, self.model = portal, Model()
+        self.secrets, self.people, self.firm_ids, self._actors = {}, {}, {}, {}
+        self._set_up_utility()
+        for number, who in enumerate(NAMES):
+            self._add_person(who, f"+479000010{number}")
+        self._set_up_office()
+        self._submit()
+        portal.save()
+
+    def call(self, who, request):
+        actor = (
+            self._actors[who] if who else Actor(audience="system", user_id="seed", utility=UTILITY)
+        )
+        return self.portal.call(request, signer().sign(actor))
+
+    def get(self, who, path):
+        config, secret = gateway_settings(), self.secrets.get(who)
+        headers = {"Cookie": f"__Host-session={secret}"} if secret else {}
+        if who.endswith("key"):
+            headers = {"Authorization": f"Bearer {secret}"}
+        is_staff = who in ("staff", "utility key")
+        return self.portal.get(
+            (config.operator_url if is_staff else config.public_url) + path, headers
+        )
+
+    def settle(self):
+        """Run the background work that follows a change within seconds."""
+        self.portal.work(write_next_letter)
+        self.portal.sweep("register_entries")
+        self.portal.sweep("extend_feeds")
+
+    def entries(self):
+        found = self.call("staff", ListDocuments(case_id=self.case_id)).items
+        return sorted(found, key=lambda each: each.journal_number)
+
+    def _set_up_utility(self):
+        for _, request in system_steps(read_world() | {"firms": [], "people": [], "staff": []}):
+            self.call(None, request)
+        for firm, orgnr in ORGNRS.items():
+            facts = {
+                "name": f"{NAMES[firm]} Rør AS",
+                "municipality": "Fjordby",
+                "phone": "+4755500001",
+            }
+            facts["emails"] = {"post": f"post@{firm}.example"}
+            request = ImportFirm(
+                utility=UTILITY, orgnr=orgnr, firm=facts, professions=["rorlegger"]
+            )
+            self.firm_ids[firm] = self.call(None, request).firm_id
+
+    def _add_person(self, who, mobile):
+        login = {"utility": UTILITY, "email": f"{who}@liv.example", "password": PASSWORD}
+        roles, portal = {"staff_roles": ROLES.get(who)}, "operator"
+        if who in FIRM_OF:
+            roles = {
+                "firm_orgnr": ORGNRS[FIRM_OF[who]],
+                "firm_roles": ROLES.get(who, ["firm_admin"]),
+            }
+            portal = "contractor"
+        person = ImportPerson(**login, **roles, name=f"{NAMES[who]} Lie", mobile=mobile)
+        self.people[who] = self.call(None, person).person_id
+        attempt = self.portal.call(BeginLogin(**login, portal=portal)).attempt
+        *_, sealed = (x.data["sealed_code"] for x in self.portal.events if "sealed_code" in x.data)
+        code = unseal(sealed, os.environ["SEAL_PRIVATE_KEY"])
+        secret = self.portal.call(CompleteFactor(attempt=attempt, method="sms", code=code)).secret
+        self.secrets[who] = secret
+        self._actors[who] = self.portal.call(CheckSession(secret=secret, portal=portal)).actor
+
+    def _set_up_office(self):
+        call, today = self.call, clock.today()
+        key = CreateApiKey(name="Ordre", scopes=["cases:read", "documents:read"])
+        self.secrets["firm key"] = call("a", key).secret
+        key = CreateUtilityKey(name="Kart", scopes=["cases:read"])
+        self.secrets["utility key"] = call("staff", key).secret
+        self.calendar = call("fitter", MakeCalendarAddress()).secret
+        self.unit_id = call(
+            "staff", AddUnit(name="Drift", member_ids=[self.people["approver"]])
+        ).unit_id
+        for item in PRICED:
+            call(
+                "staff", AddPrice(item=item, amount_ore=100_000, vat_percent=25, applies_from=today)
+            )
+        call("staff", SetPublicJournal(since=today, delay_days=0))
+        call("staff", SetArchiveSettings(since=today))
+        [rule] = call("staff", ProposeRetentionRule(type="SAN", years=1, basis="Planen")).items
+        call("approver", ApproveRetentionRule(rule_id=rule.rule_id))
+
+    def _submit(self):
+        model, draft = self.model, self.call("a", CreateCase(type="SAN", title="Enebolig"))
+        self.case_id = draft.case_id
+        values = COMPLETE["SAN"] | {"planned_start": "2027-02-01"}
+        for name in ("owner_name", "description", "own_reference"):
+            model.answers[name] = model.write(name, "a")
+            values[name] = str(model.answers[name])
+        file = model.write("file name", "a")
+        file.entry = self._upload(f"{file}.pdf")
+        values |= {name: [file.entry] for name, value in values.items() if ".pdf" in str(value)}
+        self.call("a", SaveForm(case_id=self.case_id, version=draft.version, values=values))
+        self.number = self.call("a", SubmitCase(case_id=self.case_id)).number
+        self.call("staff", AssignCase(case_id=self.case_id))
+        self.settle()
+        self.portal.work(typeset_next_receipt)
+        for text in model.answers.values():
+            text.entry = self.entries()[0].document_id
+
+    def _upload(self, filename):
+        pdf = pdf_tall_report(1)
+        start = StartUpload(case_id=self.case_id, filename=filename, size=len(pdf), kind="ANNET")
+        upload_id = self.call("a", start).upload_id
+        objects().put(part_key(upload_id, 1), [pdf], len(pdf))
+        document_id = self.call("a", CompleteUpload(upload_id=upload_id)).document_id
+        self.portal.work(inspect_next_file)
+        return document_id

@@ -59,3 +59,5 @@ class RedactionMatches(Message):
     matches: list[PhraseMatch]
     pages_without_text: list[int]
     """Pages that are empty, scanned or in fonts that cannot be decoded. They need areas."""
+    pages_with_pictures: list[int] = []
+    """The other pages that have pictures, in which text is not found."""

@@ -17,7 +17,7 @@ from services.documents.inspection.text_layout import SPACE, Glyph
 
 MAX_SKEW = 3
 """Degrees by which the recognised lines of a scan may differ from a right angle."""
-SCAN_PIXELS, STAMP_LETTERS = 500_000, 300
+SCAN_PIXELS, STAMP_LETTERS = 100_000, 300
 """A page with so large a picture and so little text is a scan with a stamp or footer."""
 
 
@@ -28,15 +28,22 @@ class GlyphReader:
         self._file, self._document = file, document
         self.pages_without_text: list[int] = []
         """The numbers of the pages read so far that are empty, scanned or in undecodable fonts."""
+        self.pages_with_pictures: list[int] = []
+        """The numbers of the other pages that have pictures, which may show text."""
 
     def read(self, number: int) -> list[Glyph]:
         """Return the glyphs of a page, counted from 1. Parser errors propagate."""
         page = self._document[number - 1]
         glyphs, letters = _glyphs(page, number)
-        if letters <= sum(each is not SPACE for each in glyphs) / 4 or (
-            letters < STAMP_LETTERS and _has_scan(page)
+        pixels = sum(
+            prod(each.get_px_size()) for each in page.get_objects([raw.FPDF_PAGEOBJ_IMAGE])
+        )
+        if letters <= sum(each is not SPACE for each in glyphs) / 2 or (
+            letters < STAMP_LETTERS and pixels >= SCAN_PIXELS
         ):
             self.pages_without_text.append(number)
+        elif pixels:
+            self.pages_with_pictures.append(number)
         if raw.FPDFPage_GetAnnotCount(page):
             glyphs += [SPACE, *self._read_annotations(number)]
         page.close()
@@ -92,13 +99,8 @@ def _keep_upright(pdf: pikepdf.Pdf, annotation: pikepdf.Dictionary, rotation: in
         annotation.AP = pikepdf.Dictionary(N=turned)
 
 
-def _has_scan(page: pypdfium2.PdfPage) -> bool:
-    pictures = page.get_objects([raw.FPDF_PAGEOBJ_IMAGE])
-    return sum(prod(picture.get_px_size()) for picture in pictures) >= SCAN_PIXELS
-
-
 def _glyphs(page: pypdfium2.PdfPage, number: int) -> tuple[list[Glyph], int]:
-    """Return the glyphs, and how many of them are known to be letters or digits."""
+    """Return the glyphs, and how many of them could be decoded."""
     rotation = page.get_rotation()
     page.set_rotation(0)  # PDFium's text order depends on it
     text = page.get_textpage()
@@ -108,7 +110,8 @@ def _glyphs(page: pypdfium2.PdfPage, number: int) -> tuple[list[Glyph], int]:
         code = raw.FPDFText_GetUnicode(text.raw, index)
         character = chr(code) if code <= sys.maxunicode else " "
         glyphs.append(SPACE if character.isspace() else _glyph(text, index, character, number))
-        letters += character.isalnum() and not raw.FPDFText_HasUnicodeMapError(text.raw, index)
+        is_legible = character.isprintable() and not character.isspace()
+        letters += is_legible and not raw.FPDFText_HasUnicodeMapError(text.raw, index)
     text.close()
     return glyphs, letters
 

@@ -60,6 +60,7 @@ def redact(
         "matches": [counts[index] for index in range(len(phrases))],
         "listed": found[:list_matches],
         "pages_without_text": reader.pages_without_text,
+        "pages_with_pictures": reader.pages_with_pictures,
     }
     out.write(json.dumps(header).encode() + b"\n")
     if not list_matches:

@@ -173,7 +173,8 @@ class PageLayout:
         broken = [match for line in self.lines for match in search.beginning_in(line)]
         found: dict[Glyph, Match] = {}
         for match in (*broken, *unbroken):
-            same = found.setdefault(match.glyphs[0], match)
+            first = next((glyph for glyph in match.glyphs if glyph in found), match.glyphs[0])
+            same = found.setdefault(first, match)
             covered = set(same.glyphs)
             same.glyphs.extend(glyph for glyph in match.glyphs if glyph not in covered)
         return [

@@ -53,6 +53,7 @@ class _Header(Message):
     matches: list[int]
     listed: list[PhraseMatch]
     pages_without_text: list[int]
+    pages_with_pictures: list[int]
 
 
 def find_redaction_matches(request: FindRedactionMatches, work: Work) -> RedactionMatches:
@@ -62,7 +63,10 @@ def find_redaction_matches(request: FindRedactionMatches, work: Work) -> Redacti
     if sum(header.matches) > MAX_MATCHES:
         raise InvalidRequest(errors=[FieldError(field="phrases", code="too_many_matches")])
     return RedactionMatches(
-        counts=header.matches, matches=header.listed, pages_without_text=header.pages_without_text
+        counts=header.matches,
+        matches=header.listed,
+        pages_without_text=header.pages_without_text,
+        pages_with_pictures=header.pages_with_pictures,
     )
 
 

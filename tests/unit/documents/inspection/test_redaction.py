@@ -197,8 +197,15 @@ def test_copy_of_an_annotated_page_has_its_inherited_size_and_fonts() -> None:
     assert header["matches"] == [1], "the other is cropped away"
 
 
-def test_scan_has_no_text_to_search_even_with_a_footer() -> None:
-    pdf = document([[FOOTER], []])
+def test_empty_pages_stamped_scans_and_pictures_are_reported() -> None:
+    pdf = document([[(20, 200, "Innhold " + "." * 60)], []])
     scan = add_picture(pdf, Image.new("RGB", (900, 900), "white"), SIDE, SIDE)
     scan.add_overlay(pdf.pages[0])
-    assert redacted(saved(pdf), NAME)[0]["pages_without_text"] == [2, 3]
+    add_picture(pdf, Image.new("RGB", (90, 90)), SIDE, SIDE).add_overlay(pdf.pages[0])
+    header, _ = redacted(saved(pdf), NAME)
+    assert (header["pages_without_text"], header["pages_with_pictures"]) == ([2, 3], [4])
+
+
+def test_second_half_of_a_hyphenated_word_is_counted_once() -> None:
+    original = saved(document([[(20, 200, "Til *Nord-*"), (20, 186, "*Tveit* i dag")]]))
+    assert redacted(original, "Tveit")[0]["matches"] == [1]

@@ -17,6 +17,7 @@ redaction:
   review: Nothing is saved yet. Check the matches, which are outlined on the pages, and then save.
   no_matches: No matches. Check the spelling, or remove the line and mark the area.
   pages_without_text: Pages without searchable text
+  pages_with_pictures: Pages with pictures that you must check yourself
   no_text: The portal cannot search the content of this page. Read it yourself, and mark what should be removed.
 refusal:
   NotRedactable: Only PDFs of up to 100 pages that the portal can display can be redacted here. Redact the file in another program, and upload it.

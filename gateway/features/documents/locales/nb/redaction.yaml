@@ -17,6 +17,7 @@ redaction:
   review: Ingenting er lagret ennå. Se over treffene, som er rammet inn på sidene, og lagre.
   no_matches: Ingen treff. Sjekk stavemåten, eller fjern linjen og merk området.
   pages_without_text: Sider uten søkbar tekst
+  pages_with_pictures: Sider med bilder som du må se over selv
   no_text: Portalen kan ikke søke i innholdet på denne siden. Les den selv, og merk det som skal fjernes.
 refusal:
   NotRedactable: Bare PDF-er på inntil 100 sider som portalen kan vise, kan sladdes her. Sladd filen i et annet program, og last den opp.

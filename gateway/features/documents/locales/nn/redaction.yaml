@@ -17,6 +17,7 @@ redaction:
   review: Ingenting er lagra enno. Sjå over treffa, som er ramma inn på sidene, og lagre.
   no_matches: Ingen treff. Sjekk stavemåten, eller fjern linja og merk området.
   pages_without_text: Sider utan søkbar tekst
+  pages_with_pictures: Sider med bilete som du må sjå over sjølv
   no_text: Portalen kan ikkje søkje i innhaldet på denne sida. Les henne sjølv, og merk det som skal fjernast.
 refusal:
   NotRedactable: Berre PDF-ar på inntil 100 sider som portalen kan vise, kan sladdast her. Sladd fila i eit anna program, og last henne opp.

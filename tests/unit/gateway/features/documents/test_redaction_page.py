@@ -26,7 +26,10 @@ async def test_phrases_are_saved_only_after_their_matches_were_shown(
     bus.answer(GetDocument, document)
     bus.answer(RedactDocument, document)
     bus.answer(
-        FindRedactionMatches, RedactionMatches(counts=[1], matches=[match], pages_without_text=[3])
+        FindRedactionMatches,
+        RedactionMatches(
+            counts=[1], matches=[match], pages_without_text=[3], pages_with_pictures=[2]
+        ),
     )
 
     async def save(phrases: str, reviewed: list[str]) -> str:
@@ -39,6 +42,7 @@ async def test_phrases_are_saved_only_after_their_matches_were_shown(
     for expected in (
         "Treff som blir sladdet: 1",
         "av &lt;b&gt;O’Tveit",
+        'href="#side-2"',
         'href="#side-3"',
         'value="3" checked',
         'value="Klage"',

@@ -6,14 +6,18 @@ import json
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from smtplib import SMTP
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from pydantic import SecretStr
 
+from services.chassis import clock
 from services.notify.delivery.messages.rendering import Mail
+from services.notify.delivery.providers.mail_tls import LoginFailed
 from services.notify.delivery.providers.smtp import MailClient
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.providers.twilio import Twilio
@@ -324,3 +328,14 @@ def test_settings_repr_contains_no_secret(tmp_path: Path) -> None:
     del tmp_path
     shown = repr(TwilioSettings(twilio_auth_token=SecretStr("the-token")))
     assert "the-token" not in shown
+
+
+def test_a_rejected_smtp_login_is_not_repeated_at_once(monkeypatch):
+    fault = AccountFault("535 5.7.8", "SMTP_PASSWORD")
+    log_in = Mock(side_effect=LoginFailed(fault))
+    monkeypatch.setattr("services.notify.delivery.providers.smtp.open_session", log_in)
+    client, now = mail_client(1), clock.now()
+    for seconds, logins in ((0, 1), (4, 1), (6, 2)):
+        monkeypatch.setattr(clock, "now", Mock(return_value=now + timedelta(seconds=seconds)))
+        assert client.send("ola@firma.example", MAIL, delivery_id="d1", sender="Vann") == fault
+        assert log_in.call_count == logins

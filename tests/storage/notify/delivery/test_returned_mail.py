@@ -234,3 +234,14 @@ def test_a_reply_that_cannot_reach_its_case_is_set_aside_and_reported(
     assert known.emitted("mail_answered") == []
     told = [(to, mail.subject) for to, mail in known.post.mails]
     assert told == [(NORAS_EMAIL, "Svaret ditt ble ikke lest")]
+
+
+def test_a_rejected_login_is_not_repeated_until_its_probe_is_due(known, mails, monkeypatch):
+    mails.deliver(REPORT.format(delivery="none", action="delayed", status="4.4.1").encode())
+    wrong = mailbox.mailbox().model_copy(update={"password": SecretStr("wrong")})
+    with monkeypatch.context() as misconfigured:
+        misconfigured.setattr(mailbox, "mailbox", lambda: wrong)
+        assert mailbox.read_inbox() == 0
+    assert mailbox.read_inbox() == 0
+    known.later(seconds=16)
+    assert mailbox.read_inbox() == 1

@@ -153,3 +153,9 @@ def test_markup_is_not_text_and_text_is_not_json(filename: str, content: bytes) 
 def test_heic_truncated_at_its_size_box_is_unreadable() -> None:
     whole = heic_phone_photo()
     assert reason_of(subject("a.heic", whole[: whole.index(b"ispe") + 12])) == "unreadable"
+
+
+def test_a_signature_before_other_content_is_a_type_mismatch():
+    assert (
+        reason_of(subject("a.png", b"\x89PNG\r\n\x1a\n" + b"ikke et bilde" * 20)) == "type_mismatch"
+    )

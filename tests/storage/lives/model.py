@@ -10,6 +10,11 @@ FIRM_OF = {"a": "a", "b": "b", "c": "c", "fitter": "a", "firm key": "a"}
 READERS = (*FIRM_OF, "staff", "utility key", "public")
 MARKER = re.compile(r"zq[kv]([0-9]+)x", re.IGNORECASE)
 INTERNAL = {"note", "opinion", "proposal"}
+OUT_OF_SCOPE = {
+    "firm key": {"file name"},
+    "utility key": {"file name", "message", "note", "opinion"},
+}
+"""Both keys have only the scope `cases:read`."""
 OWN_DATA = re.compile(r"/me/export|mine-data")
 """People always get a copy of what they wrote themselves, and of the messages sent to them."""
 AUDITED = {"reason", "condition", "order"}
@@ -71,7 +76,7 @@ class Model:
         reasons = {
             "disposed": self.is_disposed,
             "no access": standing in ("public", "outsider", "locked out"),
-            "scope": standing == "utility key" and text.kind in ("message", "note", "opinion"),
+            "scope": text.kind in OUT_OF_SCOPE.get(reader, ()),
             "internal": firm and text.kind in INTERNAL,
             "later": standing == "former" and text.number > self.former[firm],
             "foreign": firm and text.kind == "own_reference" and not is_own_reference,
@@ -90,4 +95,6 @@ class Model:
             and FIRM_OF.get(reader) in text.readers
         ):
             return True
+        if self.secrecy(reader, text) == "foreign" and "document" in route:
+            return self.shielded.get(text.entry) != "party"  # the application is as it was sent
         return self.secrecy(reader, text) is None

@@ -138,6 +138,11 @@ def test_a_key_of_the_utility_reads_no_message_note_or_opinion(life):
     assert shown(life, "staff") - shown(life, "utility key") == {"opinion"}
 
 
+def test_a_key_without_the_scope_gets_no_document_as_a_public_file(life):
+    path = f"/api/v1/public-files/{life.last('owner_name').entry}"
+    assert [life.town.get("firm key", path + x).status_code for x in ("", "/picture")] == [404, 404]
+
+
 def published(life, q=""):
     return life.town.portal.call(ListPublicJournal(utility="fjordby", q=q)).items
 

@@ -119,7 +119,7 @@ class Town:
 
     def _set_up_office(self):
         call, today = self.call, clock.today()
-        key = CreateApiKey(name="Ordre", scopes=["cases:read", "documents:read"])
+        key = CreateApiKey(name="Ordre", scopes=["cases:read"])
         self.secrets["firm key"] = call("a", key).secret
         key = CreateUtilityKey(name="Kart", scopes=["cases:read"])
         self.secrets["utility key"] = call("staff", key).secret

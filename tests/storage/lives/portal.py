@@ -192,8 +192,9 @@ class Portal:
         self.current = service
         with transaction.begin(Actor.system(service)) as work:
             count = spec.run(work)
-        if work.pending.events or count:
+        if work.pending.events:
             self.deliver(service)
+        return count
 
     def work(self, step):
         """Run a worker of the inspector until it is idle."""

@@ -107,7 +107,8 @@ def archive_has_everything(life):
 
 def disposal_reaches_every_service(life):
     if life.model.is_disposed:
-        life.town.portal.sweep("erase_removed")
+        while life.town.portal.sweep("erase_removed"):
+            pass
         others = "|".join(str(x.number) for x in life.model.texts.values() if x.kind not in AUDITED)
         assert life.town.portal.tables_with(f"zq[kv]({others})x") <= EXPIRING_TABLES
         assert life.town.portal.tables_with("zq[kv][0-9]+x") <= {*EXPIRING_TABLES, "cases.audit"}

@@ -45,7 +45,7 @@ def possible_steps(life):
         "lift": (1, model.shielded),
         "message": (2 * is_running, people),
         "note": (1,),
-        "opinion": (is_handled,),
+        "opinion": (2 * is_handled,),
         "extend": (is_handled,),
         "correct": (2 * is_handled, ["owner_name", "description"]),
         "propose": (8 * is_handled, ["approved_with_conditions"] * 3 + ["refused"]),

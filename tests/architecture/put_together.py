@@ -81,6 +81,7 @@ PUT_TOGETHER: dict[str, dict[str, str]] = {
         "access.outcome.": "ends with how much the requester gets",
         "completion.review.": "ends with what the utility did with a documentation item",
         "common.": "ends with the reference a letter shows",
+        "record.fact.": "ends with the name of a record's fact",
         "record.filename.": "ends with the kind of the generated entry",
         "record.title.": "ends with what was written",
         **{

@@ -11,7 +11,7 @@ from typing import Any
 from services.documents.contract.passages import passages_of
 from services.documents.contract.types import LetterKind, RecordKind
 
-_ITEM_NUMBER = re.compile(r"^[0-9]+\. ")
+_ITEM_NUMBER = re.compile(r"^[0-9]{1,6}\. ")
 _WRITTEN_FIELDS = {
     "decision": ("text", "corrected"),
     "statement": ("text",),

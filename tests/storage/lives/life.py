@@ -226,10 +226,9 @@ class Life:
             portal.set_clock(START + timedelta(days=730))
             portal.sweep("order_disposals")
             portal.set_clock(now)
-        self.model.is_disposed = bool(portal.sql("cases", "SELECT FROM disposed_case"))
+        assert portal.sql("cases", "SELECT id FROM disposed_case"), "the case was retained"
+        self.model.is_disposed = True
         portal.sweep("extend_feeds")
-        if not self.model.is_disposed:
-            self.entries = self.town.entries()
 
     def _hand_over(self):
         root = Path(os.environ["ARCHIVE"].removeprefix("folder:"))

@@ -192,7 +192,7 @@ class Portal:
         self.current = service
         with transaction.begin(Actor.system(service)) as work:
             count = spec.run(work)
-        if work.pending.events:
+        if count:
             self.deliver(service)
         return count
 

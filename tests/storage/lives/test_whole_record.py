@@ -71,5 +71,4 @@ def test_disposal(life, promise):
     live(life)
     life.end()
     life.dispose()
-    assert life.model.is_disposed
     getattr(promises, promise)(life)

@@ -216,8 +216,14 @@ def in_status(visitor: Visitor, case_id: str, status: str) -> Any:
 
 
 def accepted(visitor: Visitor, document_id: str) -> bool:
-    """Return whether the document has passed inspection; fail if it was rejected."""
-    document = visitor.get(f"/documents/{document_id}")
+    """Return whether the document has passed inspection; fail if it was rejected.
+
+    Others than the uploader get 404 until the documents service learns that the file was sent.
+    """
+    answer = visitor.ask("GET", f"/documents/{document_id}")
+    if answer.status_code == 404:
+        return False
+    document = answer.json()
     assert document["state"] != "rejected", document
     return bool(document["state"] == "accepted")
 

@@ -56,9 +56,9 @@ class GeneratedText:
     def repeats(self, entry: GeneratedText) -> bool:
         """Return whether this document reveals something that was written in `entry`."""
         client = self.content.get("client") or {}
-        if entry.record == "application":
-            return self.letter == "receipt" or bool(client)
-        if entry.record == "answer":
+        if entry.record == "application" and self.letter == "receipt":
+            return True
+        if entry.record in ("application", "answer"):
             details = [value for part, value in client.items() if value and part != "kind"]
             if any(each in answer for _, answer in entry._blocks("rows") for each in details):
                 return True

@@ -18,8 +18,13 @@ def shield_with_letters(
     document: LockedDocument, shield: Shield, chosen: Collection[str] | None = None
 ) -> None:
     """Shield a document and the `chosen` ones that reveal it; None chooses them all."""
-    work = document.work
-    document.shield(shield)
+    work, current = document.work, document.shielding
+    cause = repetitions.find_cause(work.session, document.row, work.now)
+    must_stay_hidden = current and cause and current.scope == cause.terms.scope == "party"
+    if must_stay_hidden and shield.scope == "public":
+        document.shield(shield.model_copy(update={"scope": "party"}), widened=True)
+    else:
+        document.shield(shield)
     shield_revealing(work, document.row, shield, chosen)
     relax_letters(work, document.row.case_id, "lifted", work.actor)
 
@@ -91,13 +96,11 @@ def end(
     """
     work, current = document.work, document.shielding
     cause = repetitions.find_cause(work.session, document.row, work.now)
-    if current and cause:
-        is_dependent = current.along or current.widened
-        if (why == "ended") if is_dependent else cause.is_repeated:
-            scope = cause.terms.scope if current.scope == "party" else "public"
-            _shield_along(document, cause.terms, scope)
-            return
-    document.lift_shielding(why, by=by, reason=reason)
+    if current and cause and (why == "ended" or not current.along):
+        scope = cause.terms.scope if current.scope == "party" else "public"
+        _shield_along(document, cause.terms, scope)
+    else:
+        document.lift_shielding(why, by=by, reason=reason)
 
 
 def publish_withheld(work: Work, case_id: str, *, again: bool = False) -> None:

@@ -17,7 +17,7 @@ OUT_OF_SCOPE = {
 """Both keys have only the scope `cases:read`."""
 OWN_DATA = re.compile(r"/me/export|mine-data")
 """People always get a copy of what they wrote themselves, and of the messages sent to them."""
-AUDITED = {"reason", "condition", "order"}
+AUDITED = {"reason", "ruling", "condition", "order"}
 """The kinds of text that remain in the audit log after a disposal; see docs/retention.md."""
 
 
@@ -72,13 +72,14 @@ class Model:
     def secrecy(self, reader, text):
         """Return why the reader may not read the text, or None."""
         standing, firm = self.standing(reader), FIRM_OF.get(reader)
-        is_own_reference = text.kind == "own_reference" and FIRM_OF[text.author] == firm
+        is_own = FIRM_OF.get(text.author) == firm
+        is_own_reference = is_own and text.kind == "own_reference"
         reasons = {
             "disposed": self.is_disposed,
             "no access": standing in ("public", "outsider", "locked out"),
             "scope": text.kind in OUT_OF_SCOPE.get(reader, ()),
             "internal": firm and text.kind in INTERNAL,
-            "later": standing == "former" and text.number > self.former[firm],
+            "later": standing == "former" and not is_own and text.number > self.former[firm],
             "foreign": firm and text.kind == "own_reference" and not is_own_reference,
             "shielded": firm and self.shielded.get(text.entry) == "party" and not is_own_reference,
         }

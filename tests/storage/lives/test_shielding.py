@@ -64,6 +64,17 @@ def test_letters_that_repeat_the_application_are_shielded_with_it(life, scope):
     assert finds(life, "a", life.last("owner_name")) == (scope == "public")
 
 
+def test_changing_its_own_shielding_does_not_release_a_document_that_reveals_another(life):
+    application = life.last("owner_name").entry
+    life.shield(life.last("file name").entry)
+    life.shield(application, "public")
+    assert life.town.get("a", f"/api/v1/documents/{application}").status_code == 404
+    life.lift(application)
+    assert life.town.get("a", f"/api/v1/documents/{application}").status_code == 404
+    life.lift(life.last("file name").entry)
+    assert "file name" in shown(life, "a", f"/documents/{application}/content")
+
+
 def test_a_later_decision_reaches_the_firm_without_the_shielded_client(life):
     life.shield(life.last("owner_name").entry)
     life.approve()
@@ -71,6 +82,13 @@ def test_a_later_decision_reaches_the_firm_without_the_shielded_client(life):
         "decision",
         "condition",
     }
+
+
+def test_a_decision_that_names_a_corrected_client_is_not_shielded(life):
+    life.shield(life.last("owner_name").entry)
+    life.correct("owner_name")
+    life.approve()
+    assert "decision" in shown(life, "a", f"/documents/{life.last('decision').entry}/content")
 
 
 def test_a_later_letter_that_quotes_a_shielded_appeal_is_shielded(life):

@@ -10,7 +10,7 @@ from argon2 import PasswordHasher
 
 from services.chassis.messages import Actor
 from services.identity.firms.store.enhetsregisteret import _pause
-from services.identity.login.store import oidc_client
+from services.identity.login.store import oidc_client, oidc_endpoints
 from services.identity.people.actors import signer
 from services.identity.settings import identity_settings
 from services.identity.store import hashing
@@ -39,6 +39,8 @@ def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr(hashing, "_HASHER", QUICK)
     monkeypatch.setattr(hashing, "_DUMMY_HASH", QUICK.hash("nobody"))
+    # The stand-in is a thread of this process, and stalls whenever the process does.
+    monkeypatch.setattr(oidc_endpoints, "TIMEOUT", 30.0)
     identity_settings.cache_clear()
     signer.cache_clear()
     _pause.until = float("-inf")

@@ -47,6 +47,8 @@ UNCOMPARED = frozenset({"told", "document", *(table for table, _ in NEWS.values(
 Receipts use the language known at the time; their number is checked through the journals and the
 published events.
 """
+REPLIES = {"survey_compared.v1"}
+"""Events that answer a request each time, since the request is repeated if its answer is lost."""
 KNOWN_FIRST = {"documents": {"utility_configured.v1"}}
 """Events published at a utility's setup, before any case. Receipts wait for this letterhead."""
 
@@ -132,6 +134,8 @@ def outcome(service: str) -> dict[str, Any]:
             if table.name not in UNCOMPARED
         }
         kept["told elsewhere"] = Counter(work.session.scalars(select(Outbox.type)))
+        for reply in REPLIES & kept["told elsewhere"].keys():
+            kept["told elsewhere"][reply] = 1
         if service in NEWS:
             name, columns = NEWS[service]
             table = own.tables[name]

@@ -119,7 +119,7 @@ def assert_opens_whole(system: Description, before: Before) -> None:
 
 
 def assert_journals_are_complete(caseworker: Visitor, stored: data.Stored) -> None:
-    """Assert that the application, a message and an answer have become entries with PDFs."""
+    """Assert that the application, a message, an answer and a transfer have become entries."""
     decided, deficient = (
         until(partial(data.generated_entries, caseworker, stored.cases[name]), within=90, what=name)
         for name in ("decided", "deficient")
@@ -127,6 +127,8 @@ def assert_journals_are_complete(caseworker: Visitor, stored: data.Stored) -> No
     assert "Innsendt skjema" in decided["application"]
     assert "Når kan vi starte?" in decided["message"]
     assert "Hvor dypt? Grøften blir 1,8 m dyp." in deficient["answer"]
+    entries = partial(data.generated_entries, caseworker, stored.cases["transferred"])
+    assert "Ny utførende" in until(lambda: entries().get("outcome"), what="the transfer's entry")
 
 
 def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:

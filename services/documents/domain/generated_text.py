@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
+from string import digits
 from typing import Any
 
 from services.documents.contract.passages import passages_of
 from services.documents.contract.types import LetterKind, RecordKind
 
-_ITEM_NUMBER = re.compile(r"^[0-9]{1,6}\. ")
 _WRITTEN_FIELDS = {
     "decision": ("text", "corrected"),
     "statement": ("text",),
@@ -50,7 +49,8 @@ class GeneratedText:
             return passages_of(*(item["label"]["nb"] for item in self.content["summary"]["items"]))
         if self.record in ("answer", "outcome"):
             labels = [label for label, _ in self._blocks("rows")]
-            return self.written | passages_of(*labels, *(_ITEM_NUMBER.sub("", x) for x in labels))
+            unnumbered = (each.lstrip(digits).removeprefix(". ") for each in labels)
+            return self.written | passages_of(*labels, *unnumbered)
         return self.written
 
     def repeats(self, entry: GeneratedText) -> bool:

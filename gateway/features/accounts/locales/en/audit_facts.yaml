@@ -1,5 +1,6 @@
 audit:
   fact:
+    acceptance_undone: Acceptance undone
     accepted: Accepted
     active: Active account
     added_files: Added files
@@ -53,13 +54,10 @@ audit:
     crews: Crews
     day: Day
     days: Days
-    delay_days: Days before publication
-    fields: Fields
-    unchanged_since: Unchanged since
-    years: Years
     decided_at: Decided
     decided_by: Decided by
     declined_by: Returned by
+    delay_days: Days before publication
     description: Description
     device: Device
     direction: Direction
@@ -76,6 +74,8 @@ audit:
     expected_by: Answer expected
     expires_at: Expires
     expires_on: Valid until
+    fee_credited: Fee credited
+    fields: Fields
     filename: File name
     finding: Virus
     firm: Firm
@@ -121,6 +121,7 @@ audit:
     method: Method
     missing: Missing
     municipality: Municipality
+    must_notify: The firm must notify residents
     name: Name
     next_due_at: Next due date
     not_offered: Not offered
@@ -157,8 +158,8 @@ audit:
     reason: Reason
     received_at: Received
     reference: Reference
-    removed: Removed
     remembered_until: Remembered until
+    removed: Removed
     rest_days: Days until deactivation
     rests_at: To be deactivated
     right: Access
@@ -194,8 +195,10 @@ audit:
     told_wrong_time: A wrong time was given
     training: Practice
     transfer: Case transfers
+    turn_on: Turn-on
     turn_on_missing: No turn-on is ordered
     type_title: Case type
+    unchanged_since: Unchanged since
     unsent: Not submitted
     until: Until
     urgent: Urgent
@@ -210,5 +213,7 @@ audit:
     when: When
     why: Cause
     with_others: With other cases
+    with_shut_off: Together with the shut-off
+    years: Years
     zone: Zone
     zone_email: Zone email

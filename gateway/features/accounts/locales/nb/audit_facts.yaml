@@ -1,5 +1,6 @@
 audit:
   fact:
+    acceptance_undone: Meldingen er ikke lenger godtatt
     accepted: Godtatt
     active: Aktiv konto
     added_files: Nye filer
@@ -53,13 +54,10 @@ audit:
     crews: Lag
     day: Dag
     days: Dager
-    delay_days: Dager før publisering
-    fields: Felt
-    unchanged_since: Uendret siden
-    years: År
     decided_at: Vedtatt
     decided_by: Vedtatt av
     declined_by: Sendt tilbake av
+    delay_days: Dager før publisering
     description: Beskrivelse
     device: Enhet
     direction: Retning
@@ -76,6 +74,8 @@ audit:
     expected_by: Svar ventes
     expires_at: Går ut
     expires_on: Gjelder til
+    fee_credited: Gebyret er kreditert
+    fields: Felt
     filename: Filnavn
     finding: Virus
     firm: Foretak
@@ -121,6 +121,7 @@ audit:
     method: Metode
     missing: Mangler
     municipality: Kommune
+    must_notify: Foretaket må varsle beboerne
     name: Navn
     next_due_at: Neste frist
     not_offered: Tilbys ikke
@@ -157,8 +158,8 @@ audit:
     reason: Grunn
     received_at: Mottatt
     reference: Referanse
-    removed: Fjernet
     remembered_until: Husket til
+    removed: Fjernet
     rest_days: Dager til stenging
     rests_at: Stenges
     right: Tilgang
@@ -194,8 +195,10 @@ audit:
     told_wrong_time: Feil tid var oppgitt
     training: Øving
     transfer: Overføring av saker
+    turn_on: Påsetting
     turn_on_missing: Påsetting er ikke bestilt
     type_title: Sakstype
+    unchanged_since: Uendret siden
     unsent: Ikke sendt inn
     until: Til
     urgent: Haster
@@ -210,5 +213,7 @@ audit:
     when: Når
     why: Årsak
     with_others: Sammen med flere saker
+    with_shut_off: Sammen med avstengingen
+    years: År
     zone: Sone
     zone_email: Sonens e-post

@@ -1,5 +1,6 @@
 audit:
   fact:
+    acceptance_undone: Meldinga er ikkje lenger godteken
     accepted: Godteke
     active: Aktiv konto
     added_files: Nye filer
@@ -53,13 +54,10 @@ audit:
     crews: Lag
     day: Dag
     days: Dagar
-    delay_days: Dagar før publisering
-    fields: Felt
-    unchanged_since: Uendra sidan
-    years: År
     decided_at: Vedteke
     decided_by: Vedteke av
     declined_by: Sendt tilbake av
+    delay_days: Dagar før publisering
     description: Skildring
     device: Eining
     direction: Retning
@@ -76,6 +74,8 @@ audit:
     expected_by: Svar er venta
     expires_at: Går ut
     expires_on: Gjeld til
+    fee_credited: Gebyret er kreditert
+    fields: Felt
     filename: Filnamn
     finding: Virus
     firm: Føretak
@@ -121,6 +121,7 @@ audit:
     method: Metode
     missing: Manglar
     municipality: Kommune
+    must_notify: Føretaket må varsle bebuarane
     name: Namn
     next_due_at: Neste frist
     not_offered: Blir ikkje tilbode
@@ -157,8 +158,8 @@ audit:
     reason: Grunn
     received_at: Motteke
     reference: Referanse
-    removed: Fjerna
     remembered_until: Hugsa til
+    removed: Fjerna
     rest_days: Dagar til stenging
     rests_at: Blir stengd
     right: Tilgang
@@ -194,8 +195,10 @@ audit:
     told_wrong_time: Feil tid var oppgjeven
     training: Øving
     transfer: Overføring av saker
+    turn_on: Påsetjing
     turn_on_missing: Påsetjing er ikkje bestilt
     type_title: Sakstype
+    unchanged_since: Uendra sidan
     unsent: Ikkje sendt inn
     until: Til
     urgent: Hastar
@@ -210,5 +213,7 @@ audit:
     when: Når
     why: Årsak
     with_others: Saman med fleire saker
+    with_shut_off: Saman med avstenginga
+    years: År
     zone: Sone
     zone_email: E-posten til sona

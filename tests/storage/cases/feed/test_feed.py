@@ -6,6 +6,7 @@ from sqlalchemy import func, select
 
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.feed_errors import FeedCursorExpired
+from services.cases.contract.operations.completion import ApproveDocumentation
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import CreateCase, WithdrawCase
@@ -19,6 +20,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.chassis.messages.contracts import declared_in
 from services.identity.contract.events.practice import PracticeErased
+from tests.storage.cases.completion.test_as_built_basis import complete
 from tests.storage.cases.desk import OPERATIONS, Desk
 from tests.storage.cases.journal.test_disposal import order
 from tests.storage.cases.parties.test_parties import PRO, invited, know
@@ -190,3 +192,11 @@ def test_practice_erasure_deletes_its_feeds(desk: Desk) -> None:
     with begin(SYSTEM) as work:
         for table in (Feed, FeedItem, PendingChange):
             assert work.session.scalar(select(func.count()).select_from(table)) == 0
+
+
+def test_approved_documentation_is_in_the_feed_before_the_closing(desk: Desk) -> None:
+    case = desk.decided("SAN", "approved")
+    complete(desk, case)
+    cursor = end_of(desk, FIRM)
+    desk.ask(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
+    assert types(desk, FIRM, cursor)[:2] == ["case.documentation_approved", "case.closed"]

@@ -18,7 +18,7 @@ from gateway.features.api_keys import operator as api_keys_operator
 from gateway.features.archive import operator as archive_operator
 from gateway.features.case_rules import operator as case_rules_operator
 from gateway.features.case_types import operator as case_types_operator
-from gateway.features.case_types.editor import outline_pages, part_pages, type_pages
+from gateway.features.case_types.editor import outline_pages, part_pages, section_pages, type_pages
 from gateway.features.cases.operator import (
     absences,
     case,
@@ -105,6 +105,7 @@ ROUTERS: tuple[APIRouter, ...] = (
     type_pages.router,
     outline_pages.router,
     part_pages.router,
+    section_pages.router,
     standard_texts_operator.router,
     zones_operator.router,
     case_rules_operator.router,

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from gateway.ui.form_fields import condition_holds
 from services.cases.contract.types.catalogue import CaseTypeView, FieldView
 from services.cases.contract.types.enums import Texts
 from services.documents.contract.types import DocumentView
@@ -47,6 +48,15 @@ def answers_by_step(
         )
         for step in case_type.steps
     ]
+
+
+def without_hidden(case_type: CaseTypeView, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the answers that a draft would submit. It also stores those of hidden questions."""
+    shown: dict[str, Any] = {}
+    for view in (view for step in case_type.steps for view in step.fields):
+        if view.name in values and condition_holds(view.shown_when, shown):
+            shown[view.name] = values[view.name]
+    return shown
 
 
 def _is_answered(values: Mapping[str, Any], view: FieldView) -> bool:

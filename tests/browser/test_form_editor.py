@@ -94,6 +94,30 @@ def test_the_focus_follows_a_question_that_is_moved_by_keyboard(
     expect(page.locator(f'a[href="{outline}"]')).to_have_count(0)
 
 
+@pytest.mark.parametrize("width", [390, 1280])
+def test_an_obligation_is_added_without_yaml(enter: Enter, width: int) -> None:
+    admin = enter("operator", viewport={"width": width, "height": 900})
+    admin.log_in(*STAFF["administrator"])
+    page = admin.page
+    admin.open("/katalog/VMAL/rediger/innstilling?avsnitt=quick")
+    look(page, f"editor-quick-{width}")
+    admin.press("Kontroller, én side og arbeid")
+    duties = page.get_by_role("region", name="Plikter")
+    duties.locator("summary").click()
+    admin.press("Egen plikt")
+    page.fill('[name="p.label.nb"]', f"Avlesning {width}")
+    page.fill('[name="p.help.nb"]', "Les av måleren.")
+    expect(group(admin, "Gjelder når svaret er")).to_be_hidden()
+    page.get_by_label("Bare ved visse svar").check()
+    group(admin, "Gjelder når svaret er").locator("summary").first.click()
+    group(admin, "Gjelder når svaret er").get_by_role("checkbox").first.check()
+    look(page, f"editor-duty-{width}")
+    page.get_by_role("button", name="Lagre", exact=True).click()
+    expect(duties).to_be_focused()
+    expect(duties.locator("li", has_text=f"Avlesning {width}")).to_contain_text("Gjelder når")
+    look(page, f"editor-sections-{width}")
+
+
 def start_type(admin: Window) -> str:
     """Create a draft from the catalogue page and return its generated code."""
     admin.open("/katalog")

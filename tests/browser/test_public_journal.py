@@ -13,7 +13,7 @@ from tests.browser.conftest import Enter
 from tests.browser.maps import look
 from tests.browser.test_archive import ARCHIVIST
 from tests.journeys.cases import received
-from tests.journeys.conftest import STAFF
+from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.proof
@@ -101,3 +101,36 @@ def test_a_case_type_is_left_out_of_the_public_journal(enter: Enter, bed: Descri
     archivist.press("Lagre")
     expect(archivist.page.get_by_text("Sakstyper som ikke publiseres (1)")).to_be_visible()
     assert title not in httpx.get(journal).text
+
+
+def test_a_shielded_application_leaves_the_firms_page(enter: Enter, bed: Description) -> None:
+    case_id = received(bed, "SAN", owner_name=f"Ola {MARKER}")
+    firm = enter("contractor", viewport={"width": 390, "height": 844})
+    firm.log_in(*FIRM_ADMIN)
+
+    def shown() -> str:
+        firm.open(f"/saker/{case_id}")
+        return firm.page.content()
+
+    assert MARKER in shown()
+    number = re.findall(r"VA-\d{4}-\d{6}", firm.page.inner_text("main"))[0]
+    archivist = enter("operator", java_script_enabled=False)
+    archivist.log_in(*ARCHIVIST)
+    page = archivist.page
+    entry = page.get_by_role("link", name="Innsendt skjema")
+
+    def is_journalled() -> bool:
+        archivist.open(f"/journal?q={number}-1")
+        return entry.count() == 1
+
+    until(is_journalled, what="the application's entry")
+    entry.click()
+    page.get_by_label("Hjemmel").select_option("PERSONLIGE_FORHOLD")
+    page.get_by_label("Begrunnelse").fill("Skjermet adresse")
+    for confirmation in page.get_by_label("Foretaket har fått dette dokumentet").all():
+        confirmation.check()
+    look(page, "shield-application-1280")
+    archivist.press("Skjerm dokumentet")
+    until(lambda: MARKER not in shown(), what="the withheld answers")
+    assert "skjermet noen av svarene" in shown()
+    look(firm.page, "shielded-case-390")

@@ -24,6 +24,8 @@ NOT_PAGES = {
     "/katalog/{code}/rediger/steg": "checked in test_form_editor.py",
     "/katalog/{code}/rediger/sporsmal": "checked in test_form_editor.py",
     "/katalog/{code}/rediger/fellesdeler": "checked in test_form_editor.py",
+    "/katalog/{code}/rediger/innstillinger": "checked in test_form_editor.py",
+    "/katalog/{code}/rediger/innstilling": "checked in test_form_editor.py",
     "/katalog/{code}/rediger/publiser": "checked in test_form_editor.py",
     "/katalog/{code}/rediger/yaml": "a file",
     "/manifest.webmanifest": "a file",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 from typing import Annotated, Any
 
 from fastapi import Request, Response
@@ -114,7 +115,10 @@ async def publish(request: Request, caller: Administrator, code: str) -> Respons
 async def _text(form: PostedForm) -> str:
     """Return the YAML from the uploaded file, or else from the text field."""
     for file in form.files("file"):
-        return (await file.read()).decode("utf-8", errors="replace")
+        content = await file.read()
+        is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        text = content.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+        return text.replace("\0", "\ufffd")  # the check reports the first one's line
     return form.text("source")
 
 

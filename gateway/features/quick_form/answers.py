@@ -14,6 +14,8 @@ from gateway.platform.addresses.models import AddressHit
 from gateway.platform.session import Caller
 from gateway.ui.form_fields import filled_rows, read_field
 from gateway.ui.forms import PostedForm
+from services.cases.contract.meanings import affected, redefined
+from services.cases.contract.operations.catalogue import GetCaseType
 from services.cases.contract.types.catalogue import CaseTypeView
 
 MAX_METRES = 30
@@ -37,6 +39,20 @@ async def read_answers(
         which = pick_value(lookup.name, lookup.at, hit).removeprefix(f"{PICK}:{lookup.name}:")
         values[lookup.name] = filled_rows(choose_address(which, values[lookup.name]))
     return values
+
+
+async def outdated_answers(caller: Caller, form: PostedForm, case_type: CaseTypeView) -> list[str]:
+    """Return the names of the posted answers whose question has changed since the page was shown.
+
+    A device stores the page, and may post it long after a new version was published.
+    """
+    shown = form.text("type_version")[:9]
+    if not shown.isdecimal() or int(shown) == case_type.version:
+        return []
+    asked = GetCaseType(utility=caller.utility, code=case_type.code, version=int(shown))
+    old = await caller.call(asked)
+    values = {view.name: read_field(form, view) for view in page_fields(old) if not view.touches}
+    return affected(values, redefined(old, case_type))
 
 
 def _located(lookup: AddressLookup, accuracy: str) -> AddressHit | None:

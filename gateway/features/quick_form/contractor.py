@@ -13,11 +13,12 @@ from urllib.parse import quote
 from fastapi import Request, Response
 
 from gateway.features.cases.applicant import find_applicant
-from gateway.features.quick_form.answers import read_answers
+from gateway.features.quick_form.answers import outdated_answers, read_answers
 from gateway.features.quick_form.files import upload_all
 from gateway.features.quick_form.form_page import FormState, form_page
-from gateway.features.quick_form.layout import presets
+from gateway.features.quick_form.layout import page_fields, presets
 from gateway.platform.refusals import SignInNeeded
+from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import type_of
 from gateway.ui.forms import FAILURES, PostedForm, problem_for, read_form, with_idempotency_key
@@ -32,7 +33,9 @@ from services.cases.contract.operations.drafts import (
 )
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.catalogue import CaseTypeView
 from services.chassis import clock
+from services.chassis.messages import FieldError
 
 router = contractor_pages()
 SEND, WIZARD = "send", "wizard"
@@ -108,14 +111,18 @@ async def _save_and_go(
     case_type = await type_of(caller, case)
     state, refusal = FormState.of_draft(case_type, case), None
     try:
+        outdated = await outdated_answers(caller, form, case_type)
         if version is not None:
             values = await read_answers(request, caller, form, case_type)
+            values |= {name: None for name in outdated if name in values}
             state = replace(state, values=values, is_saved=False)
             refusal = await upload_all(
                 request, caller, case_id, case_type, form=form, values=values
             )
             saved = await caller.call(SaveForm(case_id=case_id, version=version, values=values))
             state = FormState.of_draft(case_type, saved)
+        if outdated and not refusal:
+            refusal = problem_for(caller, _asked_again(outdated, case_type))
         if wanted == SEND and not refusal:
             confirmed = [key[:400] for key in form.all("confirmed")[:50]]
             asked = SubmitCase(case_id=case_id, within_area=True, confirmed_warnings=confirmed)
@@ -126,6 +133,12 @@ async def _save_and_go(
         return await form_page(request, caller, state, refusal)
     pages = {SEND: "kvittering", WIZARD: f"skjema/{case_type.steps[0].key}"}
     return _accepted(request, f"/saker/{case_id}/{pages.get(wanted, 'rask')}")
+
+
+def _asked_again(outdated: list[str], case_type: CaseTypeView) -> RemoteRefusal:
+    names = (view.name for view in page_fields(case_type) if view.name in outdated)
+    errors = [FieldError(field=name, code="question_changed") for name in names]
+    return RemoteRefusal("QuestionsChanged", "conflict", errors=errors)
 
 
 def _accepted(request: Request, path: str) -> Response:

@@ -45,7 +45,7 @@ async def upload_all(
             said = f"{file.filename}: {found.title} {found.detail}".strip()
             problem = replace(found, errors=[FieldProblem(view.name, found.code, said)])
         else:
-            values[view.name] = [*values[view.name], document.document_id]
+            values[view.name] = [*(values[view.name] or []), document.document_id]
     return problem
 
 

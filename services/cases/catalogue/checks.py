@@ -14,19 +14,12 @@ from services.cases.catalogue.checks_of_fields import (
 from services.cases.catalogue.definition import CaseTypeDefinition
 from services.cases.catalogue.faults import fault
 from services.cases.catalogue.yaml_lines import Path
-from services.cases.contract.types.catalogue import FieldView, FormRule
+from services.cases.contract.types.catalogue import RULE_FIELD_TYPES, FieldView, FormRule
 from services.cases.contract.types.completion import DocumentationPart
 from services.cases.contract.types.duties import DutyTerms
 from services.cases.contract.types.publishing import Fault
 
 LANGUAGES = frozenset({"nb", "nn", "en"})
-RULE_FIELD_TYPES = {
-    "order": {"number", "date"},
-    "within": {"date"},
-    "past": {"date"},
-    "sum": {"number"},
-}
-"""Field types that each rule kind can compare; unlisted rule kinds accept any type."""
 
 
 def faults(definition: CaseTypeDefinition, source: Any) -> list[Fault]:
@@ -99,6 +92,10 @@ def _rules(definition: CaseTypeDefinition, source: Any) -> Iterator[Fault]:
             for name in rule.when
             if name in known and known[name].type not in CONDITION_FIELD_TYPES
         )
+        compared = [(name, each.type) for name in rule.fields if (each := _find_field(known, name))]
+        if rule.kind == "order" and {kind for _, kind in compared} == {"number", "date"}:
+            odd = next(name for name, kind in compared if kind != compared[0][1])
+            yield fault("rule_field", source, path, field=odd)
         if not _is_well_formed(rule):
             yield fault("rule_kind", source, path, kind=rule.kind)
 

@@ -10,6 +10,7 @@ import yaml
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import Values
 from services.cases.contract.errors import InvalidForm
+from services.cases.contract.meanings import affected, redefined
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.enums import ChangeKind
 from services.cases.contract.types.publishing import NewerVersion, TypeChange
@@ -70,16 +71,15 @@ def newer_version(begun: CaseType, newest: CaseType, values: Values) -> NewerVer
         changes=changes(begun, newest),
         dropped=[
             begun.fields[name].label if name in begun.fields else {"nb": name}
-            for name in dropped(newest, values)
+            for name in dropped(begun, newest, values)
         ],
     )
 
 
-def dropped(new: CaseType, values: Values) -> list[str]:
-    """Return the names of the fields whose answers the new version rejects, in form order."""
-    known = {name: value for name, value in values.items() if name in new.fields}
-    refused = {name for name in known if not _accepts(new, name, known[name])}
-    return [name for name in values if name not in known or name in refused]
+def dropped(old: CaseType, new: CaseType, values: Values) -> list[str]:
+    """Return the names of the answers that the new version rejects or gives another meaning."""
+    changed = affected(values, redefined(old.definition, new.definition))
+    return [name for name in values if name in changed or not _accepts(new, name, values[name])]
 
 
 def _accepts(new: CaseType, name: str, value: Any) -> bool:

@@ -12,6 +12,7 @@ from typing import Any
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import InvalidForm
+from services.cases.contract.meanings import affected, redefined
 from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.drafts import Dropped, DropReason
 
@@ -27,14 +28,17 @@ class CopiedAnswers:
 
 
 def copy_answers(source: CaseType, form: Values, target: CaseType, today: date) -> CopiedAnswers:
-    """Copy each technical answer that is valid in the target form.
+    """Copy each technical answer that is valid, and means the same, in the target form.
 
     Attachments and the answers under `not_copied` in prefill.yaml are dropped. So are past dates,
     except a certificate's, since a stale start date could go unnoticed.
     """
     copied = CopiedAnswers()
+    changed = affected(form, redefined(source.definition, target.definition))
     for name, value in source.visible(form).items():
         reason = _drop_reason(source, name, value, target, today)
+        if reason is None and name in changed:
+            reason = "does_not_fit"
         if reason is None:
             copied.values |= target.normalise({name: value})
         else:

@@ -23,7 +23,7 @@ class CaseTypeDefinition(Message):
     """One version of a case type; never changed once published."""
 
     code: str = Field(pattern=r"^[A-Z]+(-[A-Z]+)*$", max_length=20)
-    version: int = Field(ge=1)
+    version: int = Field(ge=1, lt=2**31)
     order: int
     """Sort position in the catalogue."""
     class_: CaseClass = Field(alias="class")

@@ -7,11 +7,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from services.cases.catalogue.faults import CatalogueInvalid
 from services.cases.catalogue.resolving import Shared, resolved
-from services.cases.catalogue.yaml_lines import MappingWithLines, load
+from services.cases.catalogue.yaml_lines import InvalidYaml, MappingWithLines, load
 from services.cases.contract.types.publishing import Fault
 
 HERE = Path(__file__).parent
@@ -54,10 +52,9 @@ def read_mapping(file: Path) -> MappingWithLines:
 def _mapping(text: str, name: str) -> MappingWithLines:
     try:
         content = load(text)
-    except yaml.YAMLError as problem:
-        mark = getattr(problem, "problem_mark", None)
-        line = mark.line + 1 if mark else None
-        raise CatalogueInvalid(name, [Fault(code="not_yaml", place=name, line=line)]) from problem
+    except InvalidYaml as invalid:
+        found = Fault(code=invalid.code, place=name, line=invalid.line, facts=invalid.facts)
+        raise CatalogueInvalid(name, [found]) from None
     if not isinstance(content, MappingWithLines):
         raise CatalogueInvalid(name, [Fault(code="not_a_mapping", place=name, line=1)])
     return content

@@ -73,8 +73,8 @@ class _Resolver:
             ]
         if isinstance(content.get("work"), dict):
             content["work"] = self._work(content["work"])
-        if self.rules:
-            content["rules"] = [*(content.get("rules") or []), *self.rules]
+        if self.rules and isinstance(own := content.get("rules") or [], list):
+            content["rules"] = [*own, *self.rules]
         if isinstance(content.get("competence"), str):
             listed = self._listed(content["competence"], ("competence",))
             content["competence"] = [choice["label"] for choice in listed]
@@ -115,6 +115,8 @@ class _Resolver:
         own = {key: part for key, part in entry.items() if key != "block"}
         step = {**self._block(entry, path).get("step", {}), **own} if "block" in entry else entry
         parts = step.get("fields")
+        if not isinstance(parts, list | None):
+            self._fault("wrong_value", (*path, "fields"))
         fields = [
             self._completed(field, (*path, "fields", at))
             for at, part in enumerate(parts if isinstance(parts, list) else [])
@@ -133,6 +135,12 @@ class _Resolver:
             self._fault("unknown_key", (*path, key))
         chosen = {field["name"]: field for field in block.get("fields", [])}
         only, single = part.get("only", list(chosen)), part.get("with", {})
+        if not (isinstance(only, list) and all(isinstance(each, str) for each in only)):
+            self._fault("wrong_value", (*path, "only"))
+            return []
+        if not (isinstance(single, dict) and all(isinstance(x, dict) for x in single.values())):
+            self._fault("wrong_value", (*path, "with"))
+            return []
         for name in (*only, *single):
             if name not in chosen:
                 self._fault("rule_field", path, field=str(name))
@@ -163,7 +171,7 @@ class _Resolver:
                 self._completed(column, (*path, "columns", at))
                 for at, column in enumerate(made["columns"])
             ]
-        if made.get("type") in DEFAULT_MAX_LENGTH:
+        if str(made.get("type")) in DEFAULT_MAX_LENGTH:
             made = {"max_length": DEFAULT_MAX_LENGTH[made["type"]], **made}
         if made.get("type") == "attachment":
             made = {**self._attachment(made.get("kind"), (*path, "kind")), **made}

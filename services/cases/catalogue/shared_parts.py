@@ -6,6 +6,7 @@ from functools import cache
 from typing import Any
 
 from services.cases.catalogue.files import read_shared
+from services.cases.catalogue.orders import order_kinds
 from services.cases.catalogue.resolving import Shared, resolved
 from services.cases.catalogue.yaml_lines import MappingWithLines
 from services.cases.contract.types.catalogue import FormRule, StepView
@@ -30,6 +31,9 @@ def shared_parts() -> SharedParts:
             for kind, entry in shared.attachments["attachments"].items()
         ],
         appeal_bodies=shared.choices["appeal_body"],
+        documentation=dict(shared.documentation),
+        duties=dict(shared.duties),
+        order_kinds={kind: each.label for kind, each in order_kinds().items()},
         first_steps=_resolve(FIRST_STEPS, shared)[0],
     )
 

@@ -2,14 +2,30 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 import yaml
 
 from services.cases.catalogue.export import LITERAL_TAG
+from services.cases.contract.types.enums import FaultCode
 
 Path = tuple[str | int, ...]
+MISDECODED = re.compile("[\ufffd\0]|Ã[¥¦¸…†\u02dc]")
+"""What remains of other encodings that were read as UTF-8, and of UTF-8 read as Windows-1252."""
+_DECIMAL = re.compile(r"[-+]?[0-9_]*\.?[0-9_]*(?:[eE][-+]?[0-9]+)?")
+_LARGEST_NUMBER = 1e15
+_TAG = "tag:yaml.org,2002:"
+
+
+class InvalidYaml(Exception):
+    """The text cannot be read, or would be read as something that its author did not mean."""
+
+    def __init__(self, code: FaultCode, line: int | None, **facts: str) -> None:
+        super().__init__(code)
+        self.code, self.line, self.facts = code, line, facts
 
 
 class LiteralText(str):
@@ -34,8 +50,19 @@ def at_same_lines(origin: Mapping[str, Any], content: Mapping[str, Any]) -> Mapp
 
 
 def load(text: str) -> Any:
-    """Parse YAML into plain values and `MappingWithLines` objects. Raises yaml.YAMLError."""
-    return yaml.load(text, Loader=_Loader)  # noqa: S506 - a SafeLoader that also remembers lines
+    """Parse YAML into plain values and `MappingWithLines` objects. Raises InvalidYaml."""
+    checks: dict[FaultCode, re.Pattern[str]] = {
+        "not_utf8": MISDECODED,
+        "not_yaml": yaml.reader.Reader.NON_PRINTABLE,
+    }
+    for code, pattern in checks.items():
+        if found := pattern.search(text):
+            raise InvalidYaml(code, text.count("\n", 0, found.start()) + 1)
+    try:
+        return yaml.load(text, Loader=_Loader)  # noqa: S506 - a SafeLoader that remembers lines
+    except (yaml.YAMLError, RecursionError) as problem:
+        mark = getattr(problem, "problem_mark", None)
+        raise InvalidYaml("not_yaml", mark.line + 1 if mark else None) from None
 
 
 def line_of(source: Any, path: Path) -> int | None:
@@ -72,6 +99,11 @@ class _Loader(yaml.CSafeLoader):
 
 
 def _mapping(loader: _Loader, node: yaml.MappingNode) -> MappingWithLines:
+    seen = set()
+    for key, _ in node.value:
+        if (name := str(key.value)) in seen and name != "<<":
+            raise _invalid("repeated_key", key)
+        seen.add(name)
     plain = loader.construct_mapping(node, deep=True)
     mapping = MappingWithLines({str(key): part for key, part in plain.items()})
     mapping.line = node.start_mark.line + 1
@@ -79,9 +111,38 @@ def _mapping(loader: _Loader, node: yaml.MappingNode) -> MappingWithLines:
     return mapping
 
 
-def _literal(loader: _Loader, node: yaml.ScalarNode) -> LiteralText:
-    return LiteralText(loader.construct_scalar(node))
+def _string(loader: _Loader, node: yaml.ScalarNode) -> str:
+    text = str(loader.construct_scalar(node))
+    if "\0" in text:  # from an escape; PostgreSQL cannot store it
+        raise InvalidYaml("wrong_value", node.start_mark.line + 1)
+    return LiteralText(text) if node.tag == LITERAL_TAG else text
 
 
-_Loader.add_constructor("tag:yaml.org,2002:map", _mapping)
-_Loader.add_constructor(LITERAL_TAG, _literal)
+def _number(loader: _Loader, node: yaml.ScalarNode) -> float | str:
+    """Read a decimal number. YAML 1.1 would make 8 of `010`, and 90 of `1:30`."""
+    text = str(loader.construct_scalar(node))
+    if not _DECIMAL.fullmatch(text):
+        return text
+    with suppress(ValueError):
+        if abs(number := float(text)) < _LARGEST_NUMBER:
+            return int(number) if node.tag.endswith("int") else number
+    raise _invalid("wrong_value", node)
+
+
+def _timestamp(loader: _Loader, node: yaml.ScalarNode) -> Any:
+    try:
+        return loader.construct_yaml_timestamp(node)
+    except (ValueError, AttributeError):
+        raise _invalid("impossible_date", node) from None
+
+
+def _invalid(code: FaultCode, node: yaml.Node) -> InvalidYaml:
+    return InvalidYaml(code, node.start_mark.line + 1, name=str(node.value)[:100])
+
+
+_Loader.add_constructor(f"{_TAG}map", _mapping)
+_Loader.add_constructor(f"{_TAG}int", _number)
+_Loader.add_constructor(f"{_TAG}float", _number)
+_Loader.add_constructor(f"{_TAG}timestamp", _timestamp)
+_Loader.add_constructor(f"{_TAG}str", _string)
+_Loader.add_constructor(LITERAL_TAG, _string)

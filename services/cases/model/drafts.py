@@ -29,6 +29,8 @@ class DraftChange(Base):
     before: Mapped[dict[str, Any]]
     """Old values of the changed fields; null for a field that was unanswered."""
     after: Mapped[dict[str, Any]]
+    type_version: Mapped[int | None]
+    """The version of the form that was answered; None if an earlier release saved."""
 
     @property
     def by(self) -> PersonRef:

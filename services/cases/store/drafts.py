@@ -37,6 +37,7 @@ def add_change(work: Work, case: Case, before: dict[str, Any], page: str) -> Non
             by_id=work.actor.user_id,
             by_name=work.actor.name,
             page=page,
+            type_version=case.type_version,
             before={name: before.get(name) for name in names},
             after={name: after.get(name) for name in names},
         )

@@ -1225,6 +1225,9 @@
     GET /katalog/{code}/rediger/steg: {with: {code: case_type}}
     GET /katalog/{code}/rediger/sporsmal: {with: {code: case_type}}
     GET /katalog/{code}/rediger/fellesdeler: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/innstillinger: {with: {code: case_type}}
+    GET /katalog/{code}/rediger/innstilling: {with: {code: case_type}}
+    POST /katalog/{code}/rediger/innstilling: {with: {code: case_type}, form: {seen: stale}}
     GET /katalog/{code}/rediger/publiser: {with: {code: case_type}}
     GET /katalog/{code}/rediger/yaml: {with: {code: case_type}}
     POST /katalog/{code}/rediger/om: {with: {code: case_type}, form: {seen: stale}}

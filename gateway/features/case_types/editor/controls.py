@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
+from gateway.features.case_types.editor.content import Part
 from gateway.ui.forms import LANGUAGES, PostedForm
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import AmbiguousNumber, parse_number
@@ -65,6 +66,16 @@ class Controls:
         """Return the ticked options; those that were ticked `before` retain their order."""
         ticked = [value for value in self.form.all(name) if value in options]
         return list(dict.fromkeys([*(value for value in before if value in ticked), *ticked]))
+
+    def condition(self, name: str, deciders: list[Part], before: Part) -> dict[str, list[str]]:
+        """Return the ticked answers of each question that has any."""
+        ticked = {}
+        for decider in deciders:
+            key = decider["name"]
+            options = [choice["value"] for choice in decider.get("choices", [])] or ["yes", "no"]
+            if values := self.some_of(f"{name}.{key}", options, before.get(key, [])):
+                ticked[key] = values
+        return ticked
 
     def number(self, name: str) -> float | None:
         """Return a number; None if the control is empty or invalid."""

@@ -122,7 +122,7 @@ async def save_question(request: Request, caller: Administrator, code: str) -> R
         raise Overtaken
     editing.ensure_unchanged(question.field)
     parts = await caller.call(GetSharedParts())
-    apply(question, editing.controls, parts)
+    apply(question, editing.controls, parts, editing.draft.used_paths)
     action, _, name = editing.controls.form.text("go").partition(":")
     items, identity = question.items
     if item := find(items, identity, name):

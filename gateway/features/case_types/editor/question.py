@@ -107,8 +107,12 @@ def locate(content: Part, name: str, column: str, step_key: str) -> Question | N
     return Question(content, step, cell, field) if cell else None
 
 
-def apply(question: Question, controls: Controls, parts: SharedParts) -> None:
-    """Change the draft as the form says. Raises InvalidRequest; discard the draft then."""
+def apply(question: Question, controls: Controls, parts: SharedParts, taken: list[str]) -> None:
+    """Change the draft as the form says. Raises InvalidRequest; discard the draft then.
+
+    `taken` are the paths in published versions. A new part avoids them, or it would inherit the
+    answers and rules of an earlier one.
+    """
     content, field = question.content, question.field
     had_location, before = has_location(content), dict(field)
     kind = controls.one_of("q.type", question.types)
@@ -119,7 +123,9 @@ def apply(question: Question, controls: Controls, parts: SharedParts) -> None:
             controls.refuse("q.type", "editor_shared_type")
     field["type"] = kind
     field["label"] = controls.texts("q.label")
-    _type_settings(field, before, controls, parts)
+    own = f"{question.path}."
+    taken_items = [path.removeprefix(own) for path in taken if path.startswith(own)]
+    _type_settings(field, before, controls, parts, taken_items)
     if question.table:
         put(field, "required", controls.one_of("q.required", ("yes", "no")) == "yes")
         controls.ensure_valid()
@@ -130,7 +136,7 @@ def apply(question: Question, controls: Controls, parts: SharedParts) -> None:
     put(field, "help", controls.texts("q.help", required=False, long=True))
     _conditions(question, controls)
     controls.ensure_valid()
-    _place(question, controls)
+    _place(question, controls, taken)
     if had_location and not has_location(content):
         controls.refuse("q.required", "editor_location")
     controls.ensure_valid()
@@ -146,7 +152,9 @@ def _change_type(question: Question, controls: Controls) -> None:
         question.field.pop(key, None)
 
 
-def _type_settings(field: Part, before: Part, controls: Controls, parts: SharedParts) -> None:
+def _type_settings(
+    field: Part, before: Part, controls: Controls, parts: SharedParts, taken: list[str]
+) -> None:
     match field["type"]:
         case "text" | "long_text" as kind:
             longest = controls.whole("q.max_length", 1, LONGEST_ANSWER)
@@ -159,9 +167,9 @@ def _type_settings(field: Part, before: Part, controls: Controls, parts: SharedP
             low, high = controls.number("q.minimum"), controls.number("q.maximum")
             _limits(field, controls, minimum=low, maximum=high)
         case "choice" | "choices":
-            _items(field, controls, "choices")
+            _items(field, controls, "choices", taken)
         case "rows":
-            _items(field, controls, "columns")
+            _items(field, controls, "columns", taken)
             low, high = (controls.whole(f"q.{key}", 1, MOST_ROWS) for key in ("fewest", "most"))
             _limits(field, controls, fewest=low, most=high)
         case "attachment":
@@ -181,7 +189,7 @@ def _limits(field: Part, controls: Controls, **limits: float | None) -> None:
         put(field, key, limit)
 
 
-def _items(field: Part, controls: Controls, key: str) -> None:
+def _items(field: Part, controls: Controls, key: str, taken: list[str]) -> None:
     """Relabel a field's choices or columns, which retain their names, and append the new ones."""
     items, identity = field.setdefault(key, []), "value" if key == "choices" else "name"
     for item in items:
@@ -191,7 +199,7 @@ def _items(field: Part, controls: Controls, key: str) -> None:
         controls.refuse(f"q.new_{key}", "editor_too_many", most=MOST_ITEMS)
         return
     for label in added:
-        used = [item[identity] for item in items]
+        used = [*taken, *(item[identity] for item in items)]
         if key == "choices":
             items.append({"value": name_for(label, used), "label": {"nb": label}})
         else:
@@ -206,24 +214,20 @@ def _conditions(question: Question, controls: Controls) -> None:
     shown = controls.one_of("q.shown", ("always", "when"))
     put(question.field, "required", required == "yes")
     for control, mode in (("shown", shown), ("required", required)):
-        key, condition = f"{control}_when", {}
-        for decider in question.deciders if mode == "when" else ():
-            name = decider["name"]
-            options = [choice["value"] for choice in decider.get("choices", [])] or ["yes", "no"]
-            before = question.field.get(key, {}).get(name, [])
-            if values := controls.some_of(f"q.{key}.{name}", options, before):
-                condition[name] = values
+        key = f"{control}_when"
+        deciders = question.deciders if mode == "when" else []
+        condition = controls.condition(f"q.{key}", deciders, question.field.get(key, {}))
         if mode == "when" and not condition:
             controls.refuse(f"q.{control}", "editor_no_condition")
         put(question.field, key, condition)
 
 
-def _place(question: Question, controls: Controls) -> None:
+def _place(question: Question, controls: Controls, taken: list[str]) -> None:
     """Name a new field, and append it or a moved field to the selected step."""
     content, field = question.content, question.field
     step = find(content["steps"], "key", controls.form.text("q.step")) or question.step
     if not field["name"]:
-        used = [each["name"] for each in fields_of(content)]
+        used = [*taken, *(each["name"] for each in fields_of(content))]
         field["name"] = name_for(field["label"]["nb"], used, FIELD_PREFIX)
         step["fields"].append(field)
     elif step is not question.step:

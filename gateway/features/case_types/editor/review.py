@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -11,6 +12,8 @@ from gateway.features.case_types.editor.content import Part, fields_of, find
 from gateway.features.case_types.editor.controls import number_text
 from gateway.platform.problem import field_message
 from gateway.platform.texts import texts
+from services.cases.contract.meanings import affected
+from services.cases.contract.types.case_rules import CaseRuleView
 from services.cases.contract.types.publishing import Fault, TypeChange
 from services.cases.contract.types.type_drafts import TypeDraft
 from services.chassis.i18n import Language
@@ -19,6 +22,10 @@ from services.chassis.messages import FieldError
 TRANSLATIONS = ("nn", "en")
 CATALOGUE_TEXTS = ("title", "summary", "for_whom", "how_long", "preconditions")
 NUMBER_LIMITS = ("minimum", "maximum", "max_length", "fewest", "most")
+_SECTION = re.compile(
+    r"(?:work\.)?(rules|quick|documentation|duties|reported_done|work)\b(?:\.(\d+))?"
+)
+"""The start of a fault's place in one of the `sections`, and the entry's position."""
 
 
 def address(code: str, page: str = "", **query: str) -> str:
@@ -54,10 +61,12 @@ class Review:
     draft: TypeDraft
     language: Language
 
-    def _text(self, key: str, **facts: Any) -> str:
+    def text(self, key: str, **facts: Any) -> str:
+        """Return a text of the portal."""
         return texts().text(key, self.language, **facts)
 
-    def _say(self, words: dict[str, str] | None) -> str:
+    def say(self, words: dict[str, str] | None) -> str:
+        """Return a text of the draft."""
         return (words.get(self.language) or words.get("nb", "")) if words else ""
 
     @property
@@ -70,16 +79,16 @@ class Review:
         """List the parts whose texts fall back to bokmål, with the languages that they lack."""
         content, code = self.draft.content, self.draft.code
         about = [content.get(key) for key in CATALOGUE_TEXTS]
-        parts = [(self._text("type_editor.about"), about, address(code, "/om"))]
+        parts = [(self.text("type_editor.about"), about, address(code, "/om"))]
         for step in content["steps"]:
             own = [step["title"], step.get("intro")]
-            parts.append((self._say(step["title"]), own, address(code, "/steg", steg=step["key"])))
+            parts.append((self.say(step["title"]), own, address(code, "/steg", steg=step["key"])))
             parts.extend(
-                (self._say(field["label"]), field, address(code, "/sporsmal", felt=field["name"]))
+                (self.say(field["label"]), field, address(code, "/sporsmal", felt=field["name"]))
                 for field in step["fields"]
             )
         return [
-            Remark(subject, ", ".join(self._text(f"language_name.{each}") for each in gaps), link)
+            Remark(subject, ", ".join(self.text(f"language_name.{each}") for each in gaps), link)
             for subject, part, link in parts
             if (gaps := missing_languages(part))
         ]
@@ -92,21 +101,22 @@ class Review:
         content, code = self.draft.content, self.draft.code
         fields = fields_of(content)
         named = find(fields, "name", fault.facts.get("field", ""))
-        facts = {**fault.facts, "field": f"«{self._say(named['label'])}»"} if named else fault.facts
+        facts = {**fault.facts, "field": f"«{self.say(named['label'])}»"} if named else fault.facts
         error = FieldError(field="", code=f"fault_{fault.code}", facts=facts)
         text = field_message(error, self.language)
         top, _, rest = fault.place.partition(".")
         name = rest.partition(".fields.")[2].partition(".")[0]
         if field := find(fields, "name", name):
-            return Remark(self._say(field["label"]), text, address(code, "/sporsmal", felt=name))
-        if top == "quick" and named:
-            text = self._text("type_editor.quick_broken", question=self._say(named["label"]))
-        link = address(code) if top == "steps" else address(code, "/om")
+            return Remark(self.say(field["label"]), text, address(code, "/sporsmal", felt=name))
+        if found := _SECTION.match(fault.place):
+            link = address(code, "/innstilling", avsnitt=found[1], nr=found[2])
+        else:
+            link = address(code) if top == "steps" else address(code, "/om")
         return Remark(self._term(top), text, link)
 
     def _term(self, key: str) -> str:
         name = f"type_editor.term.{key}"
-        return self._text(name) if texts().has(name) else key
+        return self.text(name) if texts().has(name) else key
 
     def changes(self) -> list[Remark]:
         """List the differences from the published version; empty for a new type."""
@@ -115,25 +125,47 @@ class Review:
             return []
         return [*self._steps(old), *(self._change(each, old) for each in self.draft.changes)]
 
+    def asked_again(self) -> list[str]:
+        """List the remaining questions whose present answers may not be kept."""
+        names = {path.partition(".")[0] for path in self.draft.redefined}
+        fields = fields_of(self.draft.content)
+        return [self.say(field["label"]) for field in fields if field["name"] in names]
+
+    def affected_rules(self, case_rules: list[CaseRuleView]) -> Iterator[Remark]:
+        """Yield the rules and presets that refer to a removed or redefined question or choice."""
+        content, code, paths = self.draft.content, self.draft.code, set(self.draft.redefined)
+        for each in case_rules:
+            if each.terms.case_type == code and affected(each.terms.answers, paths):
+                kind = self.text(f"type_editor.case_rule.{each.kind}")
+                yield Remark(each.terms.name, kind, f"/regler/{each.rule_id}")
+        for at, rule in enumerate(content.get("rules", [])):
+            named = {*rule["fields"], rule.get("total")}
+            if named & paths or affected(rule.get("when", {}), paths):
+                link = address(code, "/innstilling", avsnitt="rules", nr=str(at))
+                yield Remark(self.say(rule["says"]), self._term("rules"), link)
+        if (quick := content.get("quick")) and affected(quick.get("preset", {}), paths):
+            link = address(code, "/innstilling", avsnitt="quick")
+            yield Remark(self.say(quick["title"]), self._term("quick"), link)
+
     def _steps(self, old: Part) -> Iterator[Remark]:
         """Yield the changes to steps and to the order, which do not affect what a case contains."""
         steps = self.draft.content["steps"]
         for step in steps:
-            title, before = self._say(step["title"]), find(old["steps"], "key", step["key"])
+            title, before = self.say(step["title"]), find(old["steps"], "key", step["key"])
             if before is None:
-                yield Remark(title, self._text("type_editor.step_added"))
+                yield Remark(title, self.text("type_editor.step_added"))
                 continue
             for key in ("title", "intro"):
                 if before.get(key) != step.get(key):
-                    was, now = self._say(before.get(key)), self._say(step.get(key))
-                    yield Remark(title, self._text("change.words_changed"), "", was, now)
+                    was, now = self.say(before.get(key)), self.say(step.get(key))
+                    yield Remark(title, self.text("change.words_changed"), "", was, now)
             if _is_reordered(before["fields"], step["fields"], "name"):
-                yield Remark(title, self._text("type_editor.reordered"))
+                yield Remark(title, self.text("type_editor.reordered"))
         for step in old["steps"]:
             if not find(steps, "key", step["key"]):
-                yield Remark(self._say(step["title"]), self._text("type_editor.step_removed"))
+                yield Remark(self.say(step["title"]), self.text("type_editor.step_removed"))
         if _is_reordered(old["steps"], steps, "key"):
-            yield Remark(self._term("steps"), self._text("type_editor.reordered"))
+            yield Remark(self._term("steps"), self.text("type_editor.reordered"))
 
     def _change(self, change: TypeChange, old: Part) -> Remark:
         sides = (old, self.draft.content)
@@ -141,13 +173,13 @@ class Review:
         if change.label is None:
             subject = self._term(change.field)
             was, now = (self._value(change.field, side.get(change.field)) for side in sides)
-            text = self._text("type_editor.changed")
+            text = self.text("type_editor.changed")
         else:
-            subject = self._say(dict(change.label.items()))
+            subject = self.say(dict(change.label.items()))
             if not find(fields_of(old), "name", change.field):
                 kind = "field_added"
             was, now = (self._attribute(kind, side, change.field) for side in sides)
-            text = self._text(f"change.{kind}")
+            text = self.text(f"change.{kind}")
         return Remark(subject, text, "", was, now) if was != now else Remark(subject, text)
 
     def _attribute(self, kind: str, content: Part, name: str) -> str:
@@ -158,8 +190,8 @@ class Review:
         items = field.get("choices") or field.get("columns", [])
         limits = [key for key in NUMBER_LIMITS if key in field]
         lines = {
-            "words_changed": [self._say(field["label"]), self._say(field.get("help"))],
-            "choices_changed": [self._say(item["label"]) for item in items],
+            "words_changed": [self.say(field["label"]), self.say(field.get("help"))],
+            "choices_changed": [self.say(item["label"]) for item in items],
             "limits_changed": [
                 *(f"{self._term(key)}: {number_text(field[key])}" for key in limits),
                 field.get("unit", ""),
@@ -170,29 +202,30 @@ class Review:
 
     def facts(self, field: Part, content: Part | None = None) -> list[str]:
         """Describe a field's type, whether it is required, and its conditions."""
-        facts = [self._text(f"type_editor.type.{field['type']}")]
+        facts = [self.text(f"type_editor.type.{field['type']}")]
         if field.get("touches"):
-            facts.append(f"{self._text('type_editor.from_map')}: {field['touches']}")
+            facts.append(f"{self.text('type_editor.from_map')}: {field['touches']}")
         if field.get("required"):
-            facts.append(self._text("change.now_required"))
+            facts.append(self.text("change.now_required"))
         for key, text in (
             ("shown_when", "type_editor.shown_if"),
             ("required_when", "type_editor.required_if"),
         ):
-            for name, values in field.get(key, {}).items():
-                if decider := find(fields_of(content or self.draft.content), "name", name):
-                    labels = dict(self.options(decider))
-                    answers = f" {self._text('catalogue.or')} ".join(
-                        labels.get(value, value) for value in values
-                    )
-                    question = self._say(decider["label"])
-                    facts.append(self._text(text, question=question, answers=answers))
+            facts += self.conditions(field.get(key, {}), text, content)
         return facts
+
+    def conditions(self, condition: Part, text: str, content: Part | None = None) -> Iterator[str]:
+        """Describe each entry of a condition with the text of the given key."""
+        for name, values in condition.items():
+            if decider := find(fields_of(content or self.draft.content), "name", name):
+                labels, word = dict(self.options(decider)), self.text("catalogue.or")
+                answers = f" {word} ".join(labels.get(value, value) for value in values)
+                yield self.text(text, question=self.say(decider["label"]), answers=answers)
 
     def options(self, decider: Part) -> list[tuple[str, str]]:
         """Return the possible answers to a question on which others can depend."""
-        choices = [(each["value"], self._say(each["label"])) for each in decider.get("choices", [])]
-        return choices or [("yes", self._text("answer.yes")), ("no", self._text("answer.no"))]
+        choices = [(each["value"], self.say(each["label"])) for each in decider.get("choices", [])]
+        return choices or [("yes", self.text("answer.yes")), ("no", self.text("answer.no"))]
 
     def _value(self, key: str, value: Any) -> str:
         """Describe a value outside the form; empty if it has no short description."""
@@ -202,10 +235,10 @@ class Review:
             [(unit, number)] = value.items()
             return f"{number} {self._term(unit).lower()}"
         if isinstance(value, dict):
-            return self._say(value.get("says", value))
+            return self.say(value.get("says", value))
         prefix = {"topic": "catalogue.topic.", "class": "type_editor.class."}.get(key)
         if prefix and value:
-            return self._text(f"{prefix}{value}")
+            return self.text(f"{prefix}{value}")
         return "" if value is None or key in ("lifecycle", "letters") else str(value)
 
 

@@ -18,7 +18,7 @@ CLASSES = {
     "statement": ("statement", "statement"),
 }
 """The lifecycle and the final letter of each class that a utility can give its own types."""
-OPTIONAL_PARTS = ("quick", "work", "competence")
+OPTIONAL_PARTS = ("competence",)
 """Keys without controls, which the editor can only retain or delete."""
 LONGEST_DEADLINE = {"weeks": 52, "working_days": 250}
 MOST_WEEKS = 26
@@ -62,7 +62,8 @@ def copied_type(controls: Controls, original: Part) -> Part:
 
 def terms_of(content: Part) -> Part:
     """Return the keys that the form about the case type can change, to detect edit conflicts."""
-    return {key: part for key, part in content.items() if key not in ("steps", "rules", "version")}
+    elsewhere = ("steps", "rules", "quick", "work", "version")
+    return {key: part for key, part in content.items() if key not in elsewhere}
 
 
 def apply(content: Part, controls: Controls, parts: SharedParts, trades: Trades) -> None:

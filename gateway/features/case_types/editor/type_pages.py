@@ -14,6 +14,7 @@ from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.professions import profession_options
 from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.case_rules import ListCaseRules
 from services.cases.contract.operations.type_drafts import (
     DiscardTypeDraft,
     ExportTypeDraft,
@@ -101,7 +102,9 @@ async def export_draft(caller: Administrator, code: str) -> Response:
 async def show_review(request: Request, caller: Administrator, code: str) -> Response:
     """Show what publishing changes, whose drafts it affects and which translations are missing."""
     draft = await caller.call(GetTypeDraft(code=code))
-    return await editor_page(request, caller, draft, "operator/type_editor/publish.html")
+    rules = (await caller.call(ListCaseRules())).items if draft.redefined else []
+    template = "operator/type_editor/publish.html"
+    return await editor_page(request, caller, draft, template, case_rules=rules)
 
 
 @router.post("/katalog/{code}/rediger/publiser")

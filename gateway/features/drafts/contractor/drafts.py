@@ -15,7 +15,7 @@ from gateway.platform.problem import Problem
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import fields_of, type_of
-from gateway.ui.form_answers import answers_by_step
+from gateway.ui.form_answers import answers_by_step, without_hidden
 from gateway.ui.form_errors import with_instructions
 from gateway.ui.forms import (
     FAILURES,
@@ -201,7 +201,7 @@ async def _summary(
         problem=problem,
         case=case,
         type=case_type,
-        steps=answers_by_step(case_type, case.values, documents),
+        steps=answers_by_step(case_type, without_hidden(case_type, case.values), documents),
         complete=check.complete,
         fee=check.fee,
         duplicates=check.duplicates,

@@ -178,6 +178,8 @@ operator:
   /katalog/{code}/rediger/steg: sakstyper#endre-et-skjema
   /katalog/{code}/rediger/sporsmal: sakstyper#still-et-sporsmal-bare-av-og-til
   /katalog/{code}/rediger/fellesdeler: sakstyper#bruk-fellesdeler
+  /katalog/{code}/rediger/innstillinger: sakstyper#endre-et-skjema
+  /katalog/{code}/rediger/innstilling: sakstyper#endre-et-skjema
   /katalog/{code}/rediger/publiser: sakstyper#publiser-skjemaet
   /kompetanse: foretak#kontroller-kompetanse
   /kontakt: kontaktpunkter

@@ -13,6 +13,7 @@ from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.catalogue.files import read_type
 from services.cases.contract.errors import CaseTypeInvalid, InstantPassed
+from services.cases.contract.meanings import FIRST_UTILITY_VERSION
 from services.cases.contract.operations.publishing import (
     CheckTypeVersion,
     GetTypeSource,
@@ -158,8 +159,8 @@ def _layer_faults(work: Work, case_type: CaseType) -> list[Fault]:
 def _number_faults(work: Work, case_type: CaseType) -> list[Fault]:
     """Return a fault if the version number is reserved, taken or below the utility's latest."""
     code, version = case_type.definition.code, case_type.definition.version
-    if version < type_versions.FIRST_UTILITY_VERSION:
-        return [_fault("version_reserved", own_from=type_versions.FIRST_UTILITY_VERSION)]
+    if version < FIRST_UTILITY_VERSION:
+        return [_fault("version_reserved", own_from=FIRST_UTILITY_VERSION)]
     if type_versions.exists(work.session, code, version):
         return [_fault("version_taken", version=version)]
     last = type_versions.last_own_version(work.session, work.actor.utility, code)
@@ -208,7 +209,7 @@ def renew_draft(request: RenewDraft, work: Work) -> CaseView:
         draft.ensure_version(request.version)
     row, before = draft.row, draft.row.type_version
     newest = case_types.get_newest(work.session, row.utility, row.type, work.now)
-    lost = dropped(newest, row.draft_values)
+    lost = dropped(draft.type, newest, row.draft_values)
     draft.set_type(newest)
     draft.save({name: value for name, value in row.draft_values.items() if name not in lost})
     draft.note("renew", {"before": before, "after": row.type_version, "dropped": lost})

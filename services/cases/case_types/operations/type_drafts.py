@@ -15,6 +15,7 @@ from services.cases.catalogue.export import to_yaml
 from services.cases.catalogue.faults import CatalogueInvalid, fault
 from services.cases.catalogue.shared_parts import shared_parts
 from services.cases.contract.errors import InvalidForm, NoSuchCaseType
+from services.cases.contract.meanings import paths_in, redefined
 from services.cases.contract.operations.publishing import LONGEST_SOURCE
 from services.cases.contract.operations.type_drafts import (
     DiscardTypeDraft,
@@ -129,8 +130,13 @@ def discard_type_draft(request: DiscardTypeDraft, work: Work) -> Nothing:
 
 
 def try_type_draft(request: TryTypeDraft, work: Work) -> TypeTrial:
-    """Validate answers as a submission would. Raises RoleMissing, NoSuchCaseType."""
+    """Validate answers as a submission would, without the rules while one has a fault.
+
+    Raises RoleMissing, NoSuchCaseType.
+    """
     case_type = _load(work, request.code).current
+    if any(each.place.startswith("rules") for each in _faults(case_type)):
+        case_type = CaseType({**case_type.source, "rules": []}, published=True)
     try:
         problems = case_type.find_problems(*case_type.read_draft(request.answers))
     except InvalidForm as invalid:
@@ -201,6 +207,8 @@ def _faults(case_type: CaseType) -> list[Fault]:
 def _view(work: Work, edited: _Edited) -> TypeDraft:
     row, published, current = edited.row, edited.published, edited.current
     code = current.definition.code
+    numbers = type_versions.list_numbers(work.session, work.actor.utility, code)
+    versions = (case_types.get(work.session, code, number).definition for number in numbers)
     return TypeDraft(
         code=code,
         version=edited.version,
@@ -213,4 +221,6 @@ def _view(work: Work, edited: _Edited) -> TypeDraft:
         changes=changes(published, current) if published else [],
         drafts=type_versions.count_drafts(work.session, work.actor.utility, code),
         binding=published is not None and requires_renewal(published, current),
+        used_paths=sorted({path for each in versions for path in paths_in(each)}),
+        redefined=sorted(redefined(published.definition, current.definition) if published else ()),
     )

@@ -10,11 +10,9 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.catalogue.case_type import CaseType
+from services.cases.contract.meanings import FIRST_UTILITY_VERSION
 from services.cases.model import Case, CaseTypeVersion
 from services.cases.store import case_types
-
-FIRST_UTILITY_VERSION = 1001
-"""First version number for a utility's own versions, clear of future built-in versions."""
 
 
 def next_version(session: Session, code: str) -> int:
@@ -86,6 +84,12 @@ def list_all(session: Session, utility: str) -> Sequence[CaseTypeVersion]:
         .where(CaseTypeVersion.utility.in_(["", utility]))
         .order_by(CaseTypeVersion.utility.desc(), CaseTypeVersion.version.desc())
     ).all()
+
+
+def list_numbers(session: Session, utility: str, code: str) -> Sequence[int]:
+    """Return the numbers of a case type's built-in versions and the utility's own."""
+    visible = CaseTypeVersion.code == code, CaseTypeVersion.utility.in_(["", utility])
+    return session.scalars(select(CaseTypeVersion.version).where(*visible)).all()
 
 
 def count_drafts(session: Session, utility: str, code: str) -> int:

@@ -19,7 +19,6 @@ private: true
 manual: /hjelp/under-saken
 deadline: {weeks: =answer_default_weeks}
 lapse_years: null
-lapse_years: null
 letters: [receipt, deficiency, decision]
 old_names: [Supplerende dokumentasjon, Ettersending av dokumentasjon, Tilleggsopplysninger]
 keywords: [ettersende, supplere, vedlegg, mangler, tillegg, dokumentasjon]

@@ -23,7 +23,6 @@ deadline: {working_days: =answer_standpipe_days}
 lapse_years: null
 appeal_weeks: =appeal_weeks
 appeal_body: municipal
-lapse_years: null
 letters: [receipt, deficiency, decision]
 old_names: [Søknad om vannpost, Søknad om uttak av vann, Hydrantsøknad]
 keywords: [vannpost, hydrant, tankbil, feiebil, spylebil, vanntank]

@@ -73,6 +73,15 @@ class FieldView(Message):
     """
 
 
+RULE_FIELD_TYPES = {
+    "order": {"number", "date"},
+    "within": {"date"},
+    "past": {"date"},
+    "sum": {"number"},
+}
+"""Field types that each rule kind can compare; unlisted rule kinds accept any type."""
+
+
 class FormRule(Message):
     """A validation rule across several form fields; it applies only to visible fields.
 

@@ -126,7 +126,8 @@ FaultCode = Literal[
     "no_property", "no_time_zone", "closes_before_opens", "appeal_halfway", "rule_field",
     "rule_kind", "version_reserved", "version_taken", "version_not_newer",
     "quick_unknown_field", "quick_field_type", "quick_hidden", "quick_preset", "quick_scan",
-    "quick_scan_into", "touches_misplaced", "unknown_layer",
+    "quick_scan_into", "touches_misplaced", "unknown_layer", "not_utf8", "repeated_key",
+    "impossible_date",
 ]  # fmt: skip
 """Codes of validation errors in a case type definition."""
 

@@ -48,6 +48,10 @@ class TypeDraft(Message):
     """Number of the firms' unsubmitted cases of this type."""
     binding: bool = False
     """Whether more than wording changed, so that those cases must move to the new version."""
+    used_paths: list[str] = []
+    """The questions, columns and choices of all published versions, whose names are taken."""
+    redefined: list[str] = []
+    """Those of `published` that the draft removes or gives another meaning; see `meanings`."""
 
 
 class SharedBlock(Message):
@@ -74,6 +78,10 @@ class SharedParts(Message):
     appeal_bodies: list[Choice]
     first_steps: list[dict[str, Any]]
     """The steps that a new case type starts with."""
+    documentation: dict[str, dict[str, Any]] = {}
+    duties: dict[str, dict[str, Any]] = {}
+    """Ready-made obligations by code, as `documentation` has ready-made documentation items."""
+    order_kinds: dict[str, Texts] = {}
     map_areas: dict[str, str] = {}
     """The names of the utility's uploaded layers of areas, by code."""
 

@@ -16,6 +16,7 @@ from services.cases.catalogue.copying import (
 from services.cases.catalogue.known_answers import about_firm, about_person, only_options
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import CaseNotFound, NotForYourProfession, TypeNotOpen
+from services.cases.contract.meanings import affected, redefined
 from services.cases.contract.operations.drafts import CreateCase, GetPrefilledAnswers
 from services.cases.contract.types.applicant import Applicant
 from services.cases.contract.types.case import CaseView
@@ -105,7 +106,9 @@ def _reference_answers(reference: VisibleCase, case_type: CaseType) -> Form:
         case_type.case_field: reference.row.number,
         **reference.row.form_for(reference.actor),
     }
-    return dict(fitting_answers([case_type.case_field, *prefill().reference], answers, case_type))
+    changed = affected(answers, redefined(reference.type.definition, case_type.definition))
+    shared = [name for name in prefill().reference if name not in changed]
+    return dict(fitting_answers([case_type.case_field, *shared], answers, case_type))
 
 
 def _known_answers(work: Work, case_type: CaseType, applicant: Applicant, copied: Form) -> Form:

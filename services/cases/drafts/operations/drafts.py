@@ -15,6 +15,7 @@ from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.prefill import prefill
 from services.cases.contract.errors import ActionNotOpen, NoSuchVersion
 from services.cases.contract.events.life import CaseWithdrawn
+from services.cases.contract.meanings import affected, redefined
 from services.cases.contract.operations.drafts import (
     CheckCase,
     CompareDraft,
@@ -41,7 +42,7 @@ from services.cases.domain.submissions import without_files
 from services.cases.drafts.service_area import find_outside
 from services.cases.drafts.store import find_duplicates
 from services.cases.model import DraftChange
-from services.cases.store import documents, drafts, fees
+from services.cases.store import case_types, documents, drafts, fees
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 
@@ -138,17 +139,24 @@ def _version(group: list[DraftChange]) -> DraftVersion:
 def restore_draft(request: RestoreDraft, work: Work) -> CaseView:
     """Restore an earlier version's answers as a new version, which can itself be undone.
 
-    Removed files are not restored; files added since remain until the draft is submitted.
+    Removed files are not restored, nor are answers to questions that have changed since. Files
+    added since remain until the draft is submitted.
 
     Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen, StaleVersion, NoSuchVersion.
     """
     draft = LockedDraft.load_for(work, request.case_id, "restore_draft")
     draft.ensure_version(request.version)
     changes = drafts.list_changes(work.session, request.case_id)
-    if request.to not in {change.version for change in changes}:
+    wanted = next((change for change in changes if change.version == request.to), None)
+    if wanted is None:
         raise NoSuchVersion
     later = [change for change in changes if change.version > request.to]
     form = form_before(draft.row.draft_values, later)
+    then = case_types.get(
+        work.session, draft.row.type, wanted.type_version or draft.row.type_version
+    )
+    changed = affected(form, redefined(then.definition, draft.type.definition))
+    form = {name: form[name] for name in form if name in draft.type.fields and name not in changed}
     removed = documents.list_removed(work.session, request.case_id)
     draft.save(
         without_files(draft.type.outdated_as_typed(form), removed, draft.type.attachment_fields)

@@ -65,10 +65,6 @@ duties:
   nb: "Dette gjenstår: Måleren leveres tilbake. Fristen er 15. mars 2027."
   nn: "Dette står att: Målaren blir levert tilbake. Fristen er 15. mars 2027."
   en: "Still to do: The meter is returned. Due by 15 March 2027."
-duties:
-  nb: "Dette gjenstår: Måleren leveres tilbake. Fristen er 15. mars 2027."
-  nn: "Dette står att: Målaren blir levert tilbake. Fristen er 15. mars 2027."
-  en: "Still to do: The meter is returned. Due by 15 March 2027."
 reason: {nb: Gravingen er utsatt., nn: Gravinga er utsett., en: The digging is put off.}
 received: {nb: 12. mars kl. 10.15, nn: 12. mars kl. 10.15, en: 12 March at 10:15}
 reference: A-7K3M9Q

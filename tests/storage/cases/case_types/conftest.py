@@ -9,6 +9,7 @@ from httpx import AsyncClient
 
 from gateway.platform.rpc import RemoteRefusal
 from services.cases.contract.operations import publishing, rules, type_drafts
+from services.cases.contract.operations.case_rules import ListCaseRules
 from services.chassis.messages import Refusal, Request
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import ListedProfession, QualificationType, Trades
@@ -38,7 +39,10 @@ REQUESTS = (
     type_drafts.TryTypeDraft,
     type_drafts.PublishTypeDraft,
     publishing.ListTypeVersions,
+    publishing.CheckTypeVersion,
+    publishing.GetTypeSource,
     rules.GetRules,
+    ListCaseRules,
 )
 
 

@@ -237,8 +237,8 @@ async def test_a_copy_reports_a_one_page_form_that_no_longer_fits(
         address("HAGEMALER", "/sporsmal", steg=step), {"q.label.nb": "Trasé", "q.type": "line"}
     )
     review = address("HAGEMALER", "/publiser")
-    assert "«Trasé» passer ikke lenger i skjemaet på én side" in await editor.text(review)
-    await editor.save(address("HAGEMALER", "/om"), {"t.drop": "quick"})
+    assert "«Trasé» passer ikke på én side" in await editor.text(review)
+    await editor.save(address("HAGEMALER", "/innstilling", avsnitt="quick"), go="remove")
     await editor.save(review)
     assert desk.ask(GetCaseType(utility=BERGEN, code="HAGEMALER")).quick is None
 

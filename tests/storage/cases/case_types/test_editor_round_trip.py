@@ -9,6 +9,7 @@ import pytest
 from gateway.features.case_types.editor.content import Part, fields_of, has_location
 from gateway.features.case_types.editor.dependents import Removed, release
 from gateway.features.case_types.editor.review import address, missing_languages
+from gateway.features.case_types.editor.sections import WORK_LISTS
 from gateway.platform.texts import texts
 from services.cases.catalogue import checks
 from services.cases.catalogue.case_type import CaseType
@@ -34,6 +35,11 @@ def pages_of(source: Part) -> dict[str, Part]:
         pages[address(code, "/sporsmal", felt=field["name"])] = field
         for column in field.get("columns", []):
             pages[address(code, "/sporsmal", felt=field["name"], kolonne=column["name"])] = column
+    sections = {key: [source[key]] for key in ("quick", "work") if key in source}
+    sections |= {key: source.get("work", {}).get(key, []) for key in WORK_LISTS}
+    for name, entries in (sections | {"rules": source.get("rules", [])}).items():
+        for at, entry in enumerate(entries):
+            pages[address(code, "/innstilling", avsnitt=name, nr=str(at))] = entry
     return pages
 
 

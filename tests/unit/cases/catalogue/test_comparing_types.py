@@ -91,5 +91,5 @@ def test_answers_that_no_longer_fit_are_dropped_and_others_kept() -> None:
         choices[:] = [choice for choice in choices if choice["value"] != "demolition"]
 
     values = {"meter_number": "12", "plug_reason": "demolition", "stop_fees": True}
-    assert dropped(_changed(change), values) == ["meter_number", "plug_reason"]
-    assert dropped(OLD, values) == []
+    assert dropped(OLD, _changed(change), values) == ["meter_number", "plug_reason"]
+    assert dropped(OLD, OLD, values) == []

@@ -11,6 +11,7 @@ field:
   editor_order: "“{question}” depends on the answer to “{other}”, and must come after it."
   editor_no_profession: "Choose at least one profession."
   editor_no_question: "Tick at least one question that the form does not have yet."
+  editor_too_few: Choose at least {fewest} of the questions.
 type_editor:
   new: "New case type"
   new_lead: "You get a draft that only administrators see. Firms see the case type once you publish it."
@@ -55,7 +56,6 @@ type_editor:
   do_remove: "Yes, remove"
   cancel: "Cancel"
   must_fix: "Fix this before you publish"
-  quick_broken: "“{question}” no longer fits the one-page form. Change the question back, or remove the one-page form at the end of “About the case type”."
   outdated: "A newer version was published after this draft was started. Publishing the draft replaces it, so review the changes first."
   review: "Review and publish"
   edit_terms: "Name, deadline and who may apply"
@@ -213,3 +213,10 @@ type_editor:
     subscriber: "Subscriber"
     urgency: "Urgency"
     work: "The work and the building"
+  asked_again: Questions that may be asked again
+  asked_again_help: When a draft moves to the new version, answers with a new wording, unit or type are cleared.
+  affected_rules: Review these rules
+  affected_rules_help: They use a question or choice that you changed or removed. A rule that uses a removed one is skipped until it is fixed.
+  case_rule:
+    routing: Routing
+    acceptance: Automatic acceptance

@@ -34,10 +34,13 @@ field:
   fault_version_not_newer: "The number must be above {last}."
   fault_quick_unknown_field: "The form has no field named {field}."
   fault_quick_field_type: "The field {field} does not fit on one page. Tables and drawings need the full form."
-  fault_quick_hidden: "The field {field} is hidden by the answers under preset. Change them, or leave out the field."
-  fault_quick_preset: "The value under preset is not a valid answer to {field}. Properties, cases and attachments cannot be preset."
+  fault_quick_hidden: The field {field} is not shown with the preset answers. Change them, or take the field out.
+  fault_quick_preset: The preset answer to {field} is not valid. Properties, cases and attachments cannot be preset.
   fault_quick_scan: "The field {field} must have the type text and be listed under ask to be read from a barcode."
   fault_quick_scan_into: "The field {field} must be an attachment that accepts JPEG photos."
+  fault_not_utf8: The text has the wrong encoding, so æ, ø and å are damaged. Save the file as UTF-8, and upload it again.
+  fault_repeated_key: The key {name} occurs twice at the same level. Is a dash missing before a new field?
+  fault_impossible_date: The date or time {name} does not exist.
 change:
   field_added: "New field"
   field_removed: Field removed
@@ -47,7 +50,7 @@ change:
   no_longer_required: No longer required
   conditions_changed: Conditions for showing or requiring it changed
   choices_changed: Choices changed
-  limits_changed: Limits changed
+  limits_changed: Other limits or another unit
   words_changed: Wording changed
   rules_changed: Rules between fields changed
   terms_changed: Case type details changed
@@ -101,7 +104,7 @@ newer:
   heading: "The form has a new version"
   words: You started on an older version. Only the wording has changed, so you can submit the draft as it is.
   must: The questions or rules have changed. Switch to the new version before you submit. All answers that still apply are kept.
-  dropped: "These answers are not used in the new version:"
+  dropped: "These answers are cleared, because the question has changed or been removed:"
   take: Use the new version
 timeline:
   renew: Form updated to a new version

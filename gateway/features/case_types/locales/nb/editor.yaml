@@ -11,6 +11,7 @@ field:
   editor_order: "«{question}» avhenger av svaret på «{other}», og må stå etter det."
   editor_no_profession: "Velg minst ett fagområde."
   editor_no_question: "Kryss av for minst ett spørsmål som skjemaet ikke har fra før."
+  editor_too_few: Velg minst {fewest} spørsmål.
 type_editor:
   new: "Ny sakstype"
   new_lead: "Du får et utkast som bare administratorer ser. Foretakene ser sakstypen først når du publiserer den."
@@ -55,7 +56,6 @@ type_editor:
   do_remove: "Ja, fjern"
   cancel: "Avbryt"
   must_fix: "Dette må rettes før du kan publisere"
-  quick_broken: "«{question}» passer ikke lenger i skjemaet på én side. Endre spørsmålet tilbake, eller fjern skjemaet på én side nederst i «Om sakstypen»."
   outdated: "En nyere utgave er publisert etter at utkastet ble laget. Publiserer du, erstatter utkastet den. Se over endringene først."
   review: "Se over og publiser"
   edit_terms: "Navn, frist og hvem som kan søke"
@@ -213,3 +213,10 @@ type_editor:
     subscriber: "Abonnent"
     urgency: "Hastesak"
     work: "Arbeidet og bygget"
+  asked_again: Spørsmål som kan bli stilt på nytt
+  asked_again_help: Når et utkast flyttes til den nye utgaven, tømmes svar som har fått ny ordlyd, enhet eller type.
+  affected_rules: Se over disse reglene
+  affected_rules_help: De bruker et spørsmål eller alternativ som du har endret eller fjernet. En regel som bruker noe som er fjernet, hoppes over til den er rettet.
+  case_rule:
+    routing: Fordeling av saker
+    acceptance: Automatisk godtaking

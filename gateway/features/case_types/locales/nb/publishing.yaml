@@ -34,10 +34,13 @@ field:
   fault_version_not_newer: "Nummeret må være høyere enn {last}."
   fault_quick_unknown_field: "Feltet {field} finnes ikke i skjemaet."
   fault_quick_field_type: "Feltet {field} passer ikke på én side. Tabeller og tegninger fylles ut i hele skjemaet."
-  fault_quick_hidden: "Feltet {field} vises ikke med svarene under preset. Endre svarene, eller ta ut feltet."
-  fault_quick_preset: "Verdien under preset er ikke et gyldig svar på {field}. Eiendommer, saker og vedlegg kan ikke fylles ut på forhånd."
+  fault_quick_hidden: Feltet {field} vises ikke med de forhåndsutfylte svarene. Endre svarene, eller ta ut feltet.
+  fault_quick_preset: Det forhåndsutfylte svaret på {field} er ikke gyldig. Eiendommer, saker og vedlegg kan ikke fylles ut på forhånd.
   fault_quick_scan: "Feltet {field} må være av typen text og stå under ask for å kunne leses fra en strekkode."
   fault_quick_scan_into: "Feltet {field} må være et vedlegg som tar imot JPEG-bilder."
+  fault_not_utf8: Teksten har feil tegnsett, så æ, ø og å er ødelagt. Lagre filen som UTF-8, og last den opp på nytt.
+  fault_repeated_key: Nøkkelen {name} står to ganger på samme nivå. Mangler det en bindestrek foran et nytt felt?
+  fault_impossible_date: Datoen eller tidspunktet {name} finnes ikke.
 change:
   field_added: "Nytt felt"
   field_removed: "Feltet er fjernet"
@@ -47,7 +50,7 @@ change:
   no_longer_required: "Må ikke lenger besvares"
   conditions_changed: "Vises eller kreves i andre tilfeller"
   choices_changed: "Andre valg"
-  limits_changed: "Andre grenser"
+  limits_changed: Andre grenser eller annen enhet
   words_changed: "Annen ledetekst"
   rules_changed: "Andre regler mellom felt"
   terms_changed: "Andre opplysninger om sakstypen"
@@ -101,7 +104,7 @@ newer:
   heading: "Skjemaet har fått en ny utgave"
   words: "Dere begynte på en eldre utgave. Bare ordlyden er endret, så utkastet kan sendes inn som det er."
   must: "Noe annet blir spurt om eller gjelder nå. Ta den nye utgaven i bruk før dere sender inn; alle svar som passer, beholdes."
-  dropped: "Disse svarene har ingen plass i den nye utgaven:"
+  dropped: "Disse svarene tømmes, fordi spørsmålet er endret eller fjernet:"
   take: "Ta den nye utgaven i bruk"
 timeline:
   renew: "Skjemaet er byttet til en ny utgave"

@@ -11,6 +11,7 @@ field:
   editor_order: "«{question}» avheng av svaret på «{other}», og må stå etter det."
   editor_no_profession: "Vel minst eitt fagområde."
   editor_no_question: "Kryss av for minst eitt spørsmål som skjemaet ikkje har frå før."
+  editor_too_few: Vel minst {fewest} spørsmål.
 type_editor:
   new: "Ny sakstype"
   new_lead: "Du får eit utkast som berre administratorar ser. Føretaka ser sakstypen først når du publiserer han."
@@ -55,7 +56,6 @@ type_editor:
   do_remove: "Ja, fjern"
   cancel: "Avbryt"
   must_fix: "Dette må rettast før du kan publisere"
-  quick_broken: "«{question}» passar ikkje lenger i skjemaet på éi side. Endre spørsmålet tilbake, eller fjern skjemaet på éi side nedst i «Om sakstypen»."
   outdated: "Ei nyare utgåve er publisert etter at utkastet vart laga. Publiserer du, erstattar utkastet henne. Sjå over endringane først."
   review: "Sjå over og publiser"
   edit_terms: "Namn, frist og kven som kan søkje"
@@ -213,3 +213,10 @@ type_editor:
     subscriber: "Abonnent"
     urgency: "Hastesak"
     work: "Arbeidet og bygget"
+  asked_again: Spørsmål som kan bli stilte på nytt
+  asked_again_help: Når eit utkast blir flytt til den nye utgåva, blir svar som har fått ny ordlyd, eining eller type, tømde.
+  affected_rules: Sjå over desse reglane
+  affected_rules_help: Dei bruker eit spørsmål eller alternativ som du har endra eller fjerna. Ein regel som bruker noko som er fjerna, blir hoppa over til han er retta.
+  case_rule:
+    routing: Fordeling av saker
+    acceptance: Automatisk godtaking

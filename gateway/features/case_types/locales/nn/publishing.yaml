@@ -34,10 +34,13 @@ field:
   fault_version_not_newer: "Nummeret må vere høgare enn {last}."
   fault_quick_unknown_field: "Feltet {field} finst ikkje i skjemaet."
   fault_quick_field_type: "Feltet {field} passar ikkje på éi side. Tabellar og teikningar blir fylte ut i heile skjemaet."
-  fault_quick_hidden: "Feltet {field} blir ikkje vist med svara under preset. Endre svara, eller ta ut feltet."
-  fault_quick_preset: "Verdien under preset er ikkje eit gyldig svar på {field}. Eigedomar, saker og vedlegg kan ikkje fyllast ut på førehand."
+  fault_quick_hidden: Feltet {field} blir ikkje vist med dei førehandsutfylte svara. Endre svara, eller ta ut feltet.
+  fault_quick_preset: Det førehandsutfylte svaret på {field} er ikkje gyldig. Eigedomar, saker og vedlegg kan ikkje fyllast ut på førehand.
   fault_quick_scan: "Feltet {field} må vere av typen text og stå under ask for å kunne lesast frå ein strekkode."
   fault_quick_scan_into: "Feltet {field} må vere eit vedlegg som tek imot JPEG-bilete."
+  fault_not_utf8: Teksten har feil teiknsett, så æ, ø og å er øydelagde. Lagre fila som UTF-8, og last henne opp på nytt.
+  fault_repeated_key: Nøkkelen {name} står to gonger på same nivå. Manglar det ein bindestrek framfor eit nytt felt?
+  fault_impossible_date: Datoen eller tidspunktet {name} finst ikkje.
 change:
   field_added: "Nytt felt"
   field_removed: "Feltet er fjerna"
@@ -47,7 +50,7 @@ change:
   no_longer_required: "Må ikkje lenger svarast på"
   conditions_changed: "Blir vist eller kravd i andre tilfelle"
   choices_changed: "Andre val"
-  limits_changed: "Andre grenser"
+  limits_changed: Andre grenser eller anna eining
   words_changed: "Annan leietekst"
   rules_changed: "Andre reglar mellom felt"
   terms_changed: "Andre opplysningar om sakstypen"
@@ -101,7 +104,7 @@ newer:
   heading: "Skjemaet har fått ei ny utgåve"
   words: "De byrja på ei eldre utgåve. Berre ordlyden er endra, så utkastet kan sendast inn som det er."
   must: "Det blir spurt om noko anna, eller noko anna gjeld no. Ta den nye utgåva i bruk før de sender inn; alle svar som passar, blir haldne på."
-  dropped: "Desse svara har ingen plass i den nye utgåva:"
+  dropped: "Desse svara blir tømde, fordi spørsmålet er endra eller fjerna:"
   take: "Ta den nye utgåva i bruk"
 timeline:
   renew: "Skjemaet er bytt til ei ny utgåve"

@@ -30,3 +30,7 @@ quick:
   bar_sent: has been sent.
   bar_receipt: View the receipt
   bar_close: Close
+refusal:
+  QuestionsChanged: The form has changed since you opened it. Check the answers, and send it again.
+field:
+  question_changed: The question has changed. Answer it again.

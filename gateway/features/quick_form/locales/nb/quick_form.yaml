@@ -30,3 +30,7 @@ quick:
   bar_sent: er sendt.
   bar_receipt: Se kvitteringen
   bar_close: Lukk
+refusal:
+  QuestionsChanged: Skjemaet er endret etter at du åpnet det. Se over svarene, og send på nytt.
+field:
+  question_changed: Spørsmålet er endret. Svar på nytt.

@@ -30,3 +30,7 @@ quick:
   bar_sent: er sendt.
   bar_receipt: Sjå kvitteringa
   bar_close: Lukk
+refusal:
+  QuestionsChanged: Skjemaet er endra etter at du opna det. Sjå over svara, og send på nytt.
+field:
+  question_changed: Spørsmålet er endra. Svar på nytt.

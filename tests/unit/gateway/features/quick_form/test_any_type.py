@@ -13,6 +13,7 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_type
 from services.cases.contract.operations.catalogue import GetCaseType
 from services.cases.contract.operations.drafts import (
+    CheckCase,
     CreateCase,
     GetPrefilledAnswers,
     SaveForm,
@@ -20,12 +21,14 @@ from services.cases.contract.operations.drafts import (
 )
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.catalogue import FieldView
 from services.cases.contract.types.drafts import PrefilledAnswers
+from services.cases.contract.types.forms import CheckView
 from services.cases.domain.fees import with_vat
 from services.chassis import clock
 from tests.support.documentation import example
 from tests.unit.gateway.bus import Bus
-from tests.unit.gateway.cases import show_case
+from tests.unit.gateway.cases import WORDS, show_case
 from tests.unit.gateway.people import KARI, by_cookie
 
 pytestmark = pytest.mark.anyio
@@ -143,3 +146,25 @@ async def test_a_form_is_not_sent_as_another_user(client: AsyncClient, bus: Bus)
     answer = await _post(client, whose="ola.firm-2")
     assert answer.headers["location"].startswith("/logg-inn")
     assert not bus.of(CreateCase)
+
+
+@pytest.mark.parametrize(("unit", "area"), [("m2", "12"), ("dekar", None)])
+async def test_a_stored_page_is_not_sent_with_another_unit(client, bus, unit, area):
+    text = example("case-types.md", "yaml").replace("m²", unit).replace("1001", "900")
+    old, new = CaseType(read_type(text)).view(clock.now()), RAIN_GARDEN.view(clock.now())
+    bus.answer(GetCaseType, lambda asked: old if asked.version == 900 else new)
+    answer = await _post(client, type_version="900")
+    assert bus.of(SaveForm)[0].request.values["area"] == area
+    assert bool(bus.of(SubmitCase)) == bool(area)
+    assert ("Spørsmålet er endret" in answer.text) != bool(area)
+
+
+@pytest.mark.parametrize("has_overflow", [True, False])
+async def test_the_summary_shows_only_what_will_be_sent(client, bus, has_overflow):
+    outlet = {"name": "outlet", "type": "text", "shown_when": {"has_overflow": ["yes"]}}
+    fields = [RAIN_GARDEN.fields["has_overflow"], FieldView(**outlet, label=WORDS)]
+    values = {"has_overflow": has_overflow, "outlet": "Til bekken"}
+    show_case(bus, fields=fields, type="HIDDEN", status="draft", values=values)
+    bus.answer(CheckCase, CheckView(complete=True, problems=[], steps_complete=[]))
+    summary = await client.get("/saker/case-1/oppsummering", headers=by_cookie("kari"))
+    assert ("Til bekken" in summary.text) == has_overflow

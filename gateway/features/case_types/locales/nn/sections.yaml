@@ -1,0 +1,71 @@
+type_sections:
+  title: Kontrollar, éi side og arbeid
+  none: Ikkje valt
+  never: Aldri
+  position: Spørsmål {number}
+  applies_when: Gjeld når svaret er
+  applies_if: Gjeld når «{question}» er {answers}
+  save_and_stay: Lagre og hald fram her
+  removes_work: Sluttdokumentasjon, plikter og arbeid som blir meldt ferdig, blir òg fjerna.
+  name:
+    rules: Kontrollar av svara
+    quick: Skjemaet på éi side
+    work: Arbeid etter godkjenning
+    documentation: Sluttdokumentasjon
+    duties: Plikter
+    reported_done: Arbeid som blir meldt ferdig
+  help:
+    rules: Stoppar innsendinga når svara ikkje stemmer med kvarandre.
+    quick: Ein kortversjon for den vanlegaste bruken. Han verkar òg utan dekning.
+    work: Kva føretaket kan bestille, og fristen for dokumentasjon.
+    documentation: Det føretaket leverer når arbeidet er ferdig.
+    duties: Krav som gjeld vidare etter at saka er avslutta.
+    reported_done: Ei melding med desse svara blir avslutta når ho blir godteken.
+  entry:
+    work: Bestillingar, frist og hastearbeid
+    documentation: Eige krav
+    duties: Eiga plikt
+  rule:
+    order: Tal eller datoar kjem i stigande rekkjefølgje
+    within: Den andre datoen er høgst eit tal dagar etter den første
+    past: Datoar er ikkje fram i tid
+    sum: Tal gir ein oppgitt sum
+    any_of: Minst eitt av spørsmåla har svar
+    equal: Svara er like
+  term:
+    fields: Svar som blir kontrollerte
+    total: Spørsmålet med summen
+    days: Høgste tal på dagar
+    says: Feilmelding til føretaket
+    said_at: Vis feilmeldinga ved
+    when: Når gjeld det?
+    title: Overskrift
+    ask: Spørsmål på sida
+    preset: Førehandsutfylte svar
+    today: Dagens dato
+    scan: Strekkodar
+    scan_into: Les «{name}» frå eit bilete som blir lagt i
+    scan_title: Namn på biletet til «{name}»
+    orders: Føretaket kan bestille
+    documentation_weeks: Veker frå ferdig arbeid til dokumentasjonen må vere levert
+    orders_first: Må bestillast før arbeidet startar
+    urgent: Etter hastearbeid
+    after_urgent_work: Skal denne sakstypen sendast inn etter hastearbeid?
+    urgent_why: Spørsmålet som får skildringa av hendinga
+    urgent_answer: Førehandsutfylt svar på «{name}»
+    label: Namn
+    help: Hjelpetekst
+    kind: Type vedlegg
+    required: Må det leverast?
+    on_site: Blir det fotografert før grøfta blir fylt att?
+    follows: Fristen blir rekna frå
+    approval: Godkjenninga
+    completion: Ferdig arbeid
+    counted_from: Eller frå denne datoen, dersom han er seinare
+    due_months: Månader til første frist
+    due_weeks: Veker i tillegg
+    every_months: Månader mellom kvar gjentaking
+    number: Tal som føretaket skal oppgi
+    date: Datoen arbeidet vart gjort
+    answered: Må òg ha svar
+    delivered_by: Vedlegget som leverer «{name}»

@@ -41,10 +41,12 @@ def feature(kind: str, coordinates: Any, **properties: Any) -> dict[str, Any]:
     return {"type": "Feature", "properties": properties, "geometry": geometry}
 
 
-def collection(*features: dict[str, Any], crs: str = "") -> bytes:
+def collection(*features: dict[str, Any], crs: str = "", **members: Any) -> bytes:
     """Return a GeoJSON file."""
     named = {"crs": {"type": "name", "properties": {"name": crs}}} if crs else {}
-    return json.dumps({"type": "FeatureCollection", **named, "features": features}).encode()
+    return json.dumps(
+        {"type": "FeatureCollection", **named, **members, "features": features}
+    ).encode()
 
 
 @dataclass
@@ -56,6 +58,8 @@ class Wms:
     authorization: str = ""
     canned: tuple[int, bytes] | None = None
     origin: str = ""
+    manholes: tuple[tuple[float, float], ...] = ()
+    """Eastings and northings to draw, in place of the diagonal line."""
     requests: list[dict[str, str]] = field(default_factory=list)
 
     def answer(self, query: dict[str, str], authorization: str) -> tuple[int, bytes]:
@@ -72,7 +76,12 @@ class Wms:
             return 200, exception_report("MissingParameterValue")
         size, png = (int(query["WIDTH"]), int(query["HEIGHT"])), io.BytesIO()
         picture = Image.new("RGBA", size)
-        ImageDraw.Draw(picture).line([(0, 0), size], WMS_COLOUR, width=12)
+        west, south, east, north = map(float, query["BBOX"].split(","))
+        for x, y in self.manholes:
+            pixel = (x - west) / (east - west) * size[0], (north - y) / (north - south) * size[1]
+            ImageDraw.Draw(picture).circle(pixel, 4, WMS_COLOUR)
+        if not self.manholes:
+            ImageDraw.Draw(picture).line([(0, 0), size], WMS_COLOUR, width=12)
         picture.save(png, "PNG")
         return 200, png.getvalue()
 

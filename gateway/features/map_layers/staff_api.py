@@ -39,7 +39,7 @@ _FIELDS = {
     "file": {
         "type": "string",
         "contentMediaType": "application/octet-stream",
-        "description": "GeoJSON or SOSI, at most 100 MiB",
+        "description": "GeoJSON, SOSI, GeoPackage or zipped Shapefile, at most 100 MiB",
     },
     "name": {"type": "string", "maxLength": 60},
     "kind": {"enum": ["pipes", "areas"]},
@@ -59,7 +59,7 @@ async def list_map_layers(caller: Reader) -> MapLayers:
 
 @router.post(
     "/operator/map-layers/file",
-    summary="Add or replace a layer from a GeoJSON or SOSI file",
+    summary="Add or replace a layer from a file",
     openapi_extra=_FORM,
 )
 async def import_map_layer(http: Request, caller: Administrator) -> MapLayerView:

@@ -93,6 +93,8 @@ def _serve(requests: socket.socket, request: bytes, file: int, reply: int) -> No
             if "pdf_of" in about:  # converters must open files, so they have their own sandbox
                 _convert(opened, reply, about["pdf_of"])
                 return
+            if "layer" in about:
+                layer.load_reader(os.pread(file, 16, 0))
             confine(_cpu_seconds(about), LAYER_MEMORY if "layer" in about else MEMORY)
             if "page" in about:
                 _write(reply, _draw(opened, **about))

@@ -66,6 +66,7 @@ class _Scanner:
             _take_feature(members, line, layer, self.reading)
         else:
             _take_system(members, line, self.reading)
+            self.reading.end_collection(members)
 
     def _take_member(self, members: dict[str, Any], layer: str) -> None:
         if self.next_character() != '"':
@@ -73,9 +74,8 @@ class _Scanner:
         name = self._value()
         self._expect(":")
         if name == "features" and self.next_character() == "[":
-            members[name] = None
-            named = members.get("name")
-            self._each("[]", lambda: self._take_feature(named if isinstance(named, str) else layer))
+            layer = named if isinstance(named := members.get("name"), str) else layer
+            members[name] = self._each("[]", lambda: self._take_feature(layer))
         elif name not in _MEMBERS and self.next_character() == "{":
             self.take_document(name)
         else:
@@ -85,14 +85,17 @@ class _Scanner:
         line = self._line_here()
         _take_feature(self._value(), line, layer, self.reading)
 
-    def _each(self, brackets: str, take: Callable[[], None]) -> None:
+    def _each(self, brackets: str, take: Callable[[], None]) -> int:
+        """Take each item between the brackets, and return their number."""
         self._expect(brackets[0])
-        if self.next_character() != brackets[1]:
+        taken = 0
+        while self.next_character() != brackets[1]:
+            if taken:
+                self._expect(",")
             take()
-            while self.next_character() == ",":
-                self.at += 1
-                take()
+            taken += 1
         self._expect(brackets[1])
+        return taken
 
     def _expect(self, character: str) -> None:
         if self.next_character() != character:
@@ -154,8 +157,7 @@ def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None
     _take_geometry(
         feature.get("geometry", feature), Line(line, code, [], attributes=attributes), reading
     )
-    shape = feature.get("geometry", feature)
-    reading.end_object(dict(named), str(shape.get("type")) if isinstance(shape, dict) else "")
+    reading.end_object(dict(named), collection=layer)
 
 
 def _take_geometry(geometry: Any, feature: Line, reading: Reading) -> None:
@@ -167,30 +169,41 @@ def _take_geometry(geometry: Any, feature: Line, reading: Reading) -> None:
     if kind == "GeometryCollection" and isinstance(parts, list) and parts:
         for part in parts:
             _take_geometry(part, feature, reading)
-    elif isinstance(kind, str) and kind in _DEPTHS and said.get("coordinates") != []:
-        for positions in _paths(said.get("coordinates"), _DEPTHS[kind]):
-            points = [point for each in positions if (point := _point(each, feature))]
-            if not points or len(points) < len(positions):
-                reading.add_fault("bad_number", line)
-            if kind.endswith("Point"):
-                reading.points.extend(points)
-            elif points:
-                reading.lines.append(feature._replace(points=points))
+    elif isinstance(kind, str) and kind in _DEPTHS:
+        _take_coordinates(kind, said.get("coordinates"), feature, reading)
     else:
         reading.add_fault("no_coordinates", line)
 
 
-def _paths(coordinates: Any, depth: int) -> list[list[Any]]:
-    """Flatten nested coordinates into one list of positions per line or ring."""
-    if not isinstance(coordinates, list):
-        return [[]]
-    if depth <= 1:
-        return [coordinates if depth else [coordinates]]
-    return [path for each in coordinates for path in _paths(each, depth - 1)]
+def _take_coordinates(kind: str, coordinates: Any, feature: Line, reading: Reading) -> None:
+    is_point, size = kind.endswith("Point"), 2 if reading.outlines_only else 3
+    paths = _paths(coordinates, _DEPTHS[kind])
+    if not paths:
+        reading.add_fault("no_coordinates", feature.line)
+    for ring, positions in [] if is_point and reading.outlines_only else paths:
+        points = [point for each in positions if (point := _point(each, size, feature))]
+        if len(points) < len(positions):
+            reading.add_fault("bad_number", feature.line)
+        if is_point:
+            reading.points.extend(points)
+        elif points:
+            is_ring = kind.endswith("Polygon")
+            reading.lines.append(feature._replace(points=points, ring=ring if is_ring else None))
 
 
-def _point(position: Any, feature: Line) -> Point | None:
-    values = position[:3] if isinstance(position, list) else []
+def _paths(coordinates: Any, depth: int, index: int = 0) -> list[tuple[int, list[Any]]]:
+    """Return the positions of each line or ring that has any, with its index in its parent."""
+    if coordinates in (None, [], [[]]):
+        return []
+    if depth == 0 or not isinstance(coordinates, list):
+        return [(index, [coordinates])]
+    if depth == 1:
+        return [(index, coordinates)]
+    return [path for at, each in enumerate(coordinates) for path in _paths(each, depth - 1, at)]
+
+
+def _point(position: Any, size: int, feature: Line) -> Point | None:
+    values = position[:size] if isinstance(position, list) else []
     east, north, height, *_ = [*values, None, None, None]
     if _is_number(east) and _is_number(north) and (height is None or _is_number(height)):
         return Point(feature.line, east, north, height, feature.code, feature.attributes)

@@ -13,7 +13,7 @@ import yaml
 OTHER = "annet"
 CODE_FIELDS = (
     *("TEMA", "P_TEMA", "L_TEMA", "S_FCODE", "FCODE", "OBJTYPE", "OBJEKTTYPE", "S_OBJTYPE"),
-    *("PTEMA", "LTEMA", "KODE", "CODE", "TYPE"),
+    *("PTEMA", "LTEMA", "LEDNINGSTYPE", "LEIDNINGSTYPE", "KODE", "CODE", "TYPE"),
 )
 """Attributes that may hold an object's code, the most specific first."""
 _LETTERS, _LETTERS_AND_DIGITS = re.compile(r"[^\W\d_]+"), re.compile(r"[^\W_]+")

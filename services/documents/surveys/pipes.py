@@ -42,14 +42,23 @@ def spellings() -> dict[str, Any]:
 
 
 def service_of(code: str) -> str | None:
-    """Return what a pipe carries, or None if its code does not say."""
-    words = _WORD.findall(code[:LONGEST_VALUE].upper())
-    for service, names in spellings()["services"].items():
-        for word in words:
+    """Return what a pipe carries, or None if its code names no service or several."""
+    named = services_in(code)
+    if "water" not in named:
+        named -= {"wastewater"}
+    return named.pop() if len(named) == 1 else None
+
+
+def services_in(text: str) -> set[str]:
+    """Return the services that a code or name mentions."""
+    named = set()
+    for word in _WORD.findall(text[:LONGEST_VALUE].upper()):
+        for service, names in spellings()["services"].items():
             is_code = len(word) <= 5 and word.startswith(tuple(names["codes"]))
             if is_code or any(part in word for part in names["words"]):
-                return str(service)
-    return None
+                named.add(service)
+                break
+    return named
 
 
 def dimension_of(code: str, attributes: Mapping[str, Any]) -> Stated:

@@ -1,13 +1,15 @@
-# How surveyors write a pipe's service, dimension and material. Names are compared in upper case, without punctuation.
+# How surveys and map layers write a pipe's service, dimension and material. Names are compared in upper case, without punctuation.
 
-# codes: beginnings of pipe codes (`VL`, `SPP`). words: parts of object types (`Spillvannsledning`). The first match wins.
+# codes: beginnings of pipe codes (`VL`, `SPP`). words: parts of object types (`Spillvannsledning`). A word's first match wins.
+# `wastewater` does not say which sewer, but rules out water.
 # The forms cannot list drains, so they are exported but not compared.
 services:
-  foul: {codes: [SP], words: [SPILLVANN, SPILLVATN]}
-  storm: {codes: [OV], words: [OVERVANN, OVERVATN]}
-  combined: {codes: [AF], words: [FELLES]}
+  foul: {codes: [SP], words: [SPILLVANN, SPILLVATN, SPILLVASS, SEWAGE, SANITARY, FOUL]}
+  storm: {codes: [OV], words: [OVERVANN, OVERVATN, OVERVASS, STORM]}
+  combined: {codes: [AF], words: [FELLES, COMBINED]}
   drain: {codes: [DR], words: [DRENS]}
-  water: {codes: [VL], words: [VANN, VASS, VATN]}
+  wastewater: {codes: [], words: [AVLØP, AVLOP, AVLOEP, AVLAUP, KLOAKK, SEWER, WASTE]}
+  water: {codes: [VL], words: [VANN, VASS, VATN, WATER]}
 
 # Attribute names, the most specific first.
 dimension_fields: [UTVENDIGDIAMETER, YTREDIAMETER, DIAMETERYTRE, DIMENSJON, RØRDIMENSJON, DIM, DIMENSION, DIAMETER,

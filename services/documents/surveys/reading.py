@@ -54,6 +54,8 @@ class Line(NamedTuple):
     via: Point | None = None
     """The computed middle of an arc that the file gives as two points and a radius."""
     attributes: dict[str, Any] | None = None
+    ring: int | None = None
+    """For a ring of a GeoJSON polygon, its position there. 0 begins a new polygon."""
 
 
 class Surface(NamedTuple):
@@ -79,6 +81,8 @@ class Reading:
     """The height system that the file names, such as `NN2000`."""
     keeps_attributes: bool = False
     """Whether the objects get their attributes, which validation does not need."""
+    outlines_only: bool = False
+    """Whether heights and single points are unused, so that a fault in them does not count."""
     points: list[Point] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
     surfaces: list[Surface] = field(default_factory=list)
@@ -114,8 +118,13 @@ class Reading:
         """Add a finding about the whole file that does not fail the survey."""
         self.faults.append(Fault(None, code, facts, severity="notice"))
 
-    def end_object(self, attributes: Mapping[str, Any], kind: str) -> None:
-        """Mark the end of a GeoJSON feature or SOSI group of the given type; a subclass hook."""
+    def end_object(
+        self, attributes: Mapping[str, Any], kind: str = "", collection: str = ""
+    ) -> None:
+        """Mark the end of a SOSI group of a kind, or a feature in a collection; a subclass hook."""
+
+    def end_collection(self, members: Mapping[str, Any]) -> None:
+        """Mark the end of a JSON object whose `features` are given as a count; a subclass hook."""
 
     def ordered_faults(self) -> list[Fault]:
         """Return the faults, with whole-file faults first and the rest by line number."""

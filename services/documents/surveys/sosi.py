@@ -125,6 +125,8 @@ class _SosiFile:
 
     def _take_coordinates(self, group: _Group, at: int, values: list[str]) -> None:
         numbers = [value for value in map(number, values) if value is not None]
+        if self.reading.outlines_only and len(values) == 3 and number(values[2]) is None:
+            values = values[:2]
         if len(numbers) < len(values):
             self.reading.add_fault("bad_number", at)
             group.pending = []

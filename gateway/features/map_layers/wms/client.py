@@ -10,6 +10,7 @@ from http import HTTPStatus
 
 import aiohttp
 from aiohttp.abc import ResolveResult
+from anyio import to_thread
 
 from gateway.features.map_layers.wms import protocol
 from gateway.features.map_layers.wms.protocol import Connection, WmsFailed
@@ -50,6 +51,18 @@ async def get_picture(
     connection: Connection, internal: InternalTargets, bounds: Bounds, size: tuple[int, int]
 ) -> bytes:
     """Return a PNG of the given width and height. Raises WmsFailed."""
+    if connection.system not in protocol.UTM:
+        return await _get_map(connection, internal, bounds, size)
+    from gateway.features.map_layers.wms.reprojection import Reprojection  # loads Pillow and PROJ
+
+    plan = Reprojection(connection.system, bounds, size)
+    served = await _get_map(connection, internal, plan.bounds, plan.size)
+    return await to_thread.run_sync(plan.apply, served)
+
+
+async def _get_map(
+    connection: Connection, internal: InternalTargets, bounds: Bounds, size: tuple[int, int]
+) -> bytes:
     body = await _get(protocol.map_url(connection, bounds, *size), connection, internal)
     protocol.ensure_picture(body)
     return body

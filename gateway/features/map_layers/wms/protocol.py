@@ -11,8 +11,9 @@ from services.cases.contract.types.map_layers import Bounds
 from services.chassis.messages import Message
 
 VERSIONS = ("1.3.0", "1.1.1")
-SYSTEMS = ("EPSG:3857", "CRS:84", "EPSG:4326", "EPSG:4258")
-"""The coordinate systems whose pictures fit the portal's maps, in order of preference."""
+UTM = tuple(f"EPSG:{base + zone}" for base in (25800, 32600) for zone in (33, 32, 35, 34, 36))
+SYSTEMS = ("EPSG:3857", "CRS:84", "EPSG:4326", "EPSG:4258", *UTM)
+"""The usable coordinate systems, in order of preference. Pictures in UTM must be reprojected."""
 _LATITUDE_FIRST = ("EPSG:4326", "EPSG:4258")
 """Version 1.3.0 follows EPSG's axis order. Version 1.1.1 always has the longitude first."""
 _OWN_PARAMETERS = frozenset(
@@ -50,11 +51,14 @@ def capabilities_url(url: str) -> str:
 
 
 def map_url(connection: Connection, bounds: Bounds, width: int, height: int) -> str:
-    """Return the GetMap request for a transparent PNG in the layers' default styles."""
+    """Return the GetMap request for a transparent PNG in the layers' default styles.
+
+    `bounds` are in metres for a UTM system, and otherwise in degrees.
+    """
     west, south, east, north = bounds
     is_newest = connection.version == VERSIONS[0]
     if connection.system == "EPSG:3857":
-        bounds = (*_mercator(west, south), *_mercator(east, north))
+        bounds = (*mercator(west, south), *mercator(east, north))
     elif is_newest and connection.system in _LATITUDE_FIRST:
         bounds = (south, west, north, east)
     parameters = {
@@ -144,5 +148,6 @@ def _with(url: str, parameters: dict[str, str]) -> str:
     return parts._replace(query=urlencode(pairs, safe=",:/", quote_via=quote)).geturl()
 
 
-def _mercator(lon: float, lat: float) -> tuple[float, float]:
+def mercator(lon: float, lat: float) -> tuple[float, float]:
+    """Convert degrees to EPSG:3857."""
     return _EARTH_RADIUS * radians(lon), _EARTH_RADIUS * asinh(tan(radians(lat)))

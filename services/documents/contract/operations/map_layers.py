@@ -12,7 +12,8 @@ MAX_LAYER_BYTES = 100 * 1024 * 1024
 MAX_LAYER_OBJECTS = 500_000
 LayerFault = Literal[
     "format", "damaged", "cut_off", "no_system", "unknown_system", "systems_mixed", "no_unit",
-    "outside_norway", "open_area", "no_pipes", "no_areas", "too_large",
+    "outside_norway", "open_area", "no_pipes", "no_areas", "too_large", "other_format",
+    "incomplete", "unreadable", "zip_content", "part_missing",
 ]  # fmt: skip
 """Why a file cannot be imported. The field error's code is the same with the prefix `layer_`."""
 
@@ -33,7 +34,7 @@ class LayerReading(Message):
 
 
 class ReadLayerFile(Query[LayerReading]):
-    """Read the pipes or areas in a GeoJSON or SOSI file (administrator).
+    """Read the pipes or areas in a GeoJSON, SOSI, GeoPackage or ZIP file (administrator).
 
     The objects are stored as lines of JSON. The first line is the reply, and each further line is a
     list of the cases service's `LayerObject`.

@@ -100,7 +100,15 @@ def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
 @pytest.mark.parametrize(
     ("content", "kind", "fault"),
     [
-        (b"PK\x03\x04", "pipes", "format"),
+        (b"%PDF-1.7", "pipes", "format"),
+        (b'{"objects": {"a": {"geometries": []}}, "type": "Topology"}', "pipes", "other_format"),
+        (b'{"geometryType": "esriGeometryPolyline", "features": []}', "pipes", "other_format"),
+        (b'<?xml version="1.0"?><kml>', "pipes", "other_format"),
+        (collection(LINE, exceededTransferLimit=True), "pipes", "incomplete"),
+        (collection(LINE, properties={"exceededTransferLimit": True}), "pipes", "incomplete"),
+        (collection(LINE, numberMatched=2, numberReturned=1), "pipes", "incomplete"),
+        (collection(LINE, totalFeatures="2"), "pipes", "incomplete"),
+        (collection(LINE, links=[{"rel": "next"}]), "pipes", "incomplete"),
         (collection(LINE)[:-9], "pipes", "cut_off"),
         (collection(feature("LineString", [["x", 1], [2, 3]])), "pipes", "damaged"),
         (collection(IN_METRES), "pipes", "no_system"),
@@ -119,3 +127,53 @@ def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
 def test_an_unusable_file_is_refused_with_the_cause(content: bytes, kind: str, fault: str) -> None:
     outcome, objects = read(content, kind)
     assert (outcome["fault"], objects) == (fault, [])
+
+
+@pytest.mark.parametrize("total", [1, "unknown"])
+def test_a_whole_export_from_a_server_is_accepted(total):
+    content = collection(LINE, numberMatched=total, exceededTransferLimit=False)
+    assert read(content, "pipes")[0] == {"objects": 1, "skipped": 0}
+
+
+def test_nested_and_overlapping_parts_are_not_holes():
+    parts = [[square(0, 0, 50)], [square(0, 0, 20)], [square(0, 60, 20), square(0, 60, 5)]]
+    polygons = [{"type": "Polygon", "coordinates": rings} for rings in parts]
+    mixed = {"geometry": {"type": "GeometryCollection", "geometries": polygons}}
+    edge_of_hole = feature("LineString", square(0, 60, 5))
+    for zones in (feature("MultiPolygon", parts), mixed):
+        _, areas = read(collection(zones, edge_of_hole), "areas")
+        assert [len(each["paths"]) for each in areas] == [1, 1, 2]
+    assert read(collection(mixed, LINE), "pipes")[0] == {"objects": 1, "skipped": 1}
+
+
+@pytest.mark.parametrize(
+    ("name", "attributes", "expected"),
+    [
+        ("", {"FCODE": "SPO", "DN": 160}, ("sewage", "160", "")),
+        ("", {"FCODE": "AFO", "Rørdimensjon": "Ø400"}, ("combined", "400", "")),
+        ("", {"TEMA": "VLP", "RØRMATERIALE": "PE100", "DIM": 0}, ("water", "", "PE100")),
+        ("", {"OBJTYPE": "Spillvassleidning"}, ("sewage", "", "")),
+        ("", {"OBJTYPE": "Overvassleidning", "innvendig_diameter": 300}, ("stormwater", "300", "")),
+        ("Vann og avløp", {"bruk": "Spillvann", "navn": "Vassbakken"}, ("other", "", "")),
+        ("Vannverket", {"OBJTYPE": "Avløpsledning"}, ("other", "", "")),
+        ("VL_SP_OV", {}, ("other", "", "")),
+        ("Avløp felles", {"TYPE": "Ledning"}, ("combined", "", "")),
+    ],
+)
+def test_pipes_are_described_with_the_surveys_codes(name, attributes, expected):
+    [pipe] = read(collection(LINE | {"properties": attributes}, name=name), "pipes")[1]
+    assert (pipe["network"], pipe["dimension"], pipe["material"]) == expected
+
+
+@pytest.mark.parametrize("height", [float("nan"), -1.797e308, "NaN"])
+def test_unknown_heights_and_empty_objects_do_not_stop_the_import(height):
+    pipe = feature("MultiLineString", [[], [(*at(0, 0), height), (*at(9, 0), 4)]])
+    empty = [feature(kind, [[]]) for kind in ("LineString", "MultiLineString", "Polygon")]
+    content = collection(pipe, *empty, feature("Point", [height, height]))
+    assert read(content, "pipes")[0] == {"objects": 1, "skipped": 4}
+    assert read(sosi(PIPES.replace("0 100", f"0 100 {height}")), "pipes")[0]["objects"] == 1
+
+
+def test_damage_in_a_one_line_file_is_located_by_object():
+    content = collection(LINE, LINE, feature("LineString", [["x", 1], [2, 3]]))
+    assert read(content, "pipes")[0]["facts"] == {"line": 1, "objects": 2}

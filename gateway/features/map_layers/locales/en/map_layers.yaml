@@ -24,7 +24,7 @@ layers:
   name_help: Shown in the legend.
   kind: What does the layer show?
   file: File
-  file_help: GeoJSON or SOSI, at most 100 MB. Pipes are lines, and areas are polygons.
+  file_help: GeoJSON, SOSI, GeoPackage or zipped Shapefile, at most 100 MB. Pipes are lines, and areas are polygons.
   import: Import the file
   url: Address of the service
   url_help: WMS 1.3.0 or 1.1.1, for example https://kart.example/wms.
@@ -52,14 +52,14 @@ field:
   layer_kind_changed: Pipes cannot replace areas, or the reverse. Add a new layer.
   layer_bbox: Enter west, south, east and north in degrees, separated by commas.
   layer_no_file: Choose a file that is not empty.
-  layer_format: The file is neither GeoJSON nor SOSI. Unpack a ZIP file, and export other formats again.
-  layer_damaged: The file cannot be read at line {line}. Export it again.
+  layer_format: We do not recognise the file's format. Export the layer as GeoJSON, SOSI, GeoPackage or zipped Shapefile.
+  layer_damaged: "The file cannot be read at line {line} (objects read: {objects}). Export it again."
   layer_cut_off: The file ends too early, at line {line}. Export it again.
-  layer_no_system: The file names no coordinate system. Export it with KOORDSYS (SOSI) or crs (GeoJSON).
+  layer_no_system: "The file names no coordinate system. Export it with one: KOORDSYS in SOSI, crs in GeoJSON or .prj in a Shapefile."
   layer_unknown_system: The coordinate system {name} is not supported. Use EUREF89 UTM, NTM or WGS 84.
-  layer_systems_mixed: The file changes coordinate system at line {line}. Use one system.
+  layer_systems_mixed: The file has several coordinate systems. Export everything in one.
   layer_no_unit: The SOSI header lacks ENHET.
-  layer_outside_norway: The object at line {line} is outside Norway in {name}. Check the coordinate system, and that north and east are not swapped.
+  layer_outside_norway: The point {position} is outside Norway in {name}. Check the coordinate system, and that north and east are not swapped.
   layer_open_area: The polygon at line {line} is not closed.
   layer_no_pipes: The file has no lines. Is it a layer of areas?
   layer_no_areas: The file has no polygons. Is it a layer of pipes?
@@ -76,6 +76,11 @@ field:
   wms_exception: 'The service reported an error: {text}'
   wms_unknown_layer: 'The service has no layer {name}. Its layers include: {names}'
   wms_system: 'The service must offer the layers in one of these coordinate systems: {names}'
+  layer_other_format: The file's format is {name}. Use GeoJSON, SOSI, GeoPackage or zipped Shapefile.
+  layer_incomplete: "The export is incomplete: the map server stopped after object number {objects}. Export the whole layer, for example as GeoPackage."
+  layer_unreadable: The file is damaged, incomplete or locked with a password. Export it again.
+  layer_zip_content: The ZIP file must contain either Shapefiles or one GeoPackage, GeoJSON or SOSI file. Export a file geodatabase first.
+  layer_part_missing: The ZIP file lacks {name}. Include .shp, .shx, .dbf and .prj.
 trail:
   did:
     map_layer_saved: Map layer saved

@@ -24,7 +24,7 @@ layers:
   name_help: Vises i tegnforklaringen.
   kind: Hva viser laget?
   file: Fil
-  file_help: GeoJSON eller SOSI, høyst 100 MB. Ledninger er linjer, og områder er flater.
+  file_help: GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP, høyst 100 MB. Ledninger er linjer, og områder er flater.
   import: Les inn filen
   url: Adresse til tjenesten
   url_help: WMS 1.3.0 eller 1.1.1, for eksempel https://kart.example/wms.
@@ -52,14 +52,14 @@ field:
   layer_kind_changed: Ledninger kan ikke erstatte områder, eller omvendt. Legg til et nytt lag.
   layer_bbox: Oppgi vest, sør, øst og nord i grader, skilt med komma.
   layer_no_file: Velg en fil som ikke er tom.
-  layer_format: Filen er verken GeoJSON eller SOSI. Pakk ut en ZIP-fil, og eksporter andre formater på nytt.
-  layer_damaged: Filen kan ikke leses ved linje {line}. Eksporter den på nytt.
+  layer_format: Vi kjenner ikke igjen filformatet. Eksporter laget som GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP.
+  layer_damaged: "Filen kan ikke leses ved linje {line} (objekter lest: {objects}). Eksporter den på nytt."
   layer_cut_off: Filen slutter for tidlig, ved linje {line}. Eksporter den på nytt.
-  layer_no_system: Filen oppgir ikke koordinatsystem. Eksporter den med KOORDSYS (SOSI) eller crs (GeoJSON).
+  layer_no_system: "Filen oppgir ikke koordinatsystem. Eksporter den med koordinatsystem: KOORDSYS i SOSI, crs i GeoJSON eller .prj i Shapefile."
   layer_unknown_system: Koordinatsystemet {name} støttes ikke. Bruk EUREF89 UTM, NTM eller WGS 84.
-  layer_systems_mixed: Filen bytter koordinatsystem ved linje {line}. Bruk ett system.
+  layer_systems_mixed: Filen har flere koordinatsystemer. Eksporter alt i det samme.
   layer_no_unit: SOSI-hodet mangler ENHET.
-  layer_outside_norway: Objektet ved linje {line} havner utenfor Norge i {name}. Kontroller koordinatsystemet, og at nord og øst ikke er byttet om.
+  layer_outside_norway: Punktet {position} ligger utenfor Norge i {name}. Sjekk koordinatsystemet, og at nord og øst ikke er byttet om.
   layer_open_area: Flaten ved linje {line} er ikke lukket.
   layer_no_pipes: Filen har ingen linjer. Er den et lag med områder?
   layer_no_areas: Filen har ingen flater. Er den et lag med ledninger?
@@ -76,6 +76,11 @@ field:
   wms_exception: 'Tjenesten meldte en feil: {text}'
   wms_unknown_layer: 'Tjenesten har ikke laget {name}. Den har blant annet: {names}'
   wms_system: 'Tjenesten må tilby lagene i ett av disse koordinatsystemene: {names}'
+  layer_other_format: Filen er i formatet {name}. Bruk GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP.
+  layer_incomplete: "Eksporten er ufullstendig: kartserveren stoppet etter objekt nummer {objects}. Eksporter hele laget, for eksempel som GeoPackage."
+  layer_unreadable: Filen er skadet, ufullstendig eller låst med passord. Eksporter den på nytt.
+  layer_zip_content: ZIP-filen må inneholde enten Shapefile eller én GeoPackage-, GeoJSON- eller SOSI-fil. En filgeodatabase må eksporteres først.
+  layer_part_missing: ZIP-filen mangler {name}. Ta med .shp, .shx, .dbf og .prj.
 trail:
   did:
     map_layer_saved: Kartlag lagret

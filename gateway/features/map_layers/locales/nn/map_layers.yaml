@@ -24,7 +24,7 @@ layers:
   name_help: Blir vist i teiknforklaringa.
   kind: Kva viser laget?
   file: Fil
-  file_help: GeoJSON eller SOSI, høgst 100 MB. Leidningar er linjer, og område er flater.
+  file_help: GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP, høgst 100 MB. Leidningar er linjer, og område er flater.
   import: Les inn fila
   url: Adresse til tenesta
   url_help: WMS 1.3.0 eller 1.1.1, til dømes https://kart.example/wms.
@@ -52,14 +52,14 @@ field:
   layer_kind_changed: Leidningar kan ikkje erstatte område, eller omvendt. Legg til eit nytt lag.
   layer_bbox: Oppgi vest, sør, aust og nord i grader, skilde med komma.
   layer_no_file: Vel ei fil som ikkje er tom.
-  layer_format: Fila er verken GeoJSON eller SOSI. Pakk ut ei ZIP-fil, og eksporter andre format på nytt.
-  layer_damaged: Fila kan ikkje lesast ved linje {line}. Eksporter henne på nytt.
+  layer_format: Vi kjenner ikkje att filformatet. Eksporter laget som GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP.
+  layer_damaged: "Fila kan ikkje lesast ved linje {line} (objekt lesne: {objects}). Eksporter henne på nytt."
   layer_cut_off: Fila sluttar for tidleg, ved linje {line}. Eksporter henne på nytt.
-  layer_no_system: Fila oppgir ikkje koordinatsystem. Eksporter henne med KOORDSYS (SOSI) eller crs (GeoJSON).
+  layer_no_system: "Fila oppgir ikkje koordinatsystem. Eksporter henne med koordinatsystem: KOORDSYS i SOSI, crs i GeoJSON eller .prj i Shapefile."
   layer_unknown_system: Koordinatsystemet {name} er ikkje støtta. Bruk EUREF89 UTM, NTM eller WGS 84.
-  layer_systems_mixed: Fila byter koordinatsystem ved linje {line}. Bruk eitt system.
+  layer_systems_mixed: Fila har fleire koordinatsystem. Eksporter alt i det same.
   layer_no_unit: SOSI-hovudet manglar ENHET.
-  layer_outside_norway: Objektet ved linje {line} hamnar utanfor Noreg i {name}. Kontroller koordinatsystemet, og at nord og aust ikkje er bytte om.
+  layer_outside_norway: Punktet {position} ligg utanfor Noreg i {name}. Sjekk koordinatsystemet, og at nord og aust ikkje er bytte om.
   layer_open_area: Flata ved linje {line} er ikkje lukka.
   layer_no_pipes: Fila har ingen linjer. Er ho eit lag med område?
   layer_no_areas: Fila har ingen flater. Er ho eit lag med leidningar?
@@ -76,6 +76,11 @@ field:
   wms_exception: 'Tenesta melde ein feil: {text}'
   wms_unknown_layer: 'Tenesta har ikkje laget {name}. Ho har mellom anna: {names}'
   wms_system: 'Tenesta må tilby laga i eitt av desse koordinatsystema: {names}'
+  layer_other_format: Fila er i formatet {name}. Bruk GeoJSON, SOSI, GeoPackage eller Shapefile i ZIP.
+  layer_incomplete: "Eksporten er ufullstendig: kartserveren stoppa etter objekt nummer {objects}. Eksporter heile laget, til dømes som GeoPackage."
+  layer_unreadable: Fila er skadd, ufullstendig eller låst med passord. Eksporter henne på nytt.
+  layer_zip_content: ZIP-fila må innehalde anten Shapefile eller éi GeoPackage-, GeoJSON- eller SOSI-fil. Ein filgeodatabase må eksporterast først.
+  layer_part_missing: ZIP-fila manglar {name}. Ta med .shp, .shx, .dbf og .prj.
 trail:
   did:
     map_layer_saved: Kartlag lagra

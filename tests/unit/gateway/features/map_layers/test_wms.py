@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import io
 import time
 from collections.abc import Iterator
 
 import pytest
+from PIL import Image
+from pyproj import Transformer
 
 from gateway.features.map_layers.wms import client
 from gateway.features.map_layers.wms.protocol import Connection, WmsFailed
 from gateway.features.map_layers.wms.sealing import seal, unseal
 from gateway.settings import InternalTargets
-from tests.support.map_layers import Wms, exception_report, serving_wms
+from tests.support.map_layers import Wms, at, exception_report, serving_wms
 
 
 @pytest.fixture
@@ -67,7 +70,7 @@ def test_credentials_are_sent_and_stored_encrypted(wms: Wms) -> None:
 
 def test_the_administrator_learns_what_the_server_lacks(wms: Wms) -> None:
     assert failure(wms, layers=["avlop"]).facts == {"name": "avlop", "names": "vann"}
-    wms.system = "EPSG:25832"
+    wms.system = "EPSG:3006"
     assert failure(wms).code == "wms_system"
     wms.canned = (200, exception_report("LayerNotDefined"))
     assert failure(wms).facts == {"text": "LayerNotDefined Refused"}
@@ -110,3 +113,17 @@ def test_a_name_must_resolve_to_public_addresses() -> None:
 
     with pytest.raises(WmsFailed, match="wms_not_public"):
         asyncio.run(resolve())
+
+
+@pytest.mark.parametrize("system", ["EPSG:25832", "EPSG:25833", "EPSG:32635"])
+def test_a_picture_in_utm_is_reprojected_and_shows_nothing_outside_the_box(wms, system):
+    to_utm = Transformer.from_crs("EPSG:4326", system, always_xy=True).transform
+    wms.system, wms.manholes = system, (to_utm(*at(90, 80)), to_utm(*at(50, 102)))
+    connection, allowed = connect(wms), InternalTargets(utility=(wms.origin,))
+
+    def picture(*bounds):
+        png = asyncio.run(client.get_picture(connection, allowed, bounds, (500, 500)))
+        return Image.open(io.BytesIO(png))
+
+    assert picture(*at(0, 0), *at(100, 100)).getbbox() == pytest.approx((445, 95, 455, 105), abs=1)
+    assert picture(-180, -90, 180, 90).size == picture(100, 0, 101, 1).size == (500, 500)

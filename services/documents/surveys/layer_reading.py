@@ -1,0 +1,138 @@
+"""What a map layer needs of each object in a file, whatever the format."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from services.documents.contract.operations.map_layers import LayerFault
+from services.documents.surveys.arcs import path_of
+from services.documents.surveys.checks import printable
+from services.documents.surveys.objects import CODE_FIELDS, OTHER, kind_of
+from services.documents.surveys.pipes import dimension_of, service_of, services_in, spellings
+from services.documents.surveys.reading import Line, Reading, number
+from services.documents.surveys.rings import Ring
+
+LONGEST_TEXT = 100
+NAMES = ("NAVN", "NAMN", "NAME", "OMRÅDENAVN", "OMRADENAVN")
+NETWORKS = {"water": "water", "foul": "sewage", "storm": "stormwater", "combined": "combined"}
+"""The `PipeNetwork` of each service in pipes.yaml."""
+_SHAPEFILE_NAME_BYTES = 10
+
+
+class Unusable(Exception):
+    """The file cannot be imported."""
+
+    def __init__(self, fault: LayerFault, **facts: Any) -> None:
+        super().__init__(fault)
+        self.fault, self.facts = fault, facts
+
+
+class Feature(NamedTuple):
+    """One object of the file. A polygon is the lines of its outline and its holes."""
+
+    line: int
+    paths: list[Ring]
+    polygons: list[list[Ring]]
+    facts: dict[str, str]
+
+
+@dataclass
+class LayerContent(Reading):
+    """A reading that retains only what a layer needs of each object, to save memory."""
+
+    outlines_only: bool = True
+    features: list[Feature] = field(default_factory=list)
+    boundaries: set[int] = field(default_factory=set)
+    """The line numbers of SOSI curves that bound a surface."""
+
+    def add_fault(self, code: str, line: int | None = None, **facts: Any) -> None:
+        """Record a fault with the number of objects before it, which locates it in a long line."""
+        super().add_fault(code, line, objects=len(self.features), **facts)
+
+    def end_object(
+        self, attributes: Mapping[str, Any], kind: str = "", collection: str = ""
+    ) -> None:
+        """Take over the geometry that the parser has just added."""
+        lines: list[Line] = self.surfaces[0].boundary if self.surfaces else self.lines
+        if self.surfaces:
+            self.boundaries.update(each.line for each in lines)
+        paths, polygons = list[Ring](), list[list[Ring]]()
+        for each in lines:
+            is_ring = kind == "FLATE" or each.ring is not None
+            if is_ring and (each.ring == 0 or not polygons):
+                polygons.append([])
+            if len(path := [(at.east, at.north) for at in path_of(each)]) > 1:
+                (polygons[-1] if is_ring else paths).append(path)
+        line = self.surfaces[0].line if self.surfaces else lines[0].line if lines else 0
+        self.features.append(Feature(line, paths, polygons, facts_of(attributes, collection)))
+        self.lines, self.points, self.surfaces = [], [], []
+
+    def end_collection(self, members: Mapping[str, Any]) -> None:
+        """Raise Unusable for other kinds of JSON, and for one page of a larger result."""
+        if members.get("type") == "Topology":
+            raise Unusable("other_format", name="TopoJSON")
+        if str(members.get("geometryType")).startswith("esri"):
+            raise Unusable("other_format", name="Esri JSON")
+        if isinstance(count := members.get("features"), int) and _is_partial(members, count):
+            raise Unusable("incomplete", objects=count)
+
+
+def _is_partial(members: Mapping[str, Any], count: int) -> bool:
+    """Return whether ArcGIS, a WFS or an OGC API says that it has more features than it sent."""
+    for said in (members, members.get("properties")):
+        if isinstance(said, dict) and said.get("exceededTransferLimit") in (True, "true"):
+            return True
+    totals = [number(str(members.get(key))) for key in ("numberMatched", "totalFeatures")]
+    if known := [total for total in totals if total is not None]:
+        return max(known) > count
+    links = members.get("links")
+    return isinstance(links, list) and any(
+        isinstance(link, dict) and link.get("rel") == "next" for link in links
+    )
+
+
+@lru_cache(maxsize=4096)
+def known_attribute(name: str) -> str:
+    """Return the attribute that a name denotes, also when a Shapefile has cut it; else empty."""
+    keys = ("dimension_fields", "inner_dimension_fields", "material_fields")
+    known = [*NAMES, *CODE_FIELDS, *(each for key in keys for each in spellings()[key])]
+    letters = "".join(filter(str.isalpha, name.upper()))
+    may_be_cut = _SHAPEFILE_NAME_BYTES in (len(name), len(name.encode(errors="replace")))
+    cut = (each for each in known if may_be_cut and len(letters) > 7 and each.startswith(letters))
+    return next((each for each in known if each.replace("_", "") == letters), next(cut, ""))
+
+
+def facts_of(attributes: Mapping[str, Any], collection: str) -> dict[str, str]:
+    """Return an object's name, network, dimension and material. Equal results are shared."""
+    given = (
+        (known, value.strip() if isinstance(value, str) else str(value).removesuffix(".0"))
+        for name, value in attributes.items()
+        if (known := known_attribute(name)) and isinstance(value, str | float | int)
+    )
+    return _facts(tuple(each for each in given if each[1] not in ("", "0", "*", "nan")), collection)
+
+
+@lru_cache(maxsize=65_536)
+def _facts(attributes: tuple[tuple[str, str], ...], collection: str) -> dict[str, str]:
+    given, fields = dict(reversed(attributes)), spellings()
+
+    def first(*names: str) -> str:
+        return next(filter(None, map(given.get, names)), "")
+
+    name, codes = first(*NAMES), [given[each] for each in CODE_FIELDS if each in given]
+    if kind_of(name, is_line=True) != OTHER:  # a name such as Vassbakken is no code
+        codes.append(name)
+    written = first(*fields["dimension_fields"], *fields["inner_dimension_fields"])
+    texts = {
+        "name": name or first(*CODE_FIELDS) or collection,
+        "dimension": str(
+            dimension_of(" ".join(filter(services_in, codes)), given).value or written
+        ),
+        "material": first(*fields["material_fields"]),
+    }
+    services = map(service_of, codes if any(map(services_in, codes)) else [collection])
+    shown = {key: printable(text, LONGEST_TEXT)[:LONGEST_TEXT] for key, text in texts.items()}
+    return {**shown, "network": NETWORKS.get(next(filter(None, services), ""), "other")}

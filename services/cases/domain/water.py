@@ -8,7 +8,7 @@ from typing import Protocol
 
 from services.cases.contract.types.enums import OrderKind, OrderStatus
 from services.cases.contract.types.orders import OrderEntry
-from services.cases.domain.order_moves import HOLDS_A_CREW, OPEN
+from services.cases.domain.order_moves import OPEN
 
 
 class Order(Protocol):
@@ -56,7 +56,7 @@ class Water:
         coming = sorted(
             (each.starts_at, each.kind)
             for each in self._orders
-            if each.status in HOLDS_A_CREW and each.starts_at
+            if each.status in OPEN and each.starts_at
         )
         kinds = [kind for _, kind in coming]
         return not self.is_off and kinds[:1] == ["turn_on"] and "shut_off" in kinds

@@ -20,6 +20,7 @@ from services.cases.contract.operations.orders import (
     ListOrders,
     MoveOrder,
     PlaceOrder,
+    PostponeOrder,
     RejectOrder,
     ReopenOrder,
     ReportTold,
@@ -232,6 +233,14 @@ def test_turn_on_cannot_be_moved_before_its_shut_off(desk: Desk, approved: CaseV
     ):
         assert [error.code for error in desk.refused(change, who).errors] == ["before_shut_off"]
     assert desk.ask(GetOrder(order_id=on.order_id), FIRM).window == on.window
+
+
+def test_postponed_turn_on_cannot_be_moved_before_its_shut_off(desk, approved):
+    desk.ask(ordering(approved, FRIDAY), FIRM)
+    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    desk.ask(PostponeOrder(order_id=on.order_id, reason="Sykdom"), ZONE)
+    early = MoveOrder(order_id=on.order_id, wanted=WantedTime(day=THURSDAY, from_=time(12)))
+    assert [error.code for error in desk.refused(early, ZONE).errors] == ["before_shut_off"]
 
 
 def test_cancellation_leaves_completed_orders_unchanged(desk: Desk, approved: CaseView) -> None:

@@ -15,7 +15,7 @@ from services.cases.contract.types.enums import FaultCode
 Path = tuple[str | int, ...]
 MISDECODED = re.compile("[\ufffd\0]|Ã[¥¦¸…†\u02dc]")
 """What remains of other encodings that were read as UTF-8, and of UTF-8 read as Windows-1252."""
-_DECIMAL = re.compile(r"[-+]?[0-9_]*\.?[0-9_]*(?:[eE][-+]?[0-9]+)?")
+_DECIMAL = re.compile(r"[-+]?[0-9_]*(?:\.[0-9_]*)?(?:[eE][-+]?[0-9]+)?")
 _LARGEST_NUMBER = 1e15
 _TAG = "tag:yaml.org,2002:"
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import codecs
 import io
 import os
-import re
 import struct
 import warnings
 import zipfile
@@ -112,7 +111,7 @@ def _read_table(content: bytes, table: str, name: str, reading: LayerContent) ->
             _add_geometry(io.BytesIO(geometry), feature)
         has_lines = has_lines or bool(feature.paths or feature.polygons)
     if has_lines:
-        system = re.sub(r'^\w+\["([^"]*)".*', r"\1", about["crs"] or "")  # a code, or a WKT's name
+        system = (about["crs"] or "").split('"')[:2][-1]  # a code, or a WKT's name
         if not system or system.startswith("Undefined"):
             raise Unusable("no_system")
         reading.name_system(system, from_free_text(system), 1)

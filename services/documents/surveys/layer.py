@@ -31,13 +31,13 @@ _FAULTS: dict[str, LayerFault | None] = {
 }
 """What a parser's fault means for a layer: None is harmless, and any other code is `damaged`."""
 _OTHER_FORMATS = {
-    "SHP": rb"\A\0\0\x27\x0a",
-    "KML": rb"<kml\b",
-    "GML": rb"opengis\.net/gml",
-    "DXF": rb"\bSECTION\r?\n",
-    "DWG": rb"\AAC10",
-    "GMI": rb"\[GMIFILE_",
-    "FlatGeobuf": rb"\Afgb",
+    "SHP": re.compile(rb"\A\0\0\x27\x0a"),
+    "KML": re.compile(rb"<kml\b"),
+    "GML": re.compile(rb"opengis\.net/gml"),
+    "DXF": re.compile(rb"\bSECTION\r?\n"),
+    "DWG": re.compile(rb"\AAC10"),
+    "GMI": re.compile(rb"\[GMIFILE_"),
+    "FlatGeobuf": re.compile(rb"\Afgb"),
 }
 _HEAD = 64 * 1024
 
@@ -87,7 +87,7 @@ def _parse_text(content: bytes, reading: LayerContent) -> None:
     head = content[:_HEAD]
     name = next((each for each in ("sosi", "geojson") if recognises(head, each)), None)
     if name is None:
-        other = next((each for each, sign in _OTHER_FORMATS.items() if re.search(sign, head)), "")
+        other = next((each for each, sign in _OTHER_FORMATS.items() if sign.search(head)), "")
         raise Unusable("other_format", name=other) if other else Unusable("format")
     READERS[name].read(decode(content, reading), reading)
     if name == "geojson" and reading.coordinate_system is None and not reading.unknown_system:

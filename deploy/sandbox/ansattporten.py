@@ -30,7 +30,14 @@ TOKEN_SECONDS = 120
 ALTINN_RESOURCE = "ansattporten:altinn:resource"
 LEVELS = {"substantial": ("substantial", "high"), "high": ("high",)}
 """The levels of eID that each `acr_values` entry admits."""
-ORGANISATIONS = {"311153056": "FJORDBY RØR AS", "312124718": "SUNDET ENTREPRENØR AS"}
+ORGANISATIONS = {
+    "311153056": "FJORDBY RØR AS",
+    "312124718": "SUNDET ENTREPRENØR AS",
+    "214495511": "LANDSDEKKENDE RØRGRUPPE ASA",
+    "217064996": "LANDSDEKKENDE RØRGRUPPE AVD BERGEN",
+    "318408122": "LANDSDEKKENDE RØRGRUPPE AVD FØRDE",
+}
+"""As in Altinn, the choice has both main units and sub-units."""
 
 
 @dataclass(frozen=True)

@@ -13,8 +13,8 @@ from deploy.doctor.check import TIMEOUT_SECONDS, Problem
 from gateway.platform.addresses.kartverket import Kartverket
 from gateway.platform.addresses.models import AddressQuery
 from gateway.settings import GatewaySettings
-from services.identity.firms.store import enhetsregisteret
 from services.identity.settings import identity_settings
+from services.identity.store import enhetsregisteret
 
 _FAILURES = (requests.RequestException, ValueError, LookupError, TypeError)
 _OLD_ADDRESS_HOST = "ws.geonorge.no"

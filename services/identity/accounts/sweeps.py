@@ -8,7 +8,7 @@ from services.chassis.db.work import Work
 from services.identity.accounts import store
 from services.identity.api_keys import store as api_keys
 from services.identity.contract.events.privacy import InactivityWarned
-from services.identity.firms.store import addresses, enhetsregisteret
+from services.identity.firms.store import addresses
 from services.identity.login.store import (
     attempts,
     codes,
@@ -22,7 +22,14 @@ from services.identity.login.store import (
 from services.identity.people.account import Account
 from services.identity.people.store import personal_data
 from services.identity.settings import default_inactivity
-from services.identity.store import guards, invitations, registrations, sends, staff
+from services.identity.store import (
+    enhetsregisteret,
+    guards,
+    invitations,
+    registrations,
+    sends,
+    staff,
+)
 
 
 def deactivate_inactive(work: Work) -> int:

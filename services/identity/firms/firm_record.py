@@ -42,9 +42,9 @@ from services.identity.contract.types.firms import (
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.domain.roles import ensure_registrar
 from services.identity.firms.rules import ensure_firm_name, is_registered
-from services.identity.firms.store import enhetsregisteret, firm_search
+from services.identity.firms.store import firm_search
 from services.identity.model.firms import Firm, FirmAtUtility
-from services.identity.store import firms, people, sends
+from services.identity.store import enhetsregisteret, firms, people, sends
 
 E = TypeVar("E", bound=FirmEvent)
 REGISTRANT_ROLES: tuple[FirmRole, ...] = ("firm_admin", "applicant")

@@ -14,9 +14,8 @@ from services.identity.contract.errors import (
 from services.identity.contract.events.qualifications import QualificationEnding
 from services.identity.domain.qualifications import reminder_due
 from services.identity.firms.firm_record import FirmRecord, apply_registry_answer
-from services.identity.firms.store import enhetsregisteret
 from services.identity.people.views import qualification_event
-from services.identity.store import firms, qualifications
+from services.identity.store import enhetsregisteret, firms, qualifications
 
 SYSTEM = Actor.system("identity")
 

@@ -9,11 +9,11 @@ import pytest
 from argon2 import PasswordHasher
 
 from services.chassis.messages import Actor
-from services.identity.firms.store.enhetsregisteret import _pause
 from services.identity.login.store import oidc_client, oidc_endpoints
 from services.identity.people.actors import signer
 from services.identity.settings import identity_settings
 from services.identity.store import hashing
+from services.identity.store.enhetsregisteret import _pause
 from tests.storage.conftest import Databases
 from tests.storage.identity.desk import BERGEN, Desk
 from tests.storage.identity.provider import OPERATOR, SIRI, Provider

@@ -7,9 +7,9 @@ import time
 import pytest
 
 from services.chassis import clock
-from services.identity.firms.store.enhetsregisteret import look_up
 from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
+from services.identity.store.enhetsregisteret import look_up
 from tests.storage.identity.desk import ORGNR, OTHER_ORGNR, Desk
 from tests.storage.identity.firms.test_finding_firms import _Register, register
 from tests.unit.sandbox.outside import Sandbox

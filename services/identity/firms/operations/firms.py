@@ -55,10 +55,10 @@ from services.identity.domain.roles import (
 )
 from services.identity.firms.firm_record import FirmRecord, edition_of, firm_row, profile_of
 from services.identity.firms.imported_firms import upsert_imported_firm
-from services.identity.firms.store import enhetsregisteret, firm_search, merging
+from services.identity.firms.store import firm_search, merging
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_stepped_up
-from services.identity.store import firms, people, utilities
+from services.identity.store import enhetsregisteret, firms, people, utilities
 
 MERGE_TARGET_STATUSES: tuple[FirmStatus, ...] = ("waiting", "approved")
 """Statuses allowed for the target of a merge. A suspended firm can only be the source."""

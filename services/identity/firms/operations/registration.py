@@ -33,13 +33,21 @@ from services.identity.firms.firm_record import (
     registered_name,
 )
 from services.identity.firms.rules import ensure_firm_name, ensure_not_private_person
-from services.identity.firms.store import enhetsregisteret
 from services.identity.login.phone_code import PhoneCode
 from services.identity.login.rules.passwords import validate_password
 from services.identity.model.people import Person, Registration
 from services.identity.people.account import Account
 from services.identity.people.views import warnings_of
-from services.identity.store import firms, hashing, people, registrations, sends, users, utilities
+from services.identity.store import (
+    enhetsregisteret,
+    firms,
+    hashing,
+    people,
+    registrations,
+    sends,
+    users,
+    utilities,
+)
 
 
 def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:

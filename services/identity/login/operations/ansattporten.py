@@ -25,9 +25,10 @@ from services.identity.login.admission import ensure_admitted, record_unknown
 from services.identity.login.ansattporten_flow import Authenticated
 from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.login.store import ansattporten_links
+from services.identity.model.firms import Firm
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up, own_session
-from services.identity.store import people
+from services.identity.store import enhetsregisteret, people
 
 
 def begin_ansattporten_login(request: BeginAnsattportenLogin, work: Work) -> SentToProvider:
@@ -95,10 +96,25 @@ def unlink_ansattporten(request: UnlinkAnsattporten, work: Work) -> Nothing:
 
 
 def _represented_firm(work: Work, person_id: str, identity: Authenticated) -> str:
-    """Return the id of the user's firm that they chose. Raises NotInRepresentedFirm."""
+    """Return the id of the user's firm that they chose. Raises NotInRepresentedFirm.
+
+    Ansattporten offers both a main unit and its sub-units, and a firm may have registered either.
+    """
     utility = identity.client.utility
-    for member in people.firms_of(work.session, person_id):
-        if member.firm.utility == utility and member.orgnr in identity.orgnrs:
-            return member.firm.firm_id
+    members = [x for x in people.firms_of(work.session, person_id) if x.firm.utility == utility]
+    registered = {each.orgnr: each.firm.firm_id for each in members}
+    main_units = {
+        work.session.get_one(Firm, firm_id).main_orgnr: firm_id for firm_id in registered.values()
+    }
+    for orgnr in sorted(identity.orgnrs):
+        found = registered.get(orgnr) or main_units.get(orgnr)
+        if firm_id := found or registered.get(_main_unit_of(work, orgnr)):
+            return firm_id
     work.emit(LoginRefused(person_id=person_id, portal="contractor", why="locked"), utility=utility)
     raise NotInRepresentedFirm
+
+
+def _main_unit_of(work: Work, orgnr: str) -> str:
+    """Return a sub-unit's main unit; empty for other numbers, and while the register is down."""
+    known = enhetsregisteret.recent_answer(work.session, orgnr, work.now)
+    return (known or enhetsregisteret.look_up(orgnr)).main_orgnr

@@ -24,10 +24,10 @@ from services.identity.contract.operations.firms import (
 )
 from services.identity.contract.operations.practice import OpenPractice
 from services.identity.contract.types.registry import RegistryAnswer
-from services.identity.firms.store import enhetsregisteret
-from services.identity.firms.store.enhetsregisteret import _pause
 from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
+from services.identity.store import enhetsregisteret
+from services.identity.store.enhetsregisteret import _pause
 from tests.storage.identity.desk import (
     BERGEN,
     ORGNR,

@@ -17,7 +17,7 @@ from services.identity.contract.operations.firms import (
 )
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.firms.firm_record import apply_registry_answer
-from services.identity.firms.store import enhetsregisteret
+from services.identity.store import enhetsregisteret
 from tests.storage.identity.desk import BERGEN, ORGNR, SYSTEM, Desk, registration
 
 OLD, BAIT = "Muffe og Kran AS", "Fjordby vann og avløp"

@@ -30,6 +30,7 @@ from services.identity.contract.operations.users import LockUser, ReleasePhone
 from services.identity.contract.types.login_provider import ProviderCallback, SentToProvider
 from services.identity.login.store import oidc_client
 from services.identity.model.base import Base
+from services.identity.model.firms import Firm
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import BERGEN, ORGNR, OTHER_ORGNR, PASSWORD, SYSTEM, TRAINING, Desk
 from tests.storage.identity.provider import faults
@@ -54,6 +55,7 @@ class Browser:
         }
         self.desk.monkeypatch.setenv("ANSATTPORTEN", json.dumps([client | changes]))
         self.desk.monkeypatch.setenv("PUBLIC_URL", "http://localhost:8000")
+        self.desk.monkeypatch.setenv("REGISTRY_URL", f"{self.sandbox.url}/enhetsregisteret/api")
         identity_settings.cache_clear()
 
     def visit(self, sent: SentToProvider, **choices: str) -> ProviderCallback:
@@ -201,3 +203,23 @@ def test_only_the_configured_contractor_portal_offers_it(desk: Desk) -> None:
     assert not desk.ask(GetLoginOptions(portal="contractor", utility=TRAINING)).ansattporten
     refused = desk.refused(BeginAnsattportenLogin(utility=TRAINING))
     assert isinstance(refused, errors.NoAnsattporten)
+
+
+MAIN_UNIT, SUB_UNIT, SIBLING = "214495511", "217064996", "318408122"
+
+
+def test_a_chosen_sub_unit_leads_to_the_registered_main_unit(desk, browser):
+    browser.configure(resource=RESOURCE)
+    firm_id = desk.firm(MAIN_UNIT)
+    desk.person(orgnr=MAIN_UNIT)
+    assert desk.ask(browser.login(orgnr=SUB_UNIT)).person.firm_id == firm_id
+
+
+def test_a_registered_sub_unit_is_reached_by_its_main_unit_but_not_by_a_sibling(desk, browser):
+    browser.configure(resource=RESOURCE)
+    firm_id = desk.firm(SUB_UNIT)
+    desk.person(orgnr=SUB_UNIT)
+    with begin(SYSTEM) as work:
+        work.session.get(Firm, firm_id).main_orgnr = MAIN_UNIT
+    assert desk.ask(browser.login(orgnr=MAIN_UNIT)).person.firm_id == firm_id
+    assert isinstance(desk.refused(browser.login(orgnr=SIBLING)), errors.NotInRepresentedFirm)

@@ -55,8 +55,10 @@ FROM document LEFT JOIN archive_entry ON document_id = document.id
     LEFT JOIN archive_case ON archive_case.case_id = document.case_id
 WHERE document.case_id = ANY(:cases) AND journal_number IS NOT NULL
 """
-SKIP_WAITS = "UPDATE archive_entry SET due_at = now() WHERE state <> 'filed' AND due_at > now()"
-"""Stands in for the hours that pass before an unanswered message is sent again."""
+SKIP_WAITS = """
+UPDATE archive_entry SET due_at = now(), copies = 0 WHERE state <> 'filed' AND due_at > now()
+"""
+"""Stands in for the wait before a message is sent again, and for a person after three copies."""
 
 
 class Inspectors:

@@ -27,6 +27,7 @@ _NAMESPACE = "https://ks-no.github.io/standarder/fiks-protokoll/fiks-arkiv"
 _NOT_XML = re.compile(r"[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _NOT_PORTABLE = re.compile(r"[^a-z0-9]+")
 _LETTERS = str.maketrans({"æ": "ae", "ø": "oe", "å": "aa"})
+_CADASTRAL_PARTS = ("kommunenummer", "gardsnummer", "bruksnummer", "festenummer", "seksjonsnummer")
 _DOCUMENT_TYPES: dict[str, str] = yaml.safe_load(
     Path(__file__).with_name("document_types.yaml").read_text(encoding="utf-8")
 )
@@ -131,6 +132,11 @@ def _add_folder(root: Element, folder: Folder, status: str) -> None:
         _add_name(element, "administrativEnhet", settings.unit)
     _add_name(element, "saksansvarlig", case.caseworker)
     _add_code(element, "saksstatus", status)
+    for number in case.cadastral_numbers.split():
+        cadastral = SubElement(element, "matrikkelnummer")
+        for at, part in enumerate(re.split("[-/]", number)):
+            if at < 3 or part != "0":
+                _add(cadastral, _CADASTRAL_PARTS[at], part)
 
 
 def _add_entry(root: Element, folder: Folder, entry: Entry, manual: ArchiveCase | None) -> None:
@@ -187,7 +193,7 @@ def _add_document(entry: Element, document: Document) -> None:
     _add_code(file, "variantformat", "A" if is_generated else "P")  # only ours are known as PDF/A
     _add_code(file, "format", name.partition(".")[2].upper())
     _add(file, "mimeType", document.media_type)
-    _add(file, "filnavn", name)
+    _add(file, "filnavn", _clean(document.filename) or name)
     _add(file, "referanseDokumentfil", name)
     _add(file, "sjekksum", document.sha256)
     _add(file, "sjekksumAlgoritme", "SHA-256")

@@ -10,6 +10,11 @@ OVERDUE_AFTER = timedelta(days=1)
 """How long an entry may be without a receipt before the desk lists it."""
 MAX_SERVER_ERRORS = 5
 """The number of attempts after which the archive's server error counts as a refusal."""
+RECEIPT_WAITS = (timedelta(hours=1), timedelta(days=3), timedelta(days=7))
+"""The wait for an answer to each copy of a message. After the last, a person takes over.
+
+KS asks senders to limit their attempts: Fiks IO queues every copy, with its file, for seven days.
+"""
 ACKNOWLEDGED_WAIT = timedelta(days=1)
 """How long to wait for the receipt after the archive has acknowledged a message."""
 EARLY_REPLY_RETENTION = timedelta(days=1)
@@ -44,13 +49,9 @@ def lease(size: int) -> timedelta:
 
 def retry_pause(attempts: int) -> timedelta:
     """Return the pause after a temporary failure: 10 seconds, doubling up to 15 minutes."""
-    return _doubled(timedelta(seconds=10), attempts, timedelta(minutes=15))
+    return timedelta(seconds=min(10 << min(max(attempts - 1, 0), 10), 15 * 60))
 
 
-def receipt_wait(attempts: int) -> timedelta:
-    """Return how long to wait for an answer before resending: an hour, doubling up to a day."""
-    return _doubled(timedelta(hours=1), attempts, timedelta(days=1))
-
-
-def _doubled(first: timedelta, attempts: int, longest: timedelta) -> timedelta:
-    return min(first * (1 << min(max(attempts - 1, 0), 10)), longest)
+def receipt_wait(copies: int) -> timedelta:
+    """Return how long to wait for an answer once so many copies have been delivered."""
+    return RECEIPT_WAITS[:copies][-1]

@@ -96,8 +96,11 @@ def _claim(work: Work, row: ArchiveEntry) -> Claim | None:
     if row.filed_by:
         refuse(row, "changed_after_manual")
         return None
+    if row.message_id and row.copies >= len(rules.RECEIPT_WAITS):
+        refuse(row, "no_receipt")
+        return None
     if row.message_id is None:
-        row.message_id = str(uuid.uuid4())
+        row.message_id, row.copies = str(uuid.uuid4()), 0
         references.add(session, row.message_id, row, row.message_id, is_update=is_update)
         if is_update or not row.is_attempted:
             row.amended_at = document.amended_at
@@ -137,7 +140,8 @@ def _record_sent(claim: Claim, reference: str) -> None:
         references.add(work.session, reference, row, claim.message_id, is_update=claim.is_update)
         if _is_current(row, claim):
             row.state, row.cause, row.detail = "sent", None, ""
-            row.due_at = max(row.due_at, work.now + rules.receipt_wait(row.attempts))
+            row.copies += 1
+            row.due_at = max(row.due_at, work.now + rules.receipt_wait(row.copies))
 
 
 def _record_failure(claim: Claim, cause: HandoverCause, detail: str) -> None:

@@ -29,6 +29,7 @@ HandoverCause = Literal[
     "withdrawn",
     "end_date_removed",
     "changed_after_manual",
+    "no_receipt",
 ]
 MANUAL_CAUSES: tuple[HandoverCause, ...] = ("end_date_removed", "changed_after_manual")
 """Changes that no message can express. A person must make them in the archive."""

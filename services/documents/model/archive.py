@@ -72,6 +72,8 @@ class ArchiveEntry(Base):
     message_id: Mapped[str | None]
     """The id of the current message. None until it is first claimed, and after an error reply."""
     attempts: Mapped[int] = mapped_column(server_default="0")
+    copies: Mapped[int] = mapped_column(server_default="0")
+    """The attempts with the current message that the transport accepted."""
     is_attempted: Mapped[bool] = mapped_column(server_default="false")
     """Whether any message about the entry may have reached the archive."""
     amended_at: Mapped[datetime | None]

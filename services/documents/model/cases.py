@@ -58,6 +58,8 @@ class CaseAccess(Base):
     """The case type's title in bokmål, the journal's language."""
     title: Mapped[str] = mapped_column(server_default="")
     place: Mapped[str] = mapped_column(server_default="")
+    cadastral_numbers: Mapped[str] = mapped_column(server_default="")
+    """Those of `CaseEvent`, separated by spaces."""
     firm_name: Mapped[str] = mapped_column(server_default="")
     firm_orgnr: Mapped[str] = mapped_column(server_default="")
     caseworker: Mapped[str] = mapped_column(server_default="")

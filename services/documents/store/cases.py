@@ -22,26 +22,36 @@ from services.documents.domain.case_rules import is_in_journal
 from services.documents.model import CaseAccess
 from services.documents.store.access import FOLDER, PUBLISHED, previously_had_by, visible_to
 
-NAMES = ("type", "type_title", "title", "place", "firm_name", "firm_orgnr", "caseworker")
+NAMES = (
+    "type",
+    "type_title",
+    "title",
+    "place",
+    "firm_name",
+    "firm_orgnr",
+    "caseworker",
+    "cadastral_numbers",
+)
 """The columns that describe a case in the journal."""
 _UPSERT = """
 SELECT FROM case_access WHERE case_id = %(case_id)s FOR NO KEY UPDATE;
 INSERT INTO case_access AS known (
     case_id, utility, firm_id, parties, formers, revision, number, status, ball,
     duties_open, contact, contact_revision, received, journal_length,
-    type, type_title, title, place, firm_name, firm_orgnr, caseworker)
+    type, type_title, title, place, firm_name, firm_orgnr, caseworker, cadastral_numbers)
 VALUES (
     %(case_id)s, %(utility)s, %(firm_id)s, %(parties)s::jsonb, %(formers)s::jsonb, %(revision)s,
     %(number)s, %(status)s, %(ball)s, %(duties_open)s, %(contact)s::jsonb, %(contact_revision)s,
     %(received)s, 0,
-    %(type)s, %(type_title)s, %(title)s, %(place)s, %(firm_name)s, %(firm_orgnr)s, %(caseworker)s)
+    %(type)s, %(type_title)s, %(title)s, %(place)s, %(firm_name)s, %(firm_orgnr)s, %(caseworker)s,
+    %(cadastral_numbers)s)
 ON CONFLICT (case_id) DO UPDATE SET
     (firm_id, parties, formers, status, ball, duties_open) = (
         SELECT firm_id, parties, formers, status, ball, duties_open
         FROM (SELECT known.* WHERE excluded.revision <= known.revision
             UNION ALL SELECT excluded.* WHERE excluded.revision > known.revision) AS newest),
-    (type, type_title, title, place, firm_name, firm_orgnr, caseworker) = (
-        SELECT type, type_title, title, place, firm_name, firm_orgnr, caseworker
+    (type, type_title, title, place, firm_name, firm_orgnr, caseworker, cadastral_numbers) = (
+        SELECT type, type_title, title, place, firm_name, firm_orgnr, caseworker, cadastral_numbers
         FROM (SELECT known.* WHERE excluded.revision <= known.revision AND known.type <> ''
             UNION ALL SELECT excluded.* WHERE excluded.revision > known.revision OR known.type = ''
         ) AS newest),
@@ -162,6 +172,7 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
         type_title=event.type_title["nb"],
         title=event.title,
         place=event.place,
+        cadastral_numbers=" ".join(event.cadastral_numbers),
         firm_name=event.firm.name,
         firm_orgnr=event.firm.orgnr,
         caseworker=event.caseworker.name if event.caseworker else "",

@@ -39,6 +39,8 @@ class CaseEvent(Event):
     """Address and cadastral numbers of each property, formatted for letters; empty if the form has
     no property field.
     """
+    cadastral_numbers: list[str] = []
+    """Each property's municipality, gnr, bnr, fnr and snr: `4601-164/123/0/4`."""
     parties: dict[str, PartyRight] = {}
     """Access rights of the other firms currently on the case, by firm id."""
     duties_open: bool = False
@@ -56,7 +58,7 @@ class CaseEvent(Event):
     def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
         """Omit personal details and written text from the audit log, which cannot be erased."""
         super().__pydantic_init_subclass__(**kwargs)
-        cls.unaudited |= {"customer", "own_reference", "record", "steps"}
+        cls.unaudited |= {"cadastral_numbers", "customer", "own_reference", "record", "steps"}
 
     @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
     @property

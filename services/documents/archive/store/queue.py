@@ -86,7 +86,14 @@ def add_changes(session: Session, now: datetime) -> int:
 
 def requeued(now: datetime) -> dict[str, Any]:
     """Return the column values of a hand-over that is to be sent now."""
-    return {"state": "waiting", "due_at": now, "attempts": 0, "cause": None, "detail": ""}
+    return {
+        "state": "waiting",
+        "due_at": now,
+        "attempts": 0,
+        "copies": 0,
+        "cause": None,
+        "detail": "",
+    }
 
 
 def drop_unsent_before(session: Session, utility: str, start: datetime) -> None:

@@ -200,3 +200,8 @@ def test_approved_documentation_is_in_the_feed_before_the_closing(desk: Desk) ->
     cursor = end_of(desk, FIRM)
     desk.ask(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
     assert types(desk, FIRM, cursor)[:2] == ["case.documentation_approved", "case.closed"]
+
+
+def test_case_events_have_the_cadastral_numbers(desk: Desk) -> None:
+    desk.submitted(properties=[{"kommunenr": "4601", "gnr": 164, "bnr": 123, "snr": 4}])
+    assert desk.told("case_received")[-1]["cadastral_numbers"] == ["4601-164/123/0/4"]

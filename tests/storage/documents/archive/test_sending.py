@@ -255,3 +255,23 @@ def test_server_errors_are_retried_before_they_are_listed(desk: Desk) -> None:
         id, _xml = desk.take_one()
     desk.reply(id, "serverfeil", error("serverfeil"))
     assert listed() == [("refused", "server_error")]
+
+
+def test_an_unanswered_message_is_sent_three_times_and_a_late_receipt_counts(desk):
+    _, id = desk.send_new()
+    copies = 1
+    for _ in range(6):
+        desk.wait(days=4)
+        copies += len(desk.take())
+    assert (copies, listed()) == (3, [("refused", "no_receipt")])
+    desk.reply(id, xml=receipt())
+    assert handover().state == "filed"
+
+
+def test_the_folder_has_the_cadastral_number(desk):
+    hear(received().model_copy(update={"revision": 9, "cadastral_numbers": ["0301-164/123/0/4"]}))
+    desk.switch_on()
+    desk.add()
+    [xml, *_] = desk.take().values()
+    parts = ("kommunenummer", "gardsnummer", "bruksnummer", "seksjonsnummer")
+    assert [xml[f"mappe/matrikkelnummer/{part}"] for part in parts] == ["0301", "164", "123", "4"]

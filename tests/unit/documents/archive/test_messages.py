@@ -23,6 +23,7 @@ NASTY = st.text(st.sampled_from("\x00\x0b\x1b\ufffe\ud800<>&\"' ./\\\næ😀]"),
 def folder(text: str = "Vann", known: ArchiveCase | None = None) -> messages.Folder:
     names = dict.fromkeys(("type_title", "place", "firm_name", "firm_orgnr", "caseworker"), text)
     case = CaseAccess(case_id="case-1", number="VA-1", status="closed", **names)
+    case.cadastral_numbers = "0301-164/123/0/4 4601-1/2/3/0"
     placement = dict.fromkeys(("archive_part", "unit", "classification_system", "class_id"), text)
     return messages.Folder(case, date(2026, 3, 1), ArchiveSettings(**placement), known)
 
@@ -124,3 +125,13 @@ def test_only_an_export_closes_the_folder() -> None:
     entry = messages.Entry(document(), None)
     assert Xml(messages.create_message(folder(), entry))["saksstatus/kode"] == "B"
     assert Xml(messages.export_message(folder(), entry))["saksstatus/kode"] == "A"
+
+
+def test_the_file_keeps_its_name_beside_the_one_in_the_container():
+    entry = messages.Entry(document("Målsatt skisse.pdf"), None)
+    xml, file = (
+        Xml(messages.create_message(folder(), entry)),
+        "registrering/dokumentbeskrivelse/dokumentobjekt",
+    )
+    assert xml[f"{file}/filnavn"] == "Målsatt skisse.pdf"
+    assert xml[f"{file}/referanseDokumentfil"] == "3-maalsatt-skisse.pdf"

@@ -36,6 +36,7 @@ archive:
     withdrawn: A virus was found in the file after it was journalled. Remove it from the archive if it is there.
     end_date_removed: The shielding no longer has an end date, but the portal cannot remove the date in the archive. Remove it there.
     changed_after_manual: The entry or its shielding has changed since it was filed by hand. Make the same change in the archive.
+    no_receipt: The archive has sent no receipt after three copies. Ask its vendor whether it is receiving, and send again.
   manual:
     title: Filed by hand
     lead: Confirm that you have dealt with the entry in the archive yourself. The portal will not send it again.
@@ -57,6 +58,7 @@ archive:
     unit: Administrative unit
     classification_system: Classification system
     class_id: Class
+    no_migration: Fiks IO is not meant for migrating large amounts of data. A day long ago sends every entry since then, also from imported cases. Ask the portal's operator for an export of the old cases instead.
 refusal:
   AlreadyFiled: The entry has already been filed.
   NotQueued: This document is not in the queue for the archive.

@@ -36,6 +36,7 @@ archive:
     withdrawn: Det er funnet virus i filen etter at den ble journalført. Fjern den fra arkivet hvis den er der.
     end_date_removed: Skjermingen har ikke lenger en sluttdato, men portalen kan ikke fjerne datoen i arkivet. Fjern den der.
     changed_after_manual: Journalposten er rettet eller har fått endret skjerming etter at den ble arkivert manuelt. Gjør samme endring i arkivet.
+    no_receipt: Arkivet har ikke kvittert etter tre sendinger. Spør arkivleverandøren om arkivet tar imot, og send på nytt.
   manual:
     title: Arkivert manuelt
     lead: Bekreft at du har ordnet journalposten i arkivet selv. Portalen sender den ikke igjen.
@@ -57,6 +58,7 @@ archive:
     unit: Administrativ enhet
     classification_system: Klassifikasjonssystem
     class_id: Klasse (arkivkode)
+    no_migration: Fiks IO er ikke ment for flytting av store mengder data. En dag langt tilbake sender alle journalposter siden da, også fra importerte saker. Be heller den som drifter portalen om en eksport av de gamle sakene.
 refusal:
   AlreadyFiled: Journalposten er allerede arkivert.
   NotQueued: Dette dokumentet står ikke i køen til arkivet.

@@ -36,6 +36,7 @@ archive:
     withdrawn: Det er funne virus i fila etter at ho vart journalført. Fjern henne frå arkivet om ho er der.
     end_date_removed: Skjerminga har ikkje lenger ein sluttdato, men portalen kan ikkje fjerne datoen i arkivet. Fjern han der.
     changed_after_manual: Journalposten er retta eller har fått endra skjerming etter at han vart arkivert manuelt. Gjer same endringa i arkivet.
+    no_receipt: Arkivet har ikkje kvittert etter tre sendingar. Spør arkivleverandøren om arkivet tek imot, og send på nytt.
   manual:
     title: Arkivert manuelt
     lead: Stadfest at du har ordna journalposten i arkivet sjølv. Portalen sender han ikkje igjen.
@@ -57,6 +58,7 @@ archive:
     unit: Administrativ eining
     classification_system: Klassifikasjonssystem
     class_id: Klasse (arkivkode)
+    no_migration: Fiks IO er ikkje meint for flytting av store mengder data. Ein dag langt tilbake sender alle journalpostar sidan då, òg frå importerte saker. Be heller den som driftar portalen om ein eksport av dei gamle sakene.
 refusal:
   AlreadyFiled: Journalposten er alt arkivert.
   NotQueued: Dette dokumentet står ikkje i køen til arkivet.

@@ -8,14 +8,29 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+_LABEL = re.compile(
+    r"(?<![^\W\d])(?:(?:gb|[gbfsk]\.? ?|(?:g[aå]rds|bruks|feste|seksjons|kommune|matrikkel) ?)"
+    r"(?:nr|nummer)|matrikkel|g[aå]rds- og)(?![^\W\d])[.:/ ]{0,4}"
+)
+"""A label of a cadastral number or of one of its parts: `gbnr.`, `gnr/`, `bruksnummer:`."""
+_PARTS = {"k": "kommunenr", "g": "gnr", "b": "bnr", "f": "fnr", "s": "snr"}
+_LABELLED = re.compile(rf"({_LABEL.pattern})(\d{{1,5}})(?!\d| ?[-/] ?\d)")
 _CADASTRAL = re.compile(
     r"(?:[^\d,]{1,60}, ?)?"  # a farm's name, as in "Brønnsgården, 305/1"
     r"(?:(?P<kommunenr>\d{4})(?: ?- ?| |/(?=\d{1,5}/)))?"
-    r"(?P<gnr>\d{1,5}) ?/ ?(?P<bnr>\d{1,5})(?:/(?P<fnr>\d{1,5}))?(?:/(?P<snr>\d{1,5}))?/?"
+    r"(?P<gnr>\d{1,5}) ?/ ?(?P<bnr>\d{1,5})(?:/(?P<fnr>\d{1,5}))?(?:/(?P<snr>\d{1,5}))?[/.]?"
+    r"(?:,? [^\d]{1,60})?"  # a municipality's name
 )
-_LABELLED = re.compile(r"gnr[.: ]{0,3}(?P<gnr>\d{1,5})[,/ ]{0,3}bnr[.: ]{0,3}(?P<bnr>\d{1,5})")
+_EXTRA_WORDS = re.compile(
+    r"[, ](?:norge|noreg|norway|kommune)\b(?! ?\d)|\b(?:(?:hus)?nr|nummer)(?=[.: ]{0,2}\d)"
+    r"|\bno?-(?=\d{4})|\b\d{1,2}\. ?(?:etg|etasje)\b"
+    r"|\b(?:leil|leilighet|oppg|oppgang)[. ]{1,2}\w{1,5}\b|\([^()]{0,60}\)"
+)
+"""The country, `nr.`, a floor, an entrance or a remark, none of which the register has."""
+_MORE_HOUSES = re.compile(r"(\d ?[a-z]?) ?(?:[-–/+&]|og) ?(?:\d{1,3} ?[a-z]?|[a-z])\b")
+"""The end of `12-14`, `7A-C` or `12 og 14`."""
 _DWELLING = re.compile(r"\b[hukl]\d{4}\b")
 """A dwelling number (bolignummer) such as H0101, which is not part of the street address."""
 _TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?")
@@ -48,6 +63,8 @@ class StreetAddress:
     letter: str = ""
     town: tuple[str, ...] = ()
     """The words after the house number: postcode, town or municipality."""
+    is_range: bool = False
+    """Whether more houses were named. They may be on other properties, so the user must choose."""
 
     @property
     def terms(self) -> str:
@@ -58,17 +75,21 @@ class StreetAddress:
     def is_same_house(self, other: StreetAddress) -> bool:
         """Return whether both name the same street, house number and letter."""
         house = (self.street, self.number, self.letter)
-        return self.number is not None and house == (other.street, other.number, other.letter)
+        is_one = self.number is not None and not (self.is_range or other.is_range)
+        return is_one and house == (other.street, other.number, other.letter)
 
 
 def parse(typed: str) -> CadastralNumber | StreetAddress | None:
     """Return what the text names; None if it has no letters or digits."""
     text = " ".join(unicodedata.normalize("NFC", typed).lower().split())
-    if found := _CADASTRAL.fullmatch(text) or _LABELLED.fullmatch(text):
-        parts = {name: value for name, value in found.groupdict().items() if value}
-        kommunenr = parts.pop("kommunenr", None)
-        return CadastralNumber(kommunenr, **{name: int(value) for name, value in parts.items()})
-    return parse_street(text) if _TOKEN.search(text) else None
+    parts = {_PARTS.get(label[0], ""): number for label, number in _LABELLED.findall(text)}
+    if found := _CADASTRAL.fullmatch(_LABEL.sub("", _LABELLED.sub("", text)).strip(" ,")):
+        parts |= {name: value for name, value in found.groupdict().items() if value}
+    if parts.keys() >= {"gnr", "bnr"}:
+        numbers = (int(parts.get(name, 0)) for name in ("gnr", "bnr", "fnr", "snr"))
+        return CadastralNumber(parts.get("kommunenr"), *numbers)
+    first, more = _MORE_HOUSES.subn(r"\1 ", _EXTRA_WORDS.sub(" ", text))
+    return replace(parse_street(first), is_range=bool(more)) if _TOKEN.search(first) else None
 
 
 def parse_street(typed: str) -> StreetAddress:

@@ -80,6 +80,15 @@ async def find(client: AsyncClient, q: str, *, local: bool = True) -> dict[str, 
         ("vannverksgaten 7B", "Vannverksgata 7B"),
         ("Vannverksgata 7", "Vannverksgata 7"),
         ("164/123", "Eksempelveien 14"),
+        ("Eksempelveien 14, 5003 Fjordby, Norge", "Eksempelveien 14"),
+        ("Eksempelveien nr. 14, 2. etg, NO-5003 Fjordby", "Eksempelveien 14"),
+        ("Eksempelveien 14 oppgang B (bak låven)", "Eksempelveien 14"),
+        ("gbnr. 164/123", "Eksempelveien 14"),
+        ("gnr/bnr 164/123", "Eksempelveien 14"),
+        ("Gnr./bnr.: 164 / 123 i Fjordby kommune", "Eksempelveien 14"),
+        ("gårdsnummer 164 og bruksnummer 123", "Eksempelveien 14"),
+        ("Matrikkelnr. 4601-164/123", "Eksempelveien 14"),
+        ("Eksempelveien 14, gnr. 164 bnr. 123", "Eksempelveien 14"),
         ("4601-164 / 123", "Eksempelveien 14"),
         ("4601/164/123", "Eksempelveien 14"),
         ("Gnr. 164, bnr. 123", "Eksempelveien 14"),
@@ -94,7 +103,10 @@ async def test_common_spellings_match_exactly(
     assert ([hit["address"] for hit in found["items"][:1]], found["exact"]) == ([address], True)
 
 
-@pytest.mark.parametrize("typed", ["Eksempelv", "Eks 14", "164/500", "7 B", "166/2"])
+@pytest.mark.parametrize(
+    "typed",
+    ["Eksempelv", "Eks 14", "164/500", "7 B", "166/2", "Eksempelveien 12-14", "Vannverksgata 7B–C"],
+)
 async def test_partial_or_ambiguous_text_is_only_suggested(client: AsyncClient, typed: str) -> None:
     found = await find(client, typed)
     assert (bool(found["items"][0]["address"]), found["exact"]) == (True, False)

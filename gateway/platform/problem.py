@@ -98,18 +98,25 @@ _EXACT_SECONDS = 120
 def problem_of(failure: Exception, language: Language, trace: str) -> Problem:
     """Convert any exception to a problem. An unknown exception becomes InternalFault."""
     refusal = _as_refusal(failure)
-    status = status_of(refusal)
+    status, cause = status_of(refusal), _blocking_reason(refusal, language)
     return Problem(
         code=refusal.code,
         status=status,
-        title=title_of(refusal.code, refusal.kind, language),
-        detail=_detail(refusal, language),
+        title=cause or title_of(refusal.code, refusal.kind, language),
+        detail="" if cause else _detail(refusal, language),
         facts=refusal.facts,
         errors=[_field(error, language) for error in refusal.errors],
         request_id=trace,
         retry_after=refusal.retry_after or DEFAULT_RETRY_AFTER.get(status),
         language=language,
     )
+
+
+def _blocking_reason(refusal: Refusal | RemoteRefusal, language: Language) -> str:
+    """Return why an action is unavailable, unless the case's status has simply changed."""
+    reason = refusal.facts.get("reason", "status")
+    is_specific = refusal.code == "ActionNotOpen" and reason != "status"
+    return _text_or_empty(f"reason.{reason}", language, {}) if is_specific else ""
 
 
 def _detail(refusal: Refusal | RemoteRefusal, language: Language) -> str:

@@ -227,6 +227,7 @@ class LockedCase(VisibleCase):
             facts["record"] = records.with_firm(record, actor.firm_id, actor.firm_name)
         if row.withheld and facts.get("client"):  # letters go to the firm
             facts["client"] = self.type.client(row.withheld.form(row.form))
+        properties = self.type.properties(row.form)
         return event(
             case_id=row.id,
             revision=row.version,
@@ -242,7 +243,8 @@ class LockedCase(VisibleCase):
             place=row.place,
             customer="" if row.withheld and row.withheld.client else row.customer,
             own_reference=row.own_reference,
-            properties=[each.line for each in self.type.properties(row.form)],
+            properties=[each.line for each in properties],
+            cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
             parties=row.parties,
             duties_open=row.status in IN_FORCE and self.after_approval.duties_open,
             previous_firms=row.previous_firms,

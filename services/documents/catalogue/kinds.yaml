@@ -22,7 +22,7 @@ formats:
   sosi: {extensions: [sos, sosi], media_type: text/plain, limit: 500}
   kof:  {extensions: [kof], media_type: text/plain, limit: 500}
   gmi:  {extensions: [gmi], media_type: text/plain, limit: 500}
-  geojson: {extensions: [geojson], media_type: application/geo+json, limit: 500}
+  geojson: {extensions: [geojson, json], media_type: application/geo+json, limit: 500}
   gml:  {extensions: [gml], media_type: application/gml+xml, limit: 500}
   landxml: {extensions: [xml, landxml], media_type: application/xml, limit: 500}
   mov:  {extensions: [mov], media_type: video/quicktime, limit: 2047}

@@ -65,7 +65,7 @@ MOST_SURVEY_BYTES = 8 * 1024 * 1024
 
 Uploaded surveys have a higher limit.
 """
-SURVEY_ENDINGS = frozenset({".sos", ".sosi", ".kof", ".gmi", ".geojson"})
+SURVEY_ENDINGS = frozenset({".sos", ".sosi", ".kof", ".gmi", ".geojson", ".json"})
 STORED_SURVEY_ENDINGS = frozenset({".gml", ".xml", ".landxml"})
 """File extensions that are accepted as survey documents but are not parsed."""
 

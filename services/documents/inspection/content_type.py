@@ -23,6 +23,8 @@ _PICTURE_BRANDS = {*_HEIC_BRANDS, b"avif", b"avis"}
 _DXF = re.compile(rb"(?:\xef\xbb\xbf)?(?:\s*999\r?\n[^\n]*\n)*\s*0\r?\nSECTION\r?\n")
 _MAIL = re.compile(rb"(?:\xef\xbb\xbf)?(?:From |[A-Za-z][!-9;-~]{0,200}[ \t]?:)")
 """Matches the start of an email file: a header field (RFC 5322) or an mbox separator line."""
+_TEXT_BEFORE_PDF = re.compile(rb"(?:\xef\xbb\xbf|[^\0<]{0,4096}\s)%PDF-")
+"""Some generators print log lines first. Viewers open such a PDF, and saving it repairs it."""
 _UNSURE = "application/octet-stream"
 _OPENXML = "application/vnd.openxmlformats-officedocument"
 _OFFICE = frozenset(
@@ -129,6 +131,7 @@ def content_type(subject: Subject) -> None:
         raise Rejected("type_not_allowed")
     check = FORMAT_CHECKS[subject.format]
     if not check.matches(subject.head):
-        raise Rejected("type_mismatch")
+        is_damaged = subject.format == "pdf" and _TEXT_BEFORE_PDF.match(subject.head)
+        raise Rejected("unreadable" if is_damaged else "type_mismatch")
     if check.media and magic.from_buffer(subject.head, mime=True) not in check.media:
         raise Rejected("type_mismatch")

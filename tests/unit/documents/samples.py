@@ -133,7 +133,7 @@ TYPE_CONFUSION: dict[str, tuple[str, bytes, str]] = {
     "a PDF named jpg": ("a.jpg", oversized(2048), "type_mismatch"),
     "a png named jpg": ("a.jpg", picture("PNG"), "type_mismatch"),
     "a PDF behind a GIF": ("a.pdf", b"GIF89a" + oversized(2048), "type_mismatch"),
-    "a PDF behind a line": ("a.pdf", b"\n" + oversized(2048), "type_mismatch"),
+    "a PDF behind a line": ("a.pdf", b"\n" + oversized(2048), "unreadable"),
     "a program behind a PDF's head": ("a.pdf", b"%PDF-1.7\n" + exe_named_pdf(), "unreadable"),
     "a web page behind a PDF's head": ("a.pdf", b"%PDF-1.7\n" + HTML * 9, "unreadable"),
     "a PDF with an archive behind it": (

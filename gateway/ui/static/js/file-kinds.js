@@ -16,7 +16,7 @@ const SYNONYMS = {
   OVERVANNSPLAN: "overvann overvass",
   SITUASJONSPLAN: "situasjon sitplan sitkart",
 };
-const BY_ENDING = { INNMALING: /\.(kof|sosi?|gmi|geojson)$/i, FOTO: /\.(jpe?g|png|heic|heif|webp)$/i };
+const BY_ENDING = { INNMALING: /\.(kof|sosi?|gmi|(geo)?json)$/i, FOTO: /\.(jpe?g|png|heic|heif|webp)$/i };
 const OTHER = "ANNET";
 const MIN_WORD = 6; // shorter words in a label are mostly prepositions
 

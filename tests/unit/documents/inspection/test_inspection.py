@@ -16,6 +16,7 @@ from services.documents.inspection.content_type import FORMAT_CHECKS
 from services.documents.inspection.inspect import STEPS, inspect
 from services.documents.inspection.subject import HEAD, Rejected, Subject
 from tests.support.inputs import heic_phone_photo, oversized
+from tests.support.inputs.pdf import pdf_tall_report
 from tests.unit.documents.samples import GOOD, TYPE_CONFUSION, locked_pdf, picture
 
 
@@ -159,3 +160,14 @@ def test_a_signature_before_other_content_is_a_type_mismatch():
     assert (
         reason_of(subject("a.png", b"\x89PNG\r\n\x1a\n" + b"ikke et bilde" * 20)) == "type_mismatch"
     )
+
+
+@pytest.mark.parametrize("before", [b"INFO: rendering page 1\n", b"\xef\xbb\xbf", b"\r\n"])
+def test_a_pdf_after_log_text_is_damaged_and_not_of_another_type(before):
+    assert reason_of(subject("a.pdf", before + pdf_tall_report(1))) == "unreadable"
+
+
+def test_geojson_may_be_named_json():
+    survey = subject("innmåling.json", b'{"type": "FeatureCollection", "features": []}')
+    inspect(survey)
+    assert survey.format == "geojson"

@@ -7,6 +7,7 @@ from httpx import AsyncClient
 
 from gateway.platform.problem import STATUS_OF_KIND, field_message, problem_of
 from gateway.platform.rpc import CallTimedOut, RemoteRefusal, ServiceUnavailable
+from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.operations.reading import GetCase
 from services.chassis.messages import FieldError
@@ -198,3 +199,10 @@ def test_a_file_that_cannot_be_sent_says_what_to_do(code: str) -> None:
 def test_wrong_login_error_points_to_password_reset() -> None:
     problem = problem_of(RemoteRefusal("WrongLogin", "denied"), "nb", "")
     assert "Glemt passord?" in problem.detail
+
+
+@pytest.mark.parametrize(
+    ("reason", "words"), [("no_work", "closed instead of accepted"), ("status", "has changed")]
+)
+def test_an_unavailable_action_names_its_cause(reason, words):
+    assert words in problem_of(ActionNotOpen(reason=reason), "en", "").title

@@ -249,8 +249,8 @@ file:
     checksum: The upload was incomplete. Upload the file again.
     size: The file size does not match. Upload the file again.
     type_not_allowed: This file type cannot be used here.
-    type_mismatch: This is not a {ending} file.
-    unreadable: The file cannot be read.
+    type_mismatch: This is not a {ending} file. If it opens, you can save it again as {ending}.
+    unreadable: The file cannot be read. Open it, save it again, and upload the new copy.
     encrypted: The file, or something attached inside it, is protected by a password. Remove the password.
     too_large_image: The image has too many pixels.
     too_complex: The file is too complex to check. Save it again using a standard program, or split it up.

@@ -249,8 +249,8 @@ file:
     checksum: Innholdet kom ikke helt fram. Last opp på nytt.
     size: Størrelsen stemmer ikke. Last opp på nytt.
     type_not_allowed: Filtypen kan ikke brukes her.
-    type_mismatch: Dette er ikke en {ending}-fil.
-    unreadable: Filen kan ikke leses.
+    type_mismatch: Dette er ikke en {ending}-fil. Får du åpnet den, kan du lagre den på nytt som {ending}.
+    unreadable: Filen kan ikke leses. Åpne den, lagre den på nytt, og last den opp igjen.
     encrypted: Filen, eller noe som er lagt ved i den, er passordbeskyttet. Fjern passordet.
     too_large_image: Bildet har for mange piksler.
     too_complex: Filen er for krevende å kontrollere. Lagre den på nytt i et vanlig program, eller del den opp.

@@ -249,8 +249,8 @@ file:
     checksum: Innhaldet kom ikkje heilt fram. Last opp på nytt.
     size: Storleiken stemmer ikkje. Last opp på nytt.
     type_not_allowed: Filtypen kan ikkje brukast her.
-    type_mismatch: Dette er ikkje ei {ending}-fil.
-    unreadable: Fila kan ikkje lesast.
+    type_mismatch: Dette er ikkje ei {ending}-fil. Får du opna henne, kan du lagre henne på nytt som {ending}.
+    unreadable: Fila kan ikkje lesast. Opne henne, lagre henne på nytt, og last henne opp att.
     encrypted: Fila, eller noko som er lagt ved i ho, er passordverna. Fjern passordet.
     too_large_image: Biletet har for mange pikslar.
     too_complex: Fila er for krevjande å kontrollere. Lagre ho på nytt i eit vanleg program, eller del ho opp.

@@ -41,7 +41,7 @@ reason:
   not_approved: The item has not been approved.
   order_first: Order the work on the public network first.
   work_was_done: The work has been done, so the notice must be submitted.
-  no_work: This case type does not involve any work.
+  no_work: This case type does not involve any work. Such notices are closed instead of accepted.
   water_is_on: The water is on, or someone is due to turn it on.
   documentation_sent: The documentation has been submitted.
   looked_at: We have reviewed this item or are reviewing it now. Upload a new file instead.
@@ -229,7 +229,7 @@ photos:
   with_report: Will be uploaded once the report has been received.
   label: Photo
   send: Send photo
-  full: Your phone's storage is full. Free up space and take the photo again.
+  full: The phone cannot store the photo. Stay on this page until it is delivered.
   waiting: "Photos on your phone that have not been uploaded yet:"
   log_in: "Log in to upload these photos from your phone:"
 draft:

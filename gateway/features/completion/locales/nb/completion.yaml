@@ -41,7 +41,7 @@ reason:
   not_approved: Delen er ikke godkjent.
   order_first: Bestill arbeidet på det offentlige nettet først.
   work_was_done: Arbeidet er utført, så meldingen må sendes inn.
-  no_work: Det følger ikke noe arbeid med denne sakstypen.
+  no_work: Det følger ikke noe arbeid med denne sakstypen. Slike meldinger avsluttes i stedet for å godtas.
   water_is_on: Vannet er på, eller noen skal sette det på.
   documentation_sent: Dokumentasjonen er sendt.
   looked_at: Vi har sett på delen, eller gjør det nå. Lever heller en ny fil.
@@ -229,7 +229,7 @@ photos:
   with_report: Sendes når meldingen har kommet fram.
   label: Bilde
   send: Send bildet
-  full: Det er ikke plass på telefonen. Rydd plass, og ta bildet på nytt.
+  full: Telefonen kan ikke lagre bildet. Bli på denne siden til det er levert.
   waiting: 'Bilder på telefonen som ikke er levert ennå:'
   log_in: 'Bilder på telefonen som venter på at du logger inn:'
 draft:

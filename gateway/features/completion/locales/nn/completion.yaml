@@ -41,7 +41,7 @@ reason:
   not_approved: Delen er ikkje godkjend.
   order_first: Bestill arbeidet på det offentlege nettet først.
   work_was_done: Arbeidet er utført, så meldinga må sendast inn.
-  no_work: Det følgjer ikkje noko arbeid med denne sakstypen.
+  no_work: Det følgjer ikkje noko arbeid med denne sakstypen. Slike meldingar blir avslutta i staden for godtekne.
   water_is_on: Vatnet er på, eller nokon skal setje det på.
   documentation_sent: Dokumentasjonen er send.
   looked_at: Vi har sett på delen, eller gjer det no. Lever heller ei ny fil.
@@ -229,7 +229,7 @@ photos:
   with_report: Blir sendt når meldinga har kome fram.
   label: Bilete
   send: Send biletet
-  full: Det er ikkje plass på telefonen. Rydd plass, og ta biletet på nytt.
+  full: Telefonen kan ikkje lagre biletet. Bli på denne sida til det er levert.
   waiting: 'Bilete på telefonen som ikkje er leverte enno:'
   log_in: 'Bilete på telefonen som ventar på at du loggar inn:'
 draft:

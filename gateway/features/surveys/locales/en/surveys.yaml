@@ -5,7 +5,7 @@ survey:
   heading: Survey
   to_case: Go to the case
   file: Survey file
-  file_help: SOSI (.sos), KOF (.kof), GMI from Gemini (.gmi) or GeoJSON (.geojson), up to 8 MB. Files of up to 32 MB are checked when you attach them to the case.
+  file_help: SOSI (.sos), KOF (.kof), GMI from Gemini (.gmi) or GeoJSON (.geojson, .json), up to 8 MB. Files of up to 32 MB are checked when you attach them to the case.
   check: Check file
   check_again: Check another file
   fine: No errors found in the file

@@ -5,7 +5,7 @@ survey:
   heading: Innmåling
   to_case: Til saken
   file: Innmålingsfil
-  file_help: SOSI (.sos), KOF (.kof), GMI fra Gemini (.gmi) eller GeoJSON (.geojson), på høyst 8 MB. Filer på opptil 32 MB blir sjekket når dere legger dem ved saken.
+  file_help: SOSI (.sos), KOF (.kof), GMI fra Gemini (.gmi) eller GeoJSON (.geojson, .json), på høyst 8 MB. Filer på opptil 32 MB blir sjekket når dere legger dem ved saken.
   check: Sjekk filen
   check_again: Sjekk en fil til
   fine: Vi fant ingen feil i filen

@@ -5,7 +5,7 @@ survey:
   heading: Innmåling
   to_case: Til saka
   file: Innmålingsfil
-  file_help: SOSI (.sos), KOF (.kof), GMI frå Gemini (.gmi) eller GeoJSON (.geojson), på høgst 8 MB. Filer på opptil 32 MB blir sjekka når de legg dei ved saka.
+  file_help: SOSI (.sos), KOF (.kof), GMI frå Gemini (.gmi) eller GeoJSON (.geojson, .json), på høgst 8 MB. Filer på opptil 32 MB blir sjekka når de legg dei ved saka.
   check: Sjekk fila
   check_again: Sjekk ei fil til
   fine: Vi fann ingen feil i fila

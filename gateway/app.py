@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
+from functools import partial
 from pathlib import Path
 
 from fastapi import FastAPI
@@ -41,6 +42,7 @@ from gateway.routes import add_routes
 from gateway.routes.dispatch import SegmentDispatcher
 from gateway.settings import GatewaySettings
 from gateway.ui.assets import assets
+from gateway.ui.outage_pages import write_outage_pages
 from gateway.ui.shared_assets import SharedAssets
 from gateway.ui.site_context import SiteContextCache
 from services.chassis import tracing
@@ -108,9 +110,11 @@ def build_app(settings: GatewaySettings, make: Callable[[], Gateway]) -> FastAPI
         gateway = app.state.gateway = make()
         await gateway.services.start()
         await gateway.part(EmergencyLane).start()
+        outage = Path(settings.lifeline_dir, "outage")
+        write_pages = partial(write_outage_pages, outage, gateway.portals)
         background_tasks = [
             asyncio.create_task(gateway.part(SharedRates).run()),
-            asyncio.create_task(gateway.part(SiteContextCache).preload()),
+            asyncio.create_task(gateway.part(SiteContextCache).preload(write_pages)),
             asyncio.create_task(heartbeat_of(gateway).run()),
             asyncio.create_task(resend_after_restore(gateway.part(EmergencyLane), gateway.objects)),
         ]

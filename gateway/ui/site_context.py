@@ -7,6 +7,7 @@ still show the emergency number.
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -70,16 +71,17 @@ class SiteContextCache:
         self._preload_due = asyncio.Event()
         services.on_connect(self._preload_due.set)
 
-    async def preload(self) -> None:
+    async def preload(self, on_loaded: Callable[[Utilities], None]) -> None:
         """Fetch the utilities after each broker connection and each change, until cancelled.
 
         A replica that has served no page yet must know their hosts and duty numbers too, to accept
-        emergency reports during an outage.
+        emergency reports during an outage. `on_loaded` runs in a thread.
         """
         while await self._preload_due.wait():
             self._preload_due.clear()
             if found := await or_none(self._ask_utilities(), within=RETRY_SECONDS):
                 self._utilities.last = found
+                await asyncio.to_thread(on_loaded, found)
             else:
                 self._preload_due.set()
                 await asyncio.sleep(RETRY_SECONDS)

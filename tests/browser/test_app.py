@@ -47,7 +47,7 @@ def go_offline_with(phone: Window, case_id: str) -> None:
     until(lambda: phone.page.evaluate(HAS_JOB, case_id), what="the job on the phone")
     phone.page.context.set_offline(True)
     phone.open("/saker")
-    expect(phone.page.get_by_role("heading", level=1)).to_have_text("Du er uten nett")
+    expect(phone.page.get_by_role("heading", level=1)).to_have_text("Ingen forbindelse")
 
 
 def take_photo(phone: Window, case_id: str, photo: Path) -> None:

@@ -89,3 +89,15 @@ def test_without_scripts_a_photo_is_added_on_the_receipt(
     visitor.press("Send bildet")
     expect(visitor.page.locator("main")).to_contain_text("Bildet er mottatt.")
     expect(visitor.page.locator(".receipt .big")).to_contain_text("A-")
+
+
+def test_a_photo_that_the_phone_cannot_store_is_still_sent(enter, inputs):
+    visitor = enter(viewport=SIZES[0])
+    page = visitor.page
+    page.add_init_script("IDBObjectStore.prototype.put = () => { throw new Error('full'); };")
+    visitor.open("/akutt")
+    page.locator("[data-photos] input[type=file]").last.set_input_files(inputs[PHOTO])
+    expect(page.locator("[data-photos]")).to_contain_text("Bli på denne siden")
+    fill_report(page)
+    page.get_by_role("button", name="Send og varsle vakten").click()
+    expect(page.locator("[data-photos]")).to_contain_text("Levert")

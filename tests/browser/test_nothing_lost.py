@@ -87,7 +87,7 @@ def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
     closed, visitor.page = visitor.page, context.new_page()
     closed.close()
     visitor.open("/katalog")
-    expect(visitor.page.get_by_role("heading", level=1)).to_have_text("Du er uten nett")
+    expect(visitor.page.get_by_role("heading", level=1)).to_have_text("Ingen forbindelse")
     unsent = visitor.page.get_by_role("alert").filter(has_text="Meldingen er ikke sendt")
     expect(unsent.get_by_role("link", name="12 34 56 78")).to_be_in_viewport()
 
@@ -124,7 +124,7 @@ def test_cached_pages_are_not_shown_to_another_user(
     for known in ("name", "phone"):
         expect(device.page.locator(f'[name="reporter.{known}"]')).not_to_have_value("")
     device.open(path)
-    expect(device.page.get_by_role("heading", level=1)).to_have_text("Du er uten nett")
+    expect(device.page.get_by_role("heading", level=1)).to_have_text("Ingen forbindelse")
 
 
 @pytest.mark.proof
@@ -243,3 +243,20 @@ def test_sso_user_can_open_the_security_page(enter: Enter) -> None:
     expect(staff.page.get_by_role("link", name="Bytt mobilnummer")).to_have_count(0)
     staff.open("/min-side/sikkerhet/bekreft?til=/min-side/sikkerhet/mobil")
     expect(staff.page.locator("main")).not_to_contain_text("Logg ut og inn igjen")
+
+
+def test_stored_pages_replace_a_proxys_error_but_not_the_gateways(
+    enter: Enter, bed: Description
+) -> None:
+    visitor = enter(viewport=SIZES[0], service_workers="allow")
+    visitor.open("/katalog")
+    page, answer = visitor.page, {"body": "Feil", "content_type": "text/html"}
+    until(lambda: page.evaluate(ON_THE_DEVICE), what="the pages on the device")
+    page.context.route("**/akutt", lambda route: route.fulfill(**answer))
+    for answer["status"] in (502, 503, 504):
+        page.goto(f"{visitor.url}/akutt")
+        expect(page.get_by_role("button", name="Send og varsle vakten")).to_be_visible()
+    answer["headers"] = {"X-Request-Id": "1"}
+    assert page.goto(f"{visitor.url}/akutt").status == 504
+    written = Path(bed.data_dir, "lifeline", "outage", "localhost.html").read_text()
+    assert 'href="tel:+4712345678"' in written

@@ -37,6 +37,14 @@ STORED = """new Promise((done) => {
 LOSE_REPLIES = """const send = window.fetch;
 window.fetch = (url, options) => options?.method === "POST" && String(url).endsWith("/rask")
   ? send(url, options).then(() => new Promise(() => {})) : send(url, options);"""
+LIKE_SAFARI = """const made = new WeakSet(), post = window.fetch;
+window.File = class extends File { constructor(...parts) { super(...parts); made.add(this); } };
+window.fetch = (url, options) => {
+  const values = options?.body instanceof FormData ? [...options.body.values()] : [];
+  const isStored = values.some((each) => each instanceof Blob && !made.has(each));
+  return post(url, isStored ? { ...options, body: "" } : options);
+};"""
+"""Safari 26.5 posts an empty body if a form has a file that was read from IndexedDB."""
 COUNT_TAPS = "addEventListener('pointerdown', () => window.tapped(), true)"
 
 
@@ -112,6 +120,7 @@ def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
     taps: list[None] = []
     page.expose_function("tapped", lambda: taps.append(None))
     page.add_init_script(COUNT_TAPS)
+    page.add_init_script(LIKE_SAFARI)
     window.open("/saker")
 
     page.locator(f'main a[href="{PATH}"]').first.click()
@@ -279,3 +288,26 @@ def test_each_kind_of_barcode_is_read_from_a_tilted_photo(enter: Enter, new_firm
     _camera(page, NEW).set_input_files(_photo(barcodes.CODE_128, degrees=100))
     expect(page.locator(f"[data-scans={NEW}]")).to_contain_text("viser 68123456")
     expect(page.locator(f"[name={NEW}]")).to_have_value("68123457")
+
+
+@pytest.mark.proof
+def test_a_label_gives_its_serial_number_or_none(enter: Enter, new_firm: NewFirm) -> None:
+    window = enter(viewport=PHONE)
+    window.log_in(new_firm.email, new_firm.mobile)
+    page = _opened(window)
+    labels = [
+        (barcodes.GS1_128_DATE, "74120938"),
+        (barcodes.GS1_128_PRODUCT, ""),
+        (barcodes.GS1_128_BATCH, "74120939"),
+        (barcodes.qr_code("7012345678908"), ""),
+        (barcodes.GS1_BATCH_FIRST, "74120940"),
+        (barcodes.qr_code("0107012345678908217412093811260301"), ""),
+        (barcodes.stacked(barcodes.GS1_128_PRODUCT, barcodes.CODE_128), "68123456"),
+        (barcodes.stacked(barcodes.CODE_39, barcodes.CODE_128), ""),
+    ]
+    for label, number in labels:
+        _camera(page, NEW).set_input_files(_photo(label, degrees=12, module=6))
+        expect(page.locator(f"[name={NEW}]")).to_have_value(number)
+    expect(page.locator(f"[data-scans={NEW}]")).to_contain_text(
+        "flere strekkoder: 21045877, 68123456"
+    )

@@ -251,7 +251,7 @@ def test_offline_photos_arrive_once_after_the_browser_is_killed(
     until(lambda: firm.page.evaluate(IS_KEPT), what="the page on the phone")
     firm.page.context.set_offline(True)
     firm.open(f"/saker/{approved_case}")
-    expect(firm.page.get_by_role("heading", level=1)).to_have_text("Du er uten nett")
+    expect(firm.page.get_by_role("heading", level=1)).to_have_text("Ingen forbindelse")
     firm.page.go_back()
     box = firm.page.locator("[data-photos]").first
     box.locator("[data-with-place]").check(force=True)

@@ -1,6 +1,6 @@
 """Serve the portal over HTTPS, since WebKit rejects secure cookies over plain HTTP.
 
-Run as a program, this module is a TLS-terminating TCP proxy.
+Run as a program, this module is a TLS-terminating TCP proxy that can simulate an outage.
 """
 
 from __future__ import annotations
@@ -9,8 +9,9 @@ import asyncio
 import ssl
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 
 from sqlalchemy import create_engine, text
@@ -19,12 +20,31 @@ from deploy.local.description import Description
 from tests.support.ports import free_port
 
 READ_BYTES = 65536
+NO_SIGNAL = b""
+BAD_GATEWAY = b"HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
 MOVE = text("UPDATE utility SET contractor_url = :now WHERE contractor_url = :before")
 
 
+@dataclass
+class Proxy:
+    """The proxy in front of the contractor portal."""
+
+    url: str
+    folder: Path
+
+    @contextmanager
+    def answering(self, response: bytes) -> Iterator[None]:
+        """Send this in place of every response, and close the connection."""
+        (self.folder / "outage").write_bytes(response)
+        try:
+            yield
+        finally:
+            (self.folder / "outage").unlink()
+
+
 @contextmanager
-def over_https(bed: Description, folder: Path) -> Iterator[str]:
-    """Permanently move the contractor portal to a self-signed HTTPS URL, and yield the URL."""
+def over_https(bed: Description, folder: Path) -> Iterator[Proxy]:
+    """Permanently move the contractor portal to a self-signed HTTPS URL."""
     port, certificate = free_port(), folder / "certificate.pem"
     address = f"https://localhost:{port}"
     make = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost"]
@@ -43,7 +63,7 @@ def over_https(bed: Description, folder: Path) -> Iterator[str]:
         try:
             assert running.stdout is not None
             assert running.stdout.readline(), "nothing decrypts"
-            yield address
+            yield Proxy(address, folder)
         finally:
             running.terminate()
 
@@ -53,7 +73,17 @@ async def decrypt(port: int, behind: int, certificate: str) -> None:
 
     async def meet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         there = await asyncio.open_connection("127.0.0.1", behind)
-        await asyncio.gather(carry(reader, there[1]), carry(there[0], writer))
+
+        def request(data: bytes) -> None:
+            try:
+                writer.write(Path(certificate).with_name("outage").read_bytes())
+                writer.close()
+            except FileNotFoundError:
+                there[1].write(data)
+
+        await asyncio.gather(
+            carry(reader, there[1], request), carry(there[0], writer, writer.write)
+        )
 
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(certificate)
@@ -63,11 +93,13 @@ async def decrypt(port: int, behind: int, certificate: str) -> None:
     await server.serve_forever()
 
 
-async def carry(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def carry(
+    reader: asyncio.StreamReader, writer: asyncio.StreamWriter, send: Callable[[bytes], None]
+) -> None:
     """Copy data from reader to writer until either side disconnects."""
     try:
         while some := await reader.read(READ_BYTES):
-            writer.write(some)
+            send(some)
             await writer.drain()
     except ConnectionError:
         return

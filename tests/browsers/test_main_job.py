@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from functools import partial
@@ -16,7 +16,7 @@ from deploy.local.description import Description
 from tests.browser import notice
 from tests.browser.conftest import PASSWORD
 from tests.browsers.firefox import firefox
-from tests.browsers.https import over_https
+from tests.browsers.https import Proxy
 from tests.browsers.tab import Tab
 from tests.browsers.webkit import webkit
 from tests.journeys.conftest import FIRM_ADMIN
@@ -59,17 +59,10 @@ def log_in(page: Tab, phones: Phones) -> None:
     page.wait_for_url("*/saker*")
 
 
-@pytest.fixture(scope="module")
-def address(bed: Description, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Yield the portal's HTTPS URL."""
-    with over_https(bed, tmp_path_factory.mktemp("https")) as moved:
-        yield moved
-
-
 @pytest.mark.parametrize("browser", [firefox, webkit], ids=["firefox", "safari"])
 def test_notice_and_meter_swap_can_be_submitted(
     bed: Description,
-    address: str,
+    proxy: Proxy,
     tmp_path: Path,
     browser: Callable[[Path], AbstractContextManager[Tab]],
 ) -> None:
@@ -79,7 +72,7 @@ def test_notice_and_meter_swap_can_be_submitted(
     profile = tmp_path / "profile"
     profile.mkdir()
     with browser(profile) as page:
-        firm: Any = Window(page, address)
+        firm: Any = Window(page, proxy.url)
         firm.open("/logg-inn?til=/saker")
         log_in(page, Phones(bed.sandbox_url))
         notice.begin(firm)
@@ -97,9 +90,10 @@ def test_notice_and_meter_swap_can_be_submitted(
         firm.press("Send inn")
         assert "VA-" in page.text(".receipt .big")
         swap_meter(firm, tmp_path)
+        assert "VA-" in page.text(".receipt .big")
 
 
-def swap_meter(firm: Window, folder: Path) -> None:
+def swap_meter(firm: Window, folder: Path, owner: str = "Frida Rev") -> None:
     """Send the one-page form. These browsers read barcodes with the bundled library."""
     page = firm.page
     firm.open("/saker/ny/VMAL/rask")
@@ -112,6 +106,5 @@ def swap_meter(firm: Window, folder: Path) -> None:
         has_number = f"return document.querySelector('[name={field}]').value === '{number}'"
         until(partial(page.run, has_number), within=60, what="the number in the barcode")
     page.fill("[name=old_meter_reading]", "842")
-    page.fill("[name=owner_name]", "Frida Rev")
+    page.fill("[name=owner_name]", owner)
     firm.press("Send inn")
-    assert "VA-" in page.text(".receipt .big")

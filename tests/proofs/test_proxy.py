@@ -69,6 +69,8 @@ def proxy(
     (volume / "fallback").mkdir()
     (volume / FILE.lstrip("/")).write_text(TWIML)
     (volume / "fallback" / "hangup.xml").write_text(HANGUP)
+    (volume / "outage").mkdir()
+    (volume / "outage" / f"{HOSTS[1]}.html").write_text("55 50 00 98")
     (volume / "on_call.json").write_text("{}")
     caddy = Caddy(Path(program), tmp_path_factory.mktemp("caddy"), volume, port)
     with gateway(port), client_of(caddy) as client:
@@ -106,3 +108,10 @@ def test_only_a_file_with_a_known_name_is_served(proxy: httpx.Client, path: str)
 def test_an_unknown_host_gets_no_certificate(proxy: httpx.Client) -> None:
     with pytest.raises(httpx.ConnectError):
         proxy.get(f"https://unknown.test{FILE}")
+
+
+@pytest.mark.parametrize("method", ["GET", "POST"])
+def test_the_error_page_has_the_hosts_duty_number(proxy, method):
+    headers = {"If-Modified-Since": "Fri, 01 Jan 2100 00:00:00 GMT"}
+    answers = [proxy.request(method, f"https://{host}/akutt", headers=headers) for host in HOSTS]
+    assert [(each.status_code, each.text) for each in answers] == [(502, ""), (502, "55 50 00 98")]

@@ -62,3 +62,4 @@ error:
     '503': Your saved work is safe. Wait a few seconds and try again.
     '504': It is safe to try again. Nothing will be sent twice.
     other: Go back and try again. Contact us if that does not help.
+  outage: The portal is unavailable. Try again in a few minutes.

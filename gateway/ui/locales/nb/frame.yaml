@@ -62,3 +62,4 @@ error:
     '503': Det du har lagret, er trygt. Vent noen sekunder og prøv igjen.
     '504': Det er trygt å prøve igjen. Ingenting blir sendt to ganger.
     other: Gå tilbake og prøv igjen. Ta kontakt med oss hvis det ikke hjelper.
+  outage: Portalen er utilgjengelig. Prøv igjen om noen minutter.

@@ -62,3 +62,4 @@ error:
     '503': Det du har lagra, er trygt. Vent nokre sekund og prøv igjen.
     '504': Det er trygt å prøve igjen. Ingenting blir sendt to gonger.
     other: Gå tilbake og prøv igjen. Ta kontakt med oss om det ikkje hjelper.
+  outage: Portalen er utilgjengeleg. Prøv igjen om nokre minutt.

@@ -16,7 +16,8 @@ const DENSE = 0.35; // a region's cells have at least this share of the densest 
 const MAX_REGIONS = 8;
 const CROP = 900; // side, in pixels, to which a region is scaled
 const MARGIN = 1.5; // crop size relative to the region, which leaves room for the quiet zone
-const HINTS = new Map([[DecodeHintType.TRY_HARDER, true]]);
+const ROW_STEP = 5; // pixels between the rows in which linear codes are sought
+const HINTS = new Map([[DecodeHintType.TRY_HARDER, true], [DecodeHintType.ASSUME_GS1, true]]);
 
 // Draw part of the picture, turned around its centre, and return the grey values.
 function crop(picture, { x, y, scale, angle }, width, height) {
@@ -85,18 +86,38 @@ function viewOf(region, cell) {
   return { x: (x + 0.5) * cell, y: (y + 0.5) * cell, scale: CROP / (2 * radius * cell * MARGIN), angle };
 }
 
+// Return the result in a list, which is empty if ZXing throws because it finds nothing.
+function attempt(read) {
+  try {
+    return [read()];
+  } catch {
+    return [];
+  }
+}
+
+// ZXing stops at the first linear code, but labels stack several. A code counts if two rows agree on it.
+function linearCodes(bitmap) {
+  const texts = [];
+  const readers = [new Code128Reader(), new Code39Reader()];
+  for (let y = 0; y < bitmap.getHeight(); y += ROW_STEP) {
+    for (const row of attempt(() => bitmap.getBlackRow(y, null))) {
+      const read = () => readers.flatMap((reader) => attempt(() => reader.decodeRow(y, row, HINTS).getText()));
+      texts.push(...read());
+      row.reverse();
+      texts.push(...read());
+    }
+  }
+  return texts.filter((text, at) => texts.indexOf(text) < at);
+}
+
 // Try each reader, also on the negative, since laser-etched codes are often light on dark.
 function decode({ grey, width, height }) {
   const source = new RGBLuminanceSource(grey, width, height);
-  for (const each of [source, source.invert()]) {
+  return [source, source.invert()].flatMap((each) => {
     const bitmap = new BinaryBitmap(new HybridBinarizer(each));
-    for (const Reader of [DataMatrixReader, QRCodeReader, Code128Reader, Code39Reader]) {
-      try {
-        return new Reader().decode(bitmap, HINTS).getText();
-      } catch { /* ZXing throws if it finds no code */ }
-    }
-  }
-  return undefined;
+    const squares = [DataMatrixReader, QRCodeReader].flatMap((Reader) => attempt(() => new Reader().decode(bitmap, HINTS).getText()));
+    return [...squares, ...linearCodes(bitmap)];
+  });
 }
 
 // Return the contents of the barcodes in an ImageBitmap.
@@ -108,7 +129,7 @@ export async function decodeAll(picture) {
   for (const region of denseRegions(overview)) {
     await new Promise((resume) => { setTimeout(resume); }); // let the page handle input between regions
     const view = viewOf(region, CELL / scale);
-    found.push(decode(crop(picture, view, CROP, CROP)) ?? decode(crop(picture, { ...view, angle: view.angle + Math.PI / 2 }, CROP, CROP)));
+    for (const angle of [view.angle, view.angle + Math.PI / 2]) found.push(...decode(crop(picture, { ...view, angle }, CROP, CROP)));
   }
-  return (found.some(Boolean) ? found : [decode(overview)]).filter(Boolean);
+  return [...found, ...decode(overview)];
 }

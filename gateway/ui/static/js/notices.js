@@ -4,7 +4,7 @@
 // A record has `key`, `whose`, `at`, `title`, `home` (the form's page), `fields` (with the files) and a `state`:
 // `filling`, `queued`, or `refused` with the `url` of the page on which to correct it.
 import { csrf, isFinal } from "./requests.js";
-import { shelf } from "./shelf.js";
+import { loaded, shelf } from "./shelf.js";
 
 const RETRY_MS = 10_000;
 const TIMEOUT_MS = 180_000; // two photos at 50 kbit/s
@@ -19,9 +19,9 @@ let timer = 0;
 // A refusal has a `url` if the server stored the answers as a draft, and a `reason` unless only answers are at fault.
 export async function post({ home, fields }) {
   const body = new FormData();
-  for (const [name, value] of fields) body.append(name, value);
-  body.set("csrf", csrf());
   try {
+    for (const [name, value] of await loaded(fields)) body.append(name, value);
+    body.set("csrf", csrf());
     const headers = { Prefer: "return=minimal" };
     const answer = await fetch(home, { method: "POST", headers, body, redirect: "manual", signal: AbortSignal.timeout(TIMEOUT_MS) });
     needsLogin = answer.type === "opaqueredirect" || answer.status === 401;

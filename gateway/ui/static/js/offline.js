@@ -1,5 +1,5 @@
-// The portal's service worker. When the network fails, it serves the pages that kept-pages.js has cached, or else the
-// offline page with the user's jobs and the duty centre's number. It caches nothing itself.
+// The portal's service worker. When the portal is unreachable, it serves the pages that kept-pages.js has cached, or else
+// the offline page with the user's jobs and the duty centre's number. It caches nothing itself.
 const OFFLINE_PAGE = "/uten-nett";
 const START_PAGE = "/saker";
 const PATIENCE_MS = 8000;
@@ -20,9 +20,13 @@ async function afterWaiting(request) {
   return (await findCached(isStart ? OFFLINE_PAGE : request)) ?? new Promise(() => {});
 }
 
+// The gateway's own error pages have a request id, and show the cause and the duty number.
+const isFromProxy = ({ status, headers }) => [502, 503, 504].includes(status) && !headers.has("X-Request-Id");
+
 function navigate(request) {
-  const fallback = async () => (await findCached(request)) ?? (await findCached(OFFLINE_PAGE)) ?? Response.error();
-  return Promise.race([fetch(request).catch(fallback), afterWaiting(request)]);
+  const cachedOr = async (failure) => (await findCached(request)) ?? (await findCached(OFFLINE_PAGE)) ?? failure;
+  const fetched = fetch(request).then((answer) => (isFromProxy(answer) ? cachedOr(answer) : answer), () => cachedOr(Response.error()));
+  return Promise.race([fetched, afterWaiting(request)]);
 }
 
 self.addEventListener("install", () => self.skipWaiting());

@@ -3,7 +3,7 @@
 import { updateCached } from "./kept-pages.js";
 import { captionOf, deliverPhoto } from "./photo-targets.js";
 import { call, isFinal, Refused } from "./requests.js";
-import { shelf } from "./shelf.js";
+import { loaded, shelfOrMemory } from "./shelf.js";
 import { sendFile } from "./upload.js";
 import { refresh } from "./refreshing.js";
 import { smaller } from "./smaller.js";
@@ -12,7 +12,7 @@ const RETRY_MS = 10_000;
 const CONFIRMATION_MS = 3000;
 const DAY = 86_400_000;
 const POSITION_OPTIONS = { enableHighAccuracy: true, maximumAge: 60_000, timeout: 10_000 };
-const { put: putPhoto, get: getPhoto, change: changePhoto, remove: removePhoto, all: allPhotos } = shelf("photos");
+const { put: putPhoto, get: getPhoto, change: changePhoto, remove: removePhoto, all: allPhotos, isInMemory } = shelfOrMemory("photos");
 const person = document.body.dataset.signedIn ?? "";
 // The cached offline page is shared by all users, so it cannot know whose photos are waiting.
 const isOwnerUnknown = !person && document.body.hasAttribute("data-from-device");
@@ -44,7 +44,7 @@ function showIn(box, photo, state, words) {
     box.querySelector("[data-waiting-photos]").append(row);
   }
   row.dataset.state = state;
-  row.querySelector("[data-said]").textContent = words ?? box.dataset[state];
+  row.querySelector("[data-said]").textContent = words ?? box.dataset[state === "kept" && isInMemory(photo.key) ? "full" : state];
   row.querySelector("[data-drop]").hidden = ["sending", "delivered"].includes(state);
   if (state === "delivered" && photo.person) setTimeout(() => row.remove(), CONFIRMATION_MS); // stays for anonymous reporters, who see it nowhere else
 }
@@ -103,6 +103,7 @@ async function sendAll() {
     if (!photo) continue; // deleted during an earlier upload
     show(photo, "sending");
     try {
+      photo.file = await loaded(photo.file);
       await (photo.to === undefined ? deliverToCase(photo) : deliverToIncident(photo));
     } catch (problem) {
       if (isOutdated(problem)) await renew(photo);
@@ -172,8 +173,8 @@ async function take(box, files) {
   const wanted = box.querySelector("[data-with-place]")?.checked;
   for (const photo of photos) {
     if (wanted) locating.add(photo.key);
-    const state = await putPhoto(photo).then(() => "kept", () => "full");
-    showIn(box, photo, state);
+    await putPhoto(photo);
+    showIn(box, photo, "kept");
   }
   navigator.storage?.persist?.();
   showCount();

@@ -1,5 +1,5 @@
 // The one-page form's camera buttons: downscale the photo, show a thumbnail, and read its barcode into a field.
-import { loadReader, readSerialNumber } from "./barcode.js";
+import { loadReader, readSerialNumbers } from "./barcode.js";
 import { focusNext } from "./quick-fields.js";
 import { smaller } from "./smaller.js";
 
@@ -29,22 +29,20 @@ async function showPhoto(camera) {
 
 export const showPhotos = (form) => form.querySelectorAll("[data-camera]").forEach(showPhoto);
 
-// Fill in the photo's serial number. A number that the user typed is never replaced.
+// Fill in the photo's serial number. A number that the user typed is never replaced, but one from an earlier photo is.
 async function scan(form, camera, photo) {
   const field = form.elements[camera.dataset.scans];
   const status = camera.querySelector("[data-scanned]");
   status.textContent = form.dataset.reading;
-  const number = await readSerialNumber(photo);
-  const isTyped = field.value.trim() && field.value !== field.dataset.scanned;
-  if (isTyped) {
-    status.textContent = number && number !== field.value.trim() ? form.dataset.differs.replace("@", number) : "";
-  } else if (number) {
-    field.value = field.dataset.scanned = number;
-    field.dispatchEvent(new Event("change", { bubbles: true }));
-    status.textContent = form.dataset.read;
-  } else {
-    status.textContent = field.value ? "" : form.dataset.notRead;
+  const numbers = await readSerialNumbers(photo);
+  const listed = (text) => text.replace("@", () => numbers.join(", "));
+  if (field.value.trim() && field.value !== field.dataset.scanned) {
+    status.textContent = numbers.length && !numbers.includes(field.value.trim()) ? listed(form.dataset.differs) : "";
+    return;
   }
+  field.value = field.dataset.scanned = numbers.length === 1 ? numbers[0] : "";
+  field.dispatchEvent(new Event("change", { bubbles: true }));
+  status.textContent = [form.dataset.notRead, form.dataset.read][numbers.length] ?? listed(form.dataset.several);
 }
 
 // Whether the user is typing, or has gone to another control while the photo was processed.

@@ -3,6 +3,7 @@ import { markRefused, notices, ownNotices, post, sendNotices } from "./notices.j
 import { showPhotos, watchCameras } from "./quick-camera.js";
 import { focusNext, markMissing, summarise, unmarkAnswered } from "./quick-fields.js";
 import { newKey } from "./requests.js";
+import { loaded } from "./shelf.js";
 
 const HANDOVER_MS = 1000; // time for a reloaded page to release its lock
 const FROM_PAGE = ["csrf", "version", "whose"];
@@ -67,7 +68,7 @@ async function restore() {
       await notices.remove(notice.key);
       continue;
     }
-    fill(notice.fields);
+    fill(await loaded(notice.fields).catch(() => notice.fields.filter(([, value]) => typeof value === "string")));
     form.querySelector("[data-restored]").hidden = false;
     return;
   }

@@ -18,8 +18,8 @@ let passing = false; // true while a checked form is being submitted natively
 export async function isOnline() {
   const icon = document.querySelector("link[rel=icon]").href;
   try {
-    await fetch(icon, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
-    return true;
+    const answer = await fetch(icon, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
+    return answer.status < 500; // a proxy answers while the gateway is down
   } catch {
     return false;
   }

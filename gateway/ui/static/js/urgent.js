@@ -5,15 +5,14 @@ import { sendWithReport } from "./photos.js";
 import { fill } from "./putback.js";
 import { focusProblem } from "./refused.js";
 import { csrf, isFinal, newKey } from "./requests.js";
-import { shelf } from "./shelf.js";
+import { shelfOrMemory } from "./shelf.js";
 import { discardInput, markSent } from "./typed.js";
 
 const TIMEOUT_MS = 10_000;
 const RETRY_MS = 5000;
 const HOUR = 3_600_000;
 const person = document.body.dataset.signedIn ?? "";
-const stored = shelf("reports");
-const inMemory = new Map(); // in-memory fallback if storage is blocked or full
+const stored = shelfOrMemory("reports");
 const sending = new Set();
 let timer = 0;
 
@@ -37,18 +36,14 @@ function reportOf(form) {
 const formOf = ({ key }) => [...document.querySelectorAll("form[data-urgent]")].find((form) => form.elements.key.value === key);
 
 async function waiting() {
-  const reports = [...await stored.all(), ...inMemory.values()];
+  const reports = await stored.all();
   return reports.filter((report) => [person, ""].includes(report.person));
 }
 
 const isDue = (report) => !report.refused && !report.receipt;
 
-const storeReport = (report) => stored.put(report).catch(() => inMemory.set(report.key, report));
-
-async function drop({ key }) {
-  inMemory.delete(key);
-  await stored.remove(key).catch(() => {});
-}
+const storeReport = stored.put;
+const drop = ({ key }) => stored.remove(key);
 
 // Post a report. It carries the seconds waited instead of a timestamp, as the phone's clock may be wrong.
 async function post({ to, fields, pressedAt }) {

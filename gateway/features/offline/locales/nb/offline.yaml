@@ -1,6 +1,6 @@
 offline:
-  title: Du er uten nett
-  words: Siden kommer når du har dekning igjen. Bilder og tekst som ligger på telefonen, er trygge.
+  title: Ingen forbindelse
+  words: Du er uten dekning, eller portalen er nede. Siden kommer når forbindelsen er tilbake. Bilder og tekst som ligger på telefonen, er trygge.
   jobs: Jobber på telefonen
   jobs_words: Denne listen åpner seg også uten dekning. Bilder du tar, sendes når du har nett.
   none: Dere har ingen åpne saker eller utkast.

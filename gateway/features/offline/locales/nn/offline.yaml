@@ -1,6 +1,6 @@
 offline:
-  title: Du er utan nett
-  words: Sida kjem når du har dekning igjen. Bilete og tekst som ligg på telefonen, er trygge.
+  title: Ikkje samband
+  words: Du er utan dekning, eller portalen er nede. Sida kjem når sambandet er tilbake. Bilete og tekst som ligg på telefonen, er trygge.
   jobs: Jobbar på telefonen
   jobs_words: Denne lista opnar seg òg utan dekning. Bilete du tek, blir sende når du har nett.
   none: De har ingen opne saker eller utkast.

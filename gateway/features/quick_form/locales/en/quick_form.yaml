@@ -3,7 +3,7 @@ quick:
   retake: Retake photo
   reading: Looking for a barcode …
   read: Read from the barcode. Check that the number is right.
-  not_read: No barcode found. Type the number.
+  not_read: Found no barcode with a serial number. Type the number.
   differs: The barcode says {number}. Check the number.
   no_photo: Take at least one photo.
   also: You also declare
@@ -30,6 +30,7 @@ quick:
   bar_sent: has been sent.
   bar_receipt: View the receipt
   bar_close: Close
+  several: "The photo has several barcodes: {numbers}. Type the right number."
 refusal:
   QuestionsChanged: The form has changed since you opened it. Check the answers, and send it again.
 field:

@@ -3,7 +3,7 @@ quick:
   retake: Ta nytt bilde
   reading: Leter etter strekkode …
   read: Lest fra strekkoden. Sjekk at nummeret stemmer.
-  not_read: Fant ingen strekkode. Skriv nummeret.
+  not_read: Fant ingen strekkode med serienummer. Skriv nummeret.
   differs: Strekkoden viser {number}. Sjekk nummeret.
   no_photo: Ta minst ett bilde.
   also: Dette melder du også
@@ -30,6 +30,7 @@ quick:
   bar_sent: er sendt.
   bar_receipt: Se kvitteringen
   bar_close: Lukk
+  several: "Bildet har flere strekkoder: {numbers}. Skriv det riktige nummeret."
 refusal:
   QuestionsChanged: Skjemaet er endret etter at du åpnet det. Se over svarene, og send på nytt.
 field:

@@ -3,7 +3,7 @@ quick:
   retake: Ta nytt bilete
   reading: Leitar etter strekkode …
   read: Lese frå strekkoden. Sjekk at nummeret stemmer.
-  not_read: Fann ingen strekkode. Skriv nummeret.
+  not_read: Fann ingen strekkode med serienummer. Skriv nummeret.
   differs: Strekkoden viser {number}. Sjekk nummeret.
   no_photo: Ta minst eitt bilete.
   also: Dette melder du òg
@@ -30,6 +30,7 @@ quick:
   bar_sent: er sendt.
   bar_receipt: Sjå kvitteringa
   bar_close: Lukk
+  several: "Biletet har fleire strekkodar: {numbers}. Skriv det rette nummeret."
 refusal:
   QuestionsChanged: Skjemaet er endra etter at du opna det. Sjå over svara, og send på nytt.
 field:

@@ -4,10 +4,14 @@
 #
 # The TLS proxy is the only entry point. The portal's containers have a read-only root and no capabilities; persistent data is in
 # named volumes. Requires `docker compose` 2.30 or newer, for env files in `raw` format.
+#
+# Compose recreates a container when its environment changes, but not when a mounted file does; checksums/ bridges the two.
+# The portal's images are named under `.invalid`, which no registry can have.
 
 name: entreprenorportalen
 
 x-process: &process
+  pull_policy: never
   restart: unless-stopped
   read_only: true
   tmpfs: [/tmp]
@@ -17,6 +21,7 @@ x-process: &process
   networks: [inside, outside]
 
 x-task: &task
+  pull_policy: never
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]
@@ -24,10 +29,17 @@ x-task: &task
   restart: "no"
   networks: [inside]
 
+# `up --build` skips an inactive profile, so a tool is built when it is run.
+x-tool: &tool
+  <<: *task
+  profiles: [tools]
+  pull_policy: build
+
 services:
   # Caddy obtains certificates automatically, for which ports 80 and 443 must be reachable.
   proxy:
     image: caddy:2.11.2
+    env_file: [{ path: "${SITE:?}/checksums/proxy.env", required: false }]
     ports: ["80:80", "443:443"]
     volumes:
       - ./proxy/Caddyfile:/etc/caddy/Caddyfile:ro
@@ -36,11 +48,12 @@ services:
     # The lifeline must be created first, because a volume takes its owner from the first container that mounts it.
     depends_on: [lifeline]
     restart: unless-stopped
-    networks: { outside: { ipv4_address: 172.30.78.2 } }
+    networks: { edge: {}, outside: { ipv4_address: 172.30.78.2 } }
 
   # The same major version as Debian 12, which the tests and the tools image's pg_dump use.
   postgres:
     image: postgres:15.18-bookworm
+    env_file: [{ path: "${SITE:?}/checksums/postgres.env", required: false }]
     command: [postgres, -c, max_connections=120, -c, shared_buffers=256MB]
     environment:
       POSTGRES_PASSWORD_FILE: /run/site/password
@@ -63,6 +76,7 @@ services:
   # RABBITMQ_TAG is for a site whose volume is newer than the tested version; start.sh refuses to downgrade it.
   rabbitmq:
     image: rabbitmq:${RABBITMQ_TAG:-4.2.5}
+    env_file: [{ path: "${SITE:?}/checksums/rabbitmq.env", required: false }]
     entrypoint: [sh, /etc/rabbitmq/start.sh, /var/lib/rabbitmq/mnesia, docker-entrypoint.sh]
     command: [rabbitmq-server]
     hostname: rabbitmq
@@ -84,6 +98,7 @@ services:
   # gateway's gRPC port has none either and cannot be bound separately, so only the holders of the S3 key are on its network.
   s3:
     image: chrislusf/seaweedfs:4.18
+    env_file: [{ path: "${SITE:?}/checksums/s3.env", required: false }]
     command:
       - server
       - -dir=/data
@@ -103,7 +118,7 @@ services:
   clamav:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: clamav }
-    image: entreprenorportalen/clamav
+    image: entreprenorportalen.invalid/clamav
     command: [clamd, --config-file=/etc/clamav/clamd.conf]
     volumes:
       - signatures:/data/signatures
@@ -113,7 +128,7 @@ services:
 
   freshclam:
     <<: *process
-    image: entreprenorportalen/clamav
+    image: entreprenorportalen.invalid/clamav
     command: [freshclam, --daemon, --config-file=/etc/clamav/freshclam.conf]
     volumes: [signatures:/data/signatures]
     networks: [outside]
@@ -121,13 +136,13 @@ services:
   topology:
     <<: *task
     build: { context: .., dockerfile: deploy/images/Containerfile, target: topology }
-    image: entreprenorportalen/topology
+    image: entreprenorportalen.invalid/topology
     env_file: [{ path: "${SITE:?}/env/topology.env", format: raw }]
     depends_on: { rabbitmq: { condition: service_healthy } }
 
   migrate-identity:
     <<: *task
-    image: entreprenorportalen/identity
+    image: entreprenorportalen.invalid/identity
     command: [python, -m, services.chassis.db.migrate, identity]
     env_file: [{ path: "${SITE:?}/env/migrate-identity.env", format: raw }]
     depends_on:
@@ -135,7 +150,7 @@ services:
 
   migrate-cases:
     <<: *task
-    image: entreprenorportalen/cases
+    image: entreprenorportalen.invalid/cases
     command: [python, -m, services.chassis.db.migrate, cases]
     env_file: [{ path: "${SITE:?}/env/migrate-cases.env", format: raw }]
     depends_on:
@@ -143,7 +158,7 @@ services:
 
   migrate-documents:
     <<: *task
-    image: entreprenorportalen/documents
+    image: entreprenorportalen.invalid/documents
     command: [python, -m, services.chassis.db.migrate, documents]
     env_file: [{ path: "${SITE:?}/env/migrate-documents.env", format: raw }]
     depends_on:
@@ -151,7 +166,7 @@ services:
 
   migrate-notify:
     <<: *task
-    image: entreprenorportalen/notify
+    image: entreprenorportalen.invalid/notify
     command: [python, -m, services.chassis.db.migrate, notify]
     env_file: [{ path: "${SITE:?}/env/migrate-notify.env", format: raw }]
     depends_on:
@@ -160,9 +175,11 @@ services:
   gateway:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: gateway }
-    image: entreprenorportalen/gateway
+    image: entreprenorportalen.invalid/gateway
     command: [python, -m, gateway]
-    env_file: [{ path: "${SITE:?}/env/gateway.env", format: raw }]
+    env_file:
+      - { path: "${SITE:?}/env/gateway.env", format: raw }
+      - { path: "${SITE:?}/checksums/gateway.env", required: false }
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
@@ -176,9 +193,11 @@ services:
   identity:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: identity }
-    image: entreprenorportalen/identity
+    image: entreprenorportalen.invalid/identity
     command: [python, -m, services.chassis.transport.run, identity]
-    env_file: [{ path: "${SITE:?}/env/identity.env", format: raw }]
+    env_file:
+      - { path: "${SITE:?}/env/identity.env", format: raw }
+      - { path: "${SITE:?}/checksums/identity.env", required: false }
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
@@ -190,9 +209,11 @@ services:
   cases:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: cases }
-    image: entreprenorportalen/cases
+    image: entreprenorportalen.invalid/cases
     command: [python, -m, services.chassis.transport.run, cases]
-    env_file: [{ path: "${SITE:?}/env/cases.env", format: raw }]
+    env_file:
+      - { path: "${SITE:?}/env/cases.env", format: raw }
+      - { path: "${SITE:?}/checksums/cases.env", required: false }
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
@@ -203,9 +224,11 @@ services:
   documents:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: documents }
-    image: entreprenorportalen/documents
+    image: entreprenorportalen.invalid/documents
     command: [python, -m, services.chassis.transport.run, documents]
-    env_file: [{ path: "${SITE:?}/env/documents.env", format: raw }]
+    env_file:
+      - { path: "${SITE:?}/env/documents.env", format: raw }
+      - { path: "${SITE:?}/checksums/documents.env", required: false }
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
@@ -219,9 +242,11 @@ services:
   notify:
     <<: *process
     build: { context: .., dockerfile: deploy/images/Containerfile, target: notify }
-    image: entreprenorportalen/notify
+    image: entreprenorportalen.invalid/notify
     command: [python, -m, services.chassis.transport.run, notify]
-    env_file: [{ path: "${SITE:?}/env/notify.env", format: raw }]
+    env_file:
+      - { path: "${SITE:?}/env/notify.env", format: raw }
+      - { path: "${SITE:?}/checksums/notify.env", required: false }
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
@@ -232,7 +257,7 @@ services:
 
   identity-relay:
     <<: *process
-    image: entreprenorportalen/identity
+    image: entreprenorportalen.invalid/identity
     command: [python, -m, services.chassis.relay, identity]
     env_file: [{ path: "${SITE:?}/env/identity-relay.env", format: raw }]
     depends_on:
@@ -241,7 +266,7 @@ services:
 
   cases-relay:
     <<: *process
-    image: entreprenorportalen/cases
+    image: entreprenorportalen.invalid/cases
     command: [python, -m, services.chassis.relay, cases]
     env_file: [{ path: "${SITE:?}/env/cases-relay.env", format: raw }]
     depends_on:
@@ -250,7 +275,7 @@ services:
 
   documents-relay:
     <<: *process
-    image: entreprenorportalen/documents
+    image: entreprenorportalen.invalid/documents
     command: [python, -m, services.chassis.relay, documents]
     env_file: [{ path: "${SITE:?}/env/documents-relay.env", format: raw }]
     depends_on:
@@ -259,7 +284,7 @@ services:
 
   notify-relay:
     <<: *process
-    image: entreprenorportalen/notify
+    image: entreprenorportalen.invalid/notify
     command: [python, -m, services.chassis.relay, notify]
     env_file: [{ path: "${SITE:?}/env/notify-relay.env", format: raw }]
     depends_on:
@@ -268,9 +293,11 @@ services:
 
   documents-inspector:
     <<: *process
-    image: entreprenorportalen/documents
+    image: entreprenorportalen.invalid/documents
     command: [python, -m, services.documents.inspector]
-    env_file: [{ path: "${SITE:?}/env/documents-inspector.env", format: raw }]
+    env_file:
+      - { path: "${SITE:?}/env/documents-inspector.env", format: raw }
+      - { path: "${SITE:?}/checksums/documents-inspector.env", required: false }
     volumes:
       - ${SITE:?}/keys/token-public.json:/data/keys/token-public.json:ro
       - ${SITE:?}/keys/seal-public.key:/data/keys/seal-public.key:ro
@@ -285,7 +312,7 @@ services:
 
   lifeline:
     <<: *process
-    image: entreprenorportalen/notify
+    image: entreprenorportalen.invalid/notify
     command: [python, -m, services.notify.lifeline]
     env_file: [{ path: "${SITE:?}/env/lifeline.env", format: raw }]
     volumes:
@@ -296,10 +323,9 @@ services:
 
   # docker compose run --rm backup [restore [NAME]]. Schedule it nightly on the host.
   backup:
-    <<: *task
-    profiles: [tools]
+    <<: *tool
     build: { context: .., dockerfile: deploy/images/Containerfile, target: tools }
-    image: entreprenorportalen/tools
+    image: entreprenorportalen.invalid/tools
     entrypoint: [python, -m, deploy.backup]
     command: [save]
     env_file: [{ path: "${SITE:?}/env/backup.env", format: raw }]
@@ -314,9 +340,9 @@ services:
 
   # docker compose run --rm follow VA-2026-000001
   follow:
-    <<: *task
-    profiles: [tools]
-    image: entreprenorportalen/tools
+    <<: *tool
+    build: { context: .., dockerfile: deploy/images/Containerfile, target: tools }
+    image: entreprenorportalen.invalid/tools
     entrypoint: [python, -m, deploy.follow]
     env_file: [{ path: "${SITE:?}/env/follow.env", format: raw }]
     depends_on:
@@ -324,10 +350,9 @@ services:
 
   # docker compose run --rm doctor [--test-phone NUMBER]. It reads the settings of every process.
   doctor:
-    <<: *task
-    profiles: [tools]
+    <<: *tool
     build: { context: .., dockerfile: deploy/images/Containerfile, target: doctor }
-    image: entreprenorportalen/doctor
+    image: entreprenorportalen.invalid/doctor
     entrypoint: [python, -m, deploy.doctor, --folder, /site]
     volumes:
       - ${SITE:?}/env:/site/env:ro
@@ -337,6 +362,7 @@ services:
 
   prometheus:
     image: prom/prometheus:v3.5.0
+    env_file: [{ path: "${SITE:?}/checksums/prometheus.env", required: false }]
     volumes:
       - ./prometheus:/etc/prometheus:ro
       - numbers:/prometheus
@@ -346,6 +372,7 @@ services:
   # Mails each alarm to ALARMS_TO.
   alertmanager:
     image: prom/alertmanager:v0.28.1
+    env_file: [{ path: "${SITE:?}/checksums/alertmanager.env", required: false }]
     command: [--config.file=/etc/alertmanager/site.json]
     volumes: ["${SITE:?}/alertmanager/site.json:/etc/alertmanager/site.json:ro"]
     restart: unless-stopped
@@ -354,6 +381,7 @@ services:
   # The dashboard, reachable only from the host: http://127.0.0.1:3000, user admin.
   grafana:
     image: grafana/grafana:12.0.0
+    env_file: [{ path: "${SITE:?}/checksums/grafana.env", required: false }]
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/site/password
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/overview.json
@@ -390,6 +418,9 @@ networks:
     internal: true
   storage:
     internal: true
+  # The proxy's published ports. Without IPv6 here, Docker relays all IPv6 visitors from one address, and they share a rate limit.
+  edge:
+    enable_ipv6: ${IPV6:-true}
   # Outbound access to Twilio, mail and the registers, and the link from the TLS proxy to the gateway. The proxy has a fixed
   # address, which TRUSTED_PROXIES names.
   outside:

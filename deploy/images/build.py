@@ -46,7 +46,7 @@ def podman(*arguments: str) -> str:
 
 def image(target: str) -> str:
     """Return the image name that compose.yaml uses for a Containerfile target."""
-    return f"entreprenorportalen/{target}"
+    return f"entreprenorportalen.invalid/{target}"
 
 
 def targets() -> list[str]:

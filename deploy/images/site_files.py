@@ -1,17 +1,20 @@
 """Generation of the environment files, passwords and keys that a site's containers read."""
 
+import hashlib
 import json
 import runpy
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from deploy.images.alarm_mail import alarm_mails
 from deploy.images.kubernetes_files import kubernetes_files
 from deploy.images.kubernetes_site import read_cluster
 from deploy.images.site_settings import container_environment, deployed, env_file, read_site
 from deploy.local.keys import ensure_keys
-from deploy.local.paths import PRIVATE_MODE, DataFolder
+from deploy.local.paths import PRIVATE_MODE, ROOT, DataFolder
 from deploy.local.processes import TOOLS
 from deploy.local.secret_store import open_secrets
 from deploy.local.settings import INTERNAL_PORTS, Instance
@@ -98,6 +101,22 @@ def site_files(site: Mapping[str, str], folder: DataFolder) -> dict[str, str]:
     return files
 
 
+def checksums(site: Path) -> dict[str, str]:
+    """Return an env file for each container, with a hash of the files that compose.yaml mounts."""
+    deploy, files = ROOT / "deploy", {}
+    for name, service in yaml.safe_load((deploy / "compose.yaml").read_text())["services"].items():
+        roots = {"${SITE:?}": site, ".": deploy}
+        volumes = (each.partition("/") for each in service.get("volumes", []))
+        mounted = [
+            roots[root] / rest.partition(":")[0] for root, _, rest in volumes if root in roots
+        ]
+        paths = [path for each in mounted for path in (each, *sorted(each.rglob("*")))]
+        if paths and "profiles" not in service:
+            digest = hashlib.sha256(b"\0".join(x.read_bytes() for x in paths if x.is_file()))
+            files[f"checksums/{name}.env"] = f"MOUNTED_FILES_SHA256={digest.hexdigest()}\n"
+    return files
+
+
 def write(site_file: Path, folder: DataFolder) -> None:
     """Write the keys and all generated files of a site into the folder."""
     site = read_site(site_file)
@@ -107,7 +126,12 @@ def write(site_file: Path, folder: DataFolder) -> None:
     ensure_keys(folder)
     for key in folder.keys.iterdir():
         key.chmod(READABLE_INSIDE)
-    for name, text in site_files(site, folder).items():
+    _write_all(folder, site_files(site, folder))
+    _write_all(folder, checksums(folder.root))
+
+
+def _write_all(folder: DataFolder, files: Mapping[str, str]) -> None:
+    for name, text in files.items():
         path = folder.root / name
         path.parent.mkdir(exist_ok=True)
         path.write_text(text)

@@ -20,7 +20,7 @@ from urllib.request import urlopen
 
 import yaml
 
-from deploy.images.build import build, podman
+from deploy.images.build import build, image, podman
 from deploy.images.site_settings import deployed
 from deploy.local import debian
 from deploy.local.description import Description
@@ -34,7 +34,10 @@ from deploy.local.testbed import Testbed
 SERVERS = ("postgres", "rabbitmq", "clamav", "sandbox")
 USER = 10001
 """The user id under which the portal runs in its containers."""
+ASSIGNED_USER = "54321:0"
+"""A user that the image does not know, as OpenShift assigns."""
 WRITTEN_TO = ("objects", "staging", "archive", "spool", "lifeline", "backups")
+RUN_OPTIONS = ("--network=host", "--ulimit=nofile=1024:1024", "--ulimit=nproc=500:500")
 READY_WITHIN = 120.0
 MAIN_JOB = ("-m", "pytest", "-q", "tests/journeys/test_main_job_api.py")
 SITE = ("-m", "pytest", "-q", "-rs", "tests/proofs/test_documented_commands.py")
@@ -44,6 +47,7 @@ def build_and_test() -> int:
     """Build the images, test them and take a backup. Return the first failing exit status."""
     debian.install(debian.CONTAINERS)
     build(ROOT / "var" / "images")
+    podman("run", "--rm", *RUN_OPTIONS, f"--user={ASSIGNED_USER}", image("cases"), "ls", "/data")
     with Testbed(SERVERS, seed=False) as bed:
         grant_container_access(bed.data)
         every = json.loads(Path(bed.here.environment_file).read_text())
@@ -88,7 +92,7 @@ def containers(here: Description, every: Mapping[str, dict[str, str]]) -> Iterat
 def run(process: Process, settings: Mapping[str, str], data: DataFolder, *arguments: str) -> str:
     """Run a container with compose.yaml's restrictions. For a task, wait and return its output."""
     container = compose()["services"][process.name]
-    options = ["--network=host", "--ulimit=nofile=1024:1024", "--ulimit=nproc=500:500"]
+    options = [*RUN_OPTIONS]
     options += ["--read-only", *(f"--tmpfs={place}" for place in container["tmpfs"])]
     options += [f"--cap-drop={right}" for right in container["cap_drop"]]
     options += [f"--security-opt={option}" for option in container["security_opt"]]

@@ -86,7 +86,10 @@ def definitions(passwords: dict[str, str]) -> dict[str, Any]:
         "users": [
             {
                 "name": name,
-                "password_hash": password_hash(passwords[name]),
+                # The passwords are random. A new salt would make Compose restart the broker.
+                "password_hash": password_hash(
+                    passwords[name], hashlib.sha256(name.encode()).digest()[:4]
+                ),
                 "hashing_algorithm": "rabbit_password_hashing_sha256",
                 "tags": ",".join(user.tags),
             }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import tempfile
@@ -88,6 +89,9 @@ def test_container_deployment_commands_work() -> None:
             "/old/files": str(place / "old"),
             " --build": "",  # already built; Docker's builder is unavailable
         }
+        prebuilt = {tool: {"pull_policy": "never"} for tool in ("backup", "follow", "doctor")}
+        (place / "prebuilt.yaml").write_text(json.dumps({"services": prebuilt}))
+        environment["COMPOSE_FILE"] = f"compose.yaml:{place / 'prebuilt.yaml'}"
         typed = Typed(environment, own)
         typed.run("python3 -m deploy.images")
         typed.run("export SITE=")
@@ -97,6 +101,11 @@ def test_container_deployment_commands_work() -> None:
             set_up = "docker compose exec identity"
             until(lambda: typed.ask(set_up)[0] == 0, within=300, what="identity")
             assert "https://operator." in typed.run(set_up)
+            assert has_ipv6_address(environment, place)
+            page = ("exec", "proxy", "grep", "-rq", "+4755500098", "/srv/lifeline/outage")
+            until(
+                lambda: compose(environment, place, *page) == 0, within=120, what="the error page"
+            )
             assert "no such case" in typed.run("docker compose run --rm -v")
             assert "Saved" in typed.run("docker compose run --rm backup")
             # Compose has recreated the servers by now, with new IP addresses.
@@ -109,6 +118,11 @@ def test_container_deployment_commands_work() -> None:
         finally:
             clean_up(environment, place)
     assert {each for each in commands() if each.startswith(CONTAINERS)} == typed.tried
+
+
+def has_ipv6_address(environment: dict[str, str], place: Path) -> bool:
+    """Return whether the engine can forward IPv6 connections to the proxy without relaying them."""
+    return compose(environment, place, "exec", "proxy", "grep", "^fd", "/proc/net/if_inet6") == 0
 
 
 def is_ready(environment: dict[str, str], place: Path) -> bool:

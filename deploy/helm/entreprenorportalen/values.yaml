@@ -129,7 +129,7 @@ ingress:
   extraHosts: []
   # One Secret with a certificate for all hosts. If empty, each host has its own, named HOST-tls, which cert-manager can fill.
   tlsSecret: ""
-  # The defaults are for ingress-nginx; docs/kubernetes.md lists what any controller must allow.
+  # docs/kubernetes.md sets up Traefik. The defaults serve sites that still run the retired ingress-nginx; other controllers ignore them.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 101m
     nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
@@ -155,6 +155,8 @@ networkPolicy:
     dns: { to: [], ports: [53] }
     # CloudNativePG's instances use the Kubernetes API.
     kubernetesApi: { to: [], ports: [443, 6443] }
+    # The object store to which CloudNativePG archives its write-ahead log, if postgres.extraSpec sets that up.
+    walArchive: { to: [], ports: [] }
     # freshclam's downloads from database.clamav.net.
     signatures: { to: [], ports: [443] }
     # The ports of the rest are generated. `web` is the telephone and login providers, the registers and the heartbeat monitor.

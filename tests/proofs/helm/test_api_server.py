@@ -175,3 +175,13 @@ def test_the_documented_function_starts_a_tool_with_arguments(
     [container] = job["spec"]["template"]["spec"]["containers"]
     assert container["env"] == [{"name": "ARGS", "value": "--test-phone 55500098"}]
     assert container["command"][-1].endswith("deploy.doctor --folder /site $ARGS")
+
+
+def test_turning_on_autoscaling_stops_no_replica(server, with_operators):
+    prepare(server, with_operators, "scaling")
+    upgrade = ("upgrade", "--install", NAME, CHART, *with_operators.options, "--namespace=scaling")
+    turn_on = [f"--set=processes.{name}.autoscaling.enabled=true" for name in ("gateway", "cases")]
+    for more in ([], turn_on, turn_on):
+        output_of(helm(*upgrade, *more, kubeconfig=str(server.kubeconfig)))
+        found = server.get("scaling", "deployments,statefulsets")
+        assert [found[f"{NAME}-{x}"]["spec"]["replicas"] for x in ("gateway", "cases")] == [3, 2]

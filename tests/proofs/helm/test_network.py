@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import product
 from urllib.parse import urlsplit
 
@@ -155,7 +155,7 @@ def test_only_the_inspector_reaches_fiks_io_and_only_if_it_is_set(release: Relea
 @pytest.mark.parametrize(
     ("namespace", "reached"),
     [
-        ("ingress-nginx", {("gateway", 8000), ("gateway", 8002)}),
+        ("traefik", {("gateway", 8000), ("gateway", 8002)}),
         ("cnpg-system", {("postgres", 5432), ("postgres", 8000)}),
         ("rabbitmq-system", {("rabbitmq", 15672)}),
         ("operators", set()),
@@ -204,3 +204,9 @@ def test_every_host_has_tls_and_a_fallback_that_outlives_the_gateways(release: R
         assert services["/"]["ports"][0]["targetPort"] == "http"
         assert services["/fallback"]["ports"][0]["targetPort"] == 8002
         assert services["/fallback"]["publishNotReadyAddresses"] is True
+
+
+def test_the_database_reaches_its_wal_archive_only_if_it_is_set(with_operators):
+    options = (*with_operators.options, "--set=networkPolicy.egress.walArchive.ports={9000}")
+    networks = map(Network, (with_operators, replace(with_operators, options=options)))
+    assert [each.allows(each.pods["postgres"], OUTSIDE, 9000) for each in networks] == [False, True]

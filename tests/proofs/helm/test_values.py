@@ -32,6 +32,7 @@ def test_all_missing_values_are_reported_at_once() -> None:
         ("postgres.image=postgresql:17.2", "/postgres/image"),
         ("rabbitmq.replicas=2", "/rabbitmq/replicas"),
         ("ingress.extraHosts={https://vestvik.test}", "/ingress/extraHosts/0"),
+        ("image.repository=entreprenorportalen", "must begin with a registry"),
         ("site.release=other", "generated for HELM_RELEASE=other"),
         ("processes.cases.replicas=20", "max_connections must be at least 884"),
         (
@@ -97,3 +98,11 @@ def test_queues_are_replicated_on_several_broker_nodes(
     }
 
     assert found == dict.fromkeys(("topology", "gateway", "lifeline"), clustered)
+
+
+def test_the_brokers_log_fits_three_times_below_its_memory_alarm(with_operators):
+    """The operator reports 80 % of the limit to the node, which raises its alarm at 60 %."""
+    [spec] = [each["spec"] for each in with_operators.of_kind("RabbitmqCluster").values()]
+    settings = dict(line.split(" = ") for line in spec["rabbitmq"]["additionalConfig"].splitlines())
+    limit = int(spec["resources"]["limits"]["memory"].removesuffix("Gi")) * 2**30
+    assert 3 * int(settings.get("raft.wal_max_size_bytes", 512 * 2**20)) < 0.8 * 0.6 * limit

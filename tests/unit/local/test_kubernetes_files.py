@@ -153,7 +153,7 @@ def test_the_charts_processes_are_those_of_compose() -> None:
     for name, row in table.items():
         settings = running[name].settings
         assert ["python", "-m", *row["module"]] == COMPOSE[name]["command"]
-        assert f"entreprenorportalen/{row['image']}" == COMPOSE[name]["image"]
+        assert f"entreprenorportalen.invalid/{row['image']}" == COMPOSE[name]["image"]
         assert row.get("database") == (
             running[name].service if "DATABASE_URL" in settings else None
         )

@@ -142,9 +142,9 @@ def test_container_command_and_dependencies_match_the_process_table(process: Pro
     container = COMPOSE["services"][process.name]
     if "command" in container:
         assert container["command"] == ["python", *process.command]
-    assert container["image"].removeprefix("entreprenorportalen/") in TARGETS
+    assert container["image"].removeprefix("entreprenorportalen.invalid/") in TARGETS
     settings = {"path": f"${{SITE:?}}/env/{process.name}.env", "format": "raw"}
-    assert container["env_file"] == [settings]
+    assert container["env_file"][0] == settings
     assert set(container["depends_on"]) == set(process.needs) - {"epmd"}
 
 
@@ -286,3 +286,29 @@ def test_a_site_whose_alarms_could_not_be_mailed_is_refused(
 ) -> None:
     with pytest.raises(CannotStart, match="ALARMS_SMTP"):
         alertmanager(filled_in, **own)
+
+
+def test_a_changed_file_changes_the_environment_of_its_containers(site, filled_in):
+    def environments():
+        return {
+            (name, Path(file["path"].replace("${SITE:?}", str(site.root))).read_text())
+            for name, container in COMPOSE["services"].items()
+            for file in container.get("env_file", [])
+        }
+
+    before = environments()
+    mounting = {name for name, each in COMPOSE["services"].items() if ":ro" in str(each)}
+    assert {name for name, text in before if "SHA256" in text} == mounting - {"doctor"}
+    filled_in.write_text(filled_in.read_text() + "ALARMS_TO=vakt@annen.test\n")
+    write(filled_in, site)
+    assert {name for name, _ in environments() - before} == {"alertmanager"}
+
+
+def test_the_portals_images_are_never_pulled_and_tools_follow_the_checkout():
+    built = {each["image"] for each in COMPOSE["services"].values() if "build" in each}
+    assert all(image.partition("/")[0].endswith(".invalid") for image in built)
+    for container in COMPOSE["services"].values():
+        if "profiles" in container:
+            assert (container["pull_policy"], "build" in container) == ("build", True)
+        elif container["image"] in built:
+            assert container["pull_policy"] == "never"

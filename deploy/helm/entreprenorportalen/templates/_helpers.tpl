@@ -61,6 +61,19 @@ matchLabels:
 {{ if dig "autoscaling" "enabled" false . }}true{{ end }}
 {{- end }}
 
+{{/* (root, kind, component, values). Under an autoscaler the live number is repeated, because a removed field falls back to 1. */}}
+{{- define "portal.replicas" -}}
+{{- $root := first . -}}
+{{- $values := last . -}}
+{{- if not (include "portal.autoscaled" $values) -}}
+replicas: {{ $values.replicas }}
+{{- else -}}
+{{- with lookup "apps/v1" (index . 1) $root.Release.Namespace (include "portal.name" (list $root (index . 2))) -}}
+replicas: {{ .spec.replicas | default $values.autoscaling.minReplicas }}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{- define "portal.maxReplicas" -}}
 {{ if include "portal.autoscaled" . }}{{ .autoscaling.maxReplicas }}{{ else }}{{ .replicas }}{{ end }}
 {{- end }}

@@ -14,8 +14,8 @@ metadata:
 spec:
   {{- if $.Values.maintenance }}
   replicas: 0
-  {{- else if not (include "portal.autoscaled" $values) }}
-  replicas: {{ $values.replicas }}
+  {{- else }}
+  {{- include "portal.replicas" (list $ "Deployment" $name $values) | nindent 2 }}
   {{- end }}
   selector:
     {{- include "portal.podSelector" (list $ $name) | nindent 4 }}

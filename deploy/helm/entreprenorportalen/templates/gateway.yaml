@@ -11,9 +11,7 @@ kind: StatefulSet
 metadata:
   {{- include "portal.metadata" (list . "gateway") | nindent 2 }}
 spec:
-  {{- if not (include "portal.autoscaled" $values) }}
-  replicas: {{ $values.replicas }}
-  {{- end }}
+  {{- include "portal.replicas" (list . "StatefulSet" "gateway" $values) | nindent 2 }}
   serviceName: {{ $name }}-peers
   selector:
     {{- include "portal.podSelector" (list . "gateway") | nindent 4 }}

@@ -52,6 +52,7 @@
 {{- end }}
 {{- if .Values.postgres.enabled }}
   {{- $_ := set $needs "postgres" (list "kubernetesApi") }}
+  {{- if dig "walArchive" "ports" list $policy.egress }}{{ $_ := set $needs "postgres" (list "kubernetesApi" "walArchive") }}{{ end }}
   {{- $_ := set $scraped "postgres" (list 9187) }}
 {{- end }}
 {{- if .Values.rabbitmq.enabled }}

@@ -9,11 +9,13 @@ secretBackend:
 rabbitmq:
   # With the default net_ticktime, a lost node is noticed only after a minute.
   # Reconciliation adds a node to the quorum queues that were declared before it joined.
+  # Quorum queues hold their log in memory. Three times its size must fit below the memory alarm, at 48 % of the pod's limit.
   additionalConfig: |
     definitions.import_backend = local_filesystem
     definitions.local.path = /etc/portal/definitions.json
     heartbeat = 20
     net_ticktime = 8
+    raft.wal_max_size_bytes = 64000000
     quorum_queue.continuous_membership_reconciliation.enabled = true
     quorum_queue.continuous_membership_reconciliation.target_group_size = {{ $values.replicas }}
 persistence:

@@ -7,6 +7,8 @@
 {{- end }}
 {{- if not (and .Values.image.repository .Values.image.tag) }}
   {{- $problems = append $problems "image.repository and image.tag must name the images that you built." }}
+{{- else if not (regexMatch "^([^/]*[.:]|localhost/)" .Values.image.repository) }}
+  {{- $problems = append $problems "image.repository must begin with a registry's host. Without one, the images are pulled from Docker Hub." }}
 {{- end }}
 {{- if and .Values.networkPolicy.enabled (not .Values.networkPolicy.from.ingress) }}
   {{- $problems = append $problems "networkPolicy.from.ingress must select the ingress controller's pods, or no request reaches the gateway." }}

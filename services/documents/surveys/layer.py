@@ -23,6 +23,7 @@ MAX_VERTICES = 100_000
 """The number of vertices in one object."""
 _FAULTS: dict[str, LayerFault | None] = {
     "cut_off": "cut_off",
+    "bad_number": "bad_number",
     "systems_mixed": "systems_mixed",
     "no_unit": "no_unit",
     "too_complex": "too_large",

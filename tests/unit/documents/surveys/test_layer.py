@@ -110,7 +110,7 @@ def test_geojson_has_one_object_for_each_line_and_polygon() -> None:
         (collection(LINE, totalFeatures="2"), "pipes", "incomplete"),
         (collection(LINE, links=[{"rel": "next"}]), "pipes", "incomplete"),
         (collection(LINE)[:-9], "pipes", "cut_off"),
-        (collection(feature("LineString", [["x", 1], [2, 3]])), "pipes", "damaged"),
+        (collection(feature("LineString", [["x", 1], [2, 3]])), "pipes", "bad_number"),
         (collection(IN_METRES), "pipes", "no_system"),
         (collection(IN_METRES, crs="EPSG:3006"), "pipes", "unknown_system"),
         (collection(SWAPPED, crs="EPSG:25832"), "pipes", "outside_norway"),

@@ -60,6 +60,7 @@ field:
   layer_systems_mixed: The file has several coordinate systems. Export everything in one.
   layer_no_unit: The SOSI header lacks ENHET.
   layer_outside_norway: The point {position} is outside Norway in {name}. Check the coordinate system, and that north and east are not swapped.
+  layer_bad_number: "A coordinate at line {line} is not a number (objects read: {objects})."
   layer_open_area: The polygon at line {line} is not closed.
   layer_no_pipes: The file has no lines. Is it a layer of areas?
   layer_no_areas: The file has no polygons. Is it a layer of pipes?

@@ -60,6 +60,7 @@ field:
   layer_systems_mixed: Filen har flere koordinatsystemer. Eksporter alt i det samme.
   layer_no_unit: SOSI-hodet mangler ENHET.
   layer_outside_norway: Punktet {position} ligger utenfor Norge i {name}. Sjekk koordinatsystemet, og at nord og øst ikke er byttet om.
+  layer_bad_number: "En koordinat ved linje {line} er ikke et tall (objekter lest: {objects})."
   layer_open_area: Flaten ved linje {line} er ikke lukket.
   layer_no_pipes: Filen har ingen linjer. Er den et lag med områder?
   layer_no_areas: Filen har ingen flater. Er den et lag med ledninger?

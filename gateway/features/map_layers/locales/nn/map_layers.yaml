@@ -60,6 +60,7 @@ field:
   layer_systems_mixed: Fila har fleire koordinatsystem. Eksporter alt i det same.
   layer_no_unit: SOSI-hovudet manglar ENHET.
   layer_outside_norway: Punktet {position} ligg utanfor Noreg i {name}. Sjekk koordinatsystemet, og at nord og aust ikkje er bytte om.
+  layer_bad_number: "Ein koordinat ved linje {line} er ikkje eit tal (objekt lesne: {objects})."
   layer_open_area: Flata ved linje {line} er ikkje lukka.
   layer_no_pipes: Fila har ingen linjer. Er ho eit lag med område?
   layer_no_areas: Fila har ingen flater. Er ho eit lag med leidningar?

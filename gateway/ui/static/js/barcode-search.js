@@ -17,6 +17,7 @@ const MAX_REGIONS = 8;
 const CROP = 900; // side, in pixels, to which a region is scaled
 const MARGIN = 1.5; // crop size relative to the region, which leaves room for the quiet zone
 const ROW_STEP = 5; // pixels between the rows in which linear codes are sought
+const MIN_BARS = 15; // after the first one, in a Code 128 with four digits
 const HINTS = new Map([[DecodeHintType.TRY_HARDER, true], [DecodeHintType.ASSUME_GS1, true]]);
 
 // Draw part of the picture, turned around its centre, and return the grey values.
@@ -95,16 +96,28 @@ function attempt(read) {
   }
 }
 
+// Yield the row once for each bar that follows a quiet zone, with everything before that bar erased.
+// ZXing 0.21 may mistake the start of a Code 128 if anything dark comes before it.
+function* fromEachStart(whole) {
+  const row = whole.clone();
+  const bars = [];
+  for (let x = row.getNextSet(0); x < row.getSize(); x = row.getNextSet(bars.at(-1).end)) bars.push({ start: x, end: row.getNextUnset(x) });
+  for (const [at, { start, end }] of bars.slice(0, -MIN_BARS).entries()) {
+    if (start - (bars[at - 1]?.end ?? -Infinity) > (bars[at + 3].start - start) / 2) yield row;
+    for (let x = start; x < end; x += 1) row.flip(x);
+  }
+}
+
 // ZXing stops at the first linear code, but labels stack several. A code counts if two rows agree on it.
 function linearCodes(bitmap) {
   const texts = [];
   const readers = [new Code128Reader(), new Code39Reader()];
   for (let y = 0; y < bitmap.getHeight(); y += ROW_STEP) {
     for (const row of attempt(() => bitmap.getBlackRow(y, null))) {
-      const read = () => readers.flatMap((reader) => attempt(() => reader.decodeRow(y, row, HINTS).getText()));
-      texts.push(...read());
+      const read = (rest) => readers.flatMap((reader) => attempt(() => reader.decodeRow(y, rest, HINTS).getText()));
+      const forwards = Array.from(fromEachStart(row), read);
       row.reverse();
-      texts.push(...read());
+      texts.push(...new Set([...forwards, ...Array.from(fromEachStart(row), read)].flat()));
     }
   }
   return texts.filter((text, at) => texts.indexOf(text) < at);

@@ -118,7 +118,10 @@ CONTAINERS = tuple(map(_program, ("podman", "runc", "debootstrap")))
 
 
 NETWORKS = Path("/usr/lib/podman")
-COMPOSE = tuple(Package(name, (NETWORKS / name).exists) for name in ("netavark", "aardvark-dns"))
+COMPOSE = (
+    *(Package(name, (NETWORKS / name).exists) for name in ("netavark", "aardvark-dns")),
+    Package("iptables", Path("/usr/sbin/iptables").exists),
+)
 """Podman's network and DNS helpers, which `docker compose` needs to resolve container names."""
 
 

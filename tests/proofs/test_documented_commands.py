@@ -52,6 +52,7 @@ def test_single_machine_commands_work() -> None:
             typed.own["VA-2026-000001"] = case["number"]
             assert "gateway" in typed.run("make status")
             assert "case_submitted" in typed.run("make follow")
+            assert "ok        Databases" in typed.ask("make doctor")[1]
             typed.run("make backup")
             typed.run("make down")
         assert "0 differences" in typed.run("make restore")

@@ -75,6 +75,12 @@ class SignInNeeded(GatewayRefusal):
     kind = "unauthenticated"
 
 
+class QuestionsChanged(GatewayRefusal):
+    """A stored one-page form answers questions that have since changed their meaning."""
+
+    kind = "conflict"
+
+
 class ScopeMissing(GatewayRefusal):
     """The API key lacks the required scope; facts: `needs`, empty if the route accepts no keys."""
 

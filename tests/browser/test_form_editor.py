@@ -101,10 +101,10 @@ def test_an_obligation_is_added_without_yaml(enter: Enter, width: int) -> None:
     page = admin.page
     admin.open("/katalog/VMAL/rediger/innstilling?avsnitt=quick")
     look(page, f"editor-quick-{width}")
-    admin.press("Kontroller, én side og arbeid")
+    page.get_by_role("link", name="Kontroller, én side og arbeid").click()
     duties = page.get_by_role("region", name="Plikter")
     duties.locator("summary").click()
-    admin.press("Egen plikt")
+    duties.get_by_role("link", name="Egen plikt").click()
     page.fill('[name="p.label.nb"]', f"Avlesning {width}")
     page.fill('[name="p.help.nb"]', "Les av måleren.")
     expect(group(admin, "Gjelder når svaret er")).to_be_hidden()

@@ -92,7 +92,7 @@ def test_a_case_type_is_left_out_of_the_public_journal(enter: Enter, bed: Descri
     journal = f"{bed.base_url}/public-journal.xml"
     title = httpx.get(f"{bed.base_url}/api/v1/catalogue/SAN").json()["title"]["nb"]
     until(lambda: title in httpx.get(journal).text, what="the published entries")
-    archivist = enter("operator", java_script_enabled=False)
+    archivist = enter("operator")
     archivist.log_in(*ARCHIVIST)
     archivist.open("/journal/offentlig")
     archivist.page.get_by_text("Sakstyper som ikke publiseres (0)").click()
@@ -114,7 +114,7 @@ def test_a_shielded_application_leaves_the_firms_page(enter: Enter, bed: Descrip
 
     assert MARKER in shown()
     number = re.findall(r"VA-\d{4}-\d{6}", firm.page.inner_text("main"))[0]
-    archivist = enter("operator", java_script_enabled=False)
+    archivist = enter("operator")
     archivist.log_in(*ARCHIVIST)
     page = archivist.page
     entry = page.get_by_role("link", name="Innsendt skjema")

@@ -17,8 +17,7 @@ from gateway.features.quick_form.answers import outdated_answers, read_answers
 from gateway.features.quick_form.files import upload_all
 from gateway.features.quick_form.form_page import FormState, form_page
 from gateway.features.quick_form.layout import page_fields, presets
-from gateway.platform.refusals import SignInNeeded
-from gateway.platform.rpc import RemoteRefusal
+from gateway.platform.refusals import QuestionsChanged, SignInNeeded
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import type_of
 from gateway.ui.forms import FAILURES, PostedForm, problem_for, read_form, with_idempotency_key
@@ -135,10 +134,10 @@ async def _save_and_go(
     return _accepted(request, f"/saker/{case_id}/{pages.get(wanted, 'rask')}")
 
 
-def _asked_again(outdated: list[str], case_type: CaseTypeView) -> RemoteRefusal:
+def _asked_again(outdated: list[str], case_type: CaseTypeView) -> QuestionsChanged:
     names = (view.name for view in page_fields(case_type) if view.name in outdated)
     errors = [FieldError(field=name, code="question_changed") for name in names]
-    return RemoteRefusal("QuestionsChanged", "conflict", errors=errors)
+    return QuestionsChanged(errors=errors)
 
 
 def _accepted(request: Request, path: str) -> Response:

@@ -20,10 +20,7 @@ WORDS = {"nb": "Melding", "nn": "Melding", "en": "Notice"}
 def show_case(
     bus: Bus, *timeline: TimelineEntry, fields: Sequence[FieldView] = (), **changes: Any
 ) -> CaseView:
-    """Stub a case with a one-step form, in progress unless `changes` overrides that.
-
-    Forms are cached by case type, so a case with fields needs its own type.
-    """
+    """Stub a case with a one-step form, in progress unless `changes` overrides that."""
     nothing = dict.fromkeys(
         ("zone", "caseworker", "expected_by", "due_at", "received_at", "complete_at",
          "zone_contact", "proposal", "decision"),

@@ -12,6 +12,7 @@ from httpx import ASGITransport, AsyncClient
 
 from gateway.app import build_app, build_gateway
 from gateway.settings import GatewaySettings
+from gateway.ui import case_type
 from services.identity.contract.types.utilities import Utilities, UtilityView
 from tests.unit.gateway.bus import Bus
 
@@ -38,6 +39,7 @@ def anyio_backend() -> str:
 
 @pytest.fixture
 def bus() -> Bus:
+    case_type._cache.clear()
     return Bus()
 
 

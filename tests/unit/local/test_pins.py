@@ -24,7 +24,7 @@ EXACT = r"""(?x)
 def test_every_third_party_image_has_an_exact_version() -> None:
     containerfile = (ROOT / "deploy" / "images" / "Containerfile").read_text()
     bases = re.findall(r"^ARG \w+=(\S+)", containerfile, re.M)
-    others = [each for each in compose()["services"].values() if "portalen/" not in each["image"]]
+    others = [each for each in compose()["services"].values() if ".invalid/" not in each["image"]]
 
     assert (len(bases), len(others)) == (3, len(names()))
     assert [image for image in [*bases, *names().values()] if not re.fullmatch(EXACT, image)] == []

@@ -145,7 +145,7 @@ def test_a_transformed_survey_is_on_the_map_where_it_was_measured(store: ObjectS
 def test_non_survey_file_is_refused() -> None:
     with pytest.raises(FileTypeNotAllowed) as refused:
         checked("plan.pdf", oversized(2048))
-    assert refused.value.facts == {"allowed": ["geojson", "gmi", "kof", "sos", "sosi"]}
+    assert refused.value.facts == {"allowed": ["geojson", "gmi", "json", "kof", "sos", "sosi"]}
     with pytest.raises(FileEmpty):
         checked("innmåling.sos", b"")
     with pytest.raises(FileTooLarge):

@@ -25,6 +25,7 @@ if (shown && !found?.checkVisibility()) return null;
 if (shown) found.scrollIntoView({ block: "center", behavior: "instant" });
 return found;
 """
+TEXTS = "return [...document.querySelectorAll(arguments[0])].map((each) => each.innerText)"
 PICKED = """
 const [selector, value] = arguments;
 const field = document.querySelector(selector);
@@ -79,7 +80,7 @@ class Tab(ABC):
 
     def text(self, selector: str) -> str:
         """Wait for an element and return its visible text."""
-        return str(self.ask("GetElementText", id=self._find(selector)))
+        return str(until(lambda: self.run(TEXTS, selector), what=selector)[0])
 
     def run(self, script: str, *arguments: Any) -> Any:
         """Run JavaScript in the page and return its result."""

@@ -6,7 +6,7 @@ import os
 import re
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +24,6 @@ COMMANDS = {
     "ElementClear": ("POST", "element/{id}/clear"),
     "ElementClick": ("POST", "element/{id}/click"),
     "ElementSendKeys": ("POST", "element/{id}/value"),
-    "GetElementText": ("GET", "element/{id}/text"),
 }
 STILL_SCROLLING = "element not interactable"
 ANY_CERTIFICATE = {"acceptInsecureCerts": True}
@@ -81,9 +80,8 @@ def webkit(profile: Path) -> Iterator[WebKit]:
         command = ["WebKitWebDriver", f"--port={port}"]
         with subprocess.Popen(command, env={**os.environ, **settings}) as driver:
             try:
-                page = WebKit(port)
-                yield page
-                page.close()
+                with closing(WebKit(port)) as page:
+                    yield page
             finally:
                 driver.terminate()
 

@@ -30,71 +30,72 @@ not_in_nav: |
   /repository/
 
 nav:
-  - Overview:
-      - index.md
+  - index.md
+  - Evaluate:
       - Features: features.md
+      - A firm's start page: behaviour/start-page.md
+      - The one-page form: behaviour/one-page-form.md
+      - The case form: behaviour/case-form.md
+      - Known answers and warnings: behaviour/answers.md
+      - The firm's case page: behaviour/firm-case-page.md
+      - The app and offline use: behaviour/app.md
       - Limits: limits.md
+      - Reliability: reliability.md
       - Performance: performance.md
-  - Install:
+  - Install and run:
       - Deployment: deployment.md
       - Kubernetes: kubernetes.md
-      - Checking an installation: doctor.md
-  - Configure:
       - Settings: configuration.md
       - Mail: providers/mail.md
       - Login providers and registers: providers/login.md
       - Telephone: providers/telephone.md
-      - Fiks IO: fiks-io.md
-      - Case types: case-types.md
-  - Administer:
-      - Reliability: reliability.md
+      - Checking an installation: doctor.md
       - Failover: failover.md
       - Tracing: tracing.md
       - Runbook: repository/deploy/runbook/README.md
-      - Privacy and accessibility: privacy.md
-      - Lifetimes and retention: periods.md
-      - Compatibility: compatibility.md
       - Changelog: repository/CHANGELOG.md
       - Security: repository/SECURITY.md
-  - Behaviour:
-      - Accounts and login: behaviour/accounts.md
-      - The one-page form: behaviour/one-page-form.md
-      - Known answers and warnings: behaviour/answers.md
-      - A firm's start page: behaviour/start-page.md
-      - The app and offline use: behaviour/app.md
-      - The case form: behaviour/case-form.md
+  - Casework:
       - The operator portal: behaviour/operator-portal.md
-      - Staff case page: behaviour/case-page.md
-      - The firm's case page: behaviour/firm-case-page.md
-      - Standard texts: behaviour/standard-texts.md
-      - The property page: properties.md
       - The case queue: behaviour/queue.md
+      - Staff case page: behaviour/case-page.md
+      - Objections: behaviour/objections.md
+      - Standard texts: behaviour/standard-texts.md
+      - Messages: behaviour/messages.md
+      - The property page: properties.md
+      - As-built data: as-built.md
+      - Reports: behaviour/reports.md
+  - Duty centre:
+      - Emergencies: behaviour/emergencies.md
+      - Shut-offs and alerts to residents: shut-offs.md
+  - Archive:
       - Files and the journal: behaviour/journal.md
       - Redaction: behaviour/redaction.md
       - Access requests: access-requests.md
-      - Archive: archive.md
       - Public journal: public-journal.md
+      - Archive: archive.md
+      - Fiks IO: fiks-io.md
       - Retention of cases: retention.md
-      - Shut-offs and alerts to residents: shut-offs.md
-      - Wording of letters and messages: wording.md
-      - Map layers: map-layers.md
-      - Fees: fees.md
+  - Administer:
+      - Accounts and login: behaviour/accounts.md
+      - Case types: case-types.md
       - Rules and opinions: behaviour/rules.md
-      - Objections: behaviour/objections.md
-      - Messages: behaviour/messages.md
-      - Reports: behaviour/reports.md
-      - Emergencies: behaviour/emergencies.md
+      - Wording of letters and messages: wording.md
+      - Fees: fees.md
+      - Map layers: map-layers.md
       - Publishing: behaviour/publishing.md
-  - API:
-      - HTTP API: api.md
+      - Privacy and accessibility: privacy.md
+      - Lifetimes of codes, links and data: periods.md
+  - Integrate:
       - From key to webhook: programmers-guide.md
+      - HTTP API: api.md
       - Change feed: feed.md
-      - As-built data: as-built.md
       - Webhooks: webhooks.md
+      - Compatibility: compatibility.md
   - Develop:
+      - Contributing: repository/CONTRIBUTING.md
       - Architecture: architecture.md
       - Testing: testing.md
-      - Contributing: repository/CONTRIBUTING.md
       - Services: repository/services/README.md
       - Gateway: repository/gateway/README.md
       - Decision records: repository/services/decisions/index.md

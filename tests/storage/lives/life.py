@@ -123,7 +123,7 @@ class Life:
         self.do("approver", DecideCase(**self.on), *self.proposed)
         for text, kind in zip(self.proposed, ("decision", "condition"), strict=False):
             text.kind = kind
-            text.readers |= {self.model.applicant}
+        self.model.add_readers()
 
     def approve(self):
         self.propose("approved_with_conditions")
@@ -146,6 +146,7 @@ class Life:
         self.case = self.call(self.model.applicant, invitation)
         self.do(firm, AnswerInvitation(party_id=self._party_id(firm), accept=True))
         self.model.parties.add(firm)
+        self.model.add_readers()
 
     def leave(self, firm):
         self.do(firm, EndParty(party_id=self._party_id(firm)))
@@ -158,11 +159,11 @@ class Life:
         model = self.model
         confirmed = [{"side": side, "by": "Leder", "how": "phone"} for side in ("former", "new")]
         self.explain("approver", TransferCase, orgnr=ORGNRS[firm], confirmations=confirmed)
-        model.texts[len(model.texts)].readers.add(firm)
         model.former[model.applicant], model.applicant = len(model.texts), firm
         model.former.pop(firm, None)
         model.parties.discard(firm)
         model.answers.pop("own_reference", None)
+        model.add_readers()
 
     def order(self, firm, kind, day):
         text = self.model.write("order", firm)
@@ -199,6 +200,7 @@ class Life:
     def lift(self, entry):
         self.do("staff", LiftShielding(document_id=entry, reason="Vurdert på nytt"))
         del self.model.shielded[entry]
+        self.model.add_readers()
 
     def lose_phone(self):
         self.call(

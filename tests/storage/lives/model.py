@@ -56,6 +56,12 @@ class Model:
         self.texts[text.number] = text
         return text
 
+    def add_readers(self):
+        """Call this when a firm gains access, since messages to it may repeat older texts."""
+        firms = {self.applicant, *self.parties}
+        for text in self.texts.values():
+            text.readers |= {firm for firm in firms if not self.secrecy(firm, text)}
+
     def found_in(self, content):
         return {self.texts[int(number)] for number in MARKER.findall(content)}
 

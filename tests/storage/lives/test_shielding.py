@@ -180,3 +180,18 @@ def test_a_case_type_is_published_without_its_address_or_not_at_all(life):
     assert (len(published(life)), published(life, "Storgata")) == (3, [])
     life.call("staff", SetPublicJournal(**on, omitted_types=["SAN"]))
     assert published(life) == []
+
+
+def test_a_new_firm_keeps_only_the_messages_sent_before_a_shielding(life, reader):
+    life.approve()
+    life.transfer("b")
+    life.order("b", "tapping", DAYS[0])
+    life.accept(life.case.orders[0])
+    owner = life.model.answers["owner_name"]
+    before = life.town.get("b", "/api/v1/me/export").text
+    life.shield(owner.entry)
+    life.move(life.case.orders[0], DAYS[1])
+    after = life.town.get("b", "/api/v1/me/export").text
+    assert after.count('"customer"') > before.count('"customer"')
+    assert after.count(str(owner)) == before.count(str(owner)) > 0
+    reader.read_all(life.model, life.ids, "b")

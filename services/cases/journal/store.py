@@ -12,6 +12,7 @@ from services.cases.model import (
     CaseMessage,
     DeliveredItem,
     FirmRequest,
+    JournalBackfill,
     JournalBacklog,
     LetterItem,
     Opinion,
@@ -23,16 +24,20 @@ BATCH_SIZE = 20
 
 def take_backlog(session: Session) -> Sequence[Case]:
     """Lock a batch of queued cases and remove them from the backlog."""
+    return _take(session, JournalBacklog) or _take(session, JournalBackfill)
+
+
+def _take(session: Session, queue: type[JournalBacklog | JournalBackfill]) -> Sequence[Case]:
     rows = session.scalars(
         select(Case)
-        .join(JournalBacklog, JournalBacklog.case_id == Case.id)
-        .order_by(JournalBacklog.case_id)
+        .join(queue, queue.case_id == Case.id)
+        .order_by(queue.case_id)
         .limit(BATCH_SIZE)
         .with_for_update(of=Case, skip_locked=True)
     ).all()
     if rows:
-        taken = JournalBacklog.case_id.in_([row.id for row in rows])
-        session.execute(delete(JournalBacklog).where(taken))
+        taken = queue.case_id.in_([row.id for row in rows])
+        session.execute(delete(queue).where(taken))
     return rows
 
 

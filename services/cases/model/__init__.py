@@ -18,7 +18,7 @@ from services.cases.model.fees import FeeLine, Price
 from services.cases.model.firm_requests import FirmRequest, TakeoverAttempt
 from services.cases.model.handling_rounds import HandlingRound, PublishedHandlingTime
 from services.cases.model.history import CaseExtension, CaseHistory, ClockInterval
-from services.cases.model.journal import DisposedCase, JournalBacklog
+from services.cases.model.journal import DisposedCase, JournalBackfill, JournalBacklog
 from services.cases.model.legacy_cases import (
     AwaitedParty,
     LegacyImportJob,
@@ -74,6 +74,7 @@ __all__ = [
     "FreezeReminder",
     "FreezeWindow",
     "HandlingRound",
+    "JournalBackfill",
     "JournalBacklog",
     "KnownFirm",
     "KnownPerson",

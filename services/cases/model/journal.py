@@ -18,6 +18,17 @@ class JournalBacklog(Base):
     case_id: Mapped[str] = mapped_column(ForeignKey("case.id"), primary_key=True)
 
 
+class JournalBackfill(Base):
+    """A case with kinds of records that release 0.3 did not journal.
+
+    That release still runs after the migration, and would take the case from `journal_backlog`.
+    """
+
+    __tablename__ = "journal_backfill"
+
+    case_id: Mapped[str] = mapped_column(ForeignKey("case.id"), primary_key=True)
+
+
 class DisposedCase(Base):
     """An immutable record that a case was deleted. The database deletes no history without it."""
 

@@ -59,6 +59,7 @@ def test_an_upgrade_adds_them_once(life):
     for _ in range(2):
         portal.sql("documents", "UPDATE access_request SET is_journalled = DEFAULT")
         portal.sql("cases", migration.QUEUE_JOURNALS)
+        portal.sql("cases", "DELETE FROM journal_backlog")  # release 0.3 is still running
         portal.sweep("restate_journals")
         portal.sweep("journal_access_requests")
         assert records(life) == expected

@@ -108,4 +108,5 @@ async def _copy(source: asyncio.StreamReader, target: asyncio.StreamWriter) -> N
         while data := await source.read(64 * 1024):
             target.write(data)
             await target.drain()
-    target.close()
+    if not target.is_closing():  # Python 3.11.2 cannot abort a TLS transport that was closed twice
+        target.close()

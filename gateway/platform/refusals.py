@@ -81,12 +81,6 @@ class QuestionsChanged(GatewayRefusal):
     kind = "conflict"
 
 
-class ScopeMissing(GatewayRefusal):
-    """The API key lacks the required scope; facts: `needs`, empty if the route accepts no keys."""
-
-    kind = "forbidden"
-
-
 class CsrfFailed(GatewayRefusal):
     """The request failed the CSRF token or origin check."""
 

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement
 
 from services.chassis.db import own_data, parked_events, trail
 from services.chassis.db.work import Work
-from services.chassis.messages import Nothing, RoleMissing
+from services.chassis.messages import Nothing
 from services.chassis.messages.housekeeping import (
     CanaryReply,
     CanaryRequest,
@@ -28,18 +28,16 @@ def canary(request: CanaryRequest, work: Work) -> CanaryReply:
 
 
 def list_parked(request: ListParkedRequest, work: Work) -> ParkedEvents:
-    """List the events that failed every attempt, newest first. Raises RoleMissing."""
+    """List the events that failed every attempt, newest first."""
     del request
-    _ensure_role(work, "administrator")
     return parked_events.list_of(work.session, work.actor.utility)
 
 
 def replay_parked(request: ReplayParkedRequest, work: Work) -> Nothing:
     """Retry a parked event, and record who requested it in the audit log.
 
-    Raises RoleMissing, and NoSuchParkedEvent if it was already replayed.
+    Raises NoSuchParkedEvent if it was already replayed.
     """
-    _ensure_role(work, "administrator")
     parked_events.replay(work.session, request.event_id, work.actor.utility, work.now)
     work.record("event_replayed", chain=f"inbox:{request.event_id}", facts={})
     return Nothing()
@@ -70,13 +68,7 @@ class Records:
         return self.list_activity(request, work)
 
     def list_trail(self, request: ListTrailRequest, work: Work) -> TrailPage:
-        """List the utility's audit log in this service, newest first. Raises RoleMissing."""
-        _ensure_role(work, "administrator", "auditor")
+        """List the utility's audit log in this service, newest first."""
         return trail.page(
             work.session, work.actor.utility, request, self.chain_names, *self.conditions
         )
-
-
-def _ensure_role(work: Work, *roles: str) -> None:
-    if work.actor.audience != "operator" or not work.actor.has(*roles):
-        raise RoleMissing(needs=list(roles))

@@ -51,7 +51,7 @@ def answered_by_chassis(service: str) -> dict[str, str]:
     return {
         spec.name: spec.request.__name__
         for spec in _declared(service, OperationSpec)
-        if spec.run.__module__ == housekeeping.__name__
+        if spec.function.__module__ == housekeeping.__name__
     }
 
 

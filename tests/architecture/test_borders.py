@@ -9,10 +9,10 @@ from fastapi import APIRouter, FastAPI
 from fastapi.routing import APIRoute, iter_route_contexts
 
 from gateway.platform.session.access import Public, SignedIn, access_of
-from gateway.platform.session.scopes import SCOPE_OF
 from gateway.routes import add_routes
 from tests.architecture.verdict import none_of
 from tests.proofs.borders import rules as borders
+from tests.support.scopes import SCOPE_OF
 
 WHAT_TO_DO = "not classified; put it under a rule of tests/proofs/borders/borders.yaml"
 
@@ -58,9 +58,7 @@ def test_routes_open_to_api_keys_have_a_scope() -> None:
     """Check every route statically, since only `make proofs` requests all of them with a key."""
     open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
     closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
-    none_of(
-        sorted(f"{route}: has no scope in gateway/platform/session/scopes.py" for route in closed)
-    )
+    none_of(sorted(f"{route}: its request declares no scope" for route in closed))
 
 
 def test_a_new_route_is_found() -> None:

@@ -6,7 +6,7 @@ from typing import Annotated, get_args
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, contractor
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import contractor_pages
@@ -14,7 +14,7 @@ from services.identity.contract.operations.api_keys import CreateApiKey, ListApi
 from services.identity.contract.types.api_keys import ApiScope, NewApiKey
 
 router = contractor_pages()
-FirmAdmin = Annotated[Caller, contractor("firm_admin")]
+FirmAdmin = Annotated[Caller, access_to(CreateApiKey)]
 PATH = "/foretak/api-nokler"
 DAYS = (30, 90, 180, 365)
 

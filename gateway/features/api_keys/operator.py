@@ -6,7 +6,7 @@ from typing import Annotated, get_args
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -18,7 +18,7 @@ from services.identity.contract.operations.api_keys import (
 from services.identity.contract.types.api_keys import NewApiKey, UtilityScope
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(CreateUtilityKey)]
 Reader = Annotated[Caller, operator("administrator", "auditor")]
 PATH = "/api-nokler"
 DAYS = (30, 90, 180, 365)

@@ -8,7 +8,7 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.identity.contract.operations.api_keys import (
     CreateUtilityKey,
     ListUtilityKeys,
@@ -17,12 +17,10 @@ from services.identity.contract.operations.api_keys import (
 from services.identity.contract.types.api_keys import ApiKeys, NewApiKey
 
 router = resource("api keys", *WRITES)
-Reader = Annotated[Caller, operator("administrator", "auditor")]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/operator/api-keys", summary="List the utility's own active API keys")
-async def list_utility_keys(caller: Reader) -> ApiKeys:
+async def list_utility_keys(caller: Annotated[Caller, access_to(ListUtilityKeys)]) -> ApiKeys:
     return await caller.call(ListUtilityKeys())
 
 
@@ -32,7 +30,8 @@ async def list_utility_keys(caller: Reader) -> ApiKeys:
     summary="Create an API key for the utility; its secret is returned only once",
 )
 async def create_utility_key(
-    caller: Administrator, request: Annotated[CreateUtilityKey, from_body(CreateUtilityKey)]
+    caller: Annotated[Caller, access_to(CreateUtilityKey)],
+    request: Annotated[CreateUtilityKey, from_body(CreateUtilityKey)],
 ) -> NewApiKey:
     return await caller.call(request)
 
@@ -40,6 +39,8 @@ async def create_utility_key(
 @router.delete(
     "/operator/api-keys/{key_id}", status_code=204, summary="Revoke one of the utility's API keys"
 )
-async def revoke_utility_key(caller: Administrator, key_id: PathId) -> Response:
+async def revoke_utility_key(
+    caller: Annotated[Caller, access_to(RevokeUtilityKey)], key_id: PathId
+) -> Response:
     await caller.call(RevokeUtilityKey(key_id=key_id))
     return Response(status_code=204)

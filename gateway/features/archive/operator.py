@@ -8,11 +8,11 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
-from services.documents.contract.archive import ARCHIVE_READERS, ARCHIVE_ROLES, MANUAL_CAUSES
+from services.documents.contract.archive import ARCHIVE_ROLES, MANUAL_CAUSES
 from services.documents.contract.operations import GetDocument
 from services.documents.contract.operations.archive import (
     ConfirmHandover,
@@ -25,8 +25,8 @@ from services.documents.contract.operations.archive import (
 )
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*ARCHIVE_READERS)]
-Archivist = Annotated[Caller, operator(*ARCHIVE_ROLES)]
+Reader = Annotated[Caller, access_to(ListHandovers)]
+Archivist = Annotated[Caller, access_to(ResendHandovers)]
 
 
 @router.get("/arkiv")

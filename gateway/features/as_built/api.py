@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Annotated
 
 from fastapi import Request, Response
 from starlette.background import BackgroundTask
@@ -12,15 +13,15 @@ from gateway.features.documents.case_archive import ZipEntry, stream_zip
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import SANDBOX, disposition
 from gateway.platform.api.router import SESSION, resource
-from gateway.platform.refusals import ScopeMissing
-from gateway.platform.session import Caller, SignedIn
+from gateway.platform.session import Caller, access_to
 from gateway.platform.state import gateway_of
 from gateway.ui.as_built import compare_survey
 from services.cases.contract.operations.as_built import GetAsBuiltBasis
 from services.chassis.messages.as_built import AsBuiltBasis
+from services.chassis.messages.refusal import ScopeMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.as_built import AsBuiltPackage, SurveyComparison
-from services.documents.contract.operations.as_built import OpenAsBuiltPackage
+from services.documents.contract.operations.as_built import CompareSurvey, OpenAsBuiltPackage
 
 router = resource("surveys", *SESSION, 409)
 
@@ -30,7 +31,9 @@ router = resource("surveys", *SESSION, 409)
     summary="Compare the delivered survey with the permit",
     description="A key also needs the scope `cases:read`.",
 )
-async def get_survey_comparison(caller: SignedIn, case_id: PathId) -> SurveyComparison:
+async def get_survey_comparison(
+    caller: Annotated[Caller, access_to(CompareSurvey)], case_id: PathId
+) -> SurveyComparison:
     return await compare_survey(caller, await _basis(caller, case_id))
 
 
@@ -46,7 +49,9 @@ async def get_survey_comparison(caller: SignedIn, case_id: PathId) -> SurveyComp
         }
     },
 )
-async def read_as_built_package(http: Request, caller: SignedIn, case_id: PathId) -> Response:
+async def read_as_built_package(
+    http: Request, caller: Annotated[Caller, access_to(OpenAsBuiltPackage)], case_id: PathId
+) -> Response:
     basis, objects = await _basis(caller, case_id), gateway_of(http).objects
     package = await caller.call(OpenAsBuiltPackage(basis=basis))
     return StreamingResponse(

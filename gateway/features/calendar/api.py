@@ -9,7 +9,7 @@ from fastapi import Query, Request, Response
 from gateway.features.calendar.feed import feed_url, read_feed
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Public, SignedIn
+from gateway.platform.session import Caller, Public, SignedIn, access_to
 from services.cases.contract.operations.calendar import GetCalendar
 from services.cases.contract.types.calendar import Calendar
 from services.identity.contract.operations.calendars import (
@@ -29,7 +29,9 @@ class OpenCalendarAddress(CalendarAddressView):
 
 
 @router.get("/calendar", summary="List orders, planned starts and deadlines by day")
-async def get_calendar(caller: SignedIn, request: Annotated[GetCalendar, Query()]) -> Calendar:
+async def get_calendar(
+    caller: Annotated[Caller, access_to(GetCalendar)], request: Annotated[GetCalendar, Query()]
+) -> Calendar:
     return await caller.call(request)
 
 

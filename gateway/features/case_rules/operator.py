@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 from fastapi import Query, Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -26,7 +26,7 @@ from services.cases.contract.types.case_rules import CaseRuleKind, RuleTerms
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(AddCaseRule)]
 TypeCode = Annotated[str, Query(pattern=r"^[A-Za-z0-9_-]{0,20}$")]
 ANSWER = "answers."
 """Prefix of the form fields that hold a question's allowed answers."""

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.cases.contract.operations.case_rules import (
     AddCaseRule,
     DeleteCaseRule,
@@ -20,7 +20,6 @@ from services.cases.contract.types.case_rules import CaseRules, CaseRuleVersions
 
 router = resource("operator: routing and acceptance rules", *WRITES)
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
 RULE = "/operator/case-rules/{rule_id}"
 
 
@@ -31,28 +30,31 @@ async def list_case_rules(caller: Staff) -> CaseRules:
 
 @router.post("/operator/case-rules", summary="Add a rule", status_code=201)
 async def add_case_rule(
-    caller: Administrator, request: Annotated[AddCaseRule, from_body(AddCaseRule)]
+    caller: Annotated[Caller, access_to(AddCaseRule)],
+    request: Annotated[AddCaseRule, from_body(AddCaseRule)],
 ) -> CaseRuleView:
     return await caller.call(request)
 
 
 @router.put(RULE, summary="Save a new version of a rule")
 async def set_case_rule(
-    caller: Administrator, request: Annotated[SetCaseRule, from_body(SetCaseRule, "rule_id")]
+    caller: Annotated[Caller, access_to(SetCaseRule)],
+    request: Annotated[SetCaseRule, from_body(SetCaseRule, "rule_id")],
 ) -> CaseRuleView:
     return await caller.call(request)
 
 
 @router.put(f"{RULE}/enabled", summary="Switch a rule on or off")
 async def switch_case_rule(
-    caller: Administrator, request: Annotated[SwitchCaseRule, from_body(SwitchCaseRule, "rule_id")]
+    caller: Annotated[Caller, access_to(SwitchCaseRule)],
+    request: Annotated[SwitchCaseRule, from_body(SwitchCaseRule, "rule_id")],
 ) -> CaseRuleView:
     return await caller.call(request)
 
 
 @router.put(f"{RULE}/position", summary="Change the order in which rules are tried")
 async def reorder_case_rule(
-    caller: Administrator,
+    caller: Annotated[Caller, access_to(ReorderCaseRule)],
     request: Annotated[ReorderCaseRule, from_body(ReorderCaseRule, "rule_id")],
 ) -> CaseRules:
     return await caller.call(request)
@@ -64,5 +66,7 @@ async def list_case_rule_versions(caller: Staff, rule_id: PathId) -> CaseRuleVer
 
 
 @router.delete(RULE, summary="Delete a rule; its versions remain readable")
-async def delete_case_rule(caller: Administrator, rule_id: PathId) -> CaseRules:
+async def delete_case_rule(
+    caller: Annotated[Caller, access_to(DeleteCaseRule)], rule_id: PathId
+) -> CaseRules:
     return await caller.call(DeleteCaseRule(rule_id=rule_id))

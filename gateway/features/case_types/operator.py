@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.form_fields import ShownField, shown_fields
 from gateway.ui.forms import FAILURES, PostedForm, on_refusal, problem_for, read_form, submit
 from gateway.ui.page import page, redirect
@@ -26,7 +26,7 @@ from services.cases.contract.types.publishing import TypeReport, TypeVersionRow
 from services.chassis.messages import FieldError, InvalidRequest
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(ListTypeVersions)]
 
 
 @router.get("/katalog")

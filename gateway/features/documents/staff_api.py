@@ -11,8 +11,7 @@ from gateway.features.documents.journal_export import stream_journal_csv
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
-from gateway.platform.session import Caller, operator
-from services.cases.contract.readers import STAFF_READERS
+from gateway.platform.session import Caller, access_to, operator
 from services.documents.contract.journals import JournalPage
 from services.documents.contract.operations import (
     FindRedactionMatches,
@@ -29,13 +28,12 @@ from services.documents.contract.types import DocumentView, LegalBases
 
 router = resource("operator: journal", *WRITES)
 Staff = Annotated[Caller, operator()]
-Reader = Annotated[Caller, operator(*STAFF_READERS)]
-Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
-Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator", "archivist")]
 
 
 @router.get("/operator/journal", summary="List journal entries across all cases")
-async def list_journal(caller: Reader, request: Annotated[ListJournal, Query()]) -> JournalPage:
+async def list_journal(
+    caller: Annotated[Caller, access_to(ListJournal)], request: Annotated[ListJournal, Query()]
+) -> JournalPage:
     return await caller.call(request)
 
 
@@ -46,7 +44,7 @@ async def list_journal(caller: Reader, request: Annotated[ListJournal, Query()])
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_journal(
-    caller: Reader, request: Annotated[ListJournal, Query()]
+    caller: Annotated[Caller, access_to(ListJournal)], request: Annotated[ListJournal, Query()]
 ) -> StreamingResponse:
     first = await caller.call(request)  # fail before streaming; later errors abort the download
     return StreamingResponse(
@@ -63,21 +61,24 @@ async def list_legal_bases(caller: Staff) -> LegalBases:
 
 @router.post("/operator/documents/{document_id}/shield", summary="Shield a document")
 async def shield_document(
-    caller: Shielder, request: Annotated[ShieldDocument, from_body(ShieldDocument, "document_id")]
+    caller: Annotated[Caller, access_to(ShieldDocument)],
+    request: Annotated[ShieldDocument, from_body(ShieldDocument, "document_id")],
 ) -> DocumentView:
     return await caller.call(request)
 
 
 @router.post("/operator/documents/{document_id}/correct", summary="Correct a journal entry")
 async def correct_entry(
-    caller: Shielder, request: Annotated[CorrectEntry, from_body(CorrectEntry, "document_id")]
+    caller: Annotated[Caller, access_to(CorrectEntry)],
+    request: Annotated[CorrectEntry, from_body(CorrectEntry, "document_id")],
 ) -> DocumentView:
     return await caller.call(request)
 
 
 @router.post("/operator/documents/{document_id}/lift", summary="Lift a document's shielding")
 async def lift_shielding(
-    caller: Shielder, request: Annotated[LiftShielding, from_body(LiftShielding, "document_id")]
+    caller: Annotated[Caller, access_to(LiftShielding)],
+    request: Annotated[LiftShielding, from_body(LiftShielding, "document_id")],
 ) -> DocumentView:
     return await caller.call(request)
 
@@ -87,14 +88,16 @@ async def lift_shielding(
     summary="Mark an internal document as followed up",
 )
 async def settle_follow_up(
-    caller: Handler, request: Annotated[SettleFollowUp, from_body(SettleFollowUp, "document_id")]
+    caller: Annotated[Caller, access_to(SettleFollowUp)],
+    request: Annotated[SettleFollowUp, from_body(SettleFollowUp, "document_id")],
 ) -> DocumentView:
     return await caller.call(request)
 
 
 @router.post("/operator/documents/{document_id}/redact", summary="Add a redacted copy of a PDF")
 async def redact_document(
-    caller: Shielder, request: Annotated[RedactDocument, from_body(RedactDocument, "document_id")]
+    caller: Annotated[Caller, access_to(RedactDocument)],
+    request: Annotated[RedactDocument, from_body(RedactDocument, "document_id")],
 ) -> DocumentView:
     return await caller.call(request)
 
@@ -104,7 +107,7 @@ async def redact_document(
     summary="List what a redaction would remove, and the pages without text",
 )
 async def find_redaction_matches(
-    caller: Shielder,
+    caller: Annotated[Caller, access_to(FindRedactionMatches)],
     request: Annotated[FindRedactionMatches, from_body(FindRedactionMatches, "document_id")],
 ) -> RedactionMatches:
     return await caller.call(request)

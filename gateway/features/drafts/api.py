@@ -9,7 +9,7 @@ from fastapi import Response
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Contractor
+from gateway.platform.session import Caller, Contractor, access_to
 from services.cases.contract.operations.drafts import (
     CompareDraft,
     DeleteDraft,
@@ -37,7 +37,9 @@ async def list_draft_versions(caller: Contractor, case_id: PathId) -> DraftVersi
 
 
 @router.delete("/cases/{case_id}/form", status_code=204, summary="Delete a draft and its files")
-async def delete_draft(caller: Contractor, case_id: PathId) -> Response:
+async def delete_draft(
+    caller: Annotated[Caller, access_to(DeleteDraft)], case_id: PathId
+) -> Response:
     await caller.call(DeleteDraft(case_id=case_id))
     return Response(status_code=204)
 
@@ -51,7 +53,8 @@ async def restore_draft(
 
 @router.post("/cases/{case_id}/form/files", status_code=204, summary="Attach a file to a draft")
 async def attach_file(
-    caller: Contractor, request: Annotated[AttachFile, from_body(AttachFile, "case_id")]
+    caller: Annotated[Caller, access_to(AttachFile)],
+    request: Annotated[AttachFile, from_body(AttachFile, "case_id")],
 ) -> Response:
     await caller.call(request)
     return Response(status_code=204)

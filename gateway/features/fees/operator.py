@@ -9,12 +9,11 @@ from urllib.parse import urlencode
 from fastapi import Request, Response
 
 from gateway.platform.rpc import RemoteRefusal
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, problem_for, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.fees import (
-    FEE_READERS,
     MAX_AMOUNT_ORE,
     AddPrice,
     GetInvoiceBasis,
@@ -27,8 +26,8 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import parse_number
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*FEE_READERS)]
-Administrator = Annotated[Caller, operator("administrator")]
+Reader = Annotated[Caller, access_to(GetPriceList)]
+Administrator = Annotated[Caller, access_to(AddPrice)]
 
 
 @router.get("/priser")

@@ -10,11 +10,9 @@ from gateway.features.fees.export import export
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import validate
 from services.cases.contract.operations.fees import (
-    FEE_READERS,
-    INVOICE_READERS,
     AddPrice,
     GetInvoiceBasis,
     GetPriceList,
@@ -26,9 +24,6 @@ from services.chassis.messages import Message
 from services.chassis.norway import Day
 
 router = resource("operator: fees", *WRITES)
-Reader = Annotated[Caller, operator(*FEE_READERS)]
-InvoiceReader = Annotated[Caller, operator(*INVOICE_READERS)]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 class Waiver(Message):
@@ -38,23 +33,28 @@ class Waiver(Message):
 
 
 @router.get("/operator/prices", summary="Get the price list")
-async def get_price_list(caller: Reader) -> PriceList:
+async def get_price_list(caller: Annotated[Caller, access_to(GetPriceList)]) -> PriceList:
     return await caller.call(GetPriceList())
 
 
 @router.post("/operator/prices", summary="Add a price from a date")
-async def add_price(caller: Administrator, request: Annotated[AddPrice, STRICT_JSON]) -> PriceList:
+async def add_price(
+    caller: Annotated[Caller, access_to(AddPrice)], request: Annotated[AddPrice, STRICT_JSON]
+) -> PriceList:
     return await caller.call(request)
 
 
 @router.delete("/operator/prices/{price_id}", summary="Remove a price that does not apply yet")
-async def remove_price(caller: Administrator, price_id: str) -> PriceList:
+async def remove_price(
+    caller: Annotated[Caller, access_to(RemovePrice)], price_id: str
+) -> PriceList:
     return await caller.call(validate(RemovePrice, {"price_id": price_id}))
 
 
 @router.get("/operator/invoice-basis", summary="List the charges and credits of a period")
 async def get_invoice_basis(
-    caller: InvoiceReader, request: Annotated[GetInvoiceBasis, Query()]
+    caller: Annotated[Caller, access_to(GetInvoiceBasis)],
+    request: Annotated[GetInvoiceBasis, Query()],
 ) -> InvoiceBasis:
     return await caller.call(request)
 
@@ -66,14 +66,18 @@ async def get_invoice_basis(
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_invoice_basis(
-    caller: InvoiceReader, since: Day | None = None, until: Day | None = None
+    caller: Annotated[Caller, access_to(GetInvoiceBasis)],
+    since: Day | None = None,
+    until: Day | None = None,
 ) -> Response:
     return await export(caller, since, until)
 
 
 @router.post("/operator/invoice-basis/{line_id}/waive", summary="Cancel a charge with a credit")
 async def waive_invoice_line(
-    caller: Administrator, line_id: str, body: Annotated[Waiver, STRICT_JSON]
+    caller: Annotated[Caller, access_to(WaiveInvoiceLine)],
+    line_id: str,
+    body: Annotated[Waiver, STRICT_JSON],
 ) -> InvoiceLine:
     values = {"line_id": line_id, "reason": body.reason}
     return await caller.call(validate(WaiveInvoiceLine, values))

@@ -6,13 +6,12 @@ from typing import Annotated
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.cases.contract.operations.firm_requests import AnswerTimeRequest, ListTimeRequests
 from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView
 
 router = resource("operator: requests", *WRITES)
 Staff = Annotated[Caller, operator()]
-Caseworker = Annotated[Caller, operator("caseworker", "approver")]
 
 
 @router.get("/operator/time-requests", summary="List the waiting requests for more time")
@@ -24,7 +23,7 @@ async def list_time_requests(caller: Staff) -> FirmRequests:
     "/operator/time-requests/{firm_request_id}/answer", summary="Grant or refuse more time"
 )
 async def answer_time_request(
-    caller: Caseworker,
+    caller: Annotated[Caller, access_to(AnswerTimeRequest)],
     request: Annotated[AnswerTimeRequest, from_body(AnswerTimeRequest, "firm_request_id")],
 ) -> FirmRequestView:
     return await caller.call(request)

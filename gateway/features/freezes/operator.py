@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -16,8 +16,8 @@ from services.cases.contract.operations.freezes import ChangeFreeze, ListFreezes
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Exempter = Annotated[Caller, operator("zone_operator", "approver")]
-Administrator = Annotated[Caller, operator("administrator")]
+Exempter = Annotated[Caller, access_to(GrantExemption)]
+Administrator = Annotated[Caller, access_to(PlanFreeze)]
 
 
 @router.get("/nedetid")

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.identity.contract.operations.utilities import (
     GetRememberPolicy,
     SetRememberPolicy,
@@ -16,7 +16,6 @@ from services.identity.contract.types.utilities import RememberPolicyView, TwoFa
 
 router = resource("operator: two factors", *WRITES)
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.put(
@@ -24,7 +23,8 @@ Administrator = Annotated[Caller, operator("administrator")]
     summary="Set the announced date and reason for two-factor login (never disables it)",
 )
 async def set_two_factor_policy(
-    caller: Administrator, request: Annotated[SetTwoFactorPolicy, from_body(SetTwoFactorPolicy)]
+    caller: Annotated[Caller, access_to(SetTwoFactorPolicy)],
+    request: Annotated[SetTwoFactorPolicy, from_body(SetTwoFactorPolicy)],
 ) -> TwoFactorPolicy:
     return await caller.call(request)
 
@@ -39,6 +39,7 @@ async def get_remember_policy(caller: Staff) -> RememberPolicyView:
     summary="Set how long firms' devices are remembered (a shorter period applies at once)",
 )
 async def set_remember_policy(
-    caller: Administrator, request: Annotated[SetRememberPolicy, from_body(SetRememberPolicy)]
+    caller: Annotated[Caller, access_to(SetRememberPolicy)],
+    request: Annotated[SetRememberPolicy, from_body(SetRememberPolicy)],
 ) -> RememberPolicyView:
     return await caller.call(request)

@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from gateway.features.manual.manual import manual_with, read
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.platform.state import gateway_of
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.settings import Portal
@@ -37,7 +37,7 @@ from services.notify.contract.operations.manual import (
 from services.notify.contract.types.manual import ManualChapter
 
 router = operator_pages()
-Editor = Annotated[Caller, operator("editor")]
+Editor = Annotated[Caller, access_to(ListManualQuestions)]
 HOME = "/hjelpesider"
 NEW = "ny"
 """The placeholder slug of a chapter that has not been saved yet."""

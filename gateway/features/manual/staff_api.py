@@ -8,7 +8,7 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.manual.shipped import fingerprint
 from services.notify.contract.operations.manual import (
     DropManualChapter,
@@ -35,13 +35,15 @@ async def list_own_manual(caller: Editor) -> ManualChapters:
 
 
 @router.get("/operator/manual/{slug}", summary="List a chapter's versions, newest first")
-async def list_manual_versions(caller: Editor, slug: PathId) -> ManualVersions:
+async def list_manual_versions(
+    caller: Annotated[Caller, access_to(ListManualVersions)], slug: PathId
+) -> ManualVersions:
     return await caller.call(ListManualVersions(slug=slug))
 
 
 @router.put("/operator/manual/{slug}", summary="Save and publish a manual chapter")
 async def write_manual_chapter(
-    caller: Editor,
+    caller: Annotated[Caller, access_to(WriteManualChapter)],
     request: Annotated[
         WriteManualChapter, from_body(WriteManualChapter, "slug", fill={"shipped": lambda _: ""})
     ],
@@ -55,13 +57,17 @@ async def write_manual_chapter(
     status_code=204,
     summary="Delete a chapter, restoring any built-in text",
 )
-async def drop_manual_chapter(caller: Editor, slug: PathId) -> Response:
+async def drop_manual_chapter(
+    caller: Annotated[Caller, access_to(DropManualChapter)], slug: PathId
+) -> Response:
     await caller.call(DropManualChapter(slug=slug))
     return Response(status_code=204)
 
 
 @router.get("/operator/manual-questions", summary="List unanswered manual searches")
-async def list_manual_questions(caller: Editor) -> ManualQuestions:
+async def list_manual_questions(
+    caller: Annotated[Caller, access_to(ListManualQuestions)],
+) -> ManualQuestions:
     return await caller.call(ListManualQuestions())
 
 
@@ -71,7 +77,8 @@ async def list_manual_questions(caller: Editor) -> ManualQuestions:
     summary="Dismiss an unanswered manual search",
 )
 async def settle_manual_question(
-    caller: Editor, request: Annotated[SettleManualQuestion, from_body(SettleManualQuestion)]
+    caller: Annotated[Caller, access_to(SettleManualQuestion)],
+    request: Annotated[SettleManualQuestion, from_body(SettleManualQuestion)],
 ) -> Response:
     await caller.call(request)
     return Response(status_code=204)

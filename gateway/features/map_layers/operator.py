@@ -8,17 +8,16 @@ from fastapi import Request, Response
 
 from gateway.features.map_layers.importing import import_posted_file
 from gateway.features.map_layers.wms_layers import WmsLayerBody, save_wms
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.map_layers import ListMapLayers, RemoveMapLayer
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map_layers import PIPE_METRES
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*STAFF_READERS)]
-Administrator = Annotated[Caller, operator("administrator")]
+Reader = Annotated[Caller, access_to(ListMapLayers)]
+Administrator = Annotated[Caller, access_to(RemoveMapLayer)]
 
 
 @router.get("/kartlag")

@@ -11,21 +11,20 @@ from gateway.features.map_layers.wms_layers import PICTURE, WmsLayerBody, pictur
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import validate
 from services.cases.contract.operations.map_layers import (
     GetLayerMap,
     GetWmsAccess,
     ListMapLayers,
     RemoveMapLayer,
+    SaveWmsLayer,
+    StartLayerImport,
 )
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map_layers import Bounds, LayerMap, MapLayers, MapLayerView
 from services.chassis.messages import FieldError, InvalidRequest
 
 router = resource("operator: map layers", *WRITES)
-Reader = Annotated[Caller, operator(*STAFF_READERS)]
-Administrator = Annotated[Caller, operator("administrator")]
 Bbox = Annotated[
     str,
     Query(
@@ -53,7 +52,7 @@ _FORM: dict[str, Any] = {
 
 
 @router.get("/operator/map-layers", summary="List the utility's map layers")
-async def list_map_layers(caller: Reader) -> MapLayers:
+async def list_map_layers(caller: Annotated[Caller, access_to(ListMapLayers)]) -> MapLayers:
     return await caller.call(ListMapLayers())
 
 
@@ -62,24 +61,30 @@ async def list_map_layers(caller: Reader) -> MapLayers:
     summary="Add or replace a layer from a file",
     openapi_extra=_FORM,
 )
-async def import_map_layer(http: Request, caller: Administrator) -> MapLayerView:
+async def import_map_layer(
+    http: Request, caller: Annotated[Caller, access_to(StartLayerImport)]
+) -> MapLayerView:
     return await import_posted_file(http, caller)
 
 
 @router.post("/operator/map-layers/wms", summary="Add or replace a layer from a WMS")
 async def save_wms_layer(
-    http: Request, caller: Administrator, body: Annotated[WmsLayerBody, STRICT_JSON]
+    http: Request,
+    caller: Annotated[Caller, access_to(SaveWmsLayer)],
+    body: Annotated[WmsLayerBody, STRICT_JSON],
 ) -> MapLayerView:
     return await save_wms(http, caller, body)
 
 
 @router.delete("/operator/map-layers/{layer_id}", summary="Remove a map layer")
-async def remove_map_layer(caller: Administrator, layer_id: PathId) -> MapLayers:
+async def remove_map_layer(
+    caller: Annotated[Caller, access_to(RemoveMapLayer)], layer_id: PathId
+) -> MapLayers:
     return await caller.call(validate(RemoveMapLayer, {"layer_id": layer_id}))
 
 
 @router.get("/operator/map-features", summary="Get the pipes and areas in a box, as GeoJSON")
-async def get_layer_map(caller: Reader, bbox: Bbox) -> LayerMap:
+async def get_layer_map(caller: Annotated[Caller, access_to(GetLayerMap)], bbox: Bbox) -> LayerMap:
     return await caller.call(GetLayerMap(bounds=_bounds(bbox)))
 
 
@@ -88,7 +93,7 @@ async def get_layer_map(caller: Reader, bbox: Bbox) -> LayerMap:
 )
 async def get_layer_picture(
     http: Request,
-    caller: Reader,
+    caller: Annotated[Caller, access_to(GetWmsAccess)],
     layer_id: PathId,
     bbox: Bbox,
     *,

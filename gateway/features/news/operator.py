@@ -8,7 +8,7 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 from markupsafe import Markup
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
 from gateway.platform.texts import LANGUAGE_NAMES
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit
@@ -32,7 +32,7 @@ from services.notify.contract.types.news import NewsView
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Editor = Annotated[Caller, operator("editor")]
+Editor = Annotated[Caller, access_to(WithdrawNews)]
 TEMPLATE = "operator/desk_post.html"
 NEW = "ny"
 """The placeholder slug of a news article that has not been saved yet."""

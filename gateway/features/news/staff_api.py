@@ -8,7 +8,7 @@ from fastapi import Query
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.notify.contract.operations.news import (
     GetNews,
     ListNews,
@@ -40,7 +40,7 @@ async def get_any_news(caller: Editor, slug: PathId) -> NewsView:
 
 @router.post("/operator/news", status_code=201, summary="Create a news article")
 async def write_news(
-    caller: Editor,
+    caller: Annotated[Caller, access_to(WriteNews)],
     request: Annotated[WriteNews, from_body(WriteNews, fill={"new": lambda _: True})],
 ) -> NewsView:
     return await caller.call(request)
@@ -48,7 +48,7 @@ async def write_news(
 
 @router.put("/operator/news/{slug}", summary="Update a news article")
 async def rewrite_news(
-    caller: Editor,
+    caller: Annotated[Caller, access_to(WriteNews)],
     request: Annotated[WriteNews, from_body(WriteNews, "slug", fill={"new": lambda _: False})],
 ) -> NewsView:
     return await caller.call(request)
@@ -56,7 +56,8 @@ async def rewrite_news(
 
 @router.post("/operator/news/{slug}/publish", summary="Publish a news article")
 async def publish_news(
-    caller: Editor, request: Annotated[PublishNews, from_body(PublishNews, "slug")]
+    caller: Annotated[Caller, access_to(PublishNews)],
+    request: Annotated[PublishNews, from_body(PublishNews, "slug")],
 ) -> NewsView:
     return await caller.call(request)
 
@@ -65,6 +66,7 @@ async def publish_news(
     "/operator/news/{slug}/withdraw", summary="Withdraw a news article, making it a draft again"
 )
 async def withdraw_news(
-    caller: Editor, request: Annotated[WithdrawNews, from_body(WithdrawNews, "slug")]
+    caller: Annotated[Caller, access_to(WithdrawNews)],
+    request: Annotated[WithdrawNews, from_body(WithdrawNews, "slug")],
 ) -> NewsView:
     return await caller.call(request)

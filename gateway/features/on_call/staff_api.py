@@ -8,7 +8,7 @@ from fastapi import Query, Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
 from services.notify.contract.operations.on_call import AskTestCall, GetOnCall, SetOnCall
 from services.notify.contract.operations.roster import (
@@ -46,7 +46,7 @@ async def set_on_call(
 @router.post(
     "/operator/on-call/test-call", status_code=204, summary="Place a test call to your own phone"
 )
-async def ask_test_call(caller: DutyCentre) -> Response:
+async def ask_test_call(caller: Annotated[Caller, access_to(AskTestCall)]) -> Response:
     await caller.call(AskTestCall())
     return Response(status_code=204)
 
@@ -54,7 +54,9 @@ async def ask_test_call(caller: DutyCentre) -> Response:
 @router.get(
     "/operator/rosters", summary="List each on-call tier's shifts, gaps and double bookings"
 )
-async def list_rosters(caller: DutyCentre, request: Annotated[ListRosters, Query()]) -> Rosters:
+async def list_rosters(
+    caller: Annotated[Caller, access_to(ListRosters)], request: Annotated[ListRosters, Query()]
+) -> Rosters:
     return await caller.call(request)
 
 
@@ -63,7 +65,7 @@ async def list_rosters(caller: DutyCentre, request: Annotated[ListRosters, Query
     summary="Set an on-call tier's rotation from a date",
 )
 async def set_rotation(
-    caller: DutyCentre,
+    caller: Annotated[Caller, access_to(SetRotation)],
     request: Annotated[SetRotation, from_body(SetRotation, "line", "begins_on")],
 ) -> RotationView:
     return await caller.call(request)
@@ -75,7 +77,7 @@ async def set_rotation(
     summary="Remove a rotation, so that the previous one continues",
 )
 async def remove_rotation(
-    caller: DutyCentre,
+    caller: Annotated[Caller, access_to(RemoveRotation)],
     request: Annotated[RemoveRotation, from_body(RemoveRotation, "line", "begins_on")],
 ) -> Response:
     await caller.call(request)
@@ -88,13 +90,16 @@ async def remove_rotation(
     summary="Override an on-call tier for a period",
 )
 async def make_override(
-    caller: DutyCentre, request: Annotated[MakeOverride, from_body(MakeOverride, "line")]
+    caller: Annotated[Caller, access_to(MakeOverride)],
+    request: Annotated[MakeOverride, from_body(MakeOverride, "line")],
 ) -> OverrideView:
     return await caller.call(request)
 
 
 @router.delete("/operator/overrides/{override_id}", status_code=204, summary="Remove an override")
-async def remove_override(caller: DutyCentre, override_id: PathId) -> Response:
+async def remove_override(
+    caller: Annotated[Caller, access_to(RemoveOverride)], override_id: PathId
+) -> Response:
     await caller.call(RemoveOverride(override_id=override_id))
     return Response(status_code=204)
 
@@ -103,7 +108,8 @@ async def remove_override(caller: DutyCentre, override_id: PathId) -> Response:
     "/operator/rosters/{line}/swaps", status_code=201, summary="Ask a colleague to take a shift"
 )
 async def ask_swap(
-    caller: DutyCentre, request: Annotated[AskSwap, from_body(AskSwap, "line")]
+    caller: Annotated[Caller, access_to(AskSwap)],
+    request: Annotated[AskSwap, from_body(AskSwap, "line")],
 ) -> SwapView:
     return await caller.call(request)
 
@@ -114,14 +120,18 @@ async def ask_swap(
     summary="Accept, decline or withdraw a shift swap",
 )
 async def answer_swap(
-    caller: DutyCentre, swap_id: PathId, answer: Literal["accept", "decline", "withdraw"]
+    caller: Annotated[Caller, access_to(AnswerSwap)],
+    swap_id: PathId,
+    answer: Literal["accept", "decline", "withdraw"],
 ) -> Response:
     await caller.call(AnswerSwap(swap_id=swap_id, answer=answer))
     return Response(status_code=204)
 
 
 @router.get("/operator/escalation-plans", summary="List the escalation plan for each severity")
-async def list_escalation_plans(caller: DutyCentre) -> EscalationPlans:
+async def list_escalation_plans(
+    caller: Annotated[Caller, access_to(ListEscalationPlans)],
+) -> EscalationPlans:
     return await caller.call(ListEscalationPlans())
 
 
@@ -129,7 +139,7 @@ async def list_escalation_plans(caller: DutyCentre) -> EscalationPlans:
     "/operator/escalation-plans/{severity}", summary="Set the escalation plan for a severity"
 )
 async def set_escalation_plan(
-    caller: DutyCentre,
+    caller: Annotated[Caller, access_to(SetEscalationPlan)],
     request: Annotated[SetEscalationPlan, from_body(SetEscalationPlan, "severity")],
 ) -> EscalationPlanView:
     return await caller.call(request)

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.cases.contract.operations.opinions import (
     AddUnit,
     AnswerOpinion,
@@ -21,8 +21,6 @@ from services.cases.contract.types.opinions import OpinionView, Units, UnitView,
 
 router = resource("operator: opinions", *WRITES)
 Staff = Annotated[Caller, operator()]
-Caseworker = Annotated[Caller, operator("caseworker", "approver")]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/operator/units", summary="List the units that can be asked for an opinion")
@@ -32,20 +30,21 @@ async def list_units(caller: Staff) -> Units:
 
 @router.post("/operator/units", summary="Add a unit", status_code=201)
 async def add_unit(
-    caller: Administrator, request: Annotated[AddUnit, from_body(AddUnit)]
+    caller: Annotated[Caller, access_to(AddUnit)], request: Annotated[AddUnit, from_body(AddUnit)]
 ) -> UnitView:
     return await caller.call(request)
 
 
 @router.put("/operator/units/{unit_id}", summary="Update a unit")
 async def set_unit(
-    caller: Administrator, request: Annotated[SetUnit, from_body(SetUnit, "unit_id")]
+    caller: Annotated[Caller, access_to(SetUnit)],
+    request: Annotated[SetUnit, from_body(SetUnit, "unit_id")],
 ) -> UnitView:
     return await caller.call(request)
 
 
 @router.delete("/operator/units/{unit_id}", summary="Delete a unit that has no open requests")
-async def delete_unit(caller: Administrator, unit_id: PathId) -> Units:
+async def delete_unit(caller: Annotated[Caller, access_to(DeleteUnit)], unit_id: PathId) -> Units:
     return await caller.call(DeleteUnit(unit_id=unit_id))
 
 
@@ -56,7 +55,8 @@ async def list_waiting_opinions(caller: Staff) -> WaitingOpinions:
 
 @router.post("/cases/{case_id}/opinions", summary="Ask a unit for its opinion", status_code=201)
 async def request_opinion(
-    caller: Caseworker, request: Annotated[RequestOpinion, from_body(RequestOpinion, "case_id")]
+    caller: Annotated[Caller, access_to(RequestOpinion)],
+    request: Annotated[RequestOpinion, from_body(RequestOpinion, "case_id")],
 ) -> OpinionView:
     return await caller.call(request)
 
@@ -71,6 +71,8 @@ async def answer_opinion(
 
 @router.post("/cases/{case_id}/opinions/{opinion_id}/withdraw", summary="Withdraw a request")
 async def withdraw_opinion_request(
-    caller: Caseworker, case_id: PathId, opinion_id: PathId
+    caller: Annotated[Caller, access_to(WithdrawOpinionRequest)],
+    case_id: PathId,
+    opinion_id: PathId,
 ) -> OpinionView:
     return await caller.call(WithdrawOpinionRequest(case_id=case_id, opinion_id=opinion_id))

@@ -4,29 +4,30 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from gateway.features.orders.contacts import CONTACT_READERS, contact_request
+from gateway.features.orders.contacts import contact_request
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.cases.contract.operations.order_rules import SetOrderRules
 from services.cases.contract.operations.orders import GetOrder
 from services.cases.contract.types.orders import OrderRules
+from services.identity.contract.operations.firms import GetContact
 from services.identity.contract.types.firms import FirmContact
 
 router = resource("operator: orders", *WRITES)
-Planner = Annotated[Caller, operator("administrator", "zone_operator")]
 
 
 @router.patch("/operator/order-rules", summary="Set lead times, windows, closed days and crews")
 async def set_order_rules(
-    caller: Planner, request: Annotated[SetOrderRules, from_body(SetOrderRules)]
+    caller: Annotated[Caller, access_to(SetOrderRules)],
+    request: Annotated[SetOrderRules, from_body(SetOrderRules)],
 ) -> OrderRules:
     return await caller.call(request)
 
 
 @router.get("/operator/orders/{order_id}/contact", summary="Get the firm's contact for an order")
 async def get_order_contact(
-    caller: Annotated[Caller, operator(*CONTACT_READERS)], order_id: PathId
+    caller: Annotated[Caller, access_to(GetContact)], order_id: PathId
 ) -> FirmContact:
     """Return the person who placed the order, or the firm's own details if there is none."""
     order = await caller.call(GetOrder(order_id=order_id))

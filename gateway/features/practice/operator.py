@@ -6,14 +6,14 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.identity.contract.operations.practice import CountPractices, EndPractices
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(CountPractices)]
 HOME = "/oppsett/oving"
 
 

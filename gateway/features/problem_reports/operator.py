@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Query, Request, Response
 
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -23,7 +23,7 @@ from services.notify.contract.operations.issues import (
 from services.notify.contract.types.issues import WhichIssues
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(ListIssues)]
 MAX_MERGE_CANDIDATES = 100
 
 

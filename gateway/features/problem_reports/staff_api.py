@@ -8,7 +8,7 @@ from fastapi import Query
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.notify.contract.operations.issues import (
     GetIssue,
     JoinIssues,
@@ -19,16 +19,17 @@ from services.notify.contract.operations.issues import (
 from services.notify.contract.types.issues import IssueList, IssueView
 
 router = resource("operator: issues", *WRITES)
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/operator/issues", summary="List open or resolved problem reports")
-async def list_issues(caller: Administrator, request: Annotated[ListIssues, Query()]) -> IssueList:
+async def list_issues(
+    caller: Annotated[Caller, access_to(ListIssues)], request: Annotated[ListIssues, Query()]
+) -> IssueList:
     return await caller.call(request)
 
 
 @router.get("/operator/issues/{reference}", summary="Get a problem report")
-async def get_issue(caller: Administrator, reference: PathId) -> IssueView:
+async def get_issue(caller: Annotated[Caller, access_to(GetIssue)], reference: PathId) -> IssueView:
     return await caller.call(GetIssue(reference=reference))
 
 
@@ -37,7 +38,8 @@ async def get_issue(caller: Administrator, reference: PathId) -> IssueView:
     summary="Set a problem report's status and reply to the reporter",
 )
 async def settle_issue(
-    caller: Administrator, request: Annotated[SettleIssue, from_body(SettleIssue, "reference")]
+    caller: Annotated[Caller, access_to(SettleIssue)],
+    request: Annotated[SettleIssue, from_body(SettleIssue, "reference")],
 ) -> IssueView:
     return await caller.call(request)
 
@@ -47,7 +49,8 @@ async def settle_issue(
     summary="Merge a problem report into another, or unmerge it",
 )
 async def join_issues(
-    caller: Administrator, request: Annotated[JoinIssues, from_body(JoinIssues, "reference")]
+    caller: Annotated[Caller, access_to(JoinIssues)],
+    request: Annotated[JoinIssues, from_body(JoinIssues, "reference")],
 ) -> IssueView:
     return await caller.call(request)
 
@@ -56,6 +59,7 @@ async def join_issues(
     "/operator/issues/{reference}/publish", summary="Publish a problem report as a known issue"
 )
 async def publish_issue(
-    caller: Administrator, request: Annotated[PublishIssue, from_body(PublishIssue, "reference")]
+    caller: Annotated[Caller, access_to(PublishIssue)],
+    request: Annotated[PublishIssue, from_body(PublishIssue, "reference")],
 ) -> IssueView:
     return await caller.call(request)

@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse
 from gateway.platform.posted_files import store_posted_file
 from gateway.platform.problem import Problem, why_rejected
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.platform.texts import texts
 from gateway.ui.forms import (
     FAILURES,
@@ -38,7 +38,7 @@ from services.notify.contract.operations.public_files import (
 from services.notify.contract.types.public_files import PublicFile, PublicFileKind
 
 router = operator_pages()
-Editor = Annotated[Caller, operator("editor")]
+Editor = Annotated[Caller, access_to(GetPublicFile)]
 PAGES = {"news": "/nyheter/", "seminar": "/fagdager/", "manual": "/hjelpesider/"}
 """The editor's URL prefix for each kind of published page."""
 LABELS = {

@@ -9,7 +9,7 @@ from fastapi import Request, Response
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.api.upload_links import UploadLinks, with_links
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.documents.contract.operations import StartPublicFile
 from services.notify.contract.operations.public_files import (
     GetPublicFile,
@@ -20,12 +20,13 @@ from services.notify.contract.operations.public_files import (
 from services.notify.contract.types.public_files import PublicFile
 
 router = resource("operator: public files", *WRITES)
-Editor = Annotated[Caller, operator("editor")]
 
 
 @router.post("/operator/public-files", status_code=201, summary="Start an upload of a public file")
 async def start_public_file(
-    http: Request, caller: Editor, request: Annotated[StartPublicFile, from_body(StartPublicFile)]
+    http: Request,
+    caller: Annotated[Caller, access_to(StartPublicFile)],
+    request: Annotated[StartPublicFile, from_body(StartPublicFile)],
 ) -> UploadLinks:
     return with_links(http, caller, await caller.call(request))
 
@@ -34,13 +35,16 @@ async def start_public_file(
     "/operator/public-files/{document_id}",
     summary="Get a public file's texts and inspection status",
 )
-async def get_public_file(caller: Editor, document_id: PathId) -> PublicFile:
+async def get_public_file(
+    caller: Annotated[Caller, access_to(GetPublicFile)], document_id: PathId
+) -> PublicFile:
     return await caller.call(GetPublicFile(document_id=document_id))
 
 
 @router.put("/operator/public-files/{document_id}/picture", summary="Add a picture to a page")
 async def put_picture(
-    caller: Editor, request: Annotated[PutPicture, from_body(PutPicture, "document_id")]
+    caller: Annotated[Caller, access_to(PutPicture)],
+    request: Annotated[PutPicture, from_body(PutPicture, "document_id")],
 ) -> PublicFile:
     return await caller.call(request)
 
@@ -49,7 +53,8 @@ async def put_picture(
     "/operator/public-files/{document_id}/attachment", summary="Add an attachment to a page"
 )
 async def put_attachment(
-    caller: Editor, request: Annotated[PutAttachment, from_body(PutAttachment, "document_id")]
+    caller: Annotated[Caller, access_to(PutAttachment)],
+    request: Annotated[PutAttachment, from_body(PutAttachment, "document_id")],
 ) -> PublicFile:
     return await caller.call(request)
 
@@ -57,6 +62,8 @@ async def put_attachment(
 @router.delete(
     "/operator/public-files/{document_id}", status_code=204, summary="Remove a file from its page"
 )
-async def remove_public_file(caller: Editor, document_id: PathId) -> Response:
+async def remove_public_file(
+    caller: Annotated[Caller, access_to(RemovePublicFile)], document_id: PathId
+) -> Response:
     await caller.call(RemovePublicFile(document_id=document_id))
     return Response(status_code=204)

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -19,7 +19,7 @@ from services.documents.contract.operations.journal import (
 )
 
 router = operator_pages()
-Archivist = Annotated[Caller, operator("archivist", "administrator")]
+Archivist = Annotated[Caller, access_to(GetPublicJournalSettings)]
 
 
 @router.get("/journal/offentlig")

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.documents.contract.journals import PublicJournalSettings
 from services.documents.contract.operations.journal import (
     GetPublicJournalSettings,
@@ -14,16 +14,18 @@ from services.documents.contract.operations.journal import (
 )
 
 router = resource("operator: journal", *WRITES)
-Archivist = Annotated[Caller, operator("archivist", "administrator")]
 
 
 @router.get("/operator/public-journal", summary="Get which journal entries are published")
-async def get_public_journal_settings(caller: Archivist) -> PublicJournalSettings:
+async def get_public_journal_settings(
+    caller: Annotated[Caller, access_to(GetPublicJournalSettings)],
+) -> PublicJournalSettings:
     return await caller.call(GetPublicJournalSettings())
 
 
 @router.put("/operator/public-journal", summary="Switch the public journal on or off")
 async def set_public_journal(
-    caller: Archivist, request: Annotated[SetPublicJournal, STRICT_JSON]
+    caller: Annotated[Caller, access_to(SetPublicJournal)],
+    request: Annotated[SetPublicJournal, STRICT_JSON],
 ) -> PublicJournalSettings:
     return await caller.call(request)

@@ -7,7 +7,7 @@ from typing import Annotated, Any, get_args
 from fastapi import Query, Request, Response
 
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.positions import read_shapes, write_shapes
@@ -23,7 +23,7 @@ from services.notify.contract.operations.public_notices import (
 from services.notify.contract.types.public_notices import PublicNoticeKind, PublicNoticeView
 
 router = operator_pages()
-Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
+Writer = Annotated[Caller, access_to(DiscardPublicNotice)]
 FIRST_KINDS = ("acute_closure", "planned_closure", "boil_water", "flood")
 """The kinds of public notice that can be published first. Other kinds update an earlier notice."""
 LONGEST_AREA = 200

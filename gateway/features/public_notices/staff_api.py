@@ -8,7 +8,7 @@ from fastapi import Query, Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.notify.contract.operations.public_notices import (
     DiscardPublicNotice,
     GetOrderNotice,
@@ -38,7 +38,7 @@ async def list_notice_drafts(
     summary="Create a draft public notice from a template",
 )
 async def write_public_notice(
-    caller: Writer,
+    caller: Annotated[Caller, access_to(WritePublicNotice)],
     request: Annotated[
         WritePublicNotice, from_body(WritePublicNotice, fill={"notice_id": lambda _: ""})
     ],
@@ -48,7 +48,7 @@ async def write_public_notice(
 
 @router.put("/operator/public-notices/{notice_id}", summary="Update a draft public notice")
 async def rewrite_public_notice(
-    caller: Writer,
+    caller: Annotated[Caller, access_to(WritePublicNotice)],
     request: Annotated[WritePublicNotice, from_body(WritePublicNotice, "notice_id")],
 ) -> PublicNoticeView:
     return await caller.call(request)
@@ -59,7 +59,7 @@ async def rewrite_public_notice(
     summary="Publish the reviewed revision of a draft public notice",
 )
 async def publish_public_notice(
-    caller: Writer,
+    caller: Annotated[Caller, access_to(PublishPublicNotice)],
     request: Annotated[PublishPublicNotice, from_body(PublishPublicNotice, "notice_id")],
 ) -> PublicNoticeView:
     return await caller.call(request)
@@ -68,7 +68,9 @@ async def publish_public_notice(
 @router.delete(
     "/operator/public-notices/{notice_id}", status_code=204, summary="Discard a draft public notice"
 )
-async def discard_public_notice(caller: Writer, notice_id: PathId) -> Response:
+async def discard_public_notice(
+    caller: Annotated[Caller, access_to(DiscardPublicNotice)], notice_id: PathId
+) -> Response:
     await caller.call(DiscardPublicNotice(notice_id=notice_id))
     return Response(status_code=204)
 
@@ -77,6 +79,8 @@ async def discard_public_notice(caller: Writer, notice_id: PathId) -> Response:
     "/operator/orders/{order_id}/public-notice",
     summary="Get the draft or latest public notice of a shut-off order",
 )
-async def get_order_notice(caller: Writer, order_id: PathId) -> PublicNotices:
+async def get_order_notice(
+    caller: Annotated[Caller, access_to(GetOrderNotice)], order_id: PathId
+) -> PublicNotices:
     """`items` is empty if the utility has no notice for such an order."""
     return await caller.call(GetOrderNotice(order_id=order_id))

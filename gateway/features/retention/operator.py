@@ -7,14 +7,13 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.documents.contract.operations.retention import (
     RULE_EDITORS,
-    RULE_READERS,
     ApproveRetentionRule,
     EndRetentionRule,
     ListDisposals,
@@ -23,8 +22,8 @@ from services.documents.contract.operations.retention import (
 )
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*RULE_READERS)]
-Editor = Annotated[Caller, operator(*RULE_EDITORS)]
+Reader = Annotated[Caller, access_to(ListRetentionRules)]
+Editor = Annotated[Caller, access_to(ProposeRetentionRule)]
 
 
 @router.get("/kassasjon")

@@ -8,10 +8,8 @@ from fastapi import Query
 
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.documents.contract.operations.retention import (
-    RULE_EDITORS,
-    RULE_READERS,
     ApproveRetentionRule,
     EndRetentionRule,
     ListDisposals,
@@ -21,32 +19,39 @@ from services.documents.contract.operations.retention import (
 from services.documents.contract.retention import Disposals, RetentionRules
 
 router = resource("operator: retention", *WRITES)
-Reader = Annotated[Caller, operator(*RULE_READERS)]
-Editor = Annotated[Caller, operator(*RULE_EDITORS)]
 
 
 @router.get("/operator/retention-rules", summary="List proposed retention rules and rules in force")
-async def list_retention_rules(caller: Reader) -> RetentionRules:
+async def list_retention_rules(
+    caller: Annotated[Caller, access_to(ListRetentionRules)],
+) -> RetentionRules:
     return await caller.call(ListRetentionRules())
 
 
 @router.post("/operator/retention-rules", summary="Propose a retention rule for a case type")
 async def propose_retention_rule(
-    caller: Editor, request: Annotated[ProposeRetentionRule, STRICT_JSON]
+    caller: Annotated[Caller, access_to(ProposeRetentionRule)],
+    request: Annotated[ProposeRetentionRule, STRICT_JSON],
 ) -> RetentionRules:
     return await caller.call(request)
 
 
 @router.post("/operator/retention-rules/{rule_id}/approve", summary="Approve a proposed rule")
-async def approve_retention_rule(caller: Editor, rule_id: str) -> RetentionRules:
+async def approve_retention_rule(
+    caller: Annotated[Caller, access_to(ApproveRetentionRule)], rule_id: str
+) -> RetentionRules:
     return await caller.call(ApproveRetentionRule(rule_id=rule_id))
 
 
 @router.delete("/operator/retention-rules/{rule_id}", summary="Withdraw a proposal or end a rule")
-async def end_retention_rule(caller: Editor, rule_id: str) -> RetentionRules:
+async def end_retention_rule(
+    caller: Annotated[Caller, access_to(EndRetentionRule)], rule_id: str
+) -> RetentionRules:
     return await caller.call(EndRetentionRule(rule_id=rule_id))
 
 
 @router.get("/operator/disposals", summary="List the cases that were disposed of")
-async def list_disposals(caller: Reader, request: Annotated[ListDisposals, Query()]) -> Disposals:
+async def list_disposals(
+    caller: Annotated[Caller, access_to(ListDisposals)], request: Annotated[ListDisposals, Query()]
+) -> Disposals:
     return await caller.call(request)

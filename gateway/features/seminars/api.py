@@ -9,7 +9,7 @@ from fastapi import Query, Request, Response
 from gateway.features.seminars.exports import calendar_of
 from gateway.platform.api.bodies import PathId, UtilityQuery, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Contractor, Public, contractor
+from gateway.platform.session import Caller, Contractor, Public, access_to
 from gateway.platform.state import gateway_of
 from services.cases.contract.types.map import Point
 from services.chassis.messages import Message
@@ -24,7 +24,6 @@ from services.notify.contract.operations.sign_ups import SignUpForSeminar, Withd
 from services.notify.contract.types.seminars import SeminarList, SeminarMail, SeminarView
 
 router = resource("seminars", *WRITES)
-SpeaksForFirm = Annotated[Caller, contractor("firm_admin", "applicant", "field_worker")]
 
 
 class VenueFacts(Message):
@@ -103,7 +102,8 @@ async def get_seminar_calendar(
     summary="Create or update the firm's sign-up for a slot",
 )
 async def sign_up_for_seminar(
-    caller: SpeaksForFirm, request: Annotated[SignUpForSeminar, from_body(SignUpForSeminar, "slug")]
+    caller: Annotated[Caller, access_to(SignUpForSeminar)],
+    request: Annotated[SignUpForSeminar, from_body(SignUpForSeminar, "slug")],
 ) -> SeminarView:
     return await caller.call(request)
 
@@ -112,7 +112,7 @@ async def sign_up_for_seminar(
     "/seminars/{slug}/registrations/{slot}", summary="Withdraw the firm's sign-up for a slot"
 )
 async def withdraw_sign_up(
-    caller: SpeaksForFirm,
+    caller: Annotated[Caller, access_to(WithdrawSignUp)],
     request: Annotated[WithdrawSignUp, from_body(WithdrawSignUp, "slug", "slot")],
 ) -> SeminarView:
     return await caller.call(request)
@@ -132,7 +132,8 @@ async def get_seminar_mail(caller: Contractor) -> SeminarMail:
 
 @router.put("/seminar-mail", summary="Set the firm's seminar invitation preference")
 async def choose_seminar_mail(
-    caller: SpeaksForFirm, request: Annotated[ChooseSeminarMail, from_body(ChooseSeminarMail)]
+    caller: Annotated[Caller, access_to(ChooseSeminarMail)],
+    request: Annotated[ChooseSeminarMail, from_body(ChooseSeminarMail)],
 ) -> SeminarMail:
     return await caller.call(request)
 

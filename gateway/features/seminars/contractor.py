@@ -9,7 +9,7 @@ from fastapi import Query, Request, Response
 
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, Contractor, Public, contractor
+from gateway.platform.session import Caller, Contractor, Public, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.professions import professions
@@ -24,7 +24,7 @@ from services.notify.contract.operations.seminars import GetSeminar, ListSeminar
 from services.notify.contract.operations.sign_ups import SignUpForSeminar, WithdrawSignUp
 
 router = contractor_pages()
-SpeaksForFirm = Annotated[Caller, contractor("firm_admin", "applicant", "field_worker")]
+SpeaksForFirm = Annotated[Caller, access_to(ChooseSeminarMail)]
 
 
 @router.get("/fagdager")

@@ -10,7 +10,7 @@ from gateway.features.seminars.exports import sign_up_file
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.notify.contract.operations.seminar_invitations import InviteToSeminar
 from services.notify.contract.operations.seminar_remarks import AnswerRemark, ListRemarks
 from services.notify.contract.operations.seminars import (
@@ -53,7 +53,7 @@ async def get_own_seminar(caller: Editor, slug: PathId) -> SeminarView:
 
 @router.post("/operator/seminars", status_code=201, summary="Create a draft seminar")
 async def write_seminar(
-    caller: Editor,
+    caller: Annotated[Caller, access_to(WriteSeminar)],
     request: Annotated[
         WriteSeminar,
         from_body(WriteSeminar, fill={"slug": lambda _: ""}),
@@ -64,14 +64,16 @@ async def write_seminar(
 
 @router.put("/operator/seminars/{slug}", summary="Update a seminar")
 async def rewrite_seminar(
-    caller: Editor, request: Annotated[WriteSeminar, from_body(WriteSeminar, "slug")]
+    caller: Annotated[Caller, access_to(WriteSeminar)],
+    request: Annotated[WriteSeminar, from_body(WriteSeminar, "slug")],
 ) -> SeminarView:
     return await caller.call(request)
 
 
 @router.post("/operator/seminars/{slug}/publish", summary="Publish a seminar and open sign-up")
 async def publish_seminar(
-    caller: Editor, request: Annotated[PublishSeminar, from_body(PublishSeminar, "slug")]
+    caller: Annotated[Caller, access_to(PublishSeminar)],
+    request: Annotated[PublishSeminar, from_body(PublishSeminar, "slug")],
 ) -> SeminarView:
     return await caller.call(request)
 
@@ -82,7 +84,8 @@ async def publish_seminar(
     summary="Cancel a seminar, or delete a draft",
 )
 async def call_off_seminar(
-    caller: Editor, request: Annotated[CallOffSeminar, from_body(CallOffSeminar, "slug")]
+    caller: Annotated[Caller, access_to(CallOffSeminar)],
+    request: Annotated[CallOffSeminar, from_body(CallOffSeminar, "slug")],
 ) -> Response:
     await caller.call(request)
     return Response(status_code=204)
@@ -93,7 +96,8 @@ async def call_off_seminar(
     summary="Invite the eligible firms that have not yet been invited",
 )
 async def invite_to_seminar(
-    caller: Editor, request: Annotated[InviteToSeminar, from_body(InviteToSeminar, "slug")]
+    caller: Annotated[Caller, access_to(InviteToSeminar)],
+    request: Annotated[InviteToSeminar, from_body(InviteToSeminar, "slug")],
 ) -> SeminarView:
     return await caller.call(request)
 
@@ -102,7 +106,9 @@ async def invite_to_seminar(
     "/operator/seminars/{slug}/attendance",
     summary="List a seminar's sign-ups and attendance by slot",
 )
-async def list_sign_ups(caller: Editor, slug: PathId) -> SignUpList:
+async def list_sign_ups(
+    caller: Annotated[Caller, access_to(ListSignUps)], slug: PathId
+) -> SignUpList:
     return await caller.call(ListSignUps(slug=slug))
 
 
@@ -112,7 +118,9 @@ async def list_sign_ups(caller: Editor, slug: PathId) -> SignUpList:
     response_class=Response,
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
-async def export_sign_ups(caller: Editor, slug: PathId) -> Response:
+async def export_sign_ups(
+    caller: Annotated[Caller, access_to(ListSignUps)], slug: PathId
+) -> Response:
     found = await caller.call(ListSignUps(slug=slug))
     named = {"Content-Disposition": f'attachment; filename="{slug}.csv"'}
     written = sign_up_file(found.items, caller.language)
@@ -121,7 +129,8 @@ async def export_sign_ups(caller: Editor, slug: PathId) -> Response:
 
 @router.post("/operator/seminars/{slug}/attendance", summary="Record a firm's attendance")
 async def record_attendance(
-    caller: Editor, request: Annotated[RecordAttendance, from_body(RecordAttendance, "slug")]
+    caller: Annotated[Caller, access_to(RecordAttendance)],
+    request: Annotated[RecordAttendance, from_body(RecordAttendance, "slug")],
 ) -> SeminarView:
     return await caller.call(request)
 
@@ -130,13 +139,14 @@ async def record_attendance(
     "/operator/seminars/{slug}/thanks", summary="Publish a thank-you message to participants"
 )
 async def thank_for_seminar(
-    caller: Editor, request: Annotated[ThankForSeminar, from_body(ThankForSeminar, "slug")]
+    caller: Annotated[Caller, access_to(ThankForSeminar)],
+    request: Annotated[ThankForSeminar, from_body(ThankForSeminar, "slug")],
 ) -> SeminarView:
     return await caller.call(request)
 
 
 @router.get("/operator/seminars/{slug}/remarks", summary="List a seminar's questions and feedback")
-async def list_remarks(caller: Editor, slug: PathId) -> Remarks:
+async def list_remarks(caller: Annotated[Caller, access_to(ListRemarks)], slug: PathId) -> Remarks:
     return await caller.call(ListRemarks(slug=slug))
 
 
@@ -145,6 +155,7 @@ async def list_remarks(caller: Editor, slug: PathId) -> Remarks:
     summary="Answer or close a question or feedback item",
 )
 async def answer_remark(
-    caller: Editor, request: Annotated[AnswerRemark, from_body(AnswerRemark, "slug", "remark_id")]
+    caller: Annotated[Caller, access_to(AnswerRemark)],
+    request: Annotated[AnswerRemark, from_body(AnswerRemark, "slug", "remark_id")],
 ) -> RemarkView:
     return await caller.call(request)

@@ -9,7 +9,7 @@ from urllib.parse import quote, urlencode
 from fastapi import Depends, Query, Request, Response
 
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.case_type import fields_of
 from gateway.ui.forms import LANGUAGES, PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
@@ -23,7 +23,7 @@ from services.cases.contract.operations.standard_texts import (
     RestoreStandardText,
     RetireStandardText,
 )
-from services.cases.contract.readers import STAFF_READERS, TEXT_EDITORS
+from services.cases.contract.readers import TEXT_EDITORS
 from services.cases.contract.types.deficiencies import ItemCode
 from services.cases.contract.types.enums import DeficiencyReason
 from services.cases.contract.types.standard_texts import (
@@ -33,8 +33,8 @@ from services.cases.contract.types.standard_texts import (
 )
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*STAFF_READERS)]
-Editor = Annotated[Caller, operator(*TEXT_EDITORS)]
+Reader = Annotated[Caller, access_to(ListStandardTexts)]
+Editor = Annotated[Caller, access_to(AddStandardText)]
 
 
 async def _chosen_type(code: Annotated[str, Query(alias="type", max_length=40)] = "") -> str:

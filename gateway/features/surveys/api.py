@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Annotated, Any
 
 from fastapi import Request
 from fastapi.responses import JSONResponse
@@ -10,10 +10,10 @@ from starlette.datastructures import UploadFile
 
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Contractor, SignedIn
+from gateway.platform.session import Caller, access_to
 from gateway.ui.surveys import check_survey, survey_case
 from services.chassis.messages import FieldError, InvalidRequest
-from services.documents.contract.operations import GetSurveyMap
+from services.documents.contract.operations import CheckSurvey, GetSurveyMap
 from services.documents.contract.surveys import SurveyMap, SurveyView
 
 router = resource("surveys", *WRITES)
@@ -54,7 +54,9 @@ class GeoJson(JSONResponse):
     summary="Validate a survey file without storing it, reporting errors by line",
     openapi_extra=_FORM,
 )
-async def check_survey_file(http: Request, caller: Contractor) -> SurveyView:
+async def check_survey_file(
+    http: Request, caller: Annotated[Caller, access_to(CheckSurvey)]
+) -> SurveyView:
     form = await http.form()
     file, case_id = form.get("file"), form.get("case_id")
     if not isinstance(file, UploadFile):
@@ -68,5 +70,7 @@ async def check_survey_file(http: Request, caller: Contractor) -> SurveyView:
     summary="Get a survey's points and lines as GeoJSON",
     response_class=GeoJson,
 )
-async def read_survey_map(caller: SignedIn, document_id: PathId) -> SurveyMap:
+async def read_survey_map(
+    caller: Annotated[Caller, access_to(GetSurveyMap)], document_id: PathId
+) -> SurveyMap:
     return await caller.call(GetSurveyMap(document_id=document_id))

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.features.wording.families import REQUESTS, Family
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.platform.texts import LANGUAGE_NAMES, texts
 from gateway.ui.delivery_labels import sent_message
 from gateway.ui.forms import on_refusal, read_form, refused_form, submit, validate
@@ -17,7 +17,7 @@ from services.chassis.i18n import Language
 from services.documents.contract.operations.wording import ListLetterWordings
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(ListLetterWordings)]
 EDITOR = "/ordlyd/{family}/{key}/{language}"
 FIELD = "texts."
 

@@ -9,7 +9,7 @@ from pydantic import Field
 from gateway.features.wording.families import REQUESTS, Family
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import validate
 from services.chassis.i18n import Language
 from services.chassis.messages import Message
@@ -42,7 +42,9 @@ class EarlierWording(Message):
 
 
 @router.get("/operator/wording/letters", summary="List the letters that can be reworded")
-async def list_letter_wordings(caller: Administrator) -> LetterWordings:
+async def list_letter_wordings(
+    caller: Annotated[Caller, access_to(ListLetterWordings)],
+) -> LetterWordings:
     return await caller.call(ListLetterWordings())
 
 

@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.features.zones import zone_lines
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, refused_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -16,7 +16,7 @@ from services.cases.contract.operations.zones import ListCaseworkers, ListZones,
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(SetZone)]
 
 
 @router.get("/soner")

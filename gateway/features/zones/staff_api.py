@@ -7,7 +7,7 @@ from typing import Annotated
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.cases.contract.operations.handling import AssignCases
 from services.cases.contract.operations.zones import (
     ListCaseworkers,
@@ -20,9 +20,6 @@ from services.cases.contract.types.zones import Caseworkers, Zones, ZoneSetup
 
 router = resource("operator: zones", *WRITES)
 Staff = Annotated[Caller, operator()]
-Router = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
-Caseworker = Annotated[Caller, operator("caseworker")]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/operator/zones", summary="List zones with their cadastral ranges and polygons")
@@ -32,7 +29,8 @@ async def list_zones(caller: Staff) -> Zones:
 
 @router.put("/operator/zones/{code}", summary="Create or update a zone")
 async def set_zone(
-    caller: Administrator, request: Annotated[SetZone, from_body(SetZone, "code")]
+    caller: Annotated[Caller, access_to(SetZone)],
+    request: Annotated[SetZone, from_body(SetZone, "code")],
 ) -> ZoneSetup:
     return await caller.call(request)
 
@@ -44,13 +42,15 @@ async def list_caseworkers(caller: Staff) -> Caseworkers:
 
 @router.post("/cases/hand-over", summary="Assign several cases to a colleague, or unassign them")
 async def assign_cases(
-    caller: Caseworker, request: Annotated[AssignCases, from_body(AssignCases)]
+    caller: Annotated[Caller, access_to(AssignCases)],
+    request: Annotated[AssignCases, from_body(AssignCases)],
 ) -> Handovers:
     return await caller.call(request)
 
 
 @router.post("/cases/{case_id}/zone", summary="Move a case to another zone")
 async def route_case(
-    caller: Router, request: Annotated[RouteCase, from_body(RouteCase, "case_id")]
+    caller: Annotated[Caller, access_to(RouteCase)],
+    request: Annotated[RouteCase, from_body(RouteCase, "case_id")],
 ) -> LabelledCase:
     return with_labels(await caller.call(request), caller.language)

@@ -15,7 +15,6 @@ from gateway.platform.api.router import PREFIX, ProblemDocument
 from gateway.platform.api.subsets import Subset, subset_of
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session.access import Access, access_of
-from gateway.platform.session.scopes import SCOPE_OF, UTILITY_SCOPE_OF
 from services.identity.contract.types.api_keys import API_KEY_BEGINS
 
 ADDRESS = f"{PREFIX}/openapi.json"
@@ -122,10 +121,10 @@ def _finish(app: FastAPI, document: dict[str, Any]) -> None:
             if access.roles:
                 operation["x-roles"] = sorted(access.roles)
             operation["security"] = [] if audience == "public" else [{"session": []}, {"token": []}]
-            if scope := SCOPE_OF.get(f"{method.upper()} {path}"):
+            if scope := access.firm_scope:
                 operation["x-key-scope"] = scope
                 operation["security"].append({"key": [scope]})
-            if utility_scope := UTILITY_SCOPE_OF.get(f"{method.upper()} {path}"):
+            if utility_scope := access.utility_scope:
                 operation["x-utility-key-scope"] = utility_scope
                 operation["security"].append({"utilityKey": [utility_scope]})
             for parameter in operation.get("parameters", ()):

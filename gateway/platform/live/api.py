@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Header, Query, Request
+from fastapi import Depends, Header, Query, Request
 from starlette.responses import StreamingResponse
 
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.live.feed import feed
 from gateway.platform.live.streams import Streams
-from gateway.platform.session import SignedIn
+from gateway.platform.session import Access, Caller
 from gateway.platform.state import gateway_of
 
 router = resource("events", *SESSION)
+Reader = Annotated[Caller, Depends(Access("signed_in", firm_scope="cases:read"))]
 Replay = Annotated[
     float | None,
     Query(
@@ -39,7 +40,7 @@ LastEventId = Annotated[
     responses={200: {"content": {"text/event-stream": {}}}},
 )
 async def open_event_stream(
-    http: Request, caller: SignedIn, replay: Replay = None, last_event_id: LastEventId = ""
+    http: Request, caller: Reader, replay: Replay = None, last_event_id: LastEventId = ""
 ) -> StreamingResponse:
     gateway = gateway_of(http)
     http.scope["untimed"] = True

@@ -1,5 +1,6 @@
-"""Route access rules: `public()`, `signed_in()`, `contractor(*roles)`, `operator(*roles)`.
+"""Route access rules. `access_to(Request)` reads the rule from a service's contract.
 
+A route that combines several requests uses `public`, `signed_in`, `contractor` or `operator`.
 Every route must declare exactly one, which a test enforces. The check runs before the body is read,
 so large or malformed bodies from unauthorised clients are never parsed.
 """
@@ -9,8 +10,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
-from itertools import islice
-from typing import Annotated, Any, Literal, cast
+from itertools import chain, islice
+from typing import Annotated, Any, Literal, cast, get_args
 
 from fastapi import Depends, Request, Response
 from fastapi.dependencies.models import Dependant
@@ -21,10 +22,12 @@ from gateway.platform.refusals import BodyNotJson, PageNotFound, TooManyFields
 from gateway.platform.session.caller import Caller
 from gateway.platform.session.csrf import SAFE_METHODS
 from gateway.platform.session.recognise import recognise
-from gateway.platform.session.scopes import ensure_scope
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
+from services.chassis.messages import Request as ServiceRequest
 from services.chassis.messages import RoleMissing
+from services.chassis.messages.access import Grant
+from services.chassis.messages.refusal import ScopeMissing
 
 _UNLIMITED_PATHS = ("/static/",)
 """Path prefixes exempt from rate limits: static files, of which every page loads several."""
@@ -51,6 +54,9 @@ class Access:
     """Whether to look up the session. If False, the route works without the identity service."""
     any_origin: bool = False
     """Whether cross-origin requests are accepted."""
+    firm_scope: str = ""
+    utility_scope: str = ""
+    """The scope that a firm's or the utility's API key needs. If empty, such keys are refused."""
 
     async def __call__(self, request: Request) -> Caller:
         """Return the authorised caller.
@@ -88,8 +94,36 @@ class Access:
         else:
             rates.keys.count(caller.session.session_id)
             if self.audience != "public":
-                ensure_scope(request, caller.session.scopes)
+                self._ensure_scope(request, caller.session.scopes)
         return caller
+
+    def _ensure_scope(self, request: Request, held: frozenset[str]) -> None:
+        if not request.scope["path"].startswith("/api/"):
+            raise ScopeMissing(needs="")
+        needed = self.utility_scope if request.scope["portal"] == "operator" else self.firm_scope
+        if needed not in held:
+            raise ScopeMissing(needs=needed)
+
+
+def access_to(request: type[ServiceRequest[Any]], *portals: Portal) -> Any:
+    """Require what the request class declares. `portals` limits the route to their users."""
+    policy = request.access
+    if policy.is_public and not portals:
+        return public()
+    grants = {x: policy.grants[x] for x in portals or get_args(Portal) if x in policy.grants}
+    roles = [grant.roles for grant in grants.values()]
+    if not grants:
+        raise TypeError(f"{request.__name__} is not for the users of this portal")
+    portal = next(iter(grants)) if len(grants) == 1 else None
+    return Depends(
+        Access(
+            portal or "signed_in",
+            frozenset(chain(*roles) if all(roles) else ()),
+            portal=portal,
+            firm_scope=grants.get("contractor", Grant()).scope,
+            utility_scope=grants.get("operator", Grant()).scope,
+        )
+    )
 
 
 def public(*, portal: Portal | None = None) -> Any:

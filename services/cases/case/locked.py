@@ -18,9 +18,9 @@ from services.cases.contract.events.drafts import FilesRemoved
 from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.party_errors import NotYourPart
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
-from services.cases.domain.roles import FIRM_WRITERS, ensure_role
 from services.cases.domain.statuses import BEING_HANDLED, ENDED
 from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
@@ -79,7 +79,7 @@ class LockedCase(VisibleCase):
         standing = access.access_level_of(self.row, self.actor)
         if standing != "applicant":
             raise NotYourPart(standing=standing)
-        ensure_role(self.actor, *FIRM_WRITERS)
+        self.actor.ensure_role(*FIRM_WRITERS)
 
     def ensure_version(self, version: int) -> None:
         """Raise StaleVersion, with the last editor and time, unless `version` is current."""

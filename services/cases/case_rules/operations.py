@@ -24,7 +24,6 @@ from services.cases.contract.types.case_rules import (
     CaseRuleView,
     RuleTerms,
 )
-from services.cases.domain.roles import ensure_role
 from services.cases.model import CaseRule
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -45,7 +44,7 @@ def list_case_rule_versions(request: ListCaseRuleVersions, work: Work) -> CaseRu
 
 
 def add_case_rule(request: AddCaseRule, work: Work) -> CaseRuleView:
-    """Add a rule after the others of its kind. Raises RoleMissing, InvalidRequest."""
+    """Add a rule after the others of its kind. Raises InvalidRequest."""
     rules, terms = _lock_rules(work), _terms_of(request)
     _ensure_valid(work, request.kind, terms)
     last = max((rule.position for rule in rules if rule.kind == request.kind), default=0)
@@ -54,7 +53,7 @@ def add_case_rule(request: AddCaseRule, work: Work) -> CaseRuleView:
 
 
 def set_case_rule(request: SetCaseRule, work: Work) -> CaseRuleView:
-    """Save a new version of a rule. Raises RoleMissing, RuleNotFound, Overtaken, InvalidRequest."""
+    """Save a new version of a rule. Raises RuleNotFound, Overtaken, InvalidRequest."""
     rule, terms = _find(_lock_rules(work), request.rule_id), _terms_of(request)
     request.ensure_newest(str(rule.version))
     _ensure_valid(work, rule.kind, terms)
@@ -64,7 +63,7 @@ def set_case_rule(request: SetCaseRule, work: Work) -> CaseRuleView:
 def switch_case_rule(request: SwitchCaseRule, work: Work) -> CaseRuleView:
     """Switch a rule on or off; a rule with a fault can only be switched off.
 
-    Raises RoleMissing, RuleNotFound, Overtaken, InvalidRequest.
+    Raises RuleNotFound, Overtaken, InvalidRequest.
     """
     rule = _find(_lock_rules(work), request.rule_id)
     request.ensure_newest(str(rule.version))
@@ -74,7 +73,7 @@ def switch_case_rule(request: SwitchCaseRule, work: Work) -> CaseRuleView:
 
 
 def reorder_case_rule(request: ReorderCaseRule, work: Work) -> CaseRules:
-    """Move a rule among those of its kind. Raises RoleMissing, RuleNotFound."""
+    """Move a rule among those of its kind. Raises RuleNotFound."""
     rules = _lock_rules(work)
     moved = _find(rules, request.rule_id)
     ordered = [rule for rule in rules if rule.kind == moved.kind and rule is not moved]
@@ -87,7 +86,7 @@ def reorder_case_rule(request: ReorderCaseRule, work: Work) -> CaseRules:
 
 
 def delete_case_rule(request: DeleteCaseRule, work: Work) -> CaseRules:
-    """Retire a rule's current version. Raises RoleMissing, RuleNotFound."""
+    """Retire a rule's current version. Raises RuleNotFound."""
     rule = _find(_lock_rules(work), request.rule_id)
     rule.retired_at = work.now
     work.record("case_rule_deleted", chain=_chain(rule), facts=rule.ref.model_dump())
@@ -95,7 +94,6 @@ def delete_case_rule(request: DeleteCaseRule, work: Work) -> CaseRules:
 
 
 def _lock_rules(work: Work) -> Sequence[CaseRule]:
-    ensure_role(work.actor, "administrator")
     return store.lock_all(work.session, work.actor.utility)
 
 

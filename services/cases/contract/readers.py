@@ -1,4 +1,4 @@
-"""Roles that may read cases. Other roles cannot see case documents or the queue either."""
+"""Roles that read and write cases. Other roles cannot see case documents or the queue either."""
 
 from __future__ import annotations
 
@@ -20,3 +20,8 @@ CASE_READERS = (*STAFF_READERS, "case_reader")
 """Roles that read the utility's cases; the last is that of an API key with `cases:read`."""
 DOCUMENT_READERS = (*STAFF_READERS, "document_reader")
 """Roles that read their documents; the last is that of an API key with `documents:read`."""
+FIRM_WRITERS = ("firm_admin", "applicant")
+FIRM_CORRESPONDENTS = ("firm_admin", "applicant", "field_worker")
+STAFF_CORRESPONDENTS = ("caseworker", "approver", "zone_operator")
+EXEMPTION_GRANTERS = ("zone_operator", "approver")
+"""Roles that may exempt a firm or case from a freeze window."""

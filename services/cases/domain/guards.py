@@ -25,11 +25,11 @@ from services.cases.contract.errors import (
 )
 from services.cases.contract.freeze_errors import UtilityNotOpen
 from services.cases.contract.party_errors import NotYourPart
+from services.cases.contract.readers import FIRM_CORRESPONDENTS, FIRM_WRITERS
 from services.cases.contract.types.enums import AppealState, Switch
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.contract.types.parties import Standing
 from services.cases.domain.guard_context import GuardContext
-from services.cases.domain.roles import FIRM_CORRESPONDENTS, FIRM_WRITERS
 from services.chassis.messages import FieldError, Refusal, RoleMissing
 
 Check = Callable[[GuardContext], Refusal | None]

@@ -9,9 +9,9 @@ from typing import Literal
 
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.order_errors import ChangeTooLate
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import OrderStatus
-from services.cases.domain.roles import FIRM_WRITERS
 from services.chassis.messages import Actor, Refusal, RoleMissing
 
 ORDER_HANDLERS = ("zone_operator", "duty_officer")

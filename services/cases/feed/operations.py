@@ -13,8 +13,7 @@ from services.cases.feed.views import change_view
 from services.cases.model import Feed
 from services.cases.store.access import side_of
 from services.chassis.db import cursors
-from services.chassis.db.work import Work
-from services.chassis.messages import RoleMissing
+from services.chassis.db.work import Work, autocommit
 
 
 class Position(NamedTuple):
@@ -32,14 +31,13 @@ class Position(NamedTuple):
 START = Position(0, "")
 
 
+@autocommit
 def read_feed(request: ReadFeed, work: Work) -> ChangePage:
     """Return the next changes for the caller's firm, or for the utility.
 
-    Raises RoleMissing, InvalidRequest for a malformed cursor, FeedCursorExpired.
+    Raises InvalidRequest for a malformed cursor, FeedCursorExpired.
     """
     side = side_of(work.actor)
-    if side == "nobody":
-        raise RoleMissing
     key = (work.actor.utility, work.actor.firm_id if side == "firm" else UTILITY)
     given = _read_cursor(request.cursor)
     # Items first: a purge between the two queries then gives an error instead of a gap.

@@ -8,8 +8,6 @@ from typing import Literal
 
 from services.cases.catalogue.orders import order_kinds
 from services.cases.contract.operations.fees import (
-    FEE_READERS,
-    INVOICE_READERS,
     AddPrice,
     GetInvoiceBasis,
     GetPriceList,
@@ -29,7 +27,6 @@ from services.cases.contract.types.fees import (
 )
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
-from services.cases.domain.roles import ensure_role
 from services.cases.fees import store
 from services.cases.model import FeeLine, Price
 from services.cases.store import case_types, fees
@@ -41,15 +38,13 @@ from services.chassis.norway import start_of_day
 
 
 def get_price_list(request: GetPriceList, work: Work) -> PriceList:
-    """Return every item with its prices. Raises RoleMissing."""
+    """Return every item with its prices."""
     del request
-    ensure_role(work.actor, *FEE_READERS)
     return _price_list(work)
 
 
 def add_price(request: AddPrice, work: Work) -> PriceList:
-    """Add a price. Raises RoleMissing, and InvalidRequest for an unknown item or a past day."""
-    ensure_role(work.actor, "administrator")
+    """Add a price. Raises InvalidRequest for an unknown item or a past day."""
     if request.item not in _titles(work):
         raise InvalidRequest(errors=[FieldError(field="item", code="price_item_unknown")])
     if request.applies_from < local_day(work.now):
@@ -65,8 +60,7 @@ def add_price(request: AddPrice, work: Work) -> PriceList:
 
 
 def remove_price(request: RemovePrice, work: Work) -> PriceList:
-    """Remove a planned price. Raises RoleMissing, PriceNotFound."""
-    ensure_role(work.actor, "administrator")
+    """Remove a planned price. Raises PriceNotFound."""
     price = store.remove_planned(work.session, work.actor.utility, request.price_id, work.now)
     if price is None:
         raise PriceNotFound
@@ -77,8 +71,7 @@ def remove_price(request: RemovePrice, work: Work) -> PriceList:
 
 
 def get_invoice_basis(request: GetInvoiceBasis, work: Work) -> InvoiceBasis:
-    """Return a page of a period's lines, and its sums. Raises RoleMissing, InvalidRequest."""
-    ensure_role(work.actor, *INVOICE_READERS)
+    """Return a page of a period's lines, and its sums. Raises InvalidRequest."""
     until = request.until or local_day(work.now)
     since = request.since or until.replace(day=1)
     if until < since:
@@ -100,8 +93,7 @@ def get_invoice_basis(request: GetInvoiceBasis, work: Work) -> InvoiceBasis:
 
 
 def waive_invoice_line(request: WaiveInvoiceLine, work: Work) -> InvoiceLine:
-    """Credit a charge and return the credit. Raises RoleMissing, InvoiceLineNotFound."""
-    ensure_role(work.actor, "administrator")
+    """Credit a charge and return the credit. Raises InvoiceLineNotFound."""
     line = store.find_charge(work.session, work.actor.utility, request.line_id)
     if line is None:
         raise InvoiceLineNotFound

@@ -33,7 +33,6 @@ from services.cases.contract.types.legacy_cases import (
 )
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.legacy_dates import find_month_first
-from services.cases.domain.roles import ensure_role
 from services.cases.legacy_import.store import firms, imports
 from services.cases.store import case_types
 from services.chassis.db.work import Work
@@ -49,9 +48,8 @@ MAX_NUMBER_LENGTH = 60
 def stage_legacy_cases(request: StageLegacyCases, work: Work) -> StagedRows:
     """Stage uploaded rows; a periodic task validates them within seconds.
 
-    Raises RoleMissing, UnreadableLegacyFile.
+    Raises UnreadableLegacyFile.
     """
-    ensure_role(work.actor, "administrator")
     columns = match_columns(request.columns, column_spec(), request.mapping)
     try:
         columns.check()
@@ -86,22 +84,20 @@ def _cells_by_field(request: StageLegacyCases) -> Iterator[tuple[int, dict[Legac
 
 
 def get_legacy_columns(request: GetLegacyColumns, work: Work) -> ColumnSpec:
-    """Return the columns that an import file may have. Raises RoleMissing."""
+    """Return the columns that an import file may have."""
+    del work
     del request
-    ensure_role(work.actor, "administrator")
     return column_spec()
 
 
 def get_legacy_import(request: GetLegacyImport, work: Work) -> LegacyImport:
-    """Return the status of the import, with freshly computed counts. Raises RoleMissing."""
+    """Return the status of the import, with freshly computed counts."""
     del request
-    ensure_role(work.actor, "administrator")
     return _view(work)
 
 
 def list_legacy_rows(request: ListLegacyRows, work: Work) -> LegacyRows:
-    """List staged rows in file order. Raises RoleMissing."""
-    ensure_role(work.actor, "administrator")
+    """List staged rows in file order."""
     rows, following = imports.list_page(work.session, work.actor.utility, request)
     return LegacyRows(items=[row.view() for row in rows], next=following)
 
@@ -109,9 +105,8 @@ def list_legacy_rows(request: ListLegacyRows, work: Work) -> LegacyRows:
 def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
     """Correct the cells of a staged row and queue it for validation.
 
-    This also clears the row's duplicate-number flag. Raises RoleMissing, LegacyRowNotFound.
+    This also clears the row's duplicate-number flag. Raises LegacyRowNotFound.
     """
-    ensure_role(work.actor, "administrator")
     row = imports.lock(work.session, work.actor.utility, request.number)
     before = row.corrected_cells
     row.mended = {**row.mended, "number": row.number, **request.cells}
@@ -126,9 +121,8 @@ def mend_legacy_row(request: MendLegacyRow, work: Work) -> LegacyRow:
 def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
     """Map a type or status name from the old system to one in the portal.
 
-    Raises RoleMissing, and InvalidRequest if the target type or status does not exist.
+    Raises InvalidRequest if the target type or status does not exist.
     """
-    ensure_role(work.actor, "administrator")
     if request.means not in _meanings(work)[request.column]:
         raise InvalidRequest(errors=[FieldError(field="means", code="literal_error")])
     mapping = (request.column, request.written, request.means)
@@ -141,9 +135,8 @@ def explain_legacy_word(request: ExplainLegacyWord, work: Work) -> Nothing:
 def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> LegacyImport:
     """Start or pause the import.
 
-    Once started, it runs until no row is ready, also after a restart. Raises RoleMissing.
+    Once started, it runs until no row is ready, also after a restart.
     """
-    ensure_role(work.actor, "administrator")
     by = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
     imports.begin(work.session, work.actor.utility, by, work.now, go=request.go)
     work.record("legacy_cases_brought_over", chain=_chain(work), facts={"go": request.go})
@@ -152,8 +145,7 @@ def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> Legacy
 
 
 def discard_legacy_rows(request: DiscardLegacyRows, work: Work) -> Nothing:
-    """Delete the staged rows that have no case; imported cases remain. Raises RoleMissing."""
-    ensure_role(work.actor, "administrator")
+    """Delete the staged rows that have no case; imported cases remain."""
     imports.discard(work.session, work.actor.utility, request.upload)
     work.record("legacy_rows_discarded", chain=_chain(work), facts={})
     return Nothing()

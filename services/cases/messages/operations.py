@@ -12,18 +12,19 @@ from services.cases.contract.operations.dialogue import (
     SendMessage,
     SettleQuestion,
 )
+from services.cases.contract.readers import STAFF_CORRESPONDENTS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.context import Colleagues
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry, ReadMark
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.roles import STAFF_CORRESPONDENTS, ensure_role
 from services.cases.messages import store, writing
 from services.cases.model import CaseMessage, MessageReading
 from services.cases.store import cases, dialogue
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
 
 
+@autocommit
 def list_messages(request: ListMessages, work: Work) -> Dialogue:
     """Return the latest page of a case's messages, or older ones by cursor. Raises CaseNotFound."""
     cases.ensure_visible(work, request.case_id)
@@ -32,10 +33,10 @@ def list_messages(request: ListMessages, work: Work) -> Dialogue:
     return cases.masked(work, request.case_id, page) if messages else page
 
 
+@autocommit
 def list_colleagues(request: ListColleagues, work: Work) -> Colleagues:
-    """List the colleagues whom the caller can mention in a note. Raises RoleMissing."""
+    """List the colleagues whom the caller can mention in a note."""
     del request
-    ensure_role(work.actor, *STAFF_CORRESPONDENTS)
     return Colleagues(items=store.list_colleagues(work.session, work.actor))
 
 
@@ -53,7 +54,7 @@ def settle_question(request: SettleQuestion, work: Work) -> CaseView:
     Raises CaseNotFound, RoleMissing.
     """
     case = LockedCase.load(work, request.case_id)
-    ensure_role(work.actor, *STAFF_CORRESPONDENTS)
+    work.actor.ensure_role(*STAFF_CORRESPONDENTS)
     if case.has_open_question:
         case.settle_question()
         case.note("settle_question", {})

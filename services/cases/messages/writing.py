@@ -10,9 +10,9 @@ from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.dialogue import ColleaguesMentioned, MessageSent, NoteWritten
 from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.party_errors import NotYourPart
+from services.cases.contract.readers import FIRM_CORRESPONDENTS, STAFF_CORRESPONDENTS
 from services.cases.contract.types.dialogue import Side
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.roles import FIRM_CORRESPONDENTS, STAFF_CORRESPONDENTS, ensure_role
 from services.cases.messages import store
 from services.cases.messages.rules import find_mentions
 from services.cases.model import CaseMessage, KnownPerson
@@ -33,7 +33,7 @@ def write(work: Work, request: SendMessage, *, by_mail: bool = False) -> CaseMes
     """
     case = LockedCase.load(work, request.case_id)
     firm = work.actor.audience == "contractor"
-    ensure_role(work.actor, *(FIRM_CORRESPONDENTS if firm else STAFF_CORRESPONDENTS))
+    work.actor.ensure_role(*(FIRM_CORRESPONDENTS if firm else STAFF_CORRESPONDENTS))
     standing = access.access_level_of(case.row, work.actor)
     if standing == "read":
         raise NotYourPart(standing=standing)

@@ -3,26 +3,22 @@
 from __future__ import annotations
 
 from services.cases.contract.operations.properties import GetPropertyHistory
-from services.cases.contract.readers import FIRM_READERS, STAFF_READERS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.properties import PropertyHistory, PropertyPosition
 from services.cases.properties import store, views
 from services.cases.store import case_types, previous_firms
 from services.cases.store.access import side_of
-from services.chassis.db.work import Work
-from services.chassis.messages import RoleMissing
+from services.chassis.db.work import Work, autocommit
 from services.chassis.norway import Property
 
 
+@autocommit
 def get_property_history(request: GetPropertyHistory, work: Work) -> PropertyHistory:
     """Return what the cases that the caller may see say about a property.
 
     A case that was transferred from the caller's firm contributes only its summary and address,
-    from the snapshot. Raises RoleMissing.
+    from the snapshot.
     """
-    if side_of(work.actor) == "nobody":
-        roles = FIRM_READERS if work.actor.audience == "contractor" else STAFF_READERS
-        raise RoleMissing(needs=roles[0])
     session, asked = work.session, Property(**dict(request))
     found, total = store.list_cases(work, asked.plot)
     cases = [

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date, timedelta
 
 from services.cases.contract.operations.reports import GetCaseReport, GetCaseTimings
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.reports import (
     Backlog,
@@ -15,7 +14,6 @@ from services.cases.contract.types.reports import (
     TypeFigures,
 )
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.roles import ensure_role
 from services.cases.reports.rules import Tally, add_up, months
 from services.cases.reports.store import backlog, handling_times, orders, timings
 from services.cases.store import case_types, identity
@@ -29,10 +27,9 @@ MAX_PERIOD = timedelta(days=3653)
 def get_case_report(request: GetCaseReport, work: Work) -> CaseReport:
     """Return the volumes, handling times and orders of a period, and today's backlog.
 
-    A training utility's report is empty. Raises RoleMissing, and InvalidRequest for a period that
-    ends before it begins or is longer than ten years.
+    A training utility's report is empty. Raises InvalidRequest for a period that ends before it
+    begins or is longer than ten years.
     """
-    ensure_role(work.actor, *STAFF_READERS)
     session, utility = work.session, work.actor.utility
     until = request.until or local_day(work.now)
     since = request.since or add_months(until.replace(day=1), -11)

@@ -7,7 +7,6 @@ from operator import attrgetter
 from typing import Any
 
 from services.cases.contract.operations.sites import ListWorkNearby
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map import Corner
 from services.cases.contract.types.sites import (
     SiteShutOff,
@@ -17,7 +16,6 @@ from services.cases.contract.types.sites import (
     WorkSite,
 )
 from services.cases.domain.order_moves import ABANDONED
-from services.cases.domain.roles import ensure_role
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.domain.water import Water
 from services.cases.model import Case, WorkOrder
@@ -25,18 +23,15 @@ from services.cases.model.case_indexes import FITTER_FIELD
 from services.cases.sites import rules, store
 from services.cases.store import case_types
 from services.chassis.clock import OSLO
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 MOBILE_FIELD = "responsible_mobile"
 """The field of `blocks/responsible.yaml` with the number of the person in charge."""
 
 
+@autocommit
 def list_work_nearby(request: ListWorkNearby, work: Work) -> WorkNearby:
-    """List the open trenches, today's shut-offs and recent surveys near a position.
-
-    Raises RoleMissing.
-    """
-    ensure_role(work.actor, *STAFF_READERS)
+    """List the open trenches, today's shut-offs and recent surveys near a position."""
     at, distance = Corner(lat=request.lat, lon=request.lon), attrgetter("metres", "case.case_id")
     return WorkNearby(
         radius=rules.RADIUS,

@@ -17,7 +17,6 @@ from services.cases.contract.operations.standard_texts import (
     RetireStandardText,
     TextContent,
 )
-from services.cases.contract.readers import STAFF_READERS, TEXT_EDITORS
 from services.cases.contract.types.standard_texts import (
     CaseTexts,
     StandardText,
@@ -25,7 +24,6 @@ from services.cases.contract.types.standard_texts import (
     StandardTextView,
     TextKind,
 )
-from services.cases.domain.roles import ensure_role
 from services.cases.standard_texts import rules
 from services.cases.store import case_types, standard_texts
 from services.chassis.db.work import Work
@@ -41,8 +39,7 @@ OPTIONS: dict[TextKind, set[str]] = {
 
 
 def list_standard_texts(request: ListStandardTexts, work: Work) -> StandardTexts:
-    """List the utility's standard texts. Raises RoleMissing, NoSuchCaseType."""
-    ensure_role(work.actor, *STAFF_READERS)
+    """List the utility's standard texts. Raises NoSuchCaseType."""
     texts = standard_texts.list_all(work.session, work.actor.utility)
     if request.type:
         case_type = case_types.get_newest(work.session, work.actor.utility, request.type, work.now)
@@ -53,15 +50,13 @@ def list_standard_texts(request: ListStandardTexts, work: Work) -> StandardTexts
 
 
 def get_standard_text(request: GetStandardText, work: Work) -> StandardTextView:
-    """Return a standard text. Raises RoleMissing, StandardTextNotFound."""
-    ensure_role(work.actor, *STAFF_READERS)
+    """Return a standard text. Raises StandardTextNotFound."""
     text = standard_texts.get(work.session, work.actor.utility, request.text_id)
     return standard_texts.view(text)
 
 
 def add_standard_text(request: AddStandardText, work: Work) -> StandardTextView:
-    """Add a standard text. Raises RoleMissing, InvalidRequest."""
-    ensure_role(work.actor, *TEXT_EDITORS)
+    """Add a standard text. Raises InvalidRequest."""
     text = _validated(work, request, text_id=new_id(), kind=request.kind)
     standard_texts.save(work.session, work.actor.utility, text)
     work.record("standard_text_added", chain=_chain(work), facts=_facts(text))
@@ -71,7 +66,7 @@ def add_standard_text(request: AddStandardText, work: Work) -> StandardTextView:
 def change_standard_text(request: ChangeStandardText, work: Work) -> StandardTextView:
     """Replace a text's content; the audit log records the previous wording.
 
-    Raises RoleMissing, StandardTextNotFound, Overtaken, InvalidRequest, LegalBasisNeeded.
+    Raises StandardTextNotFound, Overtaken, InvalidRequest, LegalBasisNeeded.
     """
     before = _locked(work, request.text_id)
     request.ensure_newest(standard_texts.view(before).version)
@@ -83,7 +78,7 @@ def change_standard_text(request: ChangeStandardText, work: Work) -> StandardTex
 
 
 def retire_standard_text(request: RetireStandardText, work: Work) -> StandardTextView:
-    """Stop offering a text. Raises RoleMissing, StandardTextNotFound, LegalBasisNeeded."""
+    """Stop offering a text. Raises StandardTextNotFound, LegalBasisNeeded."""
     text = _locked(work, request.text_id).model_copy(update={"retired": True})
     _replace(work, text)
     work.record("standard_text_retired", chain=_chain(work), facts=_facts(text))
@@ -91,7 +86,7 @@ def retire_standard_text(request: RetireStandardText, work: Work) -> StandardTex
 
 
 def restore_standard_text(request: RestoreStandardText, work: Work) -> StandardTextView:
-    """Offer a retired text again. Raises RoleMissing, StandardTextNotFound."""
+    """Offer a retired text again. Raises StandardTextNotFound."""
     text = _locked(work, request.text_id).model_copy(update={"retired": False})
     _replace(work, text)
     work.record("standard_text_restored", chain=_chain(work), facts=_facts(text))
@@ -104,7 +99,6 @@ def get_case_texts(request: GetCaseTexts, work: Work) -> CaseTexts:
 
 
 def _locked(work: Work, text_id: str) -> StandardText:
-    ensure_role(work.actor, *TEXT_EDITORS)
     standard_texts.lock(work.session, work.actor.utility)
     return standard_texts.get(work.session, work.actor.utility, text_id)
 

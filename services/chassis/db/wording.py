@@ -13,7 +13,6 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
-from services.chassis.messages import RoleMissing
 from services.chassis.messages.editing import NOTHING
 from services.chassis.messages.wording import (
     EditableText,
@@ -70,12 +69,6 @@ def current_wordings(session: Session, utility: str) -> dict[str, dict[Language,
     return found
 
 
-def ensure_administrator(work: Work) -> None:
-    """Raise RoleMissing unless the actor may change the utility's wording."""
-    if not work.actor.has("administrator"):
-        raise RoleMissing(needs=["administrator"])
-
-
 @dataclass(frozen=True)
 class Wordings:
     """Reads and changes a service's wordings.
@@ -89,7 +82,7 @@ class Wordings:
 
     def get(self, request: GetWordingRequest | Change, work: Work) -> Wording:
         """Return the current texts and all versions."""
-        editable, rows = self._editable(request, work), self._versions(request, work)
+        editable, rows = self._editable(request, work), self._versions(request)
         stored = rows[0].texts if rows else {}
         own = usable(editable, stored)
         return Wording(
@@ -110,20 +103,20 @@ class Wordings:
             version=str(rows[0].version) if rows else NOTHING,
         )
 
-    def check(self, request: PreviewWordingRequest, work: Work) -> dict[str, str]:
+    def check(self, request: PreviewWordingRequest) -> dict[str, str]:
         """Return the texts that differ from the default. Raises InvalidRequest."""
-        return validated(self._editable(request, work), request.texts)
+        return validated(self._editable(request), request.texts)
 
     def save(self, request: SaveWordingRequest, work: Work) -> Wording:
         """Add a version, unless nothing has changed. Raises InvalidRequest, Overtaken."""
-        texts = validated(self._editable(request, work), request.texts)
+        texts = validated(self._editable(request), request.texts)
         if facts := self._add(request, work, texts):
             work.record("wording_saved", chain=f"utility:{work.actor.utility}", facts=facts)
         return self.get(request, work)
 
     def restore(self, request: RestoreWordingRequest, work: Work) -> Wording:
         """Add a copy of an earlier version or the default. Raises InvalidRequest, Overtaken."""
-        editable = self._editable(request, work)
+        editable = self._editable(request)
         known = {row.version: row.texts for row in self._versions(request, work)}
         known[0] = {}
         if request.number not in known:
@@ -153,9 +146,8 @@ class Wordings:
         return {**named, "before": before, "after": row.texts}
 
     def _editable(
-        self, request: GetWordingRequest | PreviewWordingRequest | Change, work: Work
+        self, request: GetWordingRequest | PreviewWordingRequest | Change
     ) -> Sequence[EditableText]:
-        ensure_administrator(work)
         editable = self.editable(request.key, request.language)
         if not editable:
             raise WordingNotFound

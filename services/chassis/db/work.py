@@ -18,6 +18,13 @@ from services.chassis.messages import Actor, Envelope, Event
 from services.chassis.metrics import EVENTS_EMITTED
 
 E = TypeVar("E", bound=Event)
+Operation = TypeVar("Operation", bound=Callable[..., Any])
+
+
+def autocommit(query: Operation) -> Operation:
+    """Mark a frequent query to be run without a transaction; see `transaction.read`."""
+    vars(query)["autocommit"] = True
+    return query
 
 
 @dataclass

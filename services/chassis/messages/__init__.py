@@ -1,5 +1,6 @@
 """Types exchanged between processes: requests, events, domain errors, actors and envelopes."""
 
+from services.chassis.messages.access import PUBLIC, SYSTEM, firm, staff
 from services.chassis.messages.addresses import Email, StoredEmail, ValidEmail
 from services.chassis.messages.editing import Edit, version_of
 from services.chassis.messages.links import holds_link
@@ -33,6 +34,8 @@ from services.chassis.messages.wire import (
 )
 
 __all__ = [
+    "PUBLIC",
+    "SYSTEM",
     "Actor",
     "AlreadyDone",
     "Audience",
@@ -61,10 +64,12 @@ __all__ = [
     "StoredEmail",
     "ValidEmail",
     "events_exchange",
+    "firm",
     "holds_link",
     "is_practice",
     "practice_code",
     "snake_case",
+    "staff",
     "utility_shown",
     "version_of",
 ]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from services.chassis.messages.access import PUBLIC, staff
 from services.chassis.messages.wire import Command, Message, Nothing, Query
 
 
@@ -15,6 +16,8 @@ class CanaryReply(Message):
 
 class CanaryRequest(Query[CanaryReply]):
     """Check end to end that a service consumes and answers RPC calls."""
+
+    access = PUBLIC
 
 
 class ParkedEvent(Message):
@@ -37,10 +40,14 @@ class ParkedEvents(Message):
 
 
 class ListParkedRequest(Query[ParkedEvents]):
-    """List the parked events in this service's inbox (administrator only)."""
+    """List the parked events in this service's inbox."""
+
+    access = staff("administrator")
 
 
 class ReplayParkedRequest(Command[Nothing]):
-    """Retry a parked event with a new series of attempts (administrator only)."""
+    """Retry a parked event with a new series of attempts."""
+
+    access = staff("administrator")
 
     event_id: str

@@ -7,6 +7,7 @@ from typing import Any
 
 from pydantic import Field
 
+from services.chassis.messages.access import firm, staff
 from services.chassis.messages.wire import Message, Query
 
 
@@ -34,6 +35,8 @@ class ExportMineRequest(Query[OwnEntries]):
 
     A page has `limit` entries, or fewer if the entries are large.
     """
+
+    access = firm() | staff()
 
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=100, ge=1, le=200)

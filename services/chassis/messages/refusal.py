@@ -105,3 +105,13 @@ class Busy(Refusal):
 
 NotForYou = RoleMissing
 """Deprecated name of `RoleMissing`."""
+
+
+class ScopeMissing(Refusal):
+    """The API key lacks the required scope; facts: `needs`, empty if the route accepts no keys."""
+
+    kind = "forbidden"
+
+
+class StepUpNeeded(Refusal):
+    """The operation requires step-up authentication: the last second-factor check is too old."""

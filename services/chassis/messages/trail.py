@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from services.chassis.messages.access import firm, staff
 from services.chassis.messages.wire import Message, Query
 
 TrailStream = Literal["changes", "tries"]
@@ -64,12 +65,16 @@ class TrailPage(Message):
 class ListActivityRequest(Query[TrailPage]):
     """List the caller's own audit entries for their portal and utility, without the facts."""
 
+    access = firm() | staff()
+
     cursor: str = Field(default="", max_length=100)
     limit: int = Field(default=25, ge=1, le=100)
 
 
 class ListTrailRequest(Query[TrailPage]):
-    """List a service's audit log for the utility (auditor or administrator)."""
+    """List a service's audit log for the utility."""
+
+    access = staff("administrator", "auditor")
 
     person_id: str = Field(default="", max_length=100)
     """Only entries about this person or made by them."""

@@ -9,6 +9,9 @@ from typing import Any, ClassVar, Generic, Literal, TypeVar, cast
 
 from pydantic import BaseModel, ConfigDict
 
+from services.chassis.messages.access import AccessPolicy, StepUpLevel
+from services.chassis.messages.refusal import RoleMissing
+
 Audience = Literal["contractor", "operator", "system", "public"]
 _BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
 
@@ -39,6 +42,8 @@ class Actor(BaseModel):
     language: Literal["nb", "nn", "en"] = "nb"
     stepped_up_until: datetime | None = None
     """When the latest second factor stops covering sensitive operations; None without a login."""
+    scopes: frozenset[str] | None = None
+    """The scopes of an API key; None for any other caller."""
 
     @classmethod
     def system(cls, name: str, utility: str = "") -> Actor:
@@ -53,6 +58,11 @@ class Actor(BaseModel):
     def has(self, *roles: str) -> bool:
         """Return whether the actor has at least one of the roles."""
         return not self.roles.isdisjoint(roles)
+
+    def ensure_role(self, *roles: str) -> None:
+        """Raise RoleMissing without one of the roles; for rules that depend on the object."""
+        if not self.has(*roles):
+            raise RoleMissing(needs=list(roles))
 
     def as_it_was(self) -> dict[str, str]:
         """Return the snapshot of the actor that is stored with audit entries and events."""
@@ -91,6 +101,10 @@ Reply = TypeVar("Reply", bound=BaseModel)
 class Request(Message, Generic[Reply]):
     """An RPC request to one service; the class name determines the operation's name."""
 
+    access: ClassVar[AccessPolicy]
+    """Who may send the request. A service does not start if one of its requests lacks this."""
+    step_up: ClassVar[StepUpLevel | None] = None
+    """The second factor that the caller must have given in the last ten minutes, if any."""
     mutates: ClassVar[bool] = True
     secret_reply: ClassVar[bool] = False
     """Whether the reply contains a secret, and so is not stored for idempotent retries."""

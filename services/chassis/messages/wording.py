@@ -8,6 +8,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from services.chassis.i18n import Language
+from services.chassis.messages.access import staff
 from services.chassis.messages.editing import Edit
 from services.chassis.messages.refusal import Refusal
 from services.chassis.messages.texts import Lines, OneLine
@@ -98,23 +99,31 @@ class _Addressed(Message):
 
 
 class GetWordingRequest(_Addressed, Query[Wording]):
-    """Get a wording and its versions (administrator). Raises WordingNotFound."""
+    """Get a wording and its versions. Raises WordingNotFound."""
+
+    access = staff("administrator")
 
 
 class PreviewWordingRequest(_Addressed, Query[WordingPreview]):
-    """Render texts with fictional values (administrator). Raises as saving them would."""
+    """Render texts with fictional values. Raises as saving them would."""
+
+    access = staff("administrator")
 
     texts: WordedTexts
 
 
 class SaveWordingRequest(_Addressed, Edit[Wording]):
-    """Save a new version (administrator). Raises WordingNotFound, InvalidRequest, Overtaken."""
+    """Save a new version. Raises WordingNotFound, InvalidRequest, Overtaken."""
+
+    access = staff("administrator")
 
     texts: WordedTexts
 
 
 class RestoreWordingRequest(_Addressed, Edit[Wording]):
-    """Save an earlier version as the newest (administrator). Raises as saving does."""
+    """Save an earlier version as the newest. Raises as saving does."""
+
+    access = staff("administrator")
 
     number: int = Field(ge=0, le=1_000_000)
     """The version to restore; 0 is the default wording."""

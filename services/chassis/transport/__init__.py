@@ -8,14 +8,14 @@ import warnings
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from services.chassis.transport.entrypoints import expose, listen, pump, sweep
+    from services.chassis.transport.entrypoints import expose, expose_features, listen, pump, sweep
     from services.chassis.transport.unit_of_work import UnitOfWork
 
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")  # decision 0001
 # eventlet imports all of dnspython, whose unused DNSSEC code warns with a recent cryptography.
 warnings.filterwarnings("ignore", module=r"dns\.dnssecalgs")
 
-__all__ = ["UnitOfWork", "expose", "listen", "pump", "sweep"]
+__all__ = ["UnitOfWork", "expose", "expose_features", "listen", "pump", "sweep"]
 
 
 def __getattr__(name: str) -> Any:

@@ -19,16 +19,19 @@ from services.chassis.transport.event_handler import EventHandler
 from services.chassis.transport.loops import Loop, Pool, pump_once, sweep_once
 from services.chassis.transport.specs import (
     ListenerSpec,
-    OpenTo,
+    OperationSpec,
     PumpSpec,
     StartSpec,
+    StepUpCheck,
     SweepSpec,
+    ensure_recent_factor,
     first_argument,
-    operation_spec,
+    operations_of,
 )
 
 log = logger(__name__)
 AnyEvent = TypeVar("AnyEvent", bound=Event)
+Service = TypeVar("Service", bound=type)
 
 
 class OperationEntrypoint(Entrypoint):
@@ -113,20 +116,34 @@ class LoopEntrypoint(Entrypoint):
             loop.wait()
 
 
+def expose_features(
+    *features: str, check_step_up: StepUpCheck = ensure_recent_factor
+) -> Callable[[Service], Service]:
+    """Decorate a service class to expose the operations of the named feature packages."""
+
+    def decorate(service: Service) -> Service:
+        package = service.__module__.rpartition(".")[0]
+        for feature in features:
+            for operation in operations_of(f"{package}.{feature}"):
+                if hasattr(service, operation.__name__):
+                    raise TypeError(f"{operation.__name__} is exposed twice")
+                setattr(service, operation.__name__, expose(operation, check_step_up=check_step_up))
+        return service
+
+    return decorate
+
+
 def expose(
     operation: Callable[[Any, Work], BaseModel],
     request: type[Request[Any]] | None = None,
     *,
-    open_to: OpenTo | tuple[OpenTo, ...],
-    autocommit: bool = False,
+    check_step_up: StepUpCheck = ensure_recent_factor,
 ) -> Any:
-    """Expose an operation as an RPC method. `open_to`, the allowed callers, has no default.
+    """Expose one operation as an RPC method.
 
     The request type is the annotation of the operation's first argument, or its subclass `request`.
-    `autocommit` is for frequent queries that only read (see `transaction.read`).
     """
-    request = request or first_argument(operation)
-    spec = operation_spec(operation, request, open_to, autocommit=autocommit)
+    spec = OperationSpec(operation, request or first_argument(operation), check_step_up)
 
     def method(service: Any, call: Call) -> str:
         reply: str = service.unit_of_work.serve(spec, call)

@@ -2,33 +2,68 @@
 
 from __future__ import annotations
 
+import inspect
 import typing
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any
 
 from pydantic import BaseModel
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Event, Request
+from services.chassis.messages.access import StepUpLevel
+from services.chassis.messages.contracts import modules_of
+from services.chassis.messages.refusal import StepUpNeeded
 
-OpenTo = Literal["public", "firm", "staff", "system"]
-AUDIENCES: dict[str, str] = {"firm": "contractor", "staff": "operator", "system": "system"}
+StepUpCheck = Callable[[Work, StepUpLevel], None]
+
+
+def ensure_recent_factor(work: Work, level: StepUpLevel) -> None:
+    """Check step-up against the token. An API key passes, since it was created with a step-up.
+
+    A token does not show whose factor was given, so only identity can check `own_factor`.
+    """
+    until = work.actor.stepped_up_until
+    is_recent = work.actor.scopes is not None or (until is not None and work.now < until)
+    if level == "own_factor" or not is_recent:
+        raise StepUpNeeded
 
 
 @dataclass(frozen=True)
 class OperationSpec:
-    """The declaration of an RPC operation: its function, request type and allowed callers."""
+    """The declaration of an RPC operation: its function and its request type."""
 
-    run: Callable[[Any, Work], BaseModel]
+    function: Callable[[Any, Work], BaseModel]
     request: type[Request[Any]]
-    open_to: frozenset[OpenTo]
-    autocommit: bool = False
+    check_step_up: StepUpCheck = ensure_recent_factor
+
+    def __post_init__(self) -> None:
+        """Raise TypeError for an invalid declaration, so that the service does not start."""
+        request = self.request.__name__
+        if self.name != self.function.__name__:
+            raise TypeError(f"{self.function.__name__} answers {request}: names must agree")
+        if not hasattr(self.request, "access"):
+            raise TypeError(f"{request} does not declare its access")
+        if self.autocommit and self.request.mutates:
+            raise TypeError(f"{request} is a command and needs a transaction")
 
     @property
     def name(self) -> str:
         """The RPC method name."""
         return self.request.operation()
+
+    @property
+    def autocommit(self) -> bool:
+        """Whether the operation runs without a transaction."""
+        return hasattr(self.function, "autocommit")
+
+    def run(self, request: Request[Any], work: Work) -> BaseModel:
+        """Enforce the request's access and step-up, and call the function."""
+        self.request.access.ensure(work.actor)
+        if self.request.step_up:
+            self.check_step_up(work, self.request.step_up)
+        return self.function(request, work)
 
 
 @dataclass(frozen=True)
@@ -86,24 +121,14 @@ def first_argument(function: Callable[..., Any]) -> Any:
     return next(hint for name, hint in hints.items() if name != "return")
 
 
-def operation_spec(
-    operation: Callable[[Any, Work], BaseModel],
-    request: type[Request[Any]],
-    open_to: OpenTo | tuple[OpenTo, ...],
-    *,
-    autocommit: bool = False,
-) -> OperationSpec:
-    """Build an operation's spec.
-
-    Raises TypeError unless the function is named after its request, or if a command is to run
-    without a transaction.
-    """
-    if request.operation() != operation.__name__:
-        raise TypeError(f"{operation.__name__} answers {request.__name__}: names must agree")
-    if autocommit and request.mutates:
-        raise TypeError(f"{request.__name__} is a command and needs a transaction")
-    callers = (open_to,) if isinstance(open_to, str) else open_to
-    return OperationSpec(operation, request, frozenset(callers), autocommit)
+def operations_of(feature: str) -> Iterator[Callable[[Any, Work], BaseModel]]:
+    """Yield the functions in a feature's `operations` that take a request and a `Work`."""
+    for module in modules_of(f"{feature}.operations"):
+        for name, function in inspect.getmembers(module, inspect.isfunction):
+            is_own = function.__module__ == module.__name__ and not name.startswith("_")
+            parameters = [each.lstrip("_") for each in inspect.signature(function).parameters]
+            if is_own and parameters == ["request", "work"]:
+                yield function
 
 
 def declared(service: type, kind: type[Any]) -> Iterator[Any]:

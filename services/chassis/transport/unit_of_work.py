@@ -23,14 +23,13 @@ from services.chassis.messages import (
     FieldError,
     InvalidRequest,
     Refusal,
-    RoleMissing,
     SignInRequired,
 )
 from services.chassis.metrics import RPC_CALLS, RPC_DROPPED, RPC_SECONDS
 from services.chassis.settings import settings
 from services.chassis.tokens import TokenRefused, TokenVerifier
 from services.chassis.transport.calls import Call
-from services.chassis.transport.specs import AUDIENCES, OperationSpec
+from services.chassis.transport.specs import OperationSpec
 
 log = logger(__name__)
 _NUL = re.compile(rb"(?<!\\)(?:\\\\)*\\u0000")
@@ -119,7 +118,7 @@ class UnitOfWork(DependencyProvider):
 
     def _actor(self, spec: OperationSpec, call: Call) -> Actor:
         if not call.token:
-            if "public" not in spec.open_to:
+            if not spec.request.access.is_public:
                 raise SignInRequired
             return Actor()
         try:
@@ -129,9 +128,6 @@ class UnitOfWork(DependencyProvider):
             raise SignInRequired from None
         if actor.session_id and actor.session_id in self._ended:
             raise SignInRequired
-        allowed = {AUDIENCES.get(caller) for caller in spec.open_to}
-        if "public" not in spec.open_to and actor.audience not in allowed:
-            raise RoleMissing
         return actor
 
     def _transact(self, spec: OperationSpec, call: Call, actor: Actor) -> str:

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from datetime import date
 
-from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import add_working_days
 from services.documents.contract.access_requests import (
-    ACCESS_HANDLERS,
-    ACCESS_READERS,
     AccessRequestDetails,
     WholeRelease,
 )
@@ -16,18 +14,6 @@ from services.documents.contract.types import ShieldScope
 
 WORKING_DAYS = 3
 """The usual reading of "without undue delay" in offentleglova § 29."""
-
-
-def ensure_may_read(actor: Actor) -> None:
-    """Raise RoleMissing unless the actor handles or audits access requests."""
-    if not actor.has(*ACCESS_READERS):
-        raise RoleMissing
-
-
-def ensure_may_handle(actor: Actor) -> None:
-    """Raise RoleMissing unless the actor handles access requests."""
-    if not actor.has(*ACCESS_HANDLERS):
-        raise RoleMissing
 
 
 def dates(details: AccessRequestDetails, today: date) -> tuple[date, date]:

@@ -5,11 +5,10 @@ from __future__ import annotations
 import uuid
 
 from services.chassis.db import cursors
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import (
     FieldError,
     InvalidRequest,
-    RoleMissing,
     is_practice,
     version_of,
 )
@@ -19,8 +18,6 @@ from services.documents.archive.store import cases as archive_cases
 from services.documents.archive.store import desk, queue
 from services.documents.archive.transitions import confirm
 from services.documents.contract.archive import (
-    ARCHIVE_READERS,
-    ARCHIVE_ROLES,
     MANUAL_CAUSES,
     ArchiveHandover,
     ArchiveSettingsView,
@@ -44,18 +41,16 @@ from services.documents.store import cases, documents
 
 
 def get_archive_settings(request: GetArchiveSettings, work: Work) -> ArchiveSettingsView:
-    """Return the utility's hand-over settings. Raises RoleMissing."""
+    """Return the utility's hand-over settings."""
     del request
-    _ensure_role(work, ARCHIVE_READERS)
     return _settings_view(work.session.get(ArchiveSettings, work.actor.utility))
 
 
 def set_archive_settings(request: SetArchiveSettings, work: Work) -> ArchiveSettingsView:
-    """Replace the settings. Raises RoleMissing, Overtaken, InvalidRequest.
+    """Replace the settings. Raises Overtaken, InvalidRequest.
 
     An earlier first day queues the older entries. A later one removes those not yet sent.
     """
-    _ensure_role(work, ARCHIVE_ROLES)
     utility = work.actor.utility
     row = desk.lock_settings(work.session, utility)
     request.ensure_newest(_settings_view(row).version)
@@ -75,8 +70,7 @@ def set_archive_settings(request: SetArchiveSettings, work: Work) -> ArchiveSett
 
 
 def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
-    """List the hand-overs that need attention. Raises RoleMissing, InvalidRequest."""
-    _ensure_role(work, ARCHIVE_READERS)
+    """List the hand-overs that need attention. Raises InvalidRequest."""
     utility, after = work.actor.utility, (cursors.read(request.cursor, 1) or [""])[0]
     found = desk.list_needing_attention(work.session, utility, work.now, after, request.limit + 1)
     items = list(found[: request.limit])
@@ -84,6 +78,7 @@ def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
     return HandoverPage(counts=desk.count(work.session, utility), items=items, next=following)
 
 
+@autocommit
 def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
     """Return a case's and its entries' numbers in the archive. Raises CaseUnknown."""
     cases.find(work.session, work.actor, request.case_id)
@@ -95,7 +90,7 @@ def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
 def resend_handover(request: ResendHandover, work: Work) -> ArchiveHandover:
     """Send an entry again now.
 
-    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
+    Raises DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
     """
     row = _lock_unfiled(work, request.document_id)
     if row.cause in MANUAL_CAUSES:
@@ -107,9 +102,8 @@ def resend_handover(request: ResendHandover, work: Work) -> ArchiveHandover:
 
 
 def resend_handovers(request: ResendHandovers, work: Work) -> Requeued:
-    """Send every refused or long-unanswered entry again. Raises RoleMissing."""
+    """Send every refused or long-unanswered entry again."""
     del request
-    _ensure_role(work, ARCHIVE_ROLES)
     count = desk.requeue_all(work.session, work.actor.utility, work.now)
     work.record("archive_all_resent", chain=f"archive:{work.actor.utility}", facts={"count": count})
     return Requeued(count=count)
@@ -118,7 +112,7 @@ def resend_handovers(request: ResendHandovers, work: Work) -> Requeued:
 def confirm_handover(request: ConfirmHandover, work: Work) -> ArchiveHandover:
     """Record that a person has filed the entry, or made its change, in the archive.
 
-    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
+    Raises DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
     """
     row = _lock_unfiled(work, request.document_id)
     number = rules.parse_number(request.archive_number)
@@ -140,13 +134,7 @@ def confirm_handover(request: ConfirmHandover, work: Work) -> ArchiveHandover:
     return desk.view(work.session, row.document_id)
 
 
-def _ensure_role(work: Work, roles: tuple[str, ...]) -> None:
-    if not work.actor.has(*roles):
-        raise RoleMissing
-
-
 def _lock_unfiled(work: Work, document_id: str) -> ArchiveEntry:
-    _ensure_role(work, ARCHIVE_ROLES)
     row = queue.lock(work.session, documents.find(work.session, work.actor, document_id).id)
     if row is None:
         raise NotQueued

@@ -8,16 +8,8 @@ from itertools import pairwise
 from typing import Any
 
 from services.chassis.clock import OSLO
-from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import end_of_day
-
-SHIELDING_ROLES = ("caseworker", "approver", "archivist")
-
-
-def ensure_may_shield(actor: Actor) -> None:
-    """Raise RoleMissing unless the actor is a caseworker, approver or archivist."""
-    if not actor.has(*SHIELDING_ROLES):
-        raise RoleMissing
 
 
 def ensure_not_past(ends_on: date | None, now: datetime, field: str) -> None:

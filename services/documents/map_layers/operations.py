@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, BinaryIO, get_args
 
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest, RoleMissing
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.objects import NoSuchObject
 from services.documents.contract.operations.map_layers import (
     LayerFault,
@@ -24,9 +24,8 @@ DEADLINE_SECONDS = 180.0
 
 
 def read_layer_file(request: ReadLayerFile, work: Work) -> LayerReading:
-    """Read a stored file and store its objects. Raises RoleMissing, InvalidRequest, Busy."""
-    if not work.actor.has("administrator"):
-        raise RoleMissing(needs=["administrator"])
+    """Read a stored file and store its objects. Raises InvalidRequest, Busy."""
+    del work
     source, target = layer_keys(request.transfer_id)
     with parsing_slot(), staging_file() as file, staging_file() as result:
         try:

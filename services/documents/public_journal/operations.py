@@ -10,7 +10,7 @@ from sqlalchemy import Row
 from services.chassis.clock import OSLO
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest, RoleMissing, is_practice
+from services.chassis.messages import FieldError, InvalidRequest, is_practice
 from services.chassis.messages.editing import version_of
 from services.documents.catalogue import legal_bases
 from services.documents.contract.journals import (
@@ -40,9 +40,7 @@ def get_public_journal_settings(
 
 
 def set_public_journal(request: SetPublicJournal, work: Work) -> PublicJournalSettings:
-    """Switch the public journal on or off. Raises RoleMissing, Overtaken."""
-    if not work.actor.has("archivist", "administrator"):
-        raise RoleMissing
+    """Switch the public journal on or off. Raises Overtaken."""
     utility = work.actor.utility
     stored = work.session.get(PublicJournal, utility, with_for_update=True)
     before = _settings(stored)

@@ -29,7 +29,6 @@ from services.documents.contract.redaction import (
     RedactionMatches,
 )
 from services.documents.contract.types import BoundFiles, DocumentView, Entry
-from services.documents.domain.shielding import ensure_may_shield
 from services.documents.files.intake import create_upload, quarantine
 from services.documents.inspection.concurrency import parsing_slot
 from services.documents.inspection.isolation import InspectionFailed, copy_isolated
@@ -97,7 +96,6 @@ def redact_document(request: RedactDocument, work: Work) -> DocumentView:
 
 def _original(work: Work, request: Redaction) -> Document:
     row = documents.find(work.session, work.actor, request.document_id)
-    ensure_may_shield(work.actor)
     documents.find_shielded(work.session, work.actor, row.case_id, row.id)
     if row.state != "accepted":
         raise NotAccepted(state=row.state)

@@ -5,10 +5,7 @@ from __future__ import annotations
 from services.chassis.db import cursors
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
-from services.chassis.messages import RoleMissing
 from services.documents.contract.operations.retention import (
-    RULE_EDITORS,
-    RULE_READERS,
     ApproveRetentionRule,
     EndRetentionRule,
     ListDisposals,
@@ -27,15 +24,13 @@ from services.documents.retention import store
 
 
 def list_retention_rules(request: ListRetentionRules, work: Work) -> RetentionRules:
-    """List the proposals and rules in force. Raises RoleMissing."""
+    """List the proposals and rules in force."""
     del request
-    if not work.actor.has(*RULE_READERS):
-        raise RoleMissing
     return _rules(work)
 
 
 def propose_retention_rule(request: ProposeRetentionRule, work: Work) -> RetentionRules:
-    """Propose a rule in place of the type's earlier proposal. Raises RoleMissing."""
+    """Propose a rule in place of the type's earlier proposal."""
     _lock_rules(work)
     _end_current(work, request.type, approved=False)
     rule = RetentionRule(
@@ -52,7 +47,7 @@ def propose_retention_rule(request: ProposeRetentionRule, work: Work) -> Retenti
 
 
 def approve_retention_rule(request: ApproveRetentionRule, work: Work) -> RetentionRules:
-    """Put a proposal in force. Raises RoleMissing, RetentionRuleNotFound, OwnRetentionRule."""
+    """Put a proposal in force. Raises RetentionRuleNotFound, OwnRetentionRule."""
     _lock_rules(work)
     rule = store.find_rule(work.session, work.actor.utility, request.rule_id)
     if rule.proposed_by_id == work.actor.user_id:
@@ -65,16 +60,14 @@ def approve_retention_rule(request: ApproveRetentionRule, work: Work) -> Retenti
 
 
 def end_retention_rule(request: EndRetentionRule, work: Work) -> RetentionRules:
-    """Withdraw a proposal or end a rule. Raises RoleMissing, RetentionRuleNotFound."""
+    """Withdraw a proposal or end a rule. Raises RetentionRuleNotFound."""
     _lock_rules(work)
     _end(work, store.find_rule(work.session, work.actor.utility, request.rule_id))
     return _rules(work)
 
 
 def list_disposals(request: ListDisposals, work: Work) -> Disposals:
-    """List the cases that were disposed of. Raises RoleMissing, InvalidRequest."""
-    if not work.actor.has(*RULE_READERS):
-        raise RoleMissing
+    """List the cases that were disposed of. Raises InvalidRequest."""
     before = cursors.read_time(request.cursor)
     rows = store.page_disposals(work.session, work.actor.utility, before, request.limit + 1)
     items = [
@@ -97,8 +90,6 @@ def list_disposals(request: ListDisposals, work: Work) -> Disposals:
 
 def _lock_rules(work: Work) -> None:
     """Serialise changes to the utility's rules. Raises RoleMissing."""
-    if not work.actor.has(*RULE_EDITORS):
-        raise RoleMissing
     store.lock_rules(work.session, work.actor.utility)
 
 

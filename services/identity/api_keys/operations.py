@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from services.chassis import ids
 from services.chassis.db import ended_sessions
 from services.chassis.db.work import Work
-from services.chassis.messages import Nothing, RoleMissing
+from services.chassis.messages import Nothing
 from services.identity.api_keys import store
 from services.identity.contract.errors import FirmNotOpen
 from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyRevoked, ApiKeyUsed
@@ -29,21 +29,17 @@ from services.identity.domain.api_keys import (
     EXPIRY_WARNING,
     LAST_USED_INTERVAL,
     ensure_below_key_limit,
-    ensure_may_manage_keys,
 )
 from services.identity.model.firms import ApiKey
 from services.identity.people.actors import machine, signer, utility_machine
-from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import firms, utilities
 
 
 def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
     """Create an API key and notify the firm. The secret is returned once; only its hash is stored.
 
-    Raises RoleMissing, StepUpNeeded, FirmNotFound, FirmNotOpen (not approved), TooManyApiKeys.
+    Raises FirmNotFound, FirmNotOpen (not approved), TooManyApiKeys.
     """
-    ensure_may_manage_keys(work.actor)
-    ensure_stepped_up(work)
     _firm, known = firms.get(work.session, work.actor.firm_id, work.actor.utility, lock=True)
     if known.status != "approved":
         raise FirmNotOpen(status=known.status)
@@ -53,10 +49,8 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
 def create_utility_key(request: CreateUtilityKey, work: Work) -> NewApiKey:
     """Create an API key for the utility and notify its administrators.
 
-    Raises RoleMissing, StepUpNeeded, TooManyApiKeys.
+    Raises TooManyApiKeys.
     """
-    _ensure_role(work, "administrator")
-    ensure_stepped_up(work)
     utilities.get(work.session, work.actor.utility, lock=True)  # serialises the limit check
     return _create(request, work, None)
 
@@ -94,8 +88,7 @@ def _create(request: CreateApiKey | CreateUtilityKey, work: Work, firm_id: str |
 
 
 def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
-    """List the firm's active API keys at the current utility. Raises RoleMissing."""
-    ensure_may_manage_keys(work.actor)
+    """List the firm's active API keys at the current utility."""
     found = store.for_owner(work.session, work.actor.firm_id, work.actor.utility, work.now)
     return ApiKeys(items=[_key_view(key, work.now) for key in found])
 
@@ -103,28 +96,20 @@ def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
 def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
     """Revoke an API key, ending its open event streams and service tokens as a logout does.
 
-    Raises RoleMissing, ApiKeyNotFound (also for another firm's key).
+    Raises ApiKeyNotFound (also for another firm's key).
     """
-    ensure_may_manage_keys(work.actor)
     return _revoke(work, request.key_id, work.actor.firm_id)
 
 
 def list_utility_keys(_request: ListUtilityKeys, work: Work) -> ApiKeys:
-    """List the utility's own active API keys. Raises RoleMissing."""
-    _ensure_role(work, "administrator", "auditor")
+    """List the utility's own active API keys."""
     found = store.for_owner(work.session, None, work.actor.utility, work.now)
     return ApiKeys(items=[_key_view(key, work.now) for key in found])
 
 
 def revoke_utility_key(request: RevokeUtilityKey, work: Work) -> Nothing:
-    """Revoke one of the utility's own keys. Raises RoleMissing, ApiKeyNotFound (also a firm's)."""
-    _ensure_role(work, "administrator")
+    """Revoke one of the utility's own keys. Raises ApiKeyNotFound (also a firm's)."""
     return _revoke(work, request.key_id, None)
-
-
-def _ensure_role(work: Work, *roles: str) -> None:
-    if not work.actor.has(*roles):
-        raise RoleMissing(needs=list(roles))
 
 
 def _portal_of(key: ApiKey) -> Portal:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Refusal
+from services.chassis.messages import Refusal, refusal
 
 
 class WrongLogin(Refusal):
@@ -240,10 +240,6 @@ class NotApprovedYet(Refusal):
     """The firm cannot send invitations until the utility has approved it."""
 
 
-class StepUpNeeded(Refusal):
-    """The operation requires step-up authentication: the last second-factor check is too old."""
-
-
 class OnHold(Refusal):
     """Sensitive operations are blocked for 24 hours after a mobile number change.
 
@@ -383,3 +379,6 @@ class TooManyPractices(Refusal):
     """The user has started too many practice sandboxes. `retry_after` gives the time to wait."""
 
     kind = "too_many"
+
+
+StepUpNeeded = refusal.StepUpNeeded

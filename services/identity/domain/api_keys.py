@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from datetime import timedelta
 
-from services.chassis.messages import Actor, RoleMissing
 from services.identity.contract.errors import TooManyApiKeys
 from services.identity.contract.types.enums import FirmRole
 
@@ -26,12 +25,6 @@ UTILITY_KEY_ROLES = {
 """The role that each scope gives a utility's key. No person can hold these, and no key holds a
 staff role, so the services refuse other operations even if the gateway were to let a key through.
 """
-
-
-def ensure_may_manage_keys(actor: Actor) -> None:
-    """Raise RoleMissing unless the actor is a firm administrator, who alone may manage API keys."""
-    if not actor.has("firm_admin"):
-        raise RoleMissing
 
 
 def ensure_below_key_limit(active: int) -> None:

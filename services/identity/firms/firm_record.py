@@ -10,7 +10,6 @@ from urllib.parse import urlencode
 
 from services.chassis.db.work import Work
 from services.chassis.keyed_hash import keyed_hash
-from services.chassis.messages import RoleMissing
 from services.chassis.seal import seal
 from services.identity.catalogue.trades import with_titles
 from services.identity.contract.errors import (
@@ -40,7 +39,6 @@ from services.identity.contract.types.firms import (
     FirmView,
 )
 from services.identity.contract.types.registry import RegistryAnswer
-from services.identity.domain.roles import ensure_registrar
 from services.identity.firms.rules import ensure_firm_name, is_registered
 from services.identity.firms.store import firm_search
 from services.identity.model.firms import Firm, FirmAtUtility
@@ -77,18 +75,15 @@ class FirmRecord:
         return cls(work, *firms.get(work.session, firm_id, here, lock=lock))
 
     @classmethod
-    def own(cls, work: Work, *, lock: bool = False, administrator: bool = False) -> Self:
-        """Load the caller's firm. Raises FirmNotFound if none is selected, and RoleMissing."""
+    def own(cls, work: Work, *, lock: bool = False) -> Self:
+        """Load the caller's firm. Raises FirmNotFound if none is selected."""
         if not work.actor.firm_id:
             raise FirmNotFound
-        if administrator and not work.actor.has("firm_admin"):
-            raise RoleMissing
         return cls.load(work, work.actor.firm_id, lock=lock)
 
     @classmethod
     def for_registrar(cls, work: Work, firm_id: str) -> Self:
-        """Load and lock a firm for a registrar's decision. Raises RoleMissing, FirmNotFound."""
-        ensure_registrar(work.actor)
+        """Load and lock a firm for a registrar's decision. Raises FirmNotFound."""
         return cls.load(work, firm_id, lock=True)
 
     @classmethod

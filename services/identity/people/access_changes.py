@@ -10,7 +10,6 @@ from services.chassis.messages import RoleMissing
 from services.identity.contract.errors import LastAdministrator
 from services.identity.contract.events.standing import StandingChange, StandingChanged
 from services.identity.domain.acting import Acting
-from services.identity.domain.roles import ensure_may_administer_users
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.account import Account
@@ -139,10 +138,9 @@ def edit_firm_membership(work: Work, person_id: str, firm_id: str) -> Membership
     """Lock a user's firm membership for editing by a firm or utility administrator.
 
     Changes within a firm are serialised and the caller's role is rechecked under the lock, so an
-    administrator who was just removed cannot remove anyone. Raises RoleMissing, UserNotFound.
+    administrator who was just removed cannot remove anyone. Raises UserNotFound.
     """
     actor = work.actor
-    ensure_may_administer_users(actor)
     if actor.audience == "contractor":
         firm_id = actor.firm_id
     users.lock_administration(work.session, f"{firm_id}@{actor.utility}")

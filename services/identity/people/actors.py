@@ -63,6 +63,7 @@ def machine(work: Work, key: ApiKey, firm: Firm, known: FirmAtUtility) -> Actor:
         utility=key.utility,
         session_id=key.key_id,
         roles=roles_of_firm_key(key.scopes),
+        scopes=frozenset(key.scopes),
         **_firm(work, known, firm.orgnr),
     )
 
@@ -76,6 +77,7 @@ def utility_machine(key: ApiKey) -> Actor:
         utility=key.utility,
         session_id=key.key_id,
         roles=roles_of_utility_key(key.scopes),
+        scopes=frozenset(key.scopes),
     )
 
 

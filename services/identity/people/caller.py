@@ -1,18 +1,19 @@
 """Checks on the caller's session: step-up, account ownership and the mobile change hold.
 
 An operation that adds or removes a login factor, changes a mobile number, grants a role or creates
-a key calls `ensure_stepped_up(work)`. It also calls `ensure_not_on_hold(work)` if an attacker who
+a key declares `step_up` on its request. It calls `ensure_not_on_hold(work)` if an attacker who
 has just enrolled a mobile could do lasting harm. The portals handle the step-up redirect
 automatically.
 
 An SSO login is trusted only at its own utility, while the account may be used at others. Operations
-on the account itself therefore call `ensure_owner(work)`, and changes to login factors call
-`ensure_stepped_up(work, as_owner=True)`.
+on the account itself therefore call `ensure_owner(work)`, and changes to login factors declare
+`step_up = "own_factor"`.
 """
 
 from __future__ import annotations
 
 from services.chassis.db.work import Work
+from services.chassis.messages.access import StepUpLevel
 from services.identity.contract.errors import OnHold, StepUpNeeded
 from services.identity.domain.lifetimes import step_up_expiry
 from services.identity.login.model.sessions import LoginSession
@@ -26,16 +27,15 @@ def own_session(work: Work) -> LoginSession:
     return sessions.lock(work.session, actor.user_id, actor.session_id, work.now)
 
 
-def ensure_stepped_up(work: Work, *, as_owner: bool = False) -> None:
+def ensure_stepped_up(work: Work, level: StepUpLevel) -> None:
     """Raise StepUpNeeded unless the caller gave a second factor in the last ten minutes.
 
-    With `as_owner`, it must be one of the account's own factors rather than the SSO provider's. An
-    API key has no session, so it never passes.
+    Identity reads the session rather than the token. An API key has none, so it never passes.
     """
     session = _find_session(work)
     if (
         session is None
-        or (as_owner and _is_sso_only(session))
+        or (level == "own_factor" and _is_sso_only(session))
         or work.now >= step_up_expiry(session.opened_at, session.stepped_up_at)
     ):
         raise StepUpNeeded

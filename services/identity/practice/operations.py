@@ -13,7 +13,6 @@ from services.identity.contract.operations.practice import (
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.practice import PracticeCount, PracticeDoor
-from services.identity.domain.roles import ensure_administrator
 from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.people.account import close_practice
 from services.identity.practice import sandbox
@@ -56,19 +55,14 @@ def enter_practice(request: EnterPractice, work: Work) -> OpenedSession:
 
 
 def count_practices(request: CountPractices, work: Work) -> PracticeCount:
-    """Count the active practice sandboxes of this utility's users. Raises RoleMissing."""
+    """Count the active practice sandboxes of this utility's users."""
     del request
-    ensure_administrator(work.actor)
     return PracticeCount(count=practices.count(work.session, work.actor.utility))
 
 
 def end_practices(request: EndPractices, work: Work) -> PracticeCount:
-    """End all practice sandboxes of this utility's users; they are erased later.
-
-    Raises RoleMissing.
-    """
+    """End all practice sandboxes of this utility's users; they are erased later."""
     del request
-    ensure_administrator(work.actor)
     ended = practices.lock_active(work.session, came_from=work.actor.utility)
     for each in ended:
         close_practice(work, each)

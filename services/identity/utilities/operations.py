@@ -32,7 +32,6 @@ from services.identity.contract.types.utilities import (
     UtilityView,
 )
 from services.identity.domain.pictures import media_type_of, name_of
-from services.identity.domain.roles import ensure_administrator
 from services.identity.login.store import sessions
 from services.identity.model.firms import Utility
 from services.identity.people.views import (
@@ -70,8 +69,8 @@ def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:
 def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
     """Update the given fields of the utility, recording the old values in the audit log.
 
-    Publishes no event if nothing changed. Raises RoleMissing, Overtaken, and InvalidRequest for an
-    unknown profession.
+    Publishes no event if nothing changed. Raises Overtaken, and InvalidRequest for an unknown
+    profession.
     """
     ensure_professions(request.professions or [])
     utility = _lock(request, work)
@@ -87,7 +86,7 @@ def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
 
 
 def set_logo(request: SetLogo, work: Work) -> UtilityView:
-    """Set or remove the utility's logo. Raises RoleMissing, NotAPicture, Overtaken."""
+    """Set or remove the utility's logo. Raises NotAPicture, Overtaken."""
     picture = request.picture or None
     if picture is not None and media_type_of(picture) is None:
         raise NotAPicture
@@ -111,7 +110,7 @@ def get_logo(request: GetLogo, work: Work) -> Logo:
 def set_two_factor_policy(request: SetTwoFactorPolicy, work: Work) -> TwoFactorPolicy:
     """Override the announced start date and explanation of two-factor login.
 
-    Records the old values in the audit log. Raises RoleMissing, ExplanationMissing, Overtaken.
+    Records the old values in the audit log. Raises ExplanationMissing, Overtaken.
     """
     if request.why and "nb" not in request.why:
         raise ExplanationMissing
@@ -137,9 +136,8 @@ def get_inactivity_times(request: GetInactivityTimes, work: Work) -> InactivityV
 def set_inactivity_times(request: SetInactivityTimes, work: Work) -> InactivityView:
     """Set the utility's account inactivity periods, recording the old ones in the audit log.
 
-    Raises RoleMissing, Overtaken.
+    Raises Overtaken.
     """
-    ensure_administrator(work.actor)
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     request.ensure_newest(_inactivity_view(utility).version)
     before = utility.chosen_inactivity
@@ -161,9 +159,8 @@ def get_remember_policy(request: GetRememberPolicy, work: Work) -> RememberPolic
 def set_remember_policy(request: SetRememberPolicy, work: Work) -> RememberPolicyView:
     """Set the period for remembered devices, and shorten the sessions that exceed it.
 
-    Records the old period in the audit log. Raises RoleMissing, Overtaken.
+    Records the old period in the audit log. Raises Overtaken.
     """
-    ensure_administrator(work.actor)
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     before = get_remember_policy(GetRememberPolicy(), work)
     request.ensure_newest(before.version)
@@ -183,8 +180,7 @@ def get_legal_notices(request: GetLegalNotices, work: Work) -> LegalNoticesView:
 
 
 def set_legal_notices(request: SetLegalNotices, work: Work) -> LegalNoticesView:
-    """Replace the utility's legal notices. Raises RoleMissing, Overtaken."""
-    ensure_administrator(work.actor)
+    """Replace the utility's legal notices. Raises Overtaken."""
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     request.ensure_newest(_legal_notices_view(utility).version)
     utility.legal_notices = request.model_dump(mode="json", exclude={"seen"})
@@ -204,9 +200,8 @@ def _inactivity_view(utility: Utility) -> InactivityView:
 def _lock(request: Edit[Any], work: Work) -> Utility:
     """Lock the administrator's utility and check for a concurrent edit.
 
-    Raises RoleMissing, Overtaken.
+    Raises Overtaken.
     """
-    ensure_administrator(work.actor)
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     request.ensure_newest(utility_view(utility).version)
     return utility

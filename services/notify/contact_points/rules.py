@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from services.notify.contract.errors import ContactUnreachable, EmergencyNumberStays
+from services.notify.contract.roles import DUTY
 from services.notify.contract.types.contacts import NewContactPoint
-from services.notify.domain.access import DUTY
 
 EMERGENCY = "emergency"
 EDITORS = ("editor", "administrator")

@@ -11,7 +11,6 @@ from services.notify.contract.errors import IncidentMovedOn, IncidentNotFound
 from services.notify.contract.events.incidents import IncidentAcknowledged, IncidentChanged
 from services.notify.contract.types.incidents import IncidentPhoto, IncidentRow, LogKind
 from services.notify.delivery.messages.catalogue import word
-from services.notify.domain.access import DUTY, ensure_role
 from services.notify.incidents.colleagues import Officer, notify_taken_over
 from services.notify.incidents.model.incidents import Incident, IncidentEntry
 from services.notify.incidents.pager import cancel_calls
@@ -36,12 +35,8 @@ def write_log(
     work.append(entry)
 
 
-def find_incident(work: Work, reference: str, *roles: str) -> Incident:
-    """Return an incident of the actor's utility without locking it. `roles` defaults to `DUTY`.
-
-    Raises RoleMissing, and IncidentNotFound (also for another utility's).
-    """
-    ensure_role(work.actor, *(roles or DUTY))
+def find_incident(work: Work, reference: str) -> Incident:
+    """Return an incident of the actor's utility without locking it. Raises IncidentNotFound."""
     found = work.session.get(Incident, reference)
     if found is None or found.utility != work.actor.utility:
         raise IncidentNotFound

@@ -25,7 +25,7 @@ from services.notify.contract.types.manual import (
     ManualVersions,
 )
 from services.notify.contract.types.manual import ManualQuestion as QuestionView
-from services.notify.domain.access import ensure_role, is_editor
+from services.notify.domain.access import is_editor
 from services.notify.domain.news_text import ensure_own_pictures
 from services.notify.manual import store
 from services.notify.manual.model import ManualChapter
@@ -41,8 +41,7 @@ def list_manual_chapters(request: ListManualChapters, work: Work) -> ManualChapt
 
 
 def list_manual_versions(request: ListManualVersions, work: Work) -> ManualVersions:
-    """List a chapter's versions with author and time. Raises RoleMissing."""
-    ensure_role(work.actor, "editor")
+    """List a chapter's versions with author and time."""
     found = store.versions(work.session, work.actor.utility, request.slug)
     return ManualVersions(items=[ManualVersion(**_facts(each)) for each in found])
 
@@ -50,9 +49,8 @@ def list_manual_versions(request: ListManualVersions, work: Work) -> ManualVersi
 def write_manual_chapter(request: WriteManualChapter, work: Work) -> ChapterView:
     """Store and publish a new version of a chapter.
 
-    Raises RoleMissing, TextMissing, InvalidRequest for external pictures, Overtaken.
+    Raises TextMissing, InvalidRequest for external pictures, Overtaken.
     """
-    ensure_role(work.actor, "editor")
     for field in ("title", "text"):
         if not getattr(request, field).get("nb", "").strip():
             raise TextMissing(field=field)
@@ -66,9 +64,8 @@ def write_manual_chapter(request: WriteManualChapter, work: Work) -> ChapterView
 def drop_manual_chapter(request: DropManualChapter, work: Work) -> Nothing:
     """Revert a chapter to the built-in text, or remove it if there is none.
 
-    Raises RoleMissing and ManualChapterNotFound.
+    Raises ManualChapterNotFound.
     """
-    ensure_role(work.actor, "editor")
     latest = store.lock_newest(work.session, work.actor.utility, request.slug)
     if latest is None or latest.dropped:
         raise ManualChapterNotFound
@@ -85,9 +82,8 @@ def note_manual_question(request: NoteManualQuestion, work: Work) -> Nothing:
 
 
 def list_manual_questions(request: ListManualQuestions, work: Work) -> ManualQuestions:
-    """List the searches that found nothing, for an editor. Raises RoleMissing."""
+    """List the searches that found nothing, for an editor."""
     del request
-    ensure_role(work.actor, "editor")
     found = store.questions(work.session, work.actor.utility)
     return ManualQuestions(
         items=[
@@ -100,8 +96,7 @@ def list_manual_questions(request: ListManualQuestions, work: Work) -> ManualQue
 
 
 def settle_manual_question(request: SettleManualQuestion, work: Work) -> Nothing:
-    """Remove a search from the list until it next finds nothing. Raises RoleMissing."""
-    ensure_role(work.actor, "editor")
+    """Remove a search from the list until it next finds nothing."""
     utility = work.actor.utility
     store.settle_question(work.session, utility, request.portal, request.words)
     facts = {"portal": request.portal}

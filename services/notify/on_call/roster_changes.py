@@ -6,11 +6,11 @@ from datetime import datetime, timedelta
 
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, show_datetime
+from services.notify.contract.roles import DUTY
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
-from services.notify.domain.access import DUTY
 from services.notify.on_call.rules.roster import Handover, Line, Roster, Shift, handovers
 from services.notify.on_call.store import roster
 

@@ -29,11 +29,9 @@ from services.notify.contract.types.issues import (
     KnownIssue,
     KnownIssues,
 )
-from services.notify.domain.access import ensure_role
 from services.notify.problem_reports import mail, store
 from services.notify.problem_reports.model import Issue
 
-HANDLER = "administrator"
 SHOWN_AFTER_FIX = timedelta(days=14)
 """How long a fixed issue stays in the public list."""
 
@@ -77,8 +75,7 @@ def follow_issue(request: FollowIssue, work: Work) -> IssueProgress:
 
 
 def list_issues(request: ListIssues, work: Work) -> IssueList:
-    """List problem reports, with duplicates counted but not listed. Raises RoleMissing."""
-    ensure_role(work.actor, HANDLER)
+    """List problem reports, with duplicates counted but not listed."""
     found = store.list_page(
         work.session,
         work.actor.utility,
@@ -95,14 +92,14 @@ def list_issues(request: ListIssues, work: Work) -> IssueList:
 
 
 def get_issue(request: GetIssue, work: Work) -> IssueView:
-    """Return a problem report with its duplicates. Raises RoleMissing, IssueNotFound."""
+    """Return a problem report with its duplicates. Raises IssueNotFound."""
     return _view(work, _find(work, request.reference))
 
 
 def settle_issue(request: SettleIssue, work: Work) -> IssueView:
     """Set a report's state and answer. All its reporters are notified of an answer or a fix.
 
-    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises IssueNotFound, IssueJoined, Overtaken.
     """
     issue = _lock_whole(work, request.reference)
     request.ensure_newest(_version(issue))
@@ -122,7 +119,7 @@ def settle_issue(request: SettleIssue, work: Work) -> IssueView:
 def join_issues(request: JoinIssues, work: Work) -> IssueView:
     """Merge a report into another, or unmerge it. Its reporters are sent any existing answer.
 
-    Raises RoleMissing, IssueNotFound, IssueJoined.
+    Raises IssueNotFound, IssueJoined.
     """
     if not request.into:
         issue = _find(work, request.reference, lock=True)
@@ -147,7 +144,7 @@ def join_issues(request: JoinIssues, work: Work) -> IssueView:
 def publish_issue(request: PublishIssue, work: Work) -> IssueView:
     """Publish or update a known issue. An update retains the first publication date.
 
-    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises IssueNotFound, IssueJoined, Overtaken.
     """
     issue = _lock_whole(work, request.reference)
     request.ensure_newest(_version(issue))
@@ -177,7 +174,6 @@ def list_known_issues(request: ListKnownIssues, work: Work) -> KnownIssues:
 
 
 def _find(work: Work, reference: str, *, lock: bool = False) -> Issue:
-    ensure_role(work.actor, HANDLER)
     issue = store.get(work.session, work.actor.utility, reference, lock=lock)
     if issue is None:
         raise IssueNotFound

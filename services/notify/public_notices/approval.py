@@ -13,12 +13,12 @@ from sqlalchemy.orm import Session
 
 from services.chassis.db.work import Work
 from services.notify.contract.references import NOTICE
+from services.notify.contract.roles import NOTICE_AUTHORS
 from services.notify.contract.types.incidents import Colleague
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message, send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.domain.access import NOTICE_AUTHORS
 from services.notify.on_call.store import roster
 from services.notify.public_notices.model import PublicNotice
 

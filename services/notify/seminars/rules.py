@@ -12,9 +12,6 @@ from services.chassis.norway.calendar import at_local_time
 from services.notify.contract.errors import ApprovedFirmsOnly, SlotForOthers
 from services.notify.contract.types.seminars import NewSlot, SeminarState
 
-PLANNER = "editor"
-SIGNS_UP = ("firm_admin", "applicant", "field_worker")
-"""The roles that may sign a firm up for a seminar."""
 _PLAIN = str.maketrans({"æ": "ae", "ø": "o", "å": "a"})
 MAX_SLUG_LENGTH = 60
 

@@ -1,4 +1,4 @@
-"""RPC operations for managing webhooks. All raise RoleMissing; see the contract for the rest."""
+"""RPC operations for managing webhooks. The contract lists their errors."""
 
 from __future__ import annotations
 
@@ -15,11 +15,9 @@ from services.chassis.messages import (
     FieldError,
     InvalidRequest,
     Nothing,
-    RoleMissing,
     is_practice,
 )
 from services.chassis.seal import seal
-from services.identity.contract.errors import StepUpNeeded
 from services.notify.contract.operations.webhooks import (
     CreateWebhook,
     DeleteWebhook,
@@ -58,12 +56,11 @@ PAGE_SIZE = 50
 
 def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
     """Create a webhook. The secret is returned once and stored sealed."""
-    actor = _manager(work)
+    actor = work.actor
     if is_practice(actor.utility):
         raise WebhookInPractice
     _ensure_valid(request, actor)
     _ensure_firm_approved(work)
-    _ensure_stepped_up(work)
     store.lock_owner(work.session, actor)
     if len(store.list_of(work.session, actor)) >= rules.MAX_WEBHOOKS:
         raise TooManyWebhooks(most=rules.MAX_WEBHOOKS)
@@ -91,13 +88,13 @@ def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
 
 def list_webhooks(_request: ListWebhooks, work: Work) -> Webhooks:
     """List the owner's webhooks."""
-    found = store.list_of(work.session, _manager(work))
+    found = store.list_of(work.session, work.actor)
     return Webhooks(items=[webhook_view(work.session, webhook) for webhook in found])
 
 
 def get_webhook(request: GetWebhook, work: Work) -> WebhookView:
     """Return a webhook."""
-    return webhook_view(work.session, store.get(work.session, _manager(work), request.webhook_id))
+    return webhook_view(work.session, store.get(work.session, work.actor, request.webhook_id))
 
 
 def delete_webhook(request: DeleteWebhook, work: Work) -> Nothing:
@@ -121,7 +118,6 @@ def resume_webhook(request: ResumeWebhook, work: Work) -> WebhookView:
     """Renew the webhook and send its waiting deliveries now, whether or not it was paused."""
     webhook = _lock(work, request.webhook_id)
     _ensure_firm_approved(work)
-    _ensure_stepped_up(work)
     webhook.paused, webhook.failures, webhook.failing_since = None, 0, None
     webhook.key_id = _key_id(work.actor) or webhook.key_id
     if webhook.expires_at:
@@ -135,7 +131,6 @@ def resume_webhook(request: ResumeWebhook, work: Work) -> WebhookView:
 def rotate_webhook_secret(request: RotateWebhookSecret, work: Work) -> WebhookWithSecret:
     """Replace the secret, retaining the previous one for the overlap."""
     webhook, secret = _lock(work, request.webhook_id), rules.new_secret()
-    _ensure_stepped_up(work)
     webhook.sealed_previous, webhook.sealed_secret = webhook.sealed_secret, seal(secret)
     webhook.rotated_at = work.now
     work.record("webhook_secret_rotated", **queue.audit_fields(webhook))
@@ -174,29 +169,12 @@ def replay_webhook(request: ReplayWebhook, work: Work) -> WebhookReplay:
 
 def list_webhook_deliveries(request: ListWebhookDeliveries, work: Work) -> WebhookDeliveries:
     """Return a page of the delivery log. Raises InvalidRequest for a malformed cursor."""
-    webhook = store.get(work.session, _manager(work), request.webhook_id)
+    webhook = store.get(work.session, work.actor, request.webhook_id)
     rows = store.list_deliveries(work.session, request, _read_cursor(request.cursor), PAGE_SIZE + 1)
     page, following = rows[:PAGE_SIZE], None
     if len(rows) > PAGE_SIZE:
         following = cursors.write(page[-1].created_at, str(page[-1].sequence))
     return WebhookDeliveries(items=[delivery_view(webhook, row) for row in page], next=following)
-
-
-def _manager(work: Work) -> Actor:
-    """Return the actor if it may manage webhooks. An empty firm id stands for the utility."""
-    actor = work.actor
-    is_firm = actor.audience == "contractor"
-    role = "firm_admin" if is_firm else "administrator"
-    if not actor.has(role, KEY_ROLE) or not actor.utility or is_firm != bool(actor.firm_id):
-        raise RoleMissing(needs=[role])
-    return actor
-
-
-def _ensure_stepped_up(work: Work) -> None:
-    """Require a person's recent second factor. An API key was itself created with one."""
-    until = work.actor.stepped_up_until
-    if not work.actor.has(KEY_ROLE) and (until is None or until <= work.now):
-        raise StepUpNeeded
 
 
 def _issue_secret(work: Work, webhook: Webhook, secret: str) -> WebhookWithSecret:
@@ -211,7 +189,7 @@ def _key_id(actor: Actor) -> str | None:
 
 
 def _lock(work: Work, webhook_id: str) -> Webhook:
-    return store.get(work.session, _manager(work), webhook_id, lock=True)
+    return store.get(work.session, work.actor, webhook_id, lock=True)
 
 
 def _send_now(work: Work, webhook: Webhook) -> None:

@@ -76,7 +76,9 @@ def _request(kind: type[Request[Any]], case_id: str) -> Request[Any]:
 def _strangers(spec: OperationSpec) -> list[Actor]:
     firm = [STRANGER, ELSEWHERE, FIRM.model_copy(update={"roles": frozenset()})]
     staff = [OTHER_STAFF, EDITOR, CASEWORKER.model_copy(update={"utility": ""})]
-    return (firm if "firm" in spec.open_to else []) + (staff if "staff" in spec.open_to else [])
+    return (firm if "contractor" in spec.request.access.grants else []) + (
+        staff if "operator" in spec.request.access.grants else []
+    )
 
 
 @pytest.mark.parametrize("spec", ABOUT_A_CASE, ids=lambda spec: spec.name)

@@ -7,9 +7,9 @@ from types import ModuleType
 import pytest
 
 from services.cases.contract.operations.housekeeping import ReplayParked
-from services.chassis.db.work import Work
-from services.chassis.messages import Nothing
-from services.chassis.transport.specs import operation_spec, service_class
+from services.chassis.db.work import Work, autocommit
+from services.chassis.messages import Nothing, Query
+from services.chassis.transport.specs import OperationSpec, service_class
 from services.documents.contract.operations import ListDocuments
 
 
@@ -18,7 +18,7 @@ def test_operation_must_be_named_after_its_request() -> None:
         return Nothing()
 
     with pytest.raises(TypeError, match="list_letters answers ListDocuments"):
-        operation_spec(list_letters, ListDocuments, "operator")
+        OperationSpec(list_letters, ListDocuments)
 
 
 def test_command_cannot_run_without_a_transaction() -> None:
@@ -26,7 +26,16 @@ def test_command_cannot_run_without_a_transaction() -> None:
         return Nothing()
 
     with pytest.raises(TypeError, match="needs a transaction"):
-        operation_spec(replay_parked, ReplayParked, "staff", autocommit=True)
+        OperationSpec(autocommit(replay_parked), ReplayParked)
+
+
+def test_request_must_declare_its_access():
+    class Undeclared(Query[Nothing]): ...
+
+    def undeclared(_request, _work): ...
+
+    with pytest.raises(TypeError, match="Undeclared does not declare its access"):
+        OperationSpec(undeclared, Undeclared)
 
 
 @pytest.mark.parametrize("names", [(), ("One", "Another")])

@@ -9,14 +9,12 @@ from fastapi import Request, Response
 
 from gateway.features.access_requests.downloads import letter_response
 from gateway.platform.rpc import CallFailed
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.chassis.messages import InvalidRequest
 from services.documents.contract.access_requests import (
-    ACCESS_HANDLERS,
-    ACCESS_READERS,
     AccessRequestView,
 )
 from services.documents.contract.operations import ListLegalBases
@@ -31,8 +29,8 @@ from services.documents.contract.operations.access_requests import (
 from services.documents.contract.types import DocumentView
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*ACCESS_READERS)]
-Handler = Annotated[Caller, operator(*ACCESS_HANDLERS)]
+Reader = Annotated[Caller, access_to(GetAccessRequest)]
+Handler = Annotated[Caller, access_to(DecideDisclosures)]
 
 
 @router.get("/innsyn/{request_id}")

@@ -7,15 +7,11 @@ from urllib.parse import urlencode
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.chassis import clock
-from services.documents.contract.access_requests import (
-    ACCESS_HANDLERS,
-    ACCESS_READERS,
-)
 from services.documents.contract.operations.access_requests import (
     GetAccessRequest,
     ListAccessRequests,
@@ -24,8 +20,8 @@ from services.documents.contract.operations.access_requests import (
 )
 
 router = operator_pages()
-Reader = Annotated[Caller, operator(*ACCESS_READERS)]
-Handler = Annotated[Caller, operator(*ACCESS_HANDLERS)]
+Reader = Annotated[Caller, access_to(ListAccessRequests)]
+Handler = Annotated[Caller, access_to(RegisterAccessRequest)]
 
 
 @router.get("/innsyn")

@@ -8,7 +8,7 @@ from fastapi import Query, Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Contractor, contractor
+from gateway.platform.session import Caller, Contractor, access_to
 from services.identity.contract.operations.invitations import (
     InviteUser,
     ListInvitations,
@@ -29,25 +29,29 @@ from services.identity.contract.types.invitations import InvitationPage, Invitat
 from services.identity.contract.types.users import UserPage, UserRow
 
 router = resource("firm: users", *WRITES)
-Administrator = Annotated[Caller, contractor("firm_admin")]
 _OWN = {"firm_id": lambda c: c.actor.firm_id}
 
 
 @router.get("/firm/users", summary="List the firm's users by name")
-async def list_users(caller: Administrator, request: Annotated[ListUsers, Query()]) -> UserPage:
+async def list_users(
+    caller: Annotated[Caller, access_to(ListUsers, "contractor")],
+    request: Annotated[ListUsers, Query()],
+) -> UserPage:
     return await caller.call(request)
 
 
 @router.post("/firm/users/{person_id}/roles", summary="Change a user's roles in the firm")
 async def change_user_roles(
-    caller: Administrator,
+    caller: Annotated[Caller, access_to(ChangeUserRoles, "contractor")],
     request: Annotated[ChangeUserRoles, from_body(ChangeUserRoles, "person_id", fill=_OWN)],
 ) -> UserRow:
     return await caller.call(request)
 
 
 @router.post("/firm/users/{person_id}/lock", summary="Lock a user and end all their sessions")
-async def lock_user(caller: Administrator, person_id: PathId) -> UserRow:
+async def lock_user(
+    caller: Annotated[Caller, access_to(LockUser, "contractor")], person_id: PathId
+) -> UserRow:
     return await caller.call(LockUser(person_id=person_id))
 
 
@@ -55,17 +59,23 @@ async def lock_user(caller: Administrator, person_id: PathId) -> UserRow:
     "/firm/users/{person_id}/end-remembered-sessions",
     summary="Log a user out of every remembered device",
 )
-async def end_remembered_sessions(caller: Administrator, person_id: PathId) -> UserRow:
+async def end_remembered_sessions(
+    caller: Annotated[Caller, access_to(EndRememberedSessions, "contractor")], person_id: PathId
+) -> UserRow:
     return await caller.call(EndRememberedSessions(person_id=person_id))
 
 
 @router.post("/firm/users/{person_id}/unlock", summary="Unlock a user")
-async def unlock_user(caller: Administrator, person_id: PathId) -> UserRow:
+async def unlock_user(
+    caller: Annotated[Caller, access_to(UnlockUser, "contractor")], person_id: PathId
+) -> UserRow:
     return await caller.call(UnlockUser(person_id=person_id))
 
 
 @router.delete("/firm/users/{person_id}", status_code=204, summary="Remove a user from the firm")
-async def remove_user(caller: Administrator, person_id: PathId) -> Response:
+async def remove_user(
+    caller: Annotated[Caller, access_to(RemoveUser, "contractor")], person_id: PathId
+) -> Response:
     await caller.call(RemoveUser(person_id=person_id))
     return Response(status_code=204)
 
@@ -75,7 +85,7 @@ async def remove_user(caller: Administrator, person_id: PathId) -> Response:
     summary="Release a user's lost phone after an identity check",
 )
 async def release_phone(
-    caller: Administrator,
+    caller: Annotated[Caller, access_to(ReleasePhone, "contractor")],
     request: Annotated[ReleasePhone, from_body(ReleasePhone, "person_id", fill=_OWN)],
 ) -> UserRow:
     return await caller.call(request)
@@ -89,25 +99,31 @@ async def leave_firm(caller: Contractor) -> Response:
 
 @router.get("/firm/invitations", summary="List the firm's invitations, newest first")
 async def list_invitations(
-    caller: Administrator, request: Annotated[ListInvitations, Query()]
+    caller: Annotated[Caller, access_to(ListInvitations, "contractor")],
+    request: Annotated[ListInvitations, Query()],
 ) -> InvitationPage:
     return await caller.call(request)
 
 
 @router.post("/firm/invitations", status_code=201, summary="Invite a user to the firm")
 async def invite_user(
-    caller: Administrator, request: Annotated[InviteUser, from_body(InviteUser, fill=_OWN)]
+    caller: Annotated[Caller, access_to(InviteUser, "contractor")],
+    request: Annotated[InviteUser, from_body(InviteUser, fill=_OWN)],
 ) -> InvitationRow:
     return await caller.call(request)
 
 
 @router.post("/firm/invitations/{invitation_id}/withdraw", summary="Withdraw an invitation")
-async def withdraw_invitation(caller: Administrator, invitation_id: PathId) -> InvitationRow:
+async def withdraw_invitation(
+    caller: Annotated[Caller, access_to(WithdrawInvitation, "contractor")], invitation_id: PathId
+) -> InvitationRow:
     return await caller.call(WithdrawInvitation(invitation_id=invitation_id))
 
 
 @router.post(
     "/firm/invitations/{invitation_id}/resend", summary="Resend an invitation with a new link"
 )
-async def resend_invitation(caller: Administrator, invitation_id: PathId) -> InvitationRow:
+async def resend_invitation(
+    caller: Annotated[Caller, access_to(ResendInvitation, "contractor")], invitation_id: PathId
+) -> InvitationRow:
     return await caller.call(ResendInvitation(invitation_id=invitation_id))

@@ -13,7 +13,7 @@ from pydantic import BaseModel, Field
 
 from gateway.features.accounts.audit_facts import FactWriter
 from gateway.features.accounts.audit_logs import WholeTrail, search_audit_logs
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.audit_labels import choices, tag_label
 from gateway.ui.forms import FAILURES, problem_for, validate
 from gateway.ui.page import page
@@ -27,7 +27,7 @@ from services.identity.contract.operations.trail import ListTrail
 from services.identity.contract.operations.users import ListUsers
 
 router = operator_pages()
-Reader = Annotated[Caller, operator("administrator", "auditor")]
+Reader = Annotated[Caller, access_to(ListTrail)]
 _ID = re.compile(r"[0-9a-f]{32}")
 EMPTY_PAGE = WholeTrail(items=[], chains=[], missing=[], next=None)
 MAX_NAME_MATCHES = 10

@@ -8,7 +8,7 @@ from typing import Annotated, get_args
 from fastapi import Query, Request, Response
 
 from gateway.features.accounts.members import STAFF, USERS, add_member_forms, member_page
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import FAILURES, on_refusal, problem_for, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -30,8 +30,8 @@ from services.identity.contract.types.enums import FirmRole, StaffRole
 router = operator_pages()
 REGISTRAR = operator("administrator", "firm_registrar")
 ADMINISTRATOR = operator("administrator")
-Reader = Annotated[Caller, operator("administrator", "firm_registrar", "auditor")]
-StaffReader = Annotated[Caller, operator("administrator", "auditor")]
+Reader = Annotated[Caller, access_to(ListUsers, "operator")]
+StaffReader = Annotated[Caller, access_to(ListStaff)]
 Registrar = Annotated[Caller, REGISTRAR]
 Administrator = Annotated[Caller, ADMINISTRATOR]
 Search = Annotated[str, Query(max_length=100)]

@@ -6,13 +6,12 @@ from typing import Annotated
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.identity.contract.operations.utilities import GetInactivityTimes, SetInactivityTimes
 from services.identity.contract.types.utilities import InactivityView
 
 router = resource("operator: unused accounts", *WRITES)
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get(
@@ -26,6 +25,7 @@ async def get_inactivity_times(caller: Staff) -> InactivityView:
     "/operator/inactivity", summary="Set the periods for unused accounts (cannot be disabled)"
 )
 async def set_inactivity_times(
-    caller: Administrator, request: Annotated[SetInactivityTimes, from_body(SetInactivityTimes)]
+    caller: Annotated[Caller, access_to(SetInactivityTimes)],
+    request: Annotated[SetInactivityTimes, from_body(SetInactivityTimes)],
 ) -> InactivityView:
     return await caller.call(request)

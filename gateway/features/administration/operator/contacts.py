@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -18,9 +18,9 @@ from services.notify.contract.types.contacts import ContactPurpose
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Editor = Annotated[Caller, operator("editor", "administrator")]
-EditorOrDuty = Annotated[Caller, operator("editor", "administrator", "duty_officer")]
-EditorOrZone = Annotated[Caller, operator("editor", "administrator", "zone_operator")]
+Editor = Annotated[Caller, access_to(RemoveContact)]
+EditorOrDuty = Annotated[Caller, access_to(SetContact)]
+EditorOrZone = Annotated[Caller, access_to(SetZoneContact)]
 
 
 @router.get("/kontaktpunkter")

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Request, Response
 from pydantic import BaseModel
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -15,7 +15,7 @@ from services.identity.contract.operations.utilities import GetLegalNotices, Set
 from services.identity.contract.types.legal_notices import MAX_PROCESSORS, Processor
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(SetLegalNotices)]
 EMPTY_ROWS = 3
 
 

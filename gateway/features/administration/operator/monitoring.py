@@ -10,7 +10,7 @@ from fastapi import Query, Request, Response
 from gateway.features.administration.housekeeping import HOUSEKEEPING
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui import delivery_labels
 from gateway.ui.audit_labels import tag_label
 from gateway.ui.forms import on_refusal, submit
@@ -22,7 +22,7 @@ from services.documents.contract.operations import GetStoredFiles
 from services.notify.contract.operations.deliveries import ListDeliveries, ResendDelivery
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(ListDeliveries)]
 
 
 @router.get("/drift")

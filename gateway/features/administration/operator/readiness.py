@@ -9,7 +9,7 @@ from fastapi import Request, Response
 
 from gateway.features.administration.own_utility import own_utility
 from gateway.features.administration.readiness import readiness_of
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
@@ -22,7 +22,7 @@ from services.identity.contract.operations.utilities import DescribeUtility, Set
 from services.identity.contract.types.utilities import CoordinateSystem, Theme
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(DescribeUtility)]
 SYSTEMS: tuple[CoordinateSystem, ...] = get_args(CoordinateSystem)
 FIX_PAGES = {
     "sms": "/drift",

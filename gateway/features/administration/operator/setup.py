@@ -9,7 +9,7 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.features.administration.own_utility import own_utility
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -29,7 +29,7 @@ from services.identity.contract.types.utilities import InactivityTimes
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(SetRules)]
 
 
 @dataclass(frozen=True)

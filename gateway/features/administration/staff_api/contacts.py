@@ -8,7 +8,7 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.cases.contract.operations.zones import SetZoneContact
 from services.cases.contract.types.zones import ZoneSetup
 from services.notify.contract.operations.contacts import ListContacts, RemoveContact, SetContact
@@ -16,9 +16,6 @@ from services.notify.contract.types.contacts import ContactPoint, ContactPoints,
 
 router = resource("operator: contact points", *WRITES)
 Staff = Annotated[Caller, operator()]
-Editor = Annotated[Caller, operator("editor", "administrator")]
-EditorOrDuty = Annotated[Caller, operator("editor", "administrator", "duty_officer")]
-EditorOrZone = Annotated[Caller, operator("editor", "administrator", "zone_operator")]
 
 
 @router.get("/operator/contacts", summary="List contact points with their update times")
@@ -28,19 +25,23 @@ async def list_own_contacts(caller: Staff) -> ContactPoints:
 
 @router.put("/operator/contacts/{purpose}", summary="Set a contact point")
 async def set_contact(
-    caller: EditorOrDuty, request: Annotated[SetContact, from_body(SetContact, "purpose")]
+    caller: Annotated[Caller, access_to(SetContact)],
+    request: Annotated[SetContact, from_body(SetContact, "purpose")],
 ) -> ContactPoint:
     return await caller.call(request)
 
 
 @router.delete("/operator/contacts/{purpose}", status_code=204, summary="Remove a contact point")
-async def remove_contact(caller: Editor, purpose: ContactPurpose) -> Response:
+async def remove_contact(
+    caller: Annotated[Caller, access_to(RemoveContact)], purpose: ContactPurpose
+) -> Response:
     await caller.call(RemoveContact(purpose=purpose))
     return Response(status_code=204)
 
 
 @router.put("/operator/zones/{code}/contact", summary="Set a zone's contact details")
 async def set_zone_contact(
-    caller: EditorOrZone, request: Annotated[SetZoneContact, from_body(SetZoneContact, "code")]
+    caller: Annotated[Caller, access_to(SetZoneContact)],
+    request: Annotated[SetZoneContact, from_body(SetZoneContact, "code")],
 ) -> ZoneSetup:
     return await caller.call(request)

@@ -12,7 +12,7 @@ from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import CallFailed
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.chassis.messages import Message
 from services.chassis.messages.housekeeping import ParkedEvent
 from services.documents.contract.operations import GetStoredFiles
@@ -47,7 +47,8 @@ class AllParked(Message):
 
 @router.get("/operator/deliveries", summary="List sent and pending messages, newest first")
 async def list_deliveries(
-    caller: Administrator, request: Annotated[ListDeliveries, Query()]
+    caller: Annotated[Caller, access_to(ListDeliveries)],
+    request: Annotated[ListDeliveries, Query()],
 ) -> Deliveries:
     return await caller.call(request)
 
@@ -81,7 +82,7 @@ async def preview_message(caller: Staff, key: PathId) -> MessagePreview:
     "/operator/stored-files",
     summary="Report stored files that are missing, damaged or not yet moved",
 )
-async def get_stored_files(caller: Administrator) -> StoredFiles:
+async def get_stored_files(caller: Annotated[Caller, access_to(GetStoredFiles)]) -> StoredFiles:
     return await caller.call(GetStoredFiles())
 
 

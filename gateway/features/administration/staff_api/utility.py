@@ -9,8 +9,9 @@ from fastapi import Request
 from gateway.features.administration.readiness import Readiness, readiness_of
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
+from services.documents.contract.operations import GetStoredFiles
 from services.identity.contract.operations.utilities import (
     DescribeUtility,
     GetLegalNotices,
@@ -25,7 +26,9 @@ Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/operator/readiness", summary="Get the go-live checklist")
-async def get_readiness(request: Request, caller: Administrator) -> Readiness:
+async def get_readiness(
+    request: Request, caller: Annotated[Caller, access_to(GetStoredFiles)]
+) -> Readiness:
     return await readiness_of(gateway_of(request), caller)
 
 
@@ -33,7 +36,8 @@ async def get_readiness(request: Request, caller: Administrator) -> Readiness:
     "/operator/utility", summary="Update the utility's profile; omitted fields are unchanged"
 )
 async def describe_utility(
-    caller: Administrator, request: Annotated[DescribeUtility, from_body(DescribeUtility)]
+    caller: Annotated[Caller, access_to(DescribeUtility)],
+    request: Annotated[DescribeUtility, from_body(DescribeUtility)],
 ) -> UtilityView:
     return await caller.call(request)
 
@@ -42,7 +46,7 @@ async def describe_utility(
     "/operator/utility/logo", summary="Set the utility's logo, or remove it with an empty picture"
 )
 async def set_logo(
-    caller: Administrator, request: Annotated[SetLogo, from_body(SetLogo)]
+    caller: Annotated[Caller, access_to(SetLogo)], request: Annotated[SetLogo, from_body(SetLogo)]
 ) -> UtilityView:
     return await caller.call(request)
 
@@ -54,6 +58,7 @@ async def get_legal_notices(caller: Administrator) -> LegalNoticesView:
 
 @router.put("/operator/legal-notices", summary="Set what the privacy and accessibility pages name")
 async def set_legal_notices(
-    caller: Administrator, request: Annotated[SetLegalNotices, from_body(SetLegalNotices)]
+    caller: Annotated[Caller, access_to(SetLegalNotices)],
+    request: Annotated[SetLegalNotices, from_body(SetLegalNotices)],
 ) -> LegalNoticesView:
     return await caller.call(request)

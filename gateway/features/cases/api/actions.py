@@ -4,7 +4,7 @@ The actions are the contract's `Move` requests. For example, `SubmitCase`, whose
 becomes `POST /cases/{case_id}/actions/submit`.
 """
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import Response
 
@@ -12,9 +12,10 @@ from gateway.platform.api.bodies import from_body
 from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
-from gateway.platform.session import Caller, contractor, operator
+from gateway.platform.session import Caller
+from gateway.platform.session.access import access_to
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.moves import FirmMove, Move
+from services.cases.contract.types.moves import Move
 from services.chassis.messages import Request
 from services.chassis.messages.contracts import declared_in
 
@@ -25,9 +26,9 @@ RETRY_CODES = ("DocumentNotReady",)
 router = resource("actions", *WRITES)
 
 
-def _add(move: type[Move], access: Any) -> None:
+def _add(move: type[Move]) -> None:
     async def perform(
-        caller: Annotated[Caller, access],
+        caller: Annotated[Caller, access_to(move)],
         request: Annotated[Request[CaseView], from_body(move, "case_id")],
     ) -> LabelledCase:
         return with_labels(await caller.call_with_retry(request, *RETRY_CODES), caller.language)
@@ -43,7 +44,8 @@ def _add(move: type[Move], access: Any) -> None:
 
 def _add_preview(move: type[Move]) -> None:
     async def perform(
-        caller: Annotated[Caller, operator()], request: Annotated[Move, from_body(move, "case_id")]
+        caller: Annotated[Caller, access_to(move)],
+        request: Annotated[Move, from_body(move, "case_id")],
     ) -> Response:
         return await preview_letter(caller, request)
 
@@ -66,4 +68,4 @@ def _add_preview(move: type[Move]) -> None:
 for _move in PREVIEWS:
     _add_preview(_move)
 for _move in declared_in(OPERATIONS, Move):
-    _add(_move, contractor() if issubclass(_move, FirmMove) else operator())
+    _add(_move)

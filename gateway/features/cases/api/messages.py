@@ -8,7 +8,7 @@ from fastapi import Query, Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import SignedIn
+from gateway.platform.session import Caller, access_to
 from services.cases.contract.operations.dialogue import ListMessages, ReadMessages, SendMessage
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry
 
@@ -19,7 +19,7 @@ router = resource("messages", *WRITES)
     "/cases/{case_id}/messages", summary="List a case's latest messages in chronological order"
 )
 async def list_messages(
-    caller: SignedIn,
+    caller: Annotated[Caller, access_to(ListMessages)],
     case_id: PathId,
     cursor: Annotated[str, Query(pattern=r"^[0-9]{0,9}$")] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 50,
@@ -29,7 +29,8 @@ async def list_messages(
 
 @router.post("/cases/{case_id}/messages", status_code=201, summary="Send a message on a case")
 async def send_message(
-    caller: SignedIn, request: Annotated[SendMessage, from_body(SendMessage, "case_id")]
+    caller: Annotated[Caller, access_to(SendMessage)],
+    request: Annotated[SendMessage, from_body(SendMessage, "case_id")],
 ) -> DialogueEntry:
     return await caller.call_with_retry(request, "DocumentNotReady")
 
@@ -38,7 +39,8 @@ async def send_message(
     "/cases/{case_id}/messages/read", status_code=204, summary="Mark a case's messages as read"
 )
 async def read_messages(
-    caller: SignedIn, request: Annotated[ReadMessages, from_body(ReadMessages, "case_id")]
+    caller: Annotated[Caller, access_to(ReadMessages)],
+    request: Annotated[ReadMessages, from_body(ReadMessages, "case_id")],
 ) -> Response:
     await caller.call(request)
     return Response(status_code=204)

@@ -11,7 +11,7 @@ from gateway.features.cases.case_export import stream_cases_csv
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import SESSION, WRITES, problems, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
-from gateway.platform.session import Contractor, SignedIn
+from gateway.platform.session import Caller, SignedIn, access_to
 from services.cases.contract.operations.overview import (
     DropView,
     ExportCases,
@@ -35,17 +35,17 @@ router = resource("overview", *SESSION)
 
 
 @router.get("/overview", summary="Get the firm's pending tasks and unread changes")
-async def get_overview(caller: Contractor) -> Overview:
+async def get_overview(caller: Annotated[Caller, access_to(GetOverview)]) -> Overview:
     return await caller.call(GetOverview())
 
 
 @router.get("/usual-types", summary="List the firm's three usual case types")
-async def list_usual_types(caller: Contractor) -> UsualTypes:
+async def list_usual_types(caller: Annotated[Caller, access_to(ListUsualTypes)]) -> UsualTypes:
     return await caller.call(ListUsualTypes())
 
 
 @router.get("/fitters", summary="List the fitters by whom the firm's cases can be filtered")
-async def list_fitters(caller: Contractor) -> Fitters:
+async def list_fitters(caller: Annotated[Caller, access_to(ListFitters)]) -> Fitters:
     return await caller.call(ListFitters())
 
 
@@ -56,7 +56,7 @@ async def list_fitters(caller: Contractor) -> Fitters:
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_cases(
-    caller: SignedIn, filters: Annotated[CaseFilters, Query()]
+    caller: Annotated[Caller, access_to(ExportCases)], filters: Annotated[CaseFilters, Query()]
 ) -> StreamingResponse:
     asked = ExportCases.model_validate(filters.model_dump())
     first = await caller.call(asked)  # fail before streaming; later errors abort the download

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -14,7 +14,7 @@ from services.cases.contract.operations.absences import AddAbsence, EndAbsence, 
 from services.chassis import clock
 
 router = operator_pages()
-Approver = Annotated[Caller, operator("approver", "administrator")]
+Approver = Annotated[Caller, access_to(ListAbsences)]
 
 
 @router.get("/fravar")

@@ -17,7 +17,7 @@ from gateway.features.cases.operator.letter_forms import (
 from gateway.features.cases.operator.next_case import address_after
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.page import redirect
 from gateway.ui.routes import operator_pages
@@ -29,8 +29,8 @@ from services.cases.contract.operations.zones import RouteCase
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
-Caseworker = Annotated[Caller, operator("caseworker", "approver")]
+Handler = Annotated[Caller, access_to(RouteCase)]
+Caseworker = Annotated[Caller, access_to(TransferCase)]
 
 
 @router.post("/saker/{case_id}/melding")

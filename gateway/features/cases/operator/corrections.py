@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -18,7 +18,7 @@ from services.cases.contract.operations.corrections import (
 from services.cases.contract.operations.reading import GetCase
 
 router = operator_pages()
-Caseworker = Annotated[Caller, operator("caseworker", "approver")]
+Caseworker = Annotated[Caller, access_to(ListFirmPeople)]
 
 
 @router.get("/saker/{case_id}/rett-foretak")

@@ -9,7 +9,7 @@ from fastapi import Query, Request, Response
 
 from gateway.features.cases.listing import ListingQuery
 from gateway.features.cases.queue_tabs import queue_listing
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
@@ -17,7 +17,7 @@ from services.cases.contract.operations.handling import AssignCases
 from services.cases.contract.operations.zones import ListCaseworkers
 
 router = operator_pages()
-Caseworker = Annotated[Caller, operator("caseworker")]
+Caseworker = Annotated[Caller, access_to(AssignCases)]
 Asked = Annotated[ListingQuery, Query()]
 PAGE = 100
 

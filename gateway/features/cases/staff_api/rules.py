@@ -6,13 +6,12 @@ from typing import Annotated
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.cases.contract.operations.rules import GetRules, SetRules
 from services.cases.contract.types.rules import RulesView
 
 router = resource("operator: rules", *WRITES)
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
 
 
 @router.get("/operator/rules", summary="Get the utility's rules")
@@ -22,6 +21,7 @@ async def get_rules(caller: Staff) -> RulesView:
 
 @router.patch("/operator/rules", summary="Update the utility's rules; omitted fields are unchanged")
 async def set_rules(
-    caller: Administrator, request: Annotated[SetRules, from_body(SetRules)]
+    caller: Annotated[Caller, access_to(SetRules)],
+    request: Annotated[SetRules, from_body(SetRules)],
 ) -> RulesView:
     return await caller.call(request)

@@ -14,7 +14,7 @@ from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import SANDBOX, disposition, download, page_preview_response
 from gateway.platform.api.router import SESSION, resource
 from gateway.platform.page_previews import open_page
-from gateway.platform.session import SignedIn
+from gateway.platform.session import Caller, access_to
 from gateway.platform.state import gateway_of
 from gateway.ui.document_names import name_of
 from gateway.ui.surveys import with_survey_messages
@@ -25,6 +25,7 @@ from services.documents.contract.operations import (
     ListDocuments,
     OpenCaseFiles,
     OpenContent,
+    OpenPage,
 )
 from services.documents.contract.pages import MOST_PAGES, PageSize
 from services.documents.contract.types import DocumentList, DocumentView
@@ -44,7 +45,9 @@ WithoutShielded = Annotated[
 
 
 @router.get("/cases/{case_id}/documents", summary="List a case's documents")
-async def list_documents(caller: SignedIn, case_id: PathId) -> DocumentList:
+async def list_documents(
+    caller: Annotated[Caller, access_to(ListDocuments)], case_id: PathId
+) -> DocumentList:
     found = await caller.call_with_retry(ListDocuments(case_id=case_id), "CaseUnknown")
     return DocumentList(items=[with_survey_messages(each, caller.language) for each in found.items])
 
@@ -59,7 +62,7 @@ async def list_documents(caller: SignedIn, case_id: PathId) -> DocumentList:
 )
 async def read_all_documents(
     http: Request,
-    caller: SignedIn,
+    caller: Annotated[Caller, access_to(OpenCaseFiles)],
     case_id: PathId,
     *,
     for_appeal: ForAppeal = False,
@@ -95,7 +98,7 @@ async def read_all_documents(
 )
 async def read_as_one_pdf(
     http: Request,
-    caller: SignedIn,
+    caller: Annotated[Caller, access_to(BindCaseFiles)],
     case_id: PathId,
     *,
     for_appeal: ForAppeal = False,
@@ -114,7 +117,9 @@ async def read_as_one_pdf(
 
 
 @router.get("/documents/{document_id}", summary="Get a document's metadata and status")
-async def get_document(caller: SignedIn, document_id: PathId) -> DocumentView:
+async def get_document(
+    caller: Annotated[Caller, access_to(GetDocument)], document_id: PathId
+) -> DocumentView:
     document = await caller.call(GetDocument(document_id=document_id))
     return with_survey_messages(document, caller.language)
 
@@ -128,7 +133,11 @@ async def get_document(caller: SignedIn, document_id: PathId) -> DocumentView:
         206: {"content": {"*/*": {}}, "description": "The requested byte range"},
     },
 )
-async def read_document(http: Request, caller: SignedIn, document_id: PathId) -> Response:
+async def read_document(
+    http: Request,
+    caller: Annotated[Caller, access_to(OpenContent, "contractor", "operator")],
+    document_id: PathId,
+) -> Response:
     opened = await caller.call(OpenContent(document_id=document_id))
     return await download(
         gateway_of(http).objects,
@@ -151,7 +160,7 @@ async def read_document(http: Request, caller: SignedIn, document_id: PathId) ->
 )
 async def read_page(
     http: Request,
-    caller: SignedIn,
+    caller: Annotated[Caller, access_to(OpenPage, "contractor", "operator")],
     document_id: PathId,
     page: Annotated[int, Query(ge=1, le=MOST_PAGES)] = 1,
     size: PageSize = "page",

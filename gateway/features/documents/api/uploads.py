@@ -11,7 +11,7 @@ from gateway.platform.api.bodies import Filled, PathId, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.api.upload_links import UploadLinks, with_links
 from gateway.platform.api.upload_parts import PartStream, PartTicket
-from gateway.platform.session import AnyOrigin, Contractor, SignedIn
+from gateway.platform.session import AnyOrigin, Caller, Contractor, access_to
 from gateway.platform.state import gateway_of
 from gateway.ui.surveys import with_survey_case
 from services.cases.contract.operations.files import RemoveFile
@@ -44,7 +44,7 @@ SignedPart = Annotated[_SignedPart, Depends(_SignedPart)]
 @router.post("/cases/{case_id}/uploads", status_code=201, summary="Start an upload to a case")
 async def start_upload(
     http: Request,
-    caller: SignedIn,
+    caller: Annotated[Caller, access_to(StartUpload)],
     request: Annotated[StartUpload, from_body(StartUpload, "case_id", fill=SERVER_FIELDS)],
 ) -> UploadLinks:
     announced = await with_survey_case(caller, request)
@@ -61,7 +61,9 @@ async def start_firm_upload(
 
 
 @router.get("/uploads/{upload_id}", summary="Get an upload's progress in order to resume it")
-async def get_upload(http: Request, caller: SignedIn, upload_id: PathId) -> UploadLinks:
+async def get_upload(
+    http: Request, caller: Annotated[Caller, access_to(GetUpload)], upload_id: PathId
+) -> UploadLinks:
     return with_links(http, caller, await caller.call(GetUpload(upload_id=upload_id)))
 
 
@@ -81,7 +83,8 @@ async def put_part(http: Request, _: AnyOrigin, signed: SignedPart) -> Response:
 
 @router.post("/uploads/{upload_id}/complete", status_code=202, summary="Complete an upload")
 async def complete_upload(
-    caller: SignedIn, request: Annotated[CompleteUpload, from_body(CompleteUpload, "upload_id")]
+    caller: Annotated[Caller, access_to(CompleteUpload, "contractor", "operator")],
+    request: Annotated[CompleteUpload, from_body(CompleteUpload, "upload_id")],
 ) -> DocumentView:
     return await caller.call(request)
 
@@ -91,7 +94,9 @@ async def complete_upload(
     status_code=204,
     summary="Delete a file that you uploaded but have not sent",
 )
-async def remove_file(caller: SignedIn, case_id: PathId, document_id: PathId) -> Response:
+async def remove_file(
+    caller: Annotated[Caller, access_to(RemoveFile)], case_id: PathId, document_id: PathId
+) -> Response:
     asked = RemoveFile(case_id=case_id, document_id=document_id)
     await caller.call_with_retry(asked, "DocumentNotReady")
     return Response(status_code=204)

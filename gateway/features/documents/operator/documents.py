@@ -11,7 +11,7 @@ from pydantic import Field
 from gateway.features.cases.case_page_data import list_documents
 from gateway.features.documents.operator.way_back import access_request_of, page_after_redaction
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import (
     PostedForm,
     on_refusal,
@@ -39,8 +39,8 @@ from services.documents.contract.types import Entry
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Handler = Annotated[Caller, operator("caseworker", "approver", "zone_operator", "archivist")]
-Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
+Handler = Annotated[Caller, access_to(SettleFollowUp)]
+Shielder = Annotated[Caller, access_to(CorrectEntry)]
 
 
 class NewDocument(Message):

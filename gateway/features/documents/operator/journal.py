@@ -8,11 +8,10 @@ from urllib.parse import urlencode
 from fastapi import Query, Request, Response
 from pydantic import BaseModel, Field
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import validate
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
-from services.cases.contract.readers import STAFF_READERS
 from services.documents.contract.journals import JournalView
 from services.documents.contract.operations import ListJournal
 
@@ -40,7 +39,7 @@ class Asked(BaseModel):
 @router.get("/journal")
 async def show_journal(
     request: Request,
-    caller: Annotated[Caller, operator(*STAFF_READERS)],
+    caller: Annotated[Caller, access_to(ListJournal)],
     asked: Annotated[Asked, Query()],
 ) -> Response:
     """Show one tab of the journal, by default today's entries. A search covers all days."""

@@ -10,7 +10,7 @@ from gateway.features.documents.generated_pdf import serve_once
 from gateway.features.documents.operator.way_back import access_request_of, page_after_redaction
 from gateway.platform.page_previews import open_page
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -24,7 +24,7 @@ from services.documents.contract.operations import (
 from services.documents.contract.redaction import MAX_PAGES, Area
 
 router = operator_pages()
-Shielder = Annotated[Caller, operator("caseworker", "approver", "archivist")]
+Shielder = Annotated[Caller, access_to(FindRedactionMatches)]
 PATH = "/saker/{case_id}/dokumenter/{document_id}/sladd"
 
 

@@ -8,7 +8,7 @@ from fastapi import Request
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Contractor, Public
+from gateway.platform.session import Caller, Contractor, Public, access_to
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from services.documents.contract.operations import ListFirmLetters
@@ -29,7 +29,7 @@ router = resource("firm", *WRITES)
 @router.get(
     "/firm", summary="Get the firm's profile, including pending and undeliverable email addresses"
 )
-async def get_firm_profile(caller: Contractor) -> FirmProfile:
+async def get_firm_profile(caller: Annotated[Caller, access_to(GetFirmProfile)]) -> FirmProfile:
     return await caller.call(GetFirmProfile())
 
 
@@ -45,12 +45,16 @@ async def update_firm(
 @router.get(
     "/firm/letters", summary="List the utility's decision letters to the firm, newest first"
 )
-async def list_firm_letters(caller: Contractor) -> DocumentList:
+async def list_firm_letters(
+    caller: Annotated[Caller, access_to(ListFirmLetters, "contractor")],
+) -> DocumentList:
     return await caller.call(ListFirmLetters())
 
 
 @router.get("/firm/utilities", summary="List the firm's approval status at each utility")
-async def list_firm_standings(caller: Contractor) -> FirmStandings:
+async def list_firm_standings(
+    caller: Annotated[Caller, access_to(ListFirmStandings)],
+) -> FirmStandings:
     return await caller.call(ListFirmStandings())
 
 

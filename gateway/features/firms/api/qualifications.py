@@ -8,7 +8,7 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Contractor
+from gateway.platform.session import Caller, Contractor, access_to
 from services.identity.contract.operations.qualifications import (
     DropQualification,
     ListQualifications,
@@ -20,7 +20,9 @@ router = resource("firm", *WRITES)
 
 
 @router.get("/firm/qualifications", summary="List the firm's qualifications, newest first")
-async def list_qualifications(caller: Contractor) -> Qualifications:
+async def list_qualifications(
+    caller: Annotated[Caller, access_to(ListQualifications, "contractor")],
+) -> Qualifications:
     return await caller.call(ListQualifications())
 
 

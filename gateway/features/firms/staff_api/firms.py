@@ -10,9 +10,9 @@ from pydantic import Field
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.letter_previews import preview_firm_letter
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.chassis.messages import Message
-from services.documents.contract.operations import ListFirmLetters
+from services.documents.contract.operations import ListFirmLetters, PreviewFirmLetter
 from services.documents.contract.types import DocumentList, FirmDecision
 from services.identity.contract.operations.firms import (
     ApproveFirm,
@@ -33,7 +33,6 @@ from services.identity.contract.types.firms import FirmPage, FirmView
 router = resource("operator: firms", *WRITES)
 Staff = Annotated[Caller, operator()]
 Reader = Annotated[Caller, operator("firm_registrar", "administrator", "auditor")]
-Registrar = Annotated[Caller, operator("firm_registrar")]
 
 
 @router.get("/operator/firms", summary="List firms by status, longest waiting first")
@@ -71,28 +70,33 @@ class FirmLetter(Message):
     },
 )
 async def preview_letter(
-    caller: Registrar, firm_id: PathId, letter: Annotated[FirmLetter, from_body(FirmLetter)]
+    caller: Annotated[Caller, access_to(PreviewFirmLetter)],
+    firm_id: PathId,
+    letter: Annotated[FirmLetter, from_body(FirmLetter)],
 ) -> Response:
     return await preview_firm_letter(caller, firm_id, letter.decision, letter.words)
 
 
 @router.post("/operator/firms/{firm_id}/approve", summary="Approve a firm")
 async def approve_firm(
-    caller: Registrar, request: Annotated[ApproveFirm, from_body(ApproveFirm, "firm_id")]
+    caller: Annotated[Caller, access_to(ApproveFirm)],
+    request: Annotated[ApproveFirm, from_body(ApproveFirm, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
 
 @router.post("/operator/firms/{firm_id}/reject", summary="Reject a firm with a reason")
 async def reject_firm(
-    caller: Registrar, request: Annotated[RejectFirm, from_body(RejectFirm, "firm_id")]
+    caller: Annotated[Caller, access_to(RejectFirm)],
+    request: Annotated[RejectFirm, from_body(RejectFirm, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
 
 @router.post("/operator/firms/{firm_id}/name/approve", summary="Approve a firm's new name")
 async def approve_firm_name(
-    caller: Registrar, request: Annotated[ApproveFirmName, from_body(ApproveFirmName, "firm_id")]
+    caller: Annotated[Caller, access_to(ApproveFirmName)],
+    request: Annotated[ApproveFirmName, from_body(ApproveFirmName, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
@@ -101,7 +105,8 @@ async def approve_firm_name(
     "/operator/firms/{firm_id}/name/refuse", summary="Reject a firm's new name with a reason"
 )
 async def refuse_firm_name(
-    caller: Registrar, request: Annotated[RefuseFirmName, from_body(RefuseFirmName, "firm_id")]
+    caller: Annotated[Caller, access_to(RefuseFirmName)],
+    request: Annotated[RefuseFirmName, from_body(RefuseFirmName, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
@@ -110,7 +115,7 @@ async def refuse_firm_name(
     "/operator/firms/{firm_id}/professions/approve", summary="Approve a firm's new professions"
 )
 async def approve_firm_professions(
-    caller: Registrar,
+    caller: Annotated[Caller, access_to(ApproveFirmProfessions)],
     request: Annotated[ApproveFirmProfessions, from_body(ApproveFirmProfessions, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
@@ -121,7 +126,7 @@ async def approve_firm_professions(
     summary="Reject a firm's new professions with a reason",
 )
 async def refuse_firm_professions(
-    caller: Registrar,
+    caller: Annotated[Caller, access_to(RefuseFirmProfessions)],
     request: Annotated[RefuseFirmProfessions, from_body(RefuseFirmProfessions, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
@@ -129,27 +134,31 @@ async def refuse_firm_professions(
 
 @router.post("/operator/firms/{firm_id}/suspend", summary="Suspend a firm with a reason")
 async def suspend_firm(
-    caller: Registrar, request: Annotated[SuspendFirm, from_body(SuspendFirm, "firm_id")]
+    caller: Annotated[Caller, access_to(SuspendFirm)],
+    request: Annotated[SuspendFirm, from_body(SuspendFirm, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
 
 @router.post("/operator/firms/{firm_id}/lift", summary="Lift a firm's suspension")
 async def lift_suspension(
-    caller: Registrar, request: Annotated[LiftSuspension, from_body(LiftSuspension, "firm_id")]
+    caller: Annotated[Caller, access_to(LiftSuspension)],
+    request: Annotated[LiftSuspension, from_body(LiftSuspension, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
 
 @router.patch("/operator/firms/{firm_id}", summary="Correct a firm's name or organisation number")
 async def correct_firm(
-    caller: Registrar, request: Annotated[CorrectFirm, from_body(CorrectFirm, "firm_id")]
+    caller: Annotated[Caller, access_to(CorrectFirm)],
+    request: Annotated[CorrectFirm, from_body(CorrectFirm, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)
 
 
 @router.post("/operator/firms/{firm_id}/merge", summary="Merge a firm into another")
 async def merge_firm(
-    caller: Registrar, request: Annotated[MergeFirm, from_body(MergeFirm, "firm_id")]
+    caller: Annotated[Caller, access_to(MergeFirm)],
+    request: Annotated[MergeFirm, from_body(MergeFirm, "firm_id")],
 ) -> FirmView:
     return await caller.call(request)

@@ -8,7 +8,7 @@ from fastapi import Query
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from services.identity.contract.operations.qualifications import (
     ListQualifications,
     RefuseQualification,
@@ -18,7 +18,6 @@ from services.identity.contract.types.qualifications import Qualifications, Qual
 
 router = resource("operator: firms", *WRITES)
 Staff = Annotated[Caller, operator()]
-Registrar = Annotated[Caller, operator("firm_registrar")]
 
 
 @router.get(
@@ -31,7 +30,9 @@ async def list_firms_qualifications(
 
 
 @router.post("/operator/qualifications/{qualification_id}/verify", summary="Verify a qualification")
-async def verify_qualification(caller: Registrar, qualification_id: PathId) -> QualificationView:
+async def verify_qualification(
+    caller: Annotated[Caller, access_to(VerifyQualification)], qualification_id: PathId
+) -> QualificationView:
     return await caller.call(VerifyQualification(qualification_id=qualification_id))
 
 
@@ -40,7 +41,7 @@ async def verify_qualification(caller: Registrar, qualification_id: PathId) -> Q
     summary="Reject a qualification with a reason",
 )
 async def refuse_qualification(
-    caller: Registrar,
+    caller: Annotated[Caller, access_to(RefuseQualification)],
     request: Annotated[RefuseQualification, from_body(RefuseQualification, "qualification_id")],
 ) -> QualificationView:
     return await caller.call(request)

@@ -11,7 +11,7 @@ from gateway.features.imports.import_form import carried, file_of, options_of
 from gateway.features.imports.legacy_cases import stage_file
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import (
     FAILURES,
     on_refusal,
@@ -35,7 +35,7 @@ from services.identity.contract.operations.firms import LookUpFirm
 from services.identity.contract.types.registry import RegistryAnswer
 
 router = operator_pages()
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(GetLegacyImport)]
 MAX_REGISTRY_LOOKUPS = 20
 """Maximum number of firms looked up in Enhetsregisteret per page view."""
 

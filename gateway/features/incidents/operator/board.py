@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from fastapi import Path, Request, Response
 
 from gateway.features.incidents.screens import read_board, screen_url
-from gateway.platform.session import Caller, operator, public
+from gateway.platform.session import Caller, access_to, operator, public
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.on_call import on_call_now
 from gateway.ui.page import fragment, page, redirect
@@ -19,7 +19,7 @@ from services.notify.contract.types.on_call import OnCallNow
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-ScreenManager = Annotated[Caller, operator("duty_officer", "administrator")]
+ScreenManager = Annotated[Caller, access_to(MakeScreen)]
 Wall = Annotated[Caller, public(portal="operator")]
 
 

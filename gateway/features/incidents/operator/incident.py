@@ -10,7 +10,7 @@ from fastapi import Query, Request, Response
 from gateway.features.incidents.nearby import surroundings
 from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.firm_choice import find_firms, named_firm
 from gateway.ui.forms import on_refusal, read_form, submit, with_idempotency_key
 from gateway.ui.page import fragment, page, redirect
@@ -34,8 +34,8 @@ from services.notify.contract.operations.taking import (
 from services.notify.contract.types.incidents import IncidentCause, IncidentRow
 
 router = operator_pages()
-Reader = Annotated[Caller, operator("duty_officer", "administrator", "auditor")]
-Duty = Annotated[Caller, operator("duty_officer")]
+Reader = Annotated[Caller, access_to(GetIncident)]
+Duty = Annotated[Caller, access_to(DescribeIncident)]
 PARTS = {
     "naa": "operator/parts/incident_now.html",
     "logg": "operator/parts/incident_log.html",

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from fastapi import Query, Request, Response
 
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import fragment, page, redirect
 from gateway.ui.period import Period
@@ -23,7 +23,7 @@ from services.notify.contract.types.public_notices import PublicNoticeView
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Duty = Annotated[Caller, operator("duty_officer")]
+Duty = Annotated[Caller, access_to(WriteShiftNote)]
 
 
 @router.get("/hendelser")

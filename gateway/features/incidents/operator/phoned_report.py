@@ -6,7 +6,7 @@ from typing import Annotated, get_args
 
 from fastapi import Query, Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.positions import place_of, write_position
@@ -16,7 +16,7 @@ from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.types.emergencies import Hazard, Place, ReporterRole
 
 router = operator_pages()
-Duty = Annotated[Caller, operator("duty_officer")]
+Duty = Annotated[Caller, access_to(WriteDownReport)]
 
 
 @router.get("/ny-hendelse")

@@ -16,7 +16,7 @@ from gateway.platform.api.downloads import audio_response
 from gateway.platform.api.photo_form import PHOTO_FORM
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
 from services.cases.contract.types.map import CaseMap, Point
 from services.chassis.messages import Message
@@ -179,14 +179,16 @@ async def count_incidents(
     "/operator/incidents", status_code=201, summary="Record an emergency reported by phone"
 )
 async def write_down_report(
-    caller: Duty, request: Annotated[WriteDownReport, from_body(WriteDownReport)]
+    caller: Annotated[Caller, access_to(WriteDownReport)],
+    request: Annotated[WriteDownReport, from_body(WriteDownReport)],
 ) -> IncidentRow:
     return await caller.call(request)
 
 
 @router.post("/operator/incidents/{reference}/log", summary="Add an entry to an incident's log")
 async def write_incident_log(
-    caller: Duty, request: Annotated[WriteIncidentLog, from_body(WriteIncidentLog, "reference")]
+    caller: Annotated[Caller, access_to(WriteIncidentLog)],
+    request: Annotated[WriteIncidentLog, from_body(WriteIncidentLog, "reference")],
 ) -> IncidentRow:
     return await caller.call(request)
 
@@ -207,14 +209,15 @@ async def add_incident_photo(http: Request, caller: Duty, reference: PathId) -> 
     summary="Delete a photo from an incident",
 )
 async def remove_incident_photo(
-    caller: Duty, reference: PathId, document_id: PathId
+    caller: Annotated[Caller, access_to(RemovePhoto)], reference: PathId, document_id: PathId
 ) -> IncidentRow:
     return await caller.call(RemovePhoto(reference=reference, document_id=document_id))
 
 
 @router.put("/operator/incidents/{reference}/facts", summary="Update an incident's details")
 async def describe_incident(
-    caller: Duty, request: Annotated[DescribeIncident, from_body(DescribeIncident, "reference")]
+    caller: Annotated[Caller, access_to(DescribeIncident)],
+    request: Annotated[DescribeIncident, from_body(DescribeIncident, "reference")],
 ) -> IncidentRow:
     return await caller.call(request)
 
@@ -228,7 +231,9 @@ async def acknowledge_incident(caller: Duty, reference: PathId) -> IncidentRow:
     "/operator/incidents/{reference}/actions/escalate",
     summary="Escalate an incident to the next person on call",
 )
-async def ring_next(caller: Duty, reference: PathId) -> IncidentRow:
+async def ring_next(
+    caller: Annotated[Caller, access_to(RingNext)], reference: PathId
+) -> IncidentRow:
     return await caller.call(RingNext(reference=reference))
 
 
@@ -236,7 +241,9 @@ async def ring_next(caller: Duty, reference: PathId) -> IncidentRow:
     "/operator/incidents/{reference}/actions/take-over",
     summary="Take over an incident from a colleague",
 )
-async def take_over_incident(caller: Duty, reference: PathId) -> IncidentRow:
+async def take_over_incident(
+    caller: Annotated[Caller, access_to(TakeOverIncident)], reference: PathId
+) -> IncidentRow:
     return await caller.call(TakeOverIncident(reference=reference))
 
 
@@ -245,7 +252,8 @@ async def take_over_incident(caller: Duty, reference: PathId) -> IncidentRow:
     summary="Ask a colleague to take over an incident",
 )
 async def ask_colleague(
-    caller: Duty, request: Annotated[AskColleague, from_body(AskColleague, "reference")]
+    caller: Annotated[Caller, access_to(AskColleague)],
+    request: Annotated[AskColleague, from_body(AskColleague, "reference")],
 ) -> IncidentRow:
     return await caller.call(request)
 
@@ -254,13 +262,16 @@ async def ask_colleague(
     "/operator/incidents/{reference}/actions/join", summary="Merge an incident into another"
 )
 async def join_incidents(
-    caller: Duty, request: Annotated[JoinIncidents, from_body(JoinIncidents, "reference")]
+    caller: Annotated[Caller, access_to(JoinIncidents)],
+    request: Annotated[JoinIncidents, from_body(JoinIncidents, "reference")],
 ) -> IncidentRow:
     return await caller.call(request)
 
 
 @router.post("/operator/incidents/{reference}/actions/part", summary="Split off a merged incident")
-async def part_incident(caller: Duty, reference: PathId) -> IncidentRow:
+async def part_incident(
+    caller: Annotated[Caller, access_to(PartIncident)], reference: PathId
+) -> IncidentRow:
     return await caller.call(PartIncident(reference=reference))
 
 
@@ -269,7 +280,8 @@ async def part_incident(caller: Duty, reference: PathId) -> IncidentRow:
     summary="Record the progress of work on an incident",
 )
 async def record_step(
-    caller: Duty, request: Annotated[RecordStep, from_body(RecordStep, "reference")]
+    caller: Annotated[Caller, access_to(RecordStep)],
+    request: Annotated[RecordStep, from_body(RecordStep, "reference")],
 ) -> IncidentRow:
     return await caller.call(request)
 
@@ -278,7 +290,8 @@ async def record_step(
     "/operator/incidents/{reference}/actions/resolve", summary="Close an incident with a note"
 )
 async def resolve_incident(
-    caller: Duty, request: Annotated[ResolveIncident, from_body(ResolveIncident, "reference")]
+    caller: Annotated[Caller, access_to(ResolveIncident)],
+    request: Annotated[ResolveIncident, from_body(ResolveIncident, "reference")],
 ) -> IncidentRow:
     return await caller.call(request)
 
@@ -288,13 +301,16 @@ async def resolve_incident(
     summary="Close the incidents from the same sender with a note",
 )
 async def resolve_source(
-    caller: Duty, request: Annotated[ResolveSource, from_body(ResolveSource, "reference")]
+    caller: Annotated[Caller, access_to(ResolveSource)],
+    request: Annotated[ResolveSource, from_body(ResolveSource, "reference")],
 ) -> ClosedIncidents:
     return await caller.call(request)
 
 
 @router.post("/operator/incidents/{reference}/actions/reopen", summary="Reopen an incident")
-async def reopen_incident(caller: Duty, reference: PathId) -> IncidentRow:
+async def reopen_incident(
+    caller: Annotated[Caller, access_to(ReopenIncident)], reference: PathId
+) -> IncidentRow:
     return await caller.call(ReopenIncident(reference=reference))
 
 
@@ -307,6 +323,7 @@ async def list_shift_notes(
 
 @router.post("/operator/shift-notes", status_code=201, summary="Write a note for the next shift")
 async def write_shift_note(
-    caller: Duty, request: Annotated[WriteShiftNote, from_body(WriteShiftNote)]
+    caller: Annotated[Caller, access_to(WriteShiftNote)],
+    request: Annotated[WriteShiftNote, from_body(WriteShiftNote)],
 ) -> ShiftNote:
     return await caller.call(request)

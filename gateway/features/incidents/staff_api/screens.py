@@ -9,12 +9,11 @@ from fastapi import Request, Response
 from gateway.features.incidents.screens import screen_url
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from services.identity.contract.operations.screens import EndScreen, ListScreens, MakeScreen
 from services.identity.contract.types.screens import Screens, ScreenView
 
 router = resource("operator: incidents", *WRITES)
-ScreenManager = Annotated[Caller, operator("duty_officer", "administrator")]
 
 
 class OpenScreen(ScreenView):
@@ -24,13 +23,15 @@ class OpenScreen(ScreenView):
 
 
 @router.get("/operator/screens", summary="List the wall screens that show the incident board")
-async def list_screens(caller: ScreenManager) -> Screens:
+async def list_screens(caller: Annotated[Caller, access_to(ListScreens)]) -> Screens:
     return await caller.call(ListScreens())
 
 
 @router.post("/operator/screens", status_code=201, summary="Register a wall screen")
 async def make_screen(
-    http: Request, caller: ScreenManager, request: Annotated[MakeScreen, from_body(MakeScreen)]
+    http: Request,
+    caller: Annotated[Caller, access_to(MakeScreen)],
+    request: Annotated[MakeScreen, from_body(MakeScreen)],
 ) -> OpenScreen:
     made = await caller.call(request)
     return OpenScreen(**made.model_dump(exclude={"secret"}), url=screen_url(http, caller, made))
@@ -39,6 +40,8 @@ async def make_screen(
 @router.delete(
     "/operator/screens/{screen_id}", status_code=204, summary="Revoke a wall screen immediately"
 )
-async def end_screen(caller: ScreenManager, screen_id: PathId) -> Response:
+async def end_screen(
+    caller: Annotated[Caller, access_to(EndScreen)], screen_id: PathId
+) -> Response:
     await caller.call(EndScreen(screen_id=screen_id))
     return Response(status_code=204)

@@ -6,14 +6,14 @@ from typing import Annotated, Any
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
 
 router = operator_pages()
-DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
+DutyCentre = Annotated[Caller, access_to(ListEscalationPlans)]
 PAGE = "/vaktplan/varsling"
 MAX_STEPS = 10
 """Step rows in the form. Equals a plan's maximum, so that saving never drops a step."""

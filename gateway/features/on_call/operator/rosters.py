@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from fastapi import Query, Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -26,7 +26,7 @@ from services.notify.contract.operations.swaps import AnswerSwap, AskSwap
 from services.notify.contract.types.on_call import Watch
 
 router = operator_pages()
-DutyCentre = Annotated[Caller, operator("duty_officer", "administrator")]
+DutyCentre = Annotated[Caller, access_to(ListRosters)]
 PAGE = "/vaktplan"
 MAX_PEOPLE = 6
 """Person fields in the rotation form. Larger rotations must be set through the API."""

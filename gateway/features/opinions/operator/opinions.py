@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -24,7 +24,7 @@ from services.chassis.norway import add_working_days
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Caseworker = Annotated[Caller, operator("caseworker", "approver")]
+Caseworker = Annotated[Caller, access_to(RequestOpinion)]
 SUGGESTED_WORKING_DAYS = 5
 
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -15,7 +15,7 @@ from services.cases.contract.operations.opinions import AddUnit, DeleteUnit, Lis
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
-Administrator = Annotated[Caller, operator("administrator")]
+Administrator = Annotated[Caller, access_to(AddUnit)]
 
 
 @router.get("/enheter")

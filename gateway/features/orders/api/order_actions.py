@@ -1,10 +1,11 @@
 """Generates an API route for each order action declared in the contract."""
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, contractor, operator
+from gateway.platform.session import Caller
+from gateway.platform.session.access import access_to
 from services.cases.contract.types.moves import OrderAction
 from services.cases.contract.types.orders import OrderView
 from services.chassis.messages import Request
@@ -15,9 +16,9 @@ OPERATIONS = "services.cases.contract.operations"
 router = resource("orders", *WRITES)
 
 
-def _add(move: type[OrderAction], access: Any) -> None:
+def _add(move: type[OrderAction]) -> None:
     async def perform(
-        caller: Annotated[Caller, access],
+        caller: Annotated[Caller, access_to(move)],
         request: Annotated[Request[OrderView], from_body(move, "order_id")],
     ) -> OrderView:
         return await caller.call(request)
@@ -32,4 +33,4 @@ def _add(move: type[OrderAction], access: Any) -> None:
 
 
 for _move in declared_in(OPERATIONS, OrderAction):
-    _add(_move, contractor() if _move.by_firm else operator())
+    _add(_move)

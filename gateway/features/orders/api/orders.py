@@ -9,7 +9,7 @@ from fastapi import Query
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Contractor, SignedIn, operator
+from gateway.platform.session import Caller, access_to
 from services.cases.contract.operations.order_rules import GetOrderRules
 from services.cases.contract.operations.orders import (
     GetOrder,
@@ -24,11 +24,10 @@ from services.cases.contract.types.orders import OrderDays, OrderRules, Orders, 
 from services.chassis.norway import Day
 
 router = resource("orders", *WRITES)
-Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
 
 
 @router.get("/order-kinds", summary="List order kinds with their lead times and time windows")
-async def list_order_kinds(caller: SignedIn) -> OrderRules:
+async def list_order_kinds(caller: Annotated[Caller, access_to(GetOrderRules)]) -> OrderRules:
     return await caller.call(GetOrderRules())
 
 
@@ -37,7 +36,7 @@ async def list_order_kinds(caller: SignedIn) -> OrderRules:
     summary="List the available days and time windows for an order kind",
 )
 async def list_order_days(
-    caller: SignedIn,
+    caller: Annotated[Caller, access_to(ListOrderDays)],
     kind: OrderKind,
     case_id: Annotated[str, Query(max_length=100)],
     since: Annotated[Day | None, Query(alias="from")] = None,
@@ -50,14 +49,16 @@ async def list_order_days(
     "/orders/urgent", status_code=201, summary="Register an urgent order phoned in by a firm"
 )
 async def register_urgent_order(
-    caller: Planner, request: Annotated[RegisterUrgentOrder, from_body(RegisterUrgentOrder)]
+    caller: Annotated[Caller, access_to(RegisterUrgentOrder)],
+    request: Annotated[RegisterUrgentOrder, from_body(RegisterUrgentOrder)],
 ) -> OrderView:
     return await caller.call(request)
 
 
 @router.post("/cases/{case_id}/orders", status_code=201, summary="Order work for an approved case")
 async def place_order(
-    caller: Contractor, request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")]
+    caller: Annotated[Caller, access_to(PlaceOrder)],
+    request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")],
 ) -> OrderView:
     return await caller.call(request)
 
@@ -67,22 +68,27 @@ async def place_order(
     summary="Order work for an approved case and return the case",
 )
 async def order_work(
-    caller: Contractor, request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")]
+    caller: Annotated[Caller, access_to(PlaceOrder)],
+    request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")],
 ) -> LabelledCase:
     await caller.call(request)
     return with_labels(await caller.call(GetCase(case_id=request.case_id)), caller.language)
 
 
 @router.get("/cases/{case_id}/orders", summary="List a case's orders by time")
-async def list_orders_of_case(caller: SignedIn, case_id: PathId) -> Orders:
+async def list_orders_of_case(
+    caller: Annotated[Caller, access_to(GetCase)], case_id: PathId
+) -> Orders:
     return Orders(items=(await caller.call(GetCase(case_id=case_id))).orders)
 
 
 @router.get("/orders", summary="List the firm's or the utility's orders by time")
-async def list_orders(caller: SignedIn, request: Annotated[ListOrders, Query()]) -> Orders:
+async def list_orders(
+    caller: Annotated[Caller, access_to(ListOrders)], request: Annotated[ListOrders, Query()]
+) -> Orders:
     return await caller.call(request)
 
 
 @router.get("/orders/{order_id}", summary="Get an order")
-async def get_order(caller: SignedIn, order_id: PathId) -> OrderView:
+async def get_order(caller: Annotated[Caller, access_to(GetOrder)], order_id: PathId) -> OrderView:
     return await caller.call(GetOrder(order_id=order_id))

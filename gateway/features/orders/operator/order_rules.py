@@ -10,14 +10,14 @@ from typing import Annotated, Any
 from fastapi import Request, Response
 
 from gateway.features.orders import order_lines
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 
 router = operator_pages()
-Planner = Annotated[Caller, operator("administrator", "zone_operator")]
+Planner = Annotated[Caller, access_to(SetOrderRules)]
 
 
 @router.get("/bestillinger/regler")

@@ -15,7 +15,7 @@ from gateway.features.orders.notices import notice_of
 from gateway.features.orders.turn_on import following_turn_on
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.rpc import or_none
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.agenda import WORKING_DAYS, Week
 from gateway.ui.forms import PostedForm, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
@@ -45,7 +45,7 @@ from services.chassis.norway import Day, is_working_day
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
 Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
-Checker = Annotated[Caller, operator("caseworker", "approver", "zone_operator")]
+Checker = Annotated[Caller, access_to(CheckItem)]
 WAITING = ("sent", "postponed")
 CANCELLED_STATUSES = ("rejected", "cancelled")
 NO_CREW = ("", "")

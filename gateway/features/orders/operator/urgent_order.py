@@ -8,7 +8,7 @@ from urllib.parse import quote
 
 from fastapi import Query, Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.firm_choice import find_firms, named_firm
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
@@ -22,8 +22,8 @@ from services.notify.contract.operations.reporting import WriteDownReport
 from services.notify.contract.types.incidents import IncidentView
 
 router = operator_pages()
-Planner = Annotated[Caller, operator("zone_operator", "duty_officer")]
-Duty = Annotated[Caller, operator("duty_officer")]
+Planner = Annotated[Caller, access_to(RegisterUrgentOrder)]
+Duty = Annotated[Caller, access_to(WriteIncidentLog)]
 SEVERITY = "2"
 """The incident severity for a leak or outage, as used for a firm's own urgent order."""
 

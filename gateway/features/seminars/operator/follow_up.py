@@ -9,7 +9,7 @@ from fastapi import Request, Response
 
 from gateway.features.seminars.operator.seminars import show_seminar
 from gateway.platform.refusals import PageNotFound
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -18,7 +18,7 @@ from services.notify.contract.operations.seminar_remarks import AnswerRemark, Li
 from services.notify.contract.operations.seminars import GetSeminar, ThankForSeminar
 
 router = operator_pages()
-Editor = Annotated[Caller, operator("editor")]
+Editor = Annotated[Caller, access_to(ThankForSeminar)]
 
 
 @router.post("/fagdager/{slug}/takk")

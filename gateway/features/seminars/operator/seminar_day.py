@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -15,7 +15,7 @@ from services.notify.contract.operations.seminars import GetSeminar
 from services.notify.contract.operations.sign_ups import ListSignUps, RecordAttendance
 
 router = operator_pages()
-Editor = Annotated[Caller, operator("editor")]
+Editor = Annotated[Caller, access_to(RecordAttendance)]
 
 
 @router.get("/fagdager/{slug}/pameldte")

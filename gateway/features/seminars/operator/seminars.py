@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Query, Request, Response
 
 from gateway.features.seminars.plan_form import FIELDS, MAX_SLOTS, read_plan, write_programme
-from gateway.platform.session import Caller, operator
+from gateway.platform.session import Caller, access_to
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.positions import write_position
@@ -25,7 +25,7 @@ from services.notify.contract.operations.seminars import (
 from services.notify.contract.types.seminars import SeminarView
 
 router = operator_pages()
-Editor = Annotated[Caller, operator("editor")]
+Editor = Annotated[Caller, access_to(WriteSeminar)]
 
 
 @router.get("/fagdager")

@@ -18,7 +18,6 @@ from services.cases.contract.operations.catalogue import (
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm, OrderableWork
 from services.cases.contract.types.fees import Fee
 from services.cases.domain.fees import case_item, order_item
-from services.cases.domain.roles import ensure_role
 from services.cases.store import (
     case_types,
     fees,
@@ -27,10 +26,11 @@ from services.cases.store import (
     published_times,
     utility_rules,
 )
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
 
 
+@autocommit
 def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
     """List or search the case types that the utility offers, including those not open now.
 
@@ -110,12 +110,11 @@ def find_old_form(request: FindOldForm, work: Work) -> OldForm:
 def configure_catalogue(request: ConfigureCatalogue, work: Work) -> Nothing:
     """Replace the utility's mapping from old forms to case types.
 
-    An administrator configures their own utility; the system may configure any. Raises RoleMissing,
-    and NoSuchCaseType if a form maps to an unknown type.
+    An administrator configures their own utility; the system may configure any. Raises
+    NoSuchCaseType if a form maps to an unknown type.
     """
     utility = request.utility
     if work.actor.audience != "system":
-        ensure_role(work.actor, "administrator")
         utility = work.actor.utility
     for form in request.old_forms:
         case_types.get_newest(work.session, utility, form.code, work.now)

@@ -30,7 +30,6 @@ from services.cases.contract.types.publishing import (
     TypeVersionRow,
     TypeVersions,
 )
-from services.cases.domain.roles import ensure_role
 from services.cases.model import CaseTypeVersion
 from services.cases.store import case_types, map_objects
 from services.chassis.db.work import Work
@@ -38,12 +37,8 @@ from services.chassis.messages import FieldError
 
 
 def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
-    """List the built-in and the utility's own case type versions, in catalogue order.
-
-    Raises RoleMissing.
-    """
+    """List the built-in and the utility's own case type versions, in catalogue order."""
     del request
-    ensure_role(work.actor, "administrator")
     session, utility = work.session, work.actor.utility
     newest = {
         case_type.definition.code: case_type
@@ -61,9 +56,8 @@ def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
 def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
     """Return a case type version as self-contained YAML, with the next free version number.
 
-    Raises RoleMissing, NoSuchCaseType.
+    Raises NoSuchCaseType.
     """
-    ensure_role(work.actor, "administrator")
     session, utility = work.session, work.actor.utility
     if request.version is None:
         case_type = case_types.get_newest(session, utility, request.code, work.now)
@@ -80,11 +74,7 @@ def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
 
 
 def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
-    """Validate case type YAML without publishing; return errors by line, changes and a preview.
-
-    Raises RoleMissing.
-    """
-    ensure_role(work.actor, "administrator")
+    """Validate case type YAML without publishing; return errors by line, changes and a preview."""
     try:
         case_type = CaseType(read_type(request.source))
     except CatalogueInvalid as invalid:
@@ -106,9 +96,8 @@ def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
 def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersionRow:
     """Publish case type YAML as a new version, used for new cases from `valid_from`.
 
-    Raises RoleMissing, InstantPassed, CaseTypeInvalid.
+    Raises InstantPassed, CaseTypeInvalid.
     """
-    ensure_role(work.actor, "administrator")
     try:
         case_type = CaseType(read_type(request.source))
     except CatalogueInvalid as invalid:

@@ -37,7 +37,6 @@ from services.cases.contract.types.type_drafts import (
     TypeDraftSource,
     TypeTrial,
 )
-from services.cases.domain.roles import ensure_role
 from services.cases.model import CaseTypeDraft
 from services.cases.store import case_types, map_objects
 from services.chassis.db.work import Work
@@ -59,9 +58,8 @@ class _Edited:
 
 
 def list_type_drafts(request: ListTypeDrafts, work: Work) -> TypeDrafts:
-    """List the utility's stored drafts. Raises RoleMissing."""
+    """List the utility's stored drafts."""
     del request
-    ensure_role(work.actor, "administrator")
     return TypeDrafts(
         items=[
             TypeDraftRow(
@@ -76,27 +74,25 @@ def list_type_drafts(request: ListTypeDrafts, work: Work) -> TypeDrafts:
 
 
 def get_shared_parts(request: GetSharedParts, work: Work) -> SharedParts:
-    """Return the parts that the editor offers. Raises RoleMissing."""
+    """Return the parts that the editor offers."""
     del request
-    ensure_role(work.actor, "administrator")
     areas = map_objects.names_of_areas(work.session, work.actor.utility)
     return shared_parts().model_copy(update={"map_areas": areas})
 
 
 def get_type_draft(request: GetTypeDraft, work: Work) -> TypeDraft:
-    """Return a draft with its errors and changes. Raises RoleMissing, NoSuchCaseType."""
+    """Return a draft with its errors and changes. Raises NoSuchCaseType."""
     return _view(work, _load(work, request.code))
 
 
 def export_type_draft(request: ExportTypeDraft, work: Work) -> TypeDraftSource:
-    """Return a draft as YAML. Raises RoleMissing, NoSuchCaseType."""
+    """Return a draft as YAML. Raises NoSuchCaseType."""
     draft = get_type_draft(GetTypeDraft(code=request.code), work)
     return TypeDraftSource(code=draft.code, source=to_yaml(draft.content))
 
 
 def start_type_draft(request: StartTypeDraft, work: Work) -> TypeDraft:
-    """Store the draft of a new case type. Raises RoleMissing, CaseTypeInvalid."""
-    ensure_role(work.actor, "administrator")
+    """Store the draft of a new case type. Raises CaseTypeInvalid."""
     session, utility = work.session, work.actor.utility
     type_drafts.lock(session, utility)
     title = _well_formed(work, request.content, "NEW").definition.title.get("nb", "")
@@ -106,7 +102,7 @@ def start_type_draft(request: StartTypeDraft, work: Work) -> TypeDraft:
 
 
 def save_type_draft(request: SaveTypeDraft, work: Work) -> Nothing:
-    """Replace a draft. Raises RoleMissing, NoSuchCaseType, CaseTypeInvalid, Overtaken."""
+    """Replace a draft. Raises NoSuchCaseType, CaseTypeInvalid, Overtaken."""
     edited = _load(work, request.code, lock=True)
     request.ensure_newest(edited.version)
     row = edited.row or CaseTypeDraft(
@@ -119,7 +115,7 @@ def save_type_draft(request: SaveTypeDraft, work: Work) -> Nothing:
 
 
 def discard_type_draft(request: DiscardTypeDraft, work: Work) -> Nothing:
-    """Delete a draft. Raises RoleMissing, NoSuchCaseType, Overtaken."""
+    """Delete a draft. Raises NoSuchCaseType, Overtaken."""
     edited = _load(work, request.code, lock=True)
     request.ensure_newest(edited.version)
     if edited.row:
@@ -132,7 +128,7 @@ def discard_type_draft(request: DiscardTypeDraft, work: Work) -> Nothing:
 def try_type_draft(request: TryTypeDraft, work: Work) -> TypeTrial:
     """Validate answers as a submission would, without the rules while one has a fault.
 
-    Raises RoleMissing, NoSuchCaseType.
+    Raises NoSuchCaseType.
     """
     case_type = _load(work, request.code).current
     if any(each.place.startswith("rules") for each in _faults(case_type)):
@@ -149,7 +145,7 @@ def try_type_draft(request: TryTypeDraft, work: Work) -> TypeTrial:
 def publish_type_draft(request: PublishTypeDraft, work: Work) -> TypeVersionRow:
     """Publish a draft and delete it.
 
-    Raises RoleMissing, NoSuchCaseType, CaseTypeInvalid, InstantPassed, Overtaken.
+    Raises NoSuchCaseType, CaseTypeInvalid, InstantPassed, Overtaken.
     """
     edited = _load(work, request.code, lock=True)
     request.ensure_newest(edited.version if edited.row else None)
@@ -162,7 +158,6 @@ def publish_type_draft(request: PublishTypeDraft, work: Work) -> TypeVersionRow:
 
 
 def _load(work: Work, code: str, *, lock: bool = False) -> _Edited:
-    ensure_role(work.actor, "administrator")
     session, utility = work.session, work.actor.utility
     if lock:
         type_drafts.lock(session, utility)

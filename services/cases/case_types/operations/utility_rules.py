@@ -7,7 +7,6 @@ from typing import Any
 from services.cases.contract.errors import BadInterval
 from services.cases.contract.operations.rules import GetRules, SetRules
 from services.cases.contract.types.rules import RulesView
-from services.cases.domain.roles import ensure_role
 from services.cases.store import utility_rules
 from services.chassis.db.work import Work
 
@@ -22,13 +21,12 @@ def get_rules(request: GetRules, work: Work) -> RulesView:
 def set_rules(request: SetRules, work: Work) -> RulesView:
     """Update a utility's rules as its administrator, or set its initial rules as the system.
 
-    The audit log records the previous values. Raises RoleMissing, BadInterval, Overtaken.
+    The audit log records the previous values. Raises BadInterval, Overtaken.
     """
     choices = {name: value for name in CHOICES if (value := getattr(request, name)) is not None}
     if work.actor.audience == "system":
         utility_rules.add_defaults(work.session, request.utility, choices)
         return utility_rules.get(work.session, request.utility)
-    ensure_role(work.actor, "administrator")
     utility = work.actor.utility
     utility_rules.lock(work.session, utility)
     before = utility_rules.get(work.session, utility)

@@ -190,8 +190,8 @@ def check_item(request: CheckItem, work: Work) -> Checklist:
     The firm is notified of a returned item immediately, before the trench is filled in, or with the
     overall result if the whole documentation is being checked.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen (also if there is no approval to undo),
-    CaseChanged, NoSuchItem, ReasonMissing.
+    Raises CaseNotFound, ActionNotOpen (also if there is no approval to undo), CaseChanged,
+    NoSuchItem, ReasonMissing.
     """
     case = LockedCase.load(work, request.case_id)
     case.ensure_open("check_item", seen=request.seen)

@@ -7,8 +7,8 @@ from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.operations.completion import OrderCompletionLetter
 from services.cases.contract.party_errors import NotYourPart
+from services.cases.contract.readers import FIRM_CORRESPONDENTS
 from services.cases.contract.types.case import CaseView
-from services.cases.domain.roles import FIRM_CORRESPONDENTS, ensure_role
 from services.cases.store import access, cases
 from services.chassis.db.work import Work
 
@@ -19,7 +19,7 @@ def order_completion_letter(request: OrderCompletionLetter, work: Work) -> CaseV
     row = case.row
     if access.access_level_of(row, work.actor) == "read":
         raise NotYourPart(standing="read")
-    ensure_role(work.actor, *FIRM_CORRESPONDENTS)
+    work.actor.ensure_role(*FIRM_CORRESPONDENTS)
     closing = cases.find_last_closing(work.session, row.id) if row.is_completed else None
     if closing is None:
         raise ActionNotOpen(action="order_completion_letter", status=row.status, reason="status")

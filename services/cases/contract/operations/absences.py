@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from services.cases.contract.types.absences import Absences
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, staff
 from services.chassis.norway import Day
 
 
 class ListAbsences(Query[Absences]):
-    """List approvers' absences (approvers and administrators only)."""
+    """List approvers' absences."""
+
+    access = staff("approver", "administrator")
 
 
 class AddAbsence(Command[Absences]):
@@ -18,6 +20,8 @@ class AddAbsence(Command[Absences]):
     the substitute is not an approver or is also absent.
     """
 
+    access = staff("approver", "administrator")
+
     person_id: str
     stand_in_id: str
     starts_on: Day
@@ -26,5 +30,7 @@ class AddAbsence(Command[Absences]):
 
 class EndAbsence(Command[Absences]):
     """End an approver's absence, or cancel a planned absence."""
+
+    access = staff("approver", "administrator")
 
     person_id: str

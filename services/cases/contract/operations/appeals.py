@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.events.appeals import AppealPrepared
 from services.cases.contract.types.moves import FirmMove, StaffMove
-from services.chassis.messages import Lines, Query
+from services.chassis.messages import Lines, Query, staff
 
 
 class AppealDecision(FirmMove):
@@ -53,6 +53,8 @@ class PrepareAppeal(StaffMove):
 
 class PreviewAppealLetter(Query[AppealPrepared]):
     """Dry-run `PrepareAppeal` and return its event for a letter preview. Raises the same errors."""
+
+    access = staff()
 
     move: PrepareAppeal
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pydantic import ConfigDict, Field
 
 from services.cases.contract.types.calendar import Calendar
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 from services.chassis.norway import Day
 
 
@@ -16,6 +16,7 @@ class GetCalendar(Query[Calendar]):
     Rejected and cancelled orders are included, marked by their status.
     """
 
+    access = firm(scope="cases:read") | staff()
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     from_: Day | None = Field(default=None, alias="from")

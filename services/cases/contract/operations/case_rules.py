@@ -11,50 +11,62 @@ from services.cases.contract.types.case_rules import (
     CaseRuleView,
     RuleTerms,
 )
-from services.chassis.messages import Command, Edit, Query
+from services.chassis.messages import Command, Edit, Query, staff
 
 
 class ListCaseRules(Query[CaseRules]):
     """List the utility's current rules, in the order in which they are tried (staff)."""
 
+    access = staff()
+
 
 class ListCaseRuleVersions(Query[CaseRuleVersions]):
     """List every version of a rule, also of a deleted one (staff). Raises RuleNotFound."""
+
+    access = staff()
 
     rule_id: str
 
 
 class AddCaseRule(Command[CaseRuleView], RuleTerms):
-    """Add a rule after the others of its kind (administrator). It applies to new cases only.
+    """Add a rule after the others of its kind. It applies to new cases only.
 
     Raises InvalidRequest if it names a type, question, answer, zone or caseworker that does not
     exist.
     """
 
+    access = staff("administrator")
+
     kind: CaseRuleKind
 
 
 class SetCaseRule(Edit[CaseRuleView], RuleTerms):
-    """Save a new version of a rule (administrator); `seen` is the version number that was read.
+    """Save a new version of a rule; `seen` is the version number that was read.
 
     Raises RuleNotFound, Overtaken, and InvalidRequest as `AddCaseRule` does.
     """
+
+    access = staff("administrator")
 
     rule_id: str
 
 
 class SwitchCaseRule(Edit[CaseRuleView]):
-    """Switch a rule on or off, as a new version (administrator).
+    """Switch a rule on or off, as a new version.
 
     Raises RuleNotFound, Overtaken, and InvalidRequest when switching on a rule that has a fault.
     """
+
+    access = staff("administrator")
 
     rule_id: str
     enabled: bool
 
 
 class ReorderCaseRule(Command[CaseRules]):
-    """Move a rule to a position among those of its kind (administrator). Raises RuleNotFound."""
+    """Move a rule to a position among those of its kind. Raises RuleNotFound."""
+
+    access = staff("administrator")
 
     rule_id: str
     position: int = Field(ge=1, le=10_000)
@@ -62,6 +74,8 @@ class ReorderCaseRule(Command[CaseRules]):
 
 
 class DeleteCaseRule(Command[CaseRules]):
-    """Delete a rule (administrator). Its versions remain readable. Raises RuleNotFound."""
+    """Delete a rule. Its versions remain readable. Raises RuleNotFound."""
+
+    access = staff("administrator")
 
     rule_id: str

@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm
-from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.messages import PUBLIC, SYSTEM, Command, Nothing, OneLine, Query, staff
 
 
 class ListCaseTypes(Query[Catalogue]):
@@ -16,6 +16,8 @@ class ListCaseTypes(Query[Catalogue]):
     The search covers titles in all languages, names of legacy forms and keywords, and tolerates
     small spelling mistakes.
     """
+
+    access = PUBLIC
 
     utility: str
     q: Annotated[str, Field(max_length=100), OneLine] = ""
@@ -27,6 +29,8 @@ class FindOldForm(Query[OldForm]):
     `address` is the last segment of the legacy form's URL, or its name.
     """
 
+    access = PUBLIC
+
     utility: str
     address: str = Field(min_length=1, max_length=200)
 
@@ -34,8 +38,10 @@ class FindOldForm(Query[OldForm]):
 class ConfigureCatalogue(Command[Nothing]):
     """Set a utility's mapping from legacy forms to case types (administrator or system).
 
-    Raises RoleMissing, or NoSuchCaseType if a legacy form maps to an unknown type.
+    Raises or NoSuchCaseType if a legacy form maps to an unknown type.
     """
+
+    access = staff("administrator") | SYSTEM
 
     utility: str
     old_forms: list[OldForm] = Field(default=[], max_length=500)
@@ -43,6 +49,8 @@ class ConfigureCatalogue(Command[Nothing]):
 
 class GetCaseType(Query[CaseTypeView]):
     """Return a case type with its form (public), in the given version or else the latest."""
+
+    access = PUBLIC
 
     utility: str
     code: str

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 from pydantic import AwareDatetime, Field
 
+from services.cases.contract.readers import STAFF_CORRESPONDENTS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.completion import (
     Checklist,
@@ -15,7 +16,7 @@ from services.cases.contract.types.completion import (
     UncheckedDocumentations,
 )
 from services.cases.contract.types.moves import ConfirmsObjections, FirmMove, Judgement, StaffMove
-from services.chassis.messages import Command, Lines, Query
+from services.chassis.messages import Command, Lines, Query, firm, staff
 from services.chassis.norway import Day
 
 ItemName = Annotated[str, Field(max_length=60)]
@@ -24,11 +25,15 @@ ItemName = Annotated[str, Field(max_length=60)]
 class GetChecklist(Query[Checklist]):
     """Return a case's final documentation checklist, showing the missing items."""
 
+    access = firm(scope="cases:read") | staff(scope="cases:read")
+
     case_id: str
 
 
 class ListOwedDocumentation(Query[OwedDocumentations]):
     """List cases whose work is complete but whose firm still owes documentation."""
+
+    access = firm(scope="cases:read") | staff()
 
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=50)
@@ -39,6 +44,8 @@ class ListUncheckedDocumentation(Query[UncheckedDocumentations]):
     (staff).
     """
 
+    access = staff()
+
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=50)
 
@@ -48,6 +55,8 @@ class DeliverItem(Command[Checklist]):
 
     Adds to an earlier delivery of the item, unless the utility returned that delivery.
     """
+
+    access = firm(scope="cases:write")
 
     case_id: str
     item: ItemName
@@ -61,6 +70,8 @@ class TakeBackFile(Command[Checklist]):
     (firm).
     """
 
+    access = firm(scope="cases:write")
+
     case_id: str
     item: ItemName
     document_id: str = Field(max_length=100)
@@ -68,6 +79,8 @@ class TakeBackFile(Command[Checklist]):
 
 class CheckItem(Command[Checklist]):
     """Review a documentation item: approve, return or waive it, or undo an approval (staff)."""
+
+    access = staff(*STAFF_CORRESPONDENTS)
 
     case_id: str
     item: ItemName
@@ -138,5 +151,7 @@ class OrderCompletionLetter(Command[CaseView]):
     Does nothing if the letter has been ordered. Raises ActionNotOpen unless the case is closed with
     its work completed.
     """
+
+    access = firm(scope="cases:write")
 
     case_id: str

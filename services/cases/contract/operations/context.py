@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from pydantic import Field
 
+from services.cases.contract.readers import STAFF_CORRESPONDENTS
 from services.cases.contract.types.context import CasesOnProperty, Colleagues
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, staff
 
 
 class ListCasesOnProperty(Query[CasesOnProperty]):
     """List other cases with the same municipality, gnr and bnr as any of the case's properties."""
+
+    access = staff()
 
     case_id: str
     limit: int = Field(default=20, ge=1, le=100)
@@ -21,6 +24,8 @@ class ReportPresence(Command[Colleagues]):
     A report expires after 60 seconds, so repeat it while the case is open.
     """
 
+    access = staff()
+
     case_id: str
     present: bool = True
     """False withdraws the caller's report at once."""
@@ -28,3 +33,5 @@ class ReportPresence(Command[Colleagues]):
 
 class ListColleagues(Query[Colleagues]):
     """List the colleagues who can read cases, and so can be mentioned in an internal note."""
+
+    access = staff(*STAFF_CORRESPONDENTS)

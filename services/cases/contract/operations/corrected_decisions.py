@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.events.decisions import DecisionCorrected
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Lines, Query
+from services.chassis.messages import Lines, Query, staff
 
 
 class CorrectDecision(StaffMove):
@@ -34,5 +34,7 @@ class PreviewCorrection(Query[DecisionCorrected]):
 
     Raises the same errors.
     """
+
+    access = staff()
 
     move: CorrectDecision

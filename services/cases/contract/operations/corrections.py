@@ -8,17 +8,21 @@ from pydantic import Field
 
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import FirmPeople, PartyRight
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, staff
 
 
 class ListFirmPeople(Query[FirmPeople]):
     """List the people in a case's firm at this utility who can be its contact person (staff)."""
+
+    access = staff("caseworker", "approver")
 
     case_id: str = Field(max_length=100)
 
 
 class ReplaceContact(Command[CaseView]):
     """Set the firm's contact person on a case (staff). Raises NotOfTheFirm."""
+
+    access = staff("caseworker", "approver")
 
     case_id: str = Field(max_length=100)
     person_id: str = Field(max_length=100)
@@ -29,6 +33,8 @@ class CorrectParty(Command[CaseView]):
 
     Raises CaseInvitationNotFound if the firm is no longer a party.
     """
+
+    access = staff("caseworker", "approver")
 
     party_id: str = Field(max_length=100)
     role: Literal["PRO", "UTF"]

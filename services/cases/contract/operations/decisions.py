@@ -9,7 +9,7 @@ from pydantic import Field
 from services.cases.contract.events.decisions import DecisionRecorded, StatementGiven
 from services.cases.contract.types.enums import Outcome
 from services.cases.contract.types.moves import ConfirmsObjections, Judgement, StaffMove
-from services.chassis.messages import Lines, Query
+from services.chassis.messages import Lines, Query, staff
 
 
 class ProposeDecision(ConfirmsObjections):
@@ -39,6 +39,8 @@ class PreviewProposal(Query[DecisionRecorded]):
 
     Changes nothing, and raises the same errors as `ProposeDecision`.
     """
+
+    access = staff()
 
     move: ProposeDecision
 
@@ -76,6 +78,8 @@ class DecideCase(Judgement, ConfirmsObjections):
 class PreviewDecision(Query[DecisionRecorded]):
     """Dry-run `DecideCase` and return its event for a letter preview. Raises the same errors."""
 
+    access = staff()
+
     move: DecideCase
 
 
@@ -97,5 +101,7 @@ class PreviewStatement(Query[StatementGiven]):
 
     Raises the same errors.
     """
+
+    access = staff()
 
     move: AnswerStatement

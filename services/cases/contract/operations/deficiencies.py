@@ -9,6 +9,7 @@ from pydantic import Field
 from services.cases.contract.events.deficiencies import InformationRequested
 from services.cases.contract.events.endings import CaseClosedUnanswered
 from services.cases.contract.operations import sent_letters
+from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.deficiencies import (
     Answer,
     ClosingReport,
@@ -20,7 +21,7 @@ from services.cases.contract.types.deficiencies import (
 )
 from services.cases.contract.types.enums import Severity
 from services.cases.contract.types.moves import FirmMove, StaffMove
-from services.chassis.messages import Command, Lines, Query
+from services.chassis.messages import Command, Lines, Query, firm, staff
 from services.chassis.norway import Day
 
 
@@ -49,6 +50,8 @@ class PreviewInformationRequest(Query[InformationRequested]):
 
     Raises the same errors.
     """
+
+    access = staff()
 
     move: RequestInformation
 
@@ -112,6 +115,8 @@ class PreviewClosing(Query[CaseClosedUnanswered]):
     Raises the same errors.
     """
 
+    access = staff()
+
     move: CloseUnanswered
 
 
@@ -120,6 +125,8 @@ class CloseUnansweredCases(Command[ClosingReport]):
 
     `dry_run` reports the result without changing anything.
     """
+
+    access = staff("approver")
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
@@ -130,17 +137,23 @@ class CloseUnansweredCases(Command[ClosingReport]):
 class ListUnanswered(Query[UnansweredLetters]):
     """List overdue deficiency letters (staff)."""
 
+    access = staff(*STAFF_READERS)
+
     limit: int = Field(default=100, ge=1, le=100)
 
 
 class GetSubmissions(Query[Submissions]):
     """Return every version that the firm submitted, with the changes per field and file."""
 
+    access = firm(scope="cases:read") | staff(scope="cases:read")
+
     case_id: str
 
 
 class GetDeficiencyStatistics(Query[DeficiencyStatistics]):
     """Return statistics on deficiencies and their reasons, per case type and form step (staff)."""
+
+    access = staff(*STAFF_READERS)
 
     since: Day | None = None
     """Start of the period; defaults to one year ago."""

@@ -8,11 +8,13 @@ from pydantic import Field
 
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry, MessageKind
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Command, Lines, Nothing, Query
+from services.chassis.messages import Command, Lines, Nothing, Query, firm, staff
 
 
 class ListMessages(Query[Dialogue]):
     """List a case's latest messages in chronological order. Firms do not get internal notes."""
+
+    access = firm(scope="cases:read") | staff()
 
     case_id: str
     cursor: str = Field(default="", pattern=r"^[0-9]{0,9}$")
@@ -26,6 +28,8 @@ class SendMessage(Command[DialogueEntry]):
     Raises DocumentNotReady, or ActionNotOpen for a draft, which the utility cannot see. Internal
     notes are for staff only and cannot have attachments, because every party could open them.
     """
+
+    access = firm(scope="cases:write") | staff()
 
     case_id: str
     kind: MessageKind = "question"
@@ -48,6 +52,8 @@ class SettleQuestion(StaffMove):
 
 class ReadMessages(Command[Nothing]):
     """Mark a case's messages as read by the caller, up to message number `up_to`."""
+
+    access = firm(scope="cases:write") | staff()
 
     case_id: str
     up_to: int = Field(ge=1)

@@ -6,12 +6,20 @@ from typing import Annotated, Any, ClassVar
 
 from pydantic import Field
 
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.applicant import Applicant
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.drafts import DraftComparison, DraftVersions, PrefilledAnswers
 from services.cases.contract.types.forms import CheckView
 from services.cases.contract.types.moves import FirmMove
-from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Lines,
+    Nothing,
+    OneLine,
+    Query,
+    firm,
+)
 
 
 class CreateCase(Command[CaseView]):
@@ -21,6 +29,7 @@ class CreateCase(Command[CaseView]):
     earlier case.
     """
 
+    access = firm(*FIRM_WRITERS, scope="cases:write")
     looked_up: ClassVar[frozenset[str]] = frozenset({"applicant"})
 
     type: str
@@ -36,8 +45,10 @@ class CreateCase(Command[CaseView]):
 class GetPrefilledAnswers(Query[PrefilledAnswers]):
     """Get the answers that `CreateCase` would prefill, without creating a draft.
 
-    Raises NoSuchCaseType, NotForYourProfession, RoleMissing, TypeNotOpen.
+    Raises NoSuchCaseType, NotForYourProfession, TypeNotOpen.
     """
+
+    access = firm(*FIRM_WRITERS)
 
     type: str
     applicant: Applicant | None = None
@@ -50,6 +61,8 @@ class SaveForm(Command[CaseView]):
     errors. Raises StaleVersion if another save came first, ActionNotOpen after submission, and
     InvalidForm for unknown fields or values that the form could not have produced.
     """
+
+    access = firm(scope="cases:write")
 
     case_id: str
     version: int
@@ -65,6 +78,8 @@ class CompareDraft(Query[DraftComparison]):
     Later saves from the same `page` count as the caller's own; an empty `page` matches none.
     """
 
+    access = firm()
+
     case_id: str
     version: int
     values: dict[str, Any] = Field(max_length=200)
@@ -74,11 +89,15 @@ class CompareDraft(Query[DraftComparison]):
 class ListDraftVersions(Query[DraftVersions]):
     """List the versions of a draft that can be restored."""
 
+    access = firm()
+
     case_id: str
 
 
 class RestoreDraft(Command[CaseView]):
     """Restore a draft's answers from an earlier version. Raises StaleVersion, NoSuchVersion."""
+
+    access = firm()
 
     case_id: str
     version: int
@@ -88,11 +107,15 @@ class RestoreDraft(Command[CaseView]):
 class DeleteDraft(Command[Nothing]):
     """Erase a draft with its answers and files, for the whole firm. Raises ActionNotOpen."""
 
+    access = firm(scope="cases:write")
+
     case_id: str
 
 
 class CheckCase(Query[CheckView]):
     """Validate a draft and return everything that blocks its submission."""
+
+    access = firm(scope="cases:read")
 
     case_id: str
     within_area: bool = False

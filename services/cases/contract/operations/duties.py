@@ -8,11 +8,13 @@ from pydantic import Field
 
 from services.cases.contract.types.duties import Duties
 from services.cases.contract.types.moves import FirmMove
-from services.chassis.messages import Lines, Query
+from services.chassis.messages import Lines, Query, firm, staff
 
 
 class ListDuties(Query[Duties]):
     """List the open permit obligations of the firm's or the utility's cases, earliest due first."""
+
+    access = firm(scope="cases:read") | staff()
 
     overdue: bool = False
     """Whether to list only overdue obligations."""

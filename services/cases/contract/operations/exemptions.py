@@ -7,17 +7,19 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.exemptions import ExemptionView
-from services.chassis.messages import Command, Lines, Nothing, OneLine
+from services.chassis.messages import Command, Lines, Nothing, OneLine, staff
 from services.chassis.norway import Instant, Orgnr
 
 
 class GrantExemption(Command[ExemptionView]):
-    """Exempt one firm or one case from a freeze window (zone operator or approver).
+    """Exempt one firm or one case from a freeze window.
 
     Give exactly one of `orgnr`, `case_id` and `number`. Raises FreezeNotFound, CaseNotFound,
     ActionNotOpen if the freeze has ended, BadInterval if `ends_at` is outside it, and
     FirmCannotTakePart if the firm is not approved at this utility.
     """
+
+    access = staff("approver", "zone_operator")
 
     freeze_id: str
     orgnr: Orgnr | None = None
@@ -31,5 +33,7 @@ class GrantExemption(Command[ExemptionView]):
 
 class RevokeExemption(Command[Nothing]):
     """Revoke a freeze exemption. Raises ExemptionNotFound."""
+
+    access = staff("approver", "zone_operator")
 
     exemption_id: str

@@ -6,8 +6,9 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.readers import CASE_READERS, FIRM_READERS
 from services.cases.contract.types.feed import ChangePage
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 
 
 class ReadFeed(Query[ChangePage]):
@@ -15,6 +16,8 @@ class ReadFeed(Query[ChangePage]):
 
     Raises FeedCursorExpired.
     """
+
+    access = firm(*FIRM_READERS, scope="cases:read") | staff(*CASE_READERS, scope="cases:read")
 
     cursor: Annotated[str, Field(max_length=200)] = ""
     limit: Annotated[int, Field(ge=1, le=500)] = 100

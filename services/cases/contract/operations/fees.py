@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine, PriceList
-from services.chassis.messages import Command, OneLine, Query
+from services.chassis.messages import Command, OneLine, Query, staff
 from services.chassis.norway import Day
 
 FEE_READERS = ("administrator", "auditor")
@@ -20,9 +20,13 @@ MAX_LINES = 500
 class GetPriceList(Query[PriceList]):
     """Get the utility's current, planned and earlier prices."""
 
+    access = staff(*FEE_READERS)
+
 
 class AddPrice(Command[PriceList]):
-    """Add a price, which replaces one that is planned for the same day (administrator)."""
+    """Add a price, which replaces one that is planned for the same day."""
+
+    access = staff("administrator")
 
     item: str = Field(min_length=1, max_length=60)
     """`case:<type>`, `order:<kind>` or `wasted_trip`."""
@@ -34,13 +38,17 @@ class AddPrice(Command[PriceList]):
 
 
 class RemovePrice(Command[PriceList]):
-    """Remove a price that does not apply yet (administrator)."""
+    """Remove a price that does not apply yet."""
+
+    access = staff("administrator")
 
     price_id: str = Field(max_length=64)
 
 
 class GetInvoiceBasis(Query[InvoiceBasis]):
     """List the charges and credits of a period. Both days are included."""
+
+    access = staff(*INVOICE_READERS, scope="fees:read")
 
     since: Day | None = None
     """The default is the first day of the month of `until`."""
@@ -51,10 +59,12 @@ class GetInvoiceBasis(Query[InvoiceBasis]):
 
 
 class WaiveInvoiceLine(Command[InvoiceLine]):
-    """Cancel a charge with a credit dated today, and return the credit (administrator).
+    """Cancel a charge with a credit dated today, and return the credit.
 
     A charge is credited at most once; a repeat returns the first credit.
     """
+
+    access = staff("administrator")
 
     line_id: str = Field(max_length=64)
     reason: Annotated[str, Field(min_length=3, max_length=300), OneLine]

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, OneLine
+from services.chassis.messages import Command, Nothing, OneLine, firm, staff
 
 
 class RemoveFile(Command[Nothing]):
@@ -15,6 +15,8 @@ class RemoveFile(Command[Nothing]):
     Raises NothingToRemove, or DocumentNotReady with `retry_after` if the file's upload event has
     not arrived.
     """
+
+    access = firm(scope="documents:write") | staff()
 
     case_id: str
     document_id: str
@@ -25,6 +27,8 @@ class AttachFile(Command[Nothing]):
 
     Raises InvalidForm if the field does not exist or is full, and ActionNotOpen after submission.
     """
+
+    access = firm(scope="cases:write")
 
     case_id: str
     field: Annotated[str, Field(max_length=100), OneLine]

@@ -6,8 +6,9 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.readers import FIRM_WRITERS, STAFF_READERS
 from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView
-from services.chassis.messages import Command, Lines, OneLine, Query
+from services.chassis.messages import Command, Lines, OneLine, Query, firm, staff
 from services.chassis.norway import Day
 
 
@@ -17,13 +18,17 @@ class RequestMoreTime(Command[FirmRequestView]):
     While the request waits, the case is neither closed as unanswered nor lapses.
     """
 
+    access = firm(scope="cases:write")
+
     case_id: str
     until: Day
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
 
 
 class AnswerTimeRequest(Command[FirmRequestView]):
-    """Grant or refuse a request for more time (caseworker or approver)."""
+    """Grant or refuse a request for more time."""
+
+    access = staff("caseworker", "approver")
 
     firm_request_id: str
     grant: bool
@@ -36,12 +41,16 @@ class AnswerTimeRequest(Command[FirmRequestView]):
 class ListTimeRequests(Query[FirmRequests]):
     """List the utility's waiting requests for more time, oldest first."""
 
+    access = staff(*STAFF_READERS)
+
 
 class RequestTakeover(Command[FirmRequestView]):
     """Ask the firm that has a case to hand it over to the caller's firm.
 
     Raises NoMatchingCase, which never reveals whether the number exists, and TooManyTakeovers.
     """
+
+    access = firm(*FIRM_WRITERS, scope="cases:write")
 
     number: Annotated[str, Field(min_length=1, max_length=40), OneLine]
     proof: Annotated[str, Field(min_length=3, max_length=200), OneLine]
@@ -55,6 +64,8 @@ class AnswerTakeover(Command[FirmRequestView]):
     Consent transfers the case at once, under the utility's policy; see `TransferCase`.
     """
 
+    access = firm(scope="cases:write")
+
     firm_request_id: str
     consent: bool
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
@@ -63,8 +74,12 @@ class AnswerTakeover(Command[FirmRequestView]):
 class WithdrawFirmRequest(Command[FirmRequestView]):
     """Withdraw a waiting request."""
 
+    access = firm(scope="cases:write")
+
     firm_request_id: str
 
 
 class ListFirmRequests(Query[FirmRequests]):
     """List the requests by and to the caller's firm: waiting ones, then those of the last month."""
+
+    access = firm(scope="cases:read")

@@ -8,12 +8,14 @@ from pydantic import Field
 
 from services.cases.contract.types.enums import Switch
 from services.cases.contract.types.freezes import FreezeView, FreezeWindows
-from services.chassis.messages import Command, Edit, Lines, Query
+from services.chassis.messages import PUBLIC, Command, Edit, Lines, Query, staff
 from services.chassis.norway import Instant
 
 
 class PlanFreeze(Command[FreezeView]):
-    """Schedule a freeze window (administrator). Raises BadInterval, FreezesOverlap."""
+    """Schedule a freeze window. Raises BadInterval, FreezesOverlap."""
+
+    access = staff("administrator")
 
     starts_at: Instant
     ends_at: Instant
@@ -31,6 +33,8 @@ class ChangeFreeze(Edit[FreezeView]):
     Omitted fields are unchanged. Raises BadInterval, FreezesOverlap, Overtaken.
     """
 
+    access = staff("administrator")
+
     freeze_id: str
     starts_at: Instant | None = None
     ends_at: Instant | None = None
@@ -42,12 +46,18 @@ class ChangeFreeze(Edit[FreezeView]):
 class MoveFreeze(ChangeFreeze):
     """Deprecated name of `ChangeFreeze`."""
 
+    access = staff("administrator")
+
 
 class ListFreezes(Query[FreezeWindows]):
     """List all the utility's freeze windows (staff)."""
 
+    access = staff()
+
 
 class GetNotices(Query[FreezeWindows]):
     """List current and upcoming freeze windows (public)."""
+
+    access = PUBLIC
 
     utility: str

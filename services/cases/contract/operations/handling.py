@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.handovers import Handovers
 from services.cases.contract.types.moves import StaffMove
-from services.chassis.messages import Command, Nothing, OneLine
+from services.chassis.messages import SYSTEM, Command, Nothing, OneLine, staff
 from services.chassis.norway import Kommunenr
 
 
@@ -33,8 +33,10 @@ class AssignCases(Command[Handovers]):
     """Assign several cases to one person or return them to the queue, skipping any that cannot be
     reassigned.
 
-    Raises RoleMissing, NoSuchCaseworker.
+    Raises NoSuchCaseworker.
     """
+
+    access = staff("caseworker")
 
     case_ids: list[Annotated[str, Field(max_length=100)]] = Field(min_length=1, max_length=100)
     person_id: str = Field(min_length=1, max_length=100)
@@ -51,6 +53,8 @@ class ConfigureZone(Command[Nothing]):
     """Configure a zone's cadastral number ranges, contact details and default caseworker
     (system).
     """
+
+    access = SYSTEM
 
     utility: str
     code: str

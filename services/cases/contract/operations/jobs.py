@@ -5,10 +5,12 @@ from __future__ import annotations
 from pydantic import Field
 
 from services.cases.contract.types.jobs import Jobs
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm
 
 
 class ListJobs(Query[Jobs]):
     """List the firm's open cases and drafts, and where a photo of each can be delivered."""
+
+    access = firm()
 
     limit: int = Field(default=30, ge=1, le=50)

@@ -15,7 +15,14 @@ from services.cases.contract.types.legacy_cases import (
     LegacyRows,
     StagedRows,
 )
-from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Lines,
+    Nothing,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.messages.tables import ColumnMapping, ColumnSpec
 
 Cell = Annotated[str, Field(max_length=10_000)]
@@ -29,6 +36,8 @@ class StageLegacyCases(Command[StagedRows]):
     A row replaces an earlier row with the same case number. If both come from the same `upload`,
     the number is flagged as a duplicate instead.
     """
+
+    access = staff("administrator")
 
     upload: str = Field(max_length=64)
     columns: list[Annotated[str, Field(max_length=200)]] = Field(max_length=100)
@@ -44,13 +53,19 @@ class StageLegacyCases(Command[StagedRows]):
 class GetLegacyColumns(Query[ColumnSpec]):
     """List the fields of a legacy import file and the headers by which they are recognised."""
 
+    access = staff("administrator")
+
 
 class GetLegacyImport(Query[LegacyImport]):
     """Return the progress of the legacy import and a summary of its problems."""
 
+    access = staff("administrator")
+
 
 class ListLegacyRows(Query[LegacyRows]):
     """List staged import rows, optionally only those with a given problem."""
+
+    access = staff("administrator")
 
     problem: LegacyFault | LegacyRemark | None = None
     column: LegacyColumn | None = None
@@ -66,6 +81,8 @@ class MendLegacyRow(Command[LegacyRow]):
     The correction survives a new upload of the file, unless the file's own value has changed.
     """
 
+    access = staff("administrator")
+
     number: Number
     cells: dict[LegacyColumn, Annotated[Cell, Lines]]
 
@@ -76,6 +93,8 @@ class ExplainLegacyWord(Command[Nothing]):
     The mapping applies to all rows, including those of later files.
     """
 
+    access = staff("administrator")
+
     column: Literal["type", "status"]
     written: Written
     means: Written
@@ -84,11 +103,15 @@ class ExplainLegacyWord(Command[Nothing]):
 class BringOverLegacyCases(Command[LegacyImport]):
     """Start (`go`) or pause the background job that creates cases from valid staged rows."""
 
+    access = staff("administrator")
+
     go: bool = True
 
 
 class DiscardLegacyRows(Command[Nothing]):
     """Delete the staged rows that have not become cases."""
+
+    access = staff("administrator")
 
     upload: str = Field(default="", max_length=64)
     """If set, delete only the rows last staged by this upload."""

@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map_layers import (
     Bounds,
     LayerImport,
@@ -16,7 +17,16 @@ from services.cases.contract.types.map_layers import (
     MapLayerView,
     WmsAccess,
 )
-from services.chassis.messages import Command, Edit, Message, Nothing, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Edit,
+    Message,
+    Nothing,
+    OneLine,
+    Query,
+    firm,
+    staff,
+)
 
 MAX_LAYERS = 20
 
@@ -33,14 +43,19 @@ class LayerTerms(Message):
 class ListMapLayers(Query[MapLayers]):
     """List the utility's layers."""
 
+    access = staff(*STAFF_READERS)
+
 
 class StartLayerImport(Command[LayerImport], LayerTerms):
-    """Check a layer's terms and begin an import, which expires after an hour (administrator)."""
+    """Check a layer's terms and begin an import, which expires after an hour."""
+
+    access = staff("administrator")
 
 
 class AddLayerObjects(Command[Nothing]):
-    """Add a batch of objects to an unfinished import (administrator)."""
+    """Add a batch of objects to an unfinished import."""
 
+    access = staff("administrator")
     seconds = 20.0
 
     import_id: str = Field(max_length=64)
@@ -48,8 +63,9 @@ class AddLayerObjects(Command[Nothing]):
 
 
 class FinishLayerImport(Edit[MapLayerView], LayerTerms):
-    """Make an import's objects the content of a layer, in one transaction (administrator)."""
+    """Make an import's objects the content of a layer, in one transaction."""
 
+    access = staff("administrator")
     seconds = 20.0
 
     import_id: str = Field(max_length=64)
@@ -58,8 +74,9 @@ class FinishLayerImport(Edit[MapLayerView], LayerTerms):
 
 
 class SaveWmsLayer(Edit[MapLayerView], LayerTerms):
-    """Add or replace a layer that the gateway fetches from a WMS (administrator)."""
+    """Add or replace a layer that the gateway fetches from a WMS."""
 
+    access = staff("administrator")
     looked_up = frozenset({"connection"})
 
     wms_layers: Annotated[str, Field(min_length=1, max_length=500), OneLine]
@@ -68,7 +85,9 @@ class SaveWmsLayer(Edit[MapLayerView], LayerTerms):
 
 
 class RemoveMapLayer(Command[MapLayers]):
-    """Remove a layer (administrator). Submitted cases retain the answers that it gave."""
+    """Remove a layer. Submitted cases retain the answers that it gave."""
+
+    access = staff("administrator")
 
     layer_id: str = Field(max_length=64)
 
@@ -76,11 +95,15 @@ class RemoveMapLayer(Command[MapLayers]):
 class GetLayerMap(Query[LayerMap]):
     """Return the pipes and areas whose extents overlap a box (staff)."""
 
+    access = staff(*STAFF_READERS)
+
     bounds: Bounds
 
 
 class GetWmsAccess(Query[WmsAccess]):
     """Return the connection to a layer's WMS (staff)."""
+
+    access = staff(*STAFF_READERS)
 
     layer_id: str = Field(max_length=64)
 
@@ -88,11 +111,15 @@ class GetWmsAccess(Query[WmsAccess]):
 class GetCasePipes(Query[LayerMap]):
     """Return the pipes around the firm's own approved case, and log the access."""
 
+    access = firm()
+
     case_id: str
 
 
 class GetCasePictureAccess(Query[WmsAccess]):
     """Allow one of the `pictures` around the firm's own approved case, and log the access."""
+
+    access = firm()
 
     case_id: str
     layer_id: str = Field(max_length=64)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.contract.types.map import CaseMap
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 
 
 class GetCaseMap(Query[CaseMap]):
@@ -11,5 +11,7 @@ class GetCaseMap(Query[CaseMap]):
 
     Properties without coordinates are omitted. Raises CaseNotFound.
     """
+
+    access = firm(scope="cases:read") | staff(scope="cases:read")
 
     case_id: str

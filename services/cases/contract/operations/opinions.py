@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.case_rules import Code
 from services.cases.contract.types.opinions import (
     OpinionCount,
@@ -14,7 +15,16 @@ from services.cases.contract.types.opinions import (
     UnitView,
     WaitingOpinions,
 )
-from services.chassis.messages import Command, Edit, Lines, Message, OneLine, Query, ValidEmail
+from services.chassis.messages import (
+    Command,
+    Edit,
+    Lines,
+    Message,
+    OneLine,
+    Query,
+    ValidEmail,
+    staff,
+)
 from services.chassis.norway import Day
 
 
@@ -33,32 +43,42 @@ class UnitTerms(Message):
 class ListUnits(Query[Units]):
     """List the units that can be asked for an opinion (staff)."""
 
+    access = staff()
+
 
 class AddUnit(Command[UnitView], UnitTerms):
-    """Add a unit (administrator). Raises InvalidRequest for a used name or an unknown member."""
+    """Add a unit. Raises InvalidRequest for a used name or an unknown member."""
+
+    access = staff("administrator")
 
 
 class SetUnit(Edit[UnitView], UnitTerms):
-    """Update a unit (administrator). Raises UnitNotFound, Overtaken, InvalidRequest."""
+    """Update a unit. Raises UnitNotFound, Overtaken, InvalidRequest."""
+
+    access = staff("administrator")
 
     unit_id: str
 
 
 class DeleteUnit(Command[Units]):
-    """Delete a unit (administrator); its opinions remain on their cases.
+    """Delete a unit; its opinions remain on their cases.
 
     Raises UnitNotFound, UnitHasOpenRequests.
     """
+
+    access = staff("administrator")
 
     unit_id: str
 
 
 class RequestOpinion(Command[OpinionView]):
-    """Ask a unit for its opinion on a case (caseworker or approver). The deadline keeps running.
+    """Ask a unit for its opinion on a case. The deadline keeps running.
 
     Raises CaseNotFound, ActionNotOpen if the case has ended, and InvalidRequest for an unknown
     unit, a unit without members, or a due date that is past or more than a year ahead.
     """
+
+    access = staff("caseworker", "approver")
 
     case_id: str
     unit_id: Code
@@ -73,16 +93,20 @@ class AnswerOpinion(Command[OpinionView]):
     Raises CaseNotFound, OpinionNotFound, NotInUnit, OpinionNotOpen.
     """
 
+    access = staff()
+
     case_id: str
     opinion_id: str
     answer: Annotated[str, Field(min_length=2, max_length=20_000), Lines]
 
 
 class WithdrawOpinionRequest(Command[OpinionView]):
-    """Withdraw an unanswered request (caseworker or approver).
+    """Withdraw an unanswered request.
 
     Raises CaseNotFound, OpinionNotFound, OpinionNotOpen.
     """
+
+    access = staff("caseworker", "approver")
 
     case_id: str
     opinion_id: str
@@ -91,6 +115,10 @@ class WithdrawOpinionRequest(Command[OpinionView]):
 class ListWaitingOpinions(Query[WaitingOpinions]):
     """List the unanswered requests that the caller must answer or is waiting for (staff)."""
 
+    access = staff(*STAFF_READERS)
+
 
 class CountWaitingOpinions(Query[OpinionCount]):
     """Count the unanswered requests to the caller's units (staff)."""
+
+    access = staff()

@@ -6,7 +6,7 @@ from pydantic import Field
 
 from services.cases.contract.types.enums import OrderKind
 from services.cases.contract.types.orders import Crew, OrderRule, OrderRules
-from services.chassis.messages import Edit, Query
+from services.chassis.messages import Edit, Query, firm, staff
 from services.chassis.norway import Day
 
 
@@ -15,6 +15,8 @@ class GetOrderRules(Query[OrderRules]):
     which crews do not work.
     """
 
+    access = firm(scope="cases:read") | staff()
+
 
 class SetOrderRules(Edit[OrderRules]):
     """Update the order rules (administrator) or a zone's crews (zone operator); omitted fields are
@@ -22,6 +24,8 @@ class SetOrderRules(Edit[OrderRules]):
 
     Existing orders keep their time windows. Raises NoSuchZone, Overtaken.
     """
+
+    access = staff("administrator", "zone_operator")
 
     kinds: dict[OrderKind, OrderRule] | None = None
     closed: list[Day] | None = Field(default=None, max_length=400)

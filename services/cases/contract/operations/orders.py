@@ -16,7 +16,7 @@ from services.cases.contract.types.orders import (
     Radius,
     WantedTime,
 )
-from services.chassis.messages import Command, Lines, Query
+from services.chassis.messages import Command, Lines, Query, firm, staff
 from services.chassis.norway import Day
 
 
@@ -27,6 +27,8 @@ class PlaceOrder(Command[OrderView]):
     Raises KindNotOffered, OrderTooLate, WindowTaken, NoWorkThatDay, PlansChanged, AnswerMissing.
     Problems with the `turn_on` time are reported against that field.
     """
+
+    access = firm(scope="cases:write")
 
     case_id: str
     kind: OrderKind
@@ -49,6 +51,7 @@ class PlaceOrder(Command[OrderView]):
 class ListOrderDays(Query[OrderDays]):
     """List the days and time windows still available for an order on a case."""
 
+    access = firm(scope="cases:read") | staff()
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     kind: OrderKind
@@ -68,6 +71,7 @@ class ListOrders(Query[Orders]):
     Unscheduled orders come first and ignore the date filter.
     """
 
+    access = firm(scope="cases:read") | staff(scope="cases:read")
     model_config = ConfigDict(populate_by_name=True, serialize_by_alias=True)
 
     from_: Day | None = Field(default=None, alias="from")
@@ -86,12 +90,15 @@ class ListOrders(Query[Orders]):
 class GetOrder(Query[OrderView]):
     """Return one work order."""
 
+    access = firm(scope="cases:read") | staff(scope="cases:read")
+
     order_id: str
 
 
 class ChangeOrder(OrderAction):
     """Move an order to another time window (firm); allowed until the change cut-off."""
 
+    access = firm(scope="cases:write")
     action = "change"
     by_firm = True
     wanted: WantedTime
@@ -101,6 +108,7 @@ class ChangeOrder(OrderAction):
 class CancelOrder(OrderAction):
     """Cancel an order (firm); allowed until the same cut-off as `ChangeOrder`."""
 
+    access = firm(scope="cases:write")
     action = "cancel"
     by_firm = True
     reason: Annotated[str, Field(max_length=2000), Lines] = ""
@@ -111,6 +119,7 @@ class CancelOrder(OrderAction):
 class ReportTold(OrderAction):
     """Confirm that the residents affected by a shut-off have been notified (firm)."""
 
+    access = firm(scope="cases:write")
     action = "report_told"
     by_firm = True
 

@@ -18,11 +18,13 @@ from services.cases.contract.types.overview import (
     SavedViewView,
     UsualTypes,
 )
-from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.messages import Command, Nothing, OneLine, Query, firm, staff
 
 
 class GetOverview(Query[Overview]):
     """Return the firm's overview of cases that need action or have unread changes."""
+
+    access = firm(scope="cases:read")
 
 
 class ListUsualTypes(Query[UsualTypes]):
@@ -32,13 +34,19 @@ class ListUsualTypes(Query[UsualTypes]):
     firm's professions are listed, and a type with a one-page form always gets a place.
     """
 
+    access = firm(scope="cases:read")
+
 
 class ListFitters(Query[Fitters]):
     """List the fitters named in the firm's most recently changed cases."""
 
+    access = firm(scope="cases:read")
+
 
 class CountCases(Query[CaseCount]):
     """Count the cases with the given statuses. Deprecated: use `GetQueueCounts`."""
+
+    access = staff()
 
     status: list[Status] = Field(min_length=1)
 
@@ -46,17 +54,23 @@ class CountCases(Query[CaseCount]):
 class MarkCaseSeen(Command[Nothing]):
     """Mark the case's current state as seen by the caller. Raises CaseNotFound."""
 
+    access = firm() | staff()
+
     case_id: str
 
 
 class ExportCases(ListCases, Query[CasePage]):
     """List cases in larger pages, for export to a file."""
 
+    access = firm(scope="cases:read") | staff()
+
     limit: int = Field(default=500, ge=1, le=500)
 
 
 class SaveView(Command[SavedViewView]):
     """Save list filters under a name, replacing any view of that name. Raises TooManyViews."""
+
+    access = firm() | staff()
 
     name: Annotated[str, Field(min_length=1, max_length=60), OneLine]
     filters: CaseFilters
@@ -65,8 +79,12 @@ class SaveView(Command[SavedViewView]):
 class ListViews(Query[SavedViews]):
     """List the caller's saved views at this utility."""
 
+    access = firm() | staff()
+
 
 class DropView(Command[Nothing]):
     """Delete a saved view. Raises ViewNotFound."""
+
+    access = firm() | staff()
 
     view_id: str

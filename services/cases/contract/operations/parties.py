@@ -13,7 +13,15 @@ from services.cases.contract.types.parties import (
     Invitations,
     PartyRight,
 )
-from services.chassis.messages import Command, Lines, Nothing, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Lines,
+    Nothing,
+    OneLine,
+    Query,
+    firm,
+    staff,
+)
 from services.chassis.norway import Orgnr
 
 
@@ -24,6 +32,8 @@ class InviteParty(Command[CaseView]):
     already a party or invited.
     """
 
+    access = firm(scope="cases:write")
+
     case_id: str
     orgnr: Orgnr
     role: Literal["PRO", "UTF"]
@@ -33,9 +43,13 @@ class InviteParty(Command[CaseView]):
 class ListInvitations(Query[Invitations]):
     """List the firm's unanswered invitations to cases."""
 
+    access = firm(scope="cases:read")
+
 
 class AnswerInvitation(Command[Nothing]):
     """Accept or decline an invitation to a case. Raises CaseInvitationNotFound."""
+
+    access = firm(scope="cases:write")
 
     party_id: str
     accept: bool
@@ -47,17 +61,23 @@ class EndParty(Command[Nothing]):
     Raises CaseInvitationNotFound if it does not exist or has already ended.
     """
 
+    access = firm(scope="cases:write")
+
     party_id: str
 
 
 class TakeContact(Command[CaseView]):
     """Make the caller, a member of the applicant firm, the case's contact person."""
 
+    access = firm(scope="cases:write")
+
     case_id: str
 
 
 class SetOwnReference(Command[CaseView]):
     """Set or clear the applicant's own reference on a submitted case, as after a transfer."""
+
+    access = firm(scope="cases:write")
 
     case_id: str
     own_reference: Annotated[str, Field(max_length=100), OneLine]
@@ -72,6 +92,8 @@ class TransferCase(Command[CaseView]):
     ConfirmationMissing, FirmCannotTakePart, or ActionNotOpen if the case has ended.
     """
 
+    access = staff("caseworker", "approver")
+
     case_id: str
     orgnr: Orgnr
     reason: Annotated[str, Field(min_length=3, max_length=2000), Lines]
@@ -80,3 +102,5 @@ class TransferCase(Command[CaseView]):
 
 class ListFormerCases(Query[FormerCases]):
     """List the cases that were transferred from the caller's firm to another."""
+
+    access = firm(scope="cases:read")

@@ -21,4 +21,4 @@ class ListDeeds(ListActivityRequest):
 
 
 class ListTrail(ListTrailRequest):
-    """List the cases service's audit log. Raises RoleMissing."""
+    """List the cases service's audit log."""

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from pydantic import Field
 
+from services.cases.contract.readers import CASE_READERS, FIRM_READERS
 from services.cases.contract.types.properties import PropertyHistory
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 from services.chassis.norway import Kommunenr
 
 
@@ -15,6 +16,8 @@ class GetPropertyHistory(Query[PropertyHistory]):
     Leases and sections count as part of the property. A property on which the caller may see no
     case has an empty history, whether or not it has other cases.
     """
+
+    access = firm(*FIRM_READERS, scope="cases:read") | staff(*CASE_READERS)
 
     kommunenr: Kommunenr
     gnr: int = Field(ge=1, le=99_999)

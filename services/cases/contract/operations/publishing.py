@@ -11,7 +11,7 @@ from services.cases.contract.types.publishing import (
     TypeVersionRow,
     TypeVersions,
 )
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, firm, staff
 from services.chassis.norway import Instant
 
 LONGEST_SOURCE = 400_000
@@ -19,10 +19,9 @@ LONGEST_SOURCE = 400_000
 
 
 class ListTypeVersions(Query[TypeVersions]):
-    """List the published case type versions, both built-in and the utility's own.
+    """List the published case type versions, both built-in and the utility's own."""
 
-    Raises RoleMissing.
-    """
+    access = staff("administrator")
 
 
 class GetTypeSource(Query[TypeSource]):
@@ -30,6 +29,8 @@ class GetTypeSource(Query[TypeSource]):
 
     Raises NoSuchCaseType.
     """
+
+    access = staff("administrator")
 
     code: str
     version: int | None = None
@@ -41,15 +42,18 @@ class CheckTypeVersion(Query[TypeReport]):
     preview.
     """
 
+    access = staff("administrator")
+
     source: str = Field(max_length=LONGEST_SOURCE)
 
 
 class PublishTypeVersion(Command[TypeVersionRow]):
     """Publish a case type version for the caller's utility; new cases use it from `valid_from`.
 
-    Raises CaseTypeInvalid (with the errors as facts), InstantPassed if `valid_from` is in the past,
-    RoleMissing.
+    Raises CaseTypeInvalid (with the errors as facts), InstantPassed if `valid_from` is in the past.
     """
+
+    access = staff("administrator")
 
     source: str = Field(max_length=LONGEST_SOURCE)
     valid_from: Instant | None = None
@@ -61,6 +65,8 @@ class RenewDraft(Command[CaseView]):
 
     Raises CaseNotFound, NotYourPart, RoleMissing, StaleVersion, or ActionNotOpen after submission.
     """
+
+    access = firm(scope="cases:write")
 
     case_id: str
     version: int | None = None

@@ -5,18 +5,24 @@ from __future__ import annotations
 from pydantic import Field
 
 from services.cases.contract.types.queue import QueueColumn, QueueColumns, QueueCounts, QueueOptions
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, staff
 
 
 class GetQueueCounts(Query[QueueCounts]):
     """Count the cases on each tab and work list. All are zero if the caller cannot read cases."""
 
+    access = staff()
+
 
 class GetQueueOptions(Query[QueueOptions]):
     """Return the caller's columns and saved views, and the choices of the queue's filters."""
 
+    access = staff()
+
 
 class ChooseQueueColumns(Command[QueueColumns]):
     """Choose the optional columns of the caller's own queue."""
+
+    access = staff()
 
     columns: list[QueueColumn] = Field(max_length=20)

@@ -6,17 +6,23 @@ from pydantic import Field
 
 from services.cases.contract.types.case import CasePage, CaseView, Timeline
 from services.cases.contract.types.overview import CaseFilters
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 
 
 class GetCase(Query[CaseView]):
     """Return one case. Raises CaseNotFound if it does not exist or the caller may not see it."""
+
+    access = firm(
+        scope="cases:read", indirect_scopes=("cases:write", "documents:write", "documents:read")
+    ) | staff(scope="cases:read")
 
     case_id: str
 
 
 class ListCases(CaseFilters, Query[CasePage]):
     """List the firm's cases, or the utility's case queue."""
+
+    access = firm(scope="cases:read") | staff(scope="cases:read")
 
     cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
@@ -26,5 +32,7 @@ class ListCases(CaseFilters, Query[CasePage]):
 
 class GetTimeline(Query[Timeline]):
     """Return the timeline of a case."""
+
+    access = firm(scope="cases:read") | staff(scope="cases:read")
 
     case_id: str

@@ -6,23 +6,27 @@ from pydantic import Field
 
 from services.cases.contract.types.duties import DutyCode
 from services.cases.contract.types.rules import FormAddress, RulesView, TransferPolicy, TypeCode
-from services.chassis.messages import Edit, Query
+from services.chassis.messages import PUBLIC, SYSTEM, Edit, Query, staff
 from services.chassis.norway import Instant
 
 
 class GetRules(Query[RulesView]):
     """Return the utility's policy settings; public, because they include its go-live date."""
 
+    access = PUBLIC
+
     utility: str
 
 
 class SetRules(Edit[RulesView]):
-    """Update a utility's policy settings (administrator); omitted fields are unchanged.
+    """Update a utility's policy settings; omitted fields are unchanged.
 
     `opens_at` can be changed until it has passed. When the system sets up a utility, it may give a
     past date, and it never overwrites existing settings. Raises Overtaken, or BadInterval if the
     current or the new go-live is in the past.
     """
+
+    access = staff("administrator") | SYSTEM
 
     utility: str = ""
     """The utility to configure. Only the system sets this; users configure their own utility."""

@@ -9,7 +9,7 @@ from pydantic import Field
 from services.cases.contract.events.deficiencies import LetterExtended
 from services.cases.contract.types.deficiencies import MAX_ITEMS, Enclosures, MissingItem
 from services.cases.contract.types.moves import Judgement, StaffMove
-from services.chassis.messages import Lines, Query
+from services.chassis.messages import Lines, Query, staff
 from services.chassis.norway import Day
 
 
@@ -30,6 +30,8 @@ class AddToLetter(StaffMove):
 
 class PreviewAddition(Query[LetterExtended]):
     """Dry-run `AddToLetter` and return its event for a letter preview. Raises the same errors."""
+
+    access = staff()
 
     move: AddToLetter
 

@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.readers import STAFF_READERS, TEXT_EDITORS
 from services.cases.contract.types.deficiencies import ItemCode
 from services.cases.contract.types.enums import DeficiencyReason
 from services.cases.contract.types.rules import TypeCode
@@ -15,7 +16,15 @@ from services.cases.contract.types.standard_texts import (
     StandardTextView,
     TextKind,
 )
-from services.chassis.messages import Command, Edit, Lines, Message, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Edit,
+    Lines,
+    Message,
+    OneLine,
+    Query,
+    staff,
+)
 
 
 class TextTitle(Message):
@@ -52,6 +61,8 @@ class TextContent(Message):
 class ListStandardTexts(Query[StandardTexts]):
     """List the utility's standard texts, including retired ones. Raises NoSuchCaseType."""
 
+    access = staff(*STAFF_READERS)
+
     type: str = Field(default="", max_length=40)
     """Only the texts that this case type offers."""
     kind: TextKind | None = None
@@ -60,14 +71,18 @@ class ListStandardTexts(Query[StandardTexts]):
 class GetStandardText(Query[StandardTextView]):
     """Return a standard text. Raises StandardTextNotFound."""
 
+    access = staff(*STAFF_READERS)
+
     text_id: str
 
 
 class AddStandardText(TextContent, Command[StandardTextView]):
-    """Add a standard text (approver or administrator).
+    """Add a standard text.
 
     Raises InvalidRequest for an unknown placeholder, case type or field.
     """
+
+    access = staff(*TEXT_EDITORS)
 
     kind: TextKind
 
@@ -78,11 +93,15 @@ class ChangeStandardText(TextContent, Edit[StandardTextView]):
     Raises StandardTextNotFound, Overtaken, LegalBasisNeeded and the errors of `AddStandardText`.
     """
 
+    access = staff(*TEXT_EDITORS)
+
     text_id: str
 
 
 class RetireStandardText(Command[StandardTextView]):
     """Stop offering a standard text. Raises StandardTextNotFound, LegalBasisNeeded."""
+
+    access = staff(*TEXT_EDITORS)
 
     text_id: str
 
@@ -90,10 +109,14 @@ class RetireStandardText(Command[StandardTextView]):
 class RestoreStandardText(Command[StandardTextView]):
     """Offer a retired standard text again. Raises StandardTextNotFound."""
 
+    access = staff(*TEXT_EDITORS)
+
     text_id: str
 
 
 class GetCaseTexts(Query[CaseTexts]):
     """Return the review checklist and standard texts for a case, ready to use (staff)."""
+
+    access = staff()
 
     case_id: str

@@ -1,4 +1,4 @@
-"""Requests of the form editor. All are for administrators, and raise RoleMissing for others."""
+"""Requests of the form editor."""
 
 from __future__ import annotations
 
@@ -14,26 +14,34 @@ from services.cases.contract.types.type_drafts import (
     TypeDraftSource,
     TypeTrial,
 )
-from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.messages import Command, Edit, Nothing, Query, staff
 from services.chassis.norway import Instant
 
 
 class ListTypeDrafts(Query[TypeDrafts]):
     """List the utility's unpublished drafts of case types."""
 
+    access = staff("administrator")
+
 
 class GetSharedParts(Query[SharedParts]):
     """Return the shared blocks, attachment types and appeal bodies."""
 
+    access = staff("administrator")
+
 
 class GetTypeDraft(Query[TypeDraft]):
     """Return a type's draft, or else its latest version as a draft. Raises NoSuchCaseType."""
+
+    access = staff("administrator")
 
     code: str = Field(max_length=100)
 
 
 class ExportTypeDraft(Query[TypeDraftSource]):
     """Return what `GetTypeDraft` does as YAML that can be imported. Raises NoSuchCaseType."""
+
+    access = staff("administrator")
 
     code: str = Field(max_length=100)
 
@@ -44,6 +52,8 @@ class StartTypeDraft(Command[TypeDraft]):
     Raises CaseTypeInvalid if the content does not have the structure of a case type.
     """
 
+    access = staff("administrator")
+
     content: dict[str, Any]
 
 
@@ -53,6 +63,8 @@ class SaveTypeDraft(Edit[Nothing]):
     Raises NoSuchCaseType, CaseTypeInvalid, Overtaken.
     """
 
+    access = staff("administrator")
+
     code: str = Field(max_length=100)
     content: dict[str, Any]
 
@@ -60,11 +72,15 @@ class SaveTypeDraft(Edit[Nothing]):
 class DiscardTypeDraft(Edit[Nothing]):
     """Delete a draft; published versions are not affected. Raises NoSuchCaseType, Overtaken."""
 
+    access = staff("administrator")
+
     code: str = Field(max_length=100)
 
 
 class TryTypeDraft(Query[TypeTrial]):
     """Validate answers against a draft's form without storing them. Raises NoSuchCaseType."""
+
+    access = staff("administrator")
 
     code: str = Field(max_length=100)
     answers: dict[str, Any]
@@ -75,6 +91,8 @@ class PublishTypeDraft(Edit[TypeVersionRow]):
 
     Raises NoSuchCaseType, CaseTypeInvalid, InstantPassed, Overtaken.
     """
+
+    access = staff("administrator")
 
     code: str = Field(max_length=100)
     valid_from: Instant | None = None

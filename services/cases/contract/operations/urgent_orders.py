@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.enums import OrderKind
 from services.cases.contract.types.orders import OrderDetails, OrderView
-from services.chassis.messages import Command, OneLine
+from services.chassis.messages import Command, OneLine, staff
 
 
 class RegisterUrgentOrder(Command[OrderView]):
@@ -17,6 +17,8 @@ class RegisterUrgentOrder(Command[OrderView]):
     `details` must include a description and an on-site contact. Raises NoSuchZone, KindNotOffered,
     AnswerMissing; a firm that is not approved is also rejected.
     """
+
+    access = staff("zone_operator", "duty_officer")
 
     orgnr: str = Field(pattern=r"^\d{9}$")
     kind: OrderKind

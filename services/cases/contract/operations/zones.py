@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from services.cases.contract.readers import STAFF_CORRESPONDENTS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.zones import (
     Caseworkers,
@@ -15,22 +16,35 @@ from services.cases.contract.types.zones import (
     Zones,
     ZoneSetup,
 )
-from services.chassis.messages import Command, Edit, Lines, OneLine, Query, ValidEmail
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Lines,
+    OneLine,
+    Query,
+    ValidEmail,
+    staff,
+)
 from services.chassis.norway import Property, ShownPhoneIfAny
 
 
 class ListZones(Query[Zones]):
     """List all the utility's zones (staff)."""
 
+    access = staff()
+
     outlines: bool = True
     """Whether to include each zone's cadastral ranges and polygons."""
 
 
 class SetZone(Edit[ZoneSetup]):
-    """Create or update a zone, replacing its ranges and polygons (administrator).
+    """Create or update a zone, replacing its ranges and polygons.
 
     Raises ZoneRangeTaken if a range belongs to another zone, NoSuchCaseworker, Overtaken.
     """
+
+    access = staff("administrator")
 
     code: str = Field(pattern=r"^[a-z0-9-]{2,20}$")
     name: Annotated[str, Field(min_length=2, max_length=100), OneLine]
@@ -45,10 +59,12 @@ class SetZone(Edit[ZoneSetup]):
 
 
 class SetZoneContact(Edit[ZoneSetup]):
-    """Update a zone's phone number and e-mail address, without affecting routing (editor).
+    """Update a zone's phone number and e-mail address, without affecting routing.
 
     Raises ZoneNotFound, Overtaken.
     """
+
+    access = staff("zone_operator", "editor", "administrator")
 
     code: str = Field(min_length=1, max_length=40)
     phone: ShownPhoneIfAny = ""
@@ -60,6 +76,8 @@ class SetZoneContact(Edit[ZoneSetup]):
 class RouteCase(Command[CaseView]):
     """Route a case to another zone, with a reason. Raises NoSuchZone."""
 
+    access = staff(*STAFF_CORRESPONDENTS)
+
     case_id: str
     zone: str = Field(min_length=1, max_length=40)
     reason: Annotated[str, Field(max_length=1000), Lines] = ""
@@ -68,9 +86,13 @@ class RouteCase(Command[CaseView]):
 class ListCaseworkers(Query[Caseworkers]):
     """List the caseworkers to whom a case can be assigned (staff)."""
 
+    access = staff()
+
 
 class GetServiceArea(Query[ServiceArea]):
     """Return the utility's municipalities, and which of the given properties it does not serve."""
+
+    access = PUBLIC
 
     properties: list[Property] = Field(default=[], max_length=200)
     utility: str = ""

@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, Field
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.objections import ObjectionIds
 from services.cases.contract.types.orders import OrderView
-from services.chassis.messages import Command
+from services.chassis.messages import Command, firm, staff
 
 
 class Move(Command[CaseView]):
@@ -29,13 +29,16 @@ class Move(Command[CaseView]):
 class FirmMove(Move):
     """Base class of case actions performed by a firm."""
 
+    access = firm(scope="cases:write")
+
 
 class OrderAction(Command[OrderView]):
     """Base class of actions on a work order. Each has its own API route."""
 
+    access = staff()
     action: ClassVar[str]
     by_firm: ClassVar[bool] = False
-    """Whether the firm performs the action; otherwise the zone's staff do."""
+    """Deprecated: `access` says who performs the action."""
 
     order_id: str
     seen: int | None = Field(default=None, ge=0)
@@ -47,6 +50,8 @@ class OrderAction(Command[OrderView]):
 
 class StaffMove(Move):
     """Base class of case actions performed by utility staff."""
+
+    access = staff()
 
 
 class Judgement(StaffMove):

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from services.cases.contract.operations.absences import AddAbsence, EndAbsence, ListAbsences
 from services.cases.contract.types.absences import Absences
-from services.cases.domain.roles import ensure_role
 from services.cases.model import Absence
 from services.cases.store import absences, identity
 from services.chassis.clock import OSLO
@@ -16,13 +15,10 @@ from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import end_of_day, start_of_day
 
-ROLES = ("approver", "administrator")
-
 
 def list_absences(request: ListAbsences, work: Work) -> Absences:
-    """List current and future absences, and the utility's approvers. Raises RoleMissing."""
+    """List current and future absences, and the utility's approvers."""
     del request
-    ensure_role(work.actor, *ROLES)
     session, utility = work.session, work.actor.utility
     return Absences(
         items=[
@@ -33,8 +29,7 @@ def list_absences(request: ListAbsences, work: Work) -> Absences:
 
 
 def add_absence(request: AddAbsence, work: Work) -> Absences:
-    """Register an approver's absence and stand-in. Raises RoleMissing, InvalidRequest."""
-    ensure_role(work.actor, *ROLES)
+    """Register an approver's absence and stand-in. Raises InvalidRequest."""
     session, utility = work.session, work.actor.utility
     absence = Absence(
         utility=utility,
@@ -53,8 +48,7 @@ def add_absence(request: AddAbsence, work: Work) -> Absences:
 
 
 def end_absence(request: EndAbsence, work: Work) -> Absences:
-    """End an approver's absence. Raises RoleMissing."""
-    ensure_role(work.actor, *ROLES)
+    """End an approver's absence."""
     absences.remove(work.session, work.actor.utility, request.person_id)
     work.record("absence_ended", chain=f"absence:{request.person_id}", facts={})
     return list_absences(ListAbsences(), work)

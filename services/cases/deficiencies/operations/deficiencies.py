@@ -29,7 +29,6 @@ from services.cases.contract.operations.deficiencies import (
     RequestInformation,
     SendLetter,
 )
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import (
     ClosingOutcome,
@@ -46,7 +45,6 @@ from services.cases.contract.types.parties import PersonRef
 from services.cases.deficiencies import letter as deficiency_letters
 from services.cases.deficiencies.store import statistics, unanswered
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.roles import ensure_role
 from services.cases.domain.submissions import changed_fields, files_of
 from services.cases.domain.withheld import shown_to
 from services.cases.model import Submission
@@ -158,8 +156,7 @@ def send_letter(request: SendLetter, work: Work) -> CaseView:
 
 
 def list_unanswered(request: ListUnanswered, work: Work) -> UnansweredLetters:
-    """List overdue deficiency letters and when each case may be closed. Raises RoleMissing."""
-    ensure_role(work.actor, *STAFF_READERS)
+    """List overdue deficiency letters and when each case may be closed."""
     return UnansweredLetters(items=unanswered.list_unanswered(work, request.limit))
 
 
@@ -183,9 +180,8 @@ def close_unanswered_cases(request: CloseUnansweredCases, work: Work) -> Closing
     """Close several unanswered cases, or report the outcome of doing so if `dry_run` is set.
 
     Each case is checked separately and gets its own letter. A refused case does not block the
-    others, and repeating the request is safe. Raises RoleMissing.
+    others, and repeating the request is safe.
     """
-    ensure_role(work.actor, "approver")
     chosen = list(dict.fromkeys(request.case_ids))
     # Lock in id order so that concurrent bulk closings cannot deadlock.
     outcomes = {case_id: _closing_outcome(work, case_id, request) for case_id in sorted(chosen)}
@@ -280,10 +276,9 @@ def _submission_view(
 def get_deficiency_statistics(request: GetDeficiencyStatistics, work: Work) -> DeficiencyStatistics:
     """Count deficiency items by case type, form step and reason; the period includes both dates.
 
-    A training utility returns no counts. Raises RoleMissing, and InvalidRequest for a period that
-    ends before it begins or is longer than ten years.
+    A training utility returns no counts. Raises InvalidRequest for a period that ends before it
+    begins or is longer than ten years.
     """
-    ensure_role(work.actor, *STAFF_READERS)
     until = request.until or local_day(work.now)
     since = request.since or until - YEAR
     if until < since or until - since > MAX_PERIOD:

@@ -23,7 +23,6 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.drafts import Origin, PrefilledAnswers
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.roles import FIRM_WRITERS, ensure_role
 from services.cases.store import access, case_types, drafts, utility_rules
 from services.chassis.db.work import Work
 
@@ -33,9 +32,9 @@ Form = dict[str, Any]
 def create_case(request: CreateCase, work: Work) -> CaseView:
     """Create a draft on the newest version of a case type; unapproved firms may do so too.
 
-    Answers from a copied case override prefilled ones. Raises RoleMissing, NoSuchCaseType,
-    NotForYourProfession, TypeNotOpen if the type has closed, and CaseNotFound if the copied or
-    referenced case is not the firm's own.
+    Answers from a copied case override prefilled ones. Raises NoSuchCaseType, NotForYourProfession,
+    TypeNotOpen if the type has closed, and CaseNotFound if the copied or referenced case is not the
+    firm's own.
     """
     actor = work.actor
     case_type = _type_to_begin(work, request.type)
@@ -75,7 +74,6 @@ def get_prefilled_answers(request: GetPrefilledAnswers, work: Work) -> Prefilled
 
 
 def _type_to_begin(work: Work, code: str) -> CaseType:
-    ensure_role(work.actor, *FIRM_WRITERS)
     utility_rules.ensure_offered(work.session, work.actor.utility, code)
     case_type = case_types.get_newest(work.session, work.actor.utility, code, work.now)
     _ensure_may_begin(work, case_type)

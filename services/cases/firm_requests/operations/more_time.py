@@ -12,13 +12,11 @@ from services.cases.contract.operations.firm_requests import (
     ListTimeRequests,
     RequestMoreTime,
 )
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.request_errors import AlreadyRequested, FirmRequestNotFound
 from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView, TimeLimit
 from services.cases.deficiencies import letter as deficiency_letters
 from services.cases.domain import time_limits
 from services.cases.domain.deadlines import lapse_warnings
-from services.cases.domain.roles import ensure_role
 from services.cases.firm_requests import steps, store
 from services.cases.model import Case
 from services.cases.store import firm_requests
@@ -55,9 +53,8 @@ def request_more_time(request: RequestMoreTime, work: Work) -> FirmRequestView:
 def answer_time_request(request: AnswerTimeRequest, work: Work) -> FirmRequestView:
     """Move the deadline or refuse to, and notify the firm.
 
-    Raises RoleMissing, FirmRequestNotFound, FirmRequestSettled, InvalidRequest.
+    Raises FirmRequestNotFound, FirmRequestSettled, InvalidRequest.
     """
-    ensure_role(work.actor, "caseworker", "approver")
     asked, row, waiting = store.lock(work, request.firm_request_id)
     if asked.until is None:  # a takeover
         raise FirmRequestNotFound
@@ -72,9 +69,8 @@ def answer_time_request(request: AnswerTimeRequest, work: Work) -> FirmRequestVi
 
 
 def list_time_requests(request: ListTimeRequests, work: Work) -> FirmRequests:
-    """List the waiting requests for more time. Raises RoleMissing."""
+    """List the waiting requests for more time."""
     del request
-    ensure_role(work.actor, *STAFF_READERS)
     return FirmRequests(items=store.list_for_time(work))
 
 

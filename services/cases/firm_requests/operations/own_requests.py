@@ -5,13 +5,14 @@ from __future__ import annotations
 from services.cases.case.locked import LockedCase
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.operations.firm_requests import ListFirmRequests, WithdrawFirmRequest
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.request_errors import FirmRequestNotFound
 from services.cases.contract.types.firm_requests import FirmRequests, FirmRequestView
-from services.cases.domain.roles import FIRM_WRITERS, ensure_role
 from services.cases.firm_requests import steps, store
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 
+@autocommit
 def list_firm_requests(request: ListFirmRequests, work: Work) -> FirmRequests:
     """List the requests by and to the caller's firm."""
     del request
@@ -27,7 +28,7 @@ def withdraw_firm_request(request: WithdrawFirmRequest, work: Work) -> FirmReque
     is_takeover = asked.kind == "takeover"
     if work.actor.firm_id != (asked.firm_id if is_takeover else row.firm.firm_id):
         raise FirmRequestNotFound
-    ensure_role(work.actor, *FIRM_WRITERS)
+    work.actor.ensure_role(*FIRM_WRITERS)
     steps.ensure_waiting(work, asked, waiting=waiting)
     case = lock_as_system(work, row) if is_takeover else LockedCase(work, row)
     return steps.settle(case, asked, "withdrawn")

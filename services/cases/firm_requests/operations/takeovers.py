@@ -8,6 +8,7 @@ from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.errors import FirmNotApproved
 from services.cases.contract.events.firm_requests import TakeoverRequested
 from services.cases.contract.operations.firm_requests import AnswerTakeover, RequestTakeover
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.request_errors import (
     AlreadyRequested,
     FirmRequestNotFound,
@@ -15,7 +16,6 @@ from services.cases.contract.request_errors import (
 )
 from services.cases.contract.types.firm_requests import FirmRequestView
 from services.cases.contract.types.parties import Confirmation
-from services.cases.domain.roles import FIRM_WRITERS, ensure_role
 from services.cases.firm_requests import rules, steps, store
 from services.cases.model import Case
 from services.cases.parties import transfer
@@ -27,11 +27,10 @@ def request_takeover(request: RequestTakeover, work: Work) -> FirmRequestView:
     """Ask the applicant for its case.
 
     The system is the actor in the case's history and audit log, whose entries would otherwise show
-    the case in the caller's own activity list. Raises RoleMissing, FirmNotApproved,
-    TooManyTakeovers, NoMatchingCase, FirmCannotTakePart, AlreadyRequested.
+    the case in the caller's own activity list. Raises FirmNotApproved, TooManyTakeovers,
+    NoMatchingCase, FirmCannotTakePart, AlreadyRequested.
     """
     actor = work.actor
-    ensure_role(actor, *FIRM_WRITERS)
     if not actor.firm_approved or identity.is_firm_stopped(
         work.session, actor.firm_id, actor.utility
     ):
@@ -79,7 +78,7 @@ def answer_takeover(request: AnswerTakeover, work: Work) -> FirmRequestView:
     asked, row, waiting = store.lock(work, request.firm_request_id)
     if asked.kind != "takeover" or work.actor.firm_id != row.firm.firm_id:
         raise FirmRequestNotFound
-    ensure_role(work.actor, *FIRM_WRITERS)
+    work.actor.ensure_role(*FIRM_WRITERS)
     steps.ensure_waiting(work, asked, waiting=waiting)
     case = LockedCase(work, row)
     if not request.consent:

@@ -7,7 +7,6 @@ from services.cases.contract.events.exemptions import ExemptionGranted, Exemptio
 from services.cases.contract.operations.exemptions import GrantExemption, RevokeExemption
 from services.cases.contract.types.exemptions import ExemptionView
 from services.cases.contract.types.parties import FirmRef
-from services.cases.domain.roles import EXEMPTION_GRANTERS, ensure_role
 from services.cases.freezes.window import lock_open
 from services.cases.model import Case, FreezeExemption
 from services.cases.store import cases, exemptions, identity
@@ -19,10 +18,9 @@ from services.chassis.messages import FieldError, InvalidRequest, Nothing
 def grant_exemption(request: GrantExemption, work: Work) -> ExemptionView:
     """Exempt one firm or one case from a freeze until a given time, and notify the firm.
 
-    Raises RoleMissing, FreezeNotFound, ActionNotOpen, BadInterval, InvalidRequest,
-    FirmCannotTakePart, CaseNotFound.
+    Raises FreezeNotFound, ActionNotOpen, BadInterval, InvalidRequest, FirmCannotTakePart,
+    CaseNotFound.
     """
-    ensure_role(work.actor, *EXEMPTION_GRANTERS)
     window = lock_open(work, request.freeze_id, "grant_exemption")
     ends_at = request.ends_at or window.ends_at
     if not max(work.now, window.starts_at) < ends_at <= window.ends_at:
@@ -77,8 +75,7 @@ def _resolve_subject(work: Work, request: GrantExemption) -> tuple[FirmRef, Case
 
 
 def revoke_exemption(request: RevokeExemption, work: Work) -> Nothing:
-    """Revoke a freeze exemption immediately. Raises RoleMissing, ExemptionNotFound."""
-    ensure_role(work.actor, *EXEMPTION_GRANTERS)
+    """Revoke a freeze exemption immediately. Raises ExemptionNotFound."""
     exemption = exemptions.lock(work, request.exemption_id)
     exemption.revoked_at = work.now
     work.emit(

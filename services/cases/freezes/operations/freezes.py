@@ -13,7 +13,6 @@ from services.cases.contract.operations.freezes import (
 from services.cases.contract.types.enums import Texts
 from services.cases.contract.types.freezes import FreezeView, FreezeWindows
 from services.cases.domain.freezes import overlap
-from services.cases.domain.roles import ensure_role
 from services.cases.freezes.window import lock_open, publish_state
 from services.cases.model import FreezeWindow
 from services.cases.store import exemptions, freezes, utility_rules
@@ -25,10 +24,9 @@ from services.chassis.messages import FieldError, InvalidRequest
 def plan_freeze(request: PlanFreeze, work: Work) -> FreezeView:
     """Create a freeze window and postpone the firms' due dates that fall in it.
 
-    It is announced immediately unless `announce_at` is given. Raises RoleMissing, BadInterval,
-    FreezesOverlap, and InvalidRequest without a reason in bokmål.
+    It is announced immediately unless `announce_at` is given. Raises BadInterval, FreezesOverlap,
+    and InvalidRequest without a reason in bokmål.
     """
-    ensure_role(work.actor, "administrator")
     if request.ends_at <= request.starts_at or request.ends_at <= work.now:
         raise BadInterval
     _ensure_reason(request.reason)
@@ -52,10 +50,9 @@ def plan_freeze(request: PlanFreeze, work: Work) -> FreezeView:
 def change_freeze(request: ChangeFreeze, work: Work) -> FreezeView:
     """Change or cancel a freeze window and recompute due dates; a past start cannot change.
 
-    Raises RoleMissing, FreezeNotFound, BadInterval, FreezesOverlap, Overtaken, InvalidRequest
-    without a reason in bokmål, and ActionNotOpen if it has ended or is cancelled.
+    Raises FreezeNotFound, BadInterval, FreezesOverlap, Overtaken, InvalidRequest without a reason
+    in bokmål, and ActionNotOpen if it has ended or is cancelled.
     """
-    ensure_role(work.actor, "administrator")
     window = lock_open(work, request.freeze_id, "change_freeze")
     request.ensure_newest(window.view(work.now).version)
     if request.cancel:

@@ -16,9 +16,7 @@ from services.cases.contract.operations.map_layers import (
     SaveWmsLayer,
     StartLayerImport,
 )
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map_layers import LayerImport, MapLayers, MapLayerView
-from services.cases.domain.roles import ensure_role
 from services.cases.map_layers import store, views
 from services.cases.map_layers.rules import code_for
 from services.cases.model import MapLayer, UnusedImport
@@ -30,15 +28,13 @@ TIME_TO_FINISH = timedelta(hours=1)
 
 
 def list_map_layers(request: ListMapLayers, work: Work) -> MapLayers:
-    """Return the utility's layers. Raises RoleMissing."""
+    """Return the utility's layers."""
     del request
-    ensure_role(work.actor, *STAFF_READERS)
     return views.listed(store.list_layers(work.session, work.actor.utility))
 
 
 def start_layer_import(request: StartLayerImport, work: Work) -> LayerImport:
-    """Begin an import. Raises RoleMissing, MapLayerNotFound, InvalidRequest."""
-    ensure_role(work.actor, "administrator")
+    """Begin an import. Raises MapLayerNotFound, InvalidRequest."""
     utility = work.actor.utility
     _replaced_by(request, store.list_layers(work.session, utility))
     begun = UnusedImport(id=new_id(), utility=utility, expires_at=work.now + TIME_TO_FINISH)
@@ -47,16 +43,14 @@ def start_layer_import(request: StartLayerImport, work: Work) -> LayerImport:
 
 
 def add_layer_objects(request: AddLayerObjects, work: Work) -> Nothing:
-    """Store a batch. Raises RoleMissing, MapLayerNotFound."""
-    ensure_role(work.actor, "administrator")
+    """Store a batch. Raises MapLayerNotFound."""
     begun = store.lock_unfinished(work.session, work.actor.utility, request.import_id, work.now)
     store.add_objects(work.session, begun, request.objects)
     return Nothing()
 
 
 def finish_layer_import(request: FinishLayerImport, work: Work) -> MapLayerView:
-    """Show an import. Raises RoleMissing, MapLayerNotFound, InvalidRequest, Overtaken."""
-    ensure_role(work.actor, "administrator")
+    """Show an import. Raises MapLayerNotFound, InvalidRequest, Overtaken."""
     begun = store.lock_unfinished(work.session, work.actor.utility, request.import_id, work.now)
     objects, bounds = store.measure(work.session, begun.id)
     work.session.delete(begun)
@@ -65,14 +59,12 @@ def finish_layer_import(request: FinishLayerImport, work: Work) -> MapLayerView:
 
 
 def save_wms_layer(request: SaveWmsLayer, work: Work) -> MapLayerView:
-    """Store a WMS layer. Raises RoleMissing, MapLayerNotFound, InvalidRequest, Overtaken."""
-    ensure_role(work.actor, "administrator")
+    """Store a WMS layer. Raises MapLayerNotFound, InvalidRequest, Overtaken."""
     return _save(request, work, origin=request.wms_layers, connection=request.connection)
 
 
 def remove_map_layer(request: RemoveMapLayer, work: Work) -> MapLayers:
-    """Remove a layer and return the others. Raises RoleMissing, MapLayerNotFound."""
-    ensure_role(work.actor, "administrator")
+    """Remove a layer and return the others. Raises MapLayerNotFound."""
     layers = store.lock_layers(work.session, work.actor.utility)
     layer = store.one_of(layers, request.layer_id)
     _discard_objects(work, layer)

@@ -13,7 +13,6 @@ from services.cases.contract.operations.map_layers import (
     GetWmsAccess,
 )
 from services.cases.contract.party_errors import NotYourPart
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.map_layers import (
     PIPE_METRES,
     LayerFeature,
@@ -23,11 +22,10 @@ from services.cases.contract.types.map_layers import (
     WmsAccess,
 )
 from services.cases.domain.map_geometry import Surroundings
-from services.cases.domain.roles import ensure_role
 from services.cases.map_layers import store, views
 from services.cases.model import MapLayer
 from services.cases.store import access, map_objects
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 MAX_OBJECTS = 2000
 """Objects of one layer in a response to staff."""
@@ -35,9 +33,9 @@ MAX_VERTICES = 100_000
 MAX_PICTURES = 40
 
 
+@autocommit
 def get_layer_map(request: GetLayerMap, work: Work) -> LayerMap:
-    """Return each layer's objects in a box, or none if it has too many. Raises RoleMissing."""
-    ensure_role(work.actor, *STAFF_READERS)
+    """Return each layer's objects in a box, or none if it has too many."""
     layers = store.list_layers(work.session, work.actor.utility)
     features, too_many = list[LayerFeature](), []
     for layer in layers:
@@ -54,9 +52,9 @@ def get_layer_map(request: GetLayerMap, work: Work) -> LayerMap:
     return LayerMap(features=features, layers=[*map(views.summary, layers)], too_many=too_many)
 
 
+@autocommit
 def get_wms_access(request: GetWmsAccess, work: Work) -> WmsAccess:
-    """Return a WMS layer's connection. Raises RoleMissing, MapLayerNotFound."""
-    ensure_role(work.actor, *STAFF_READERS)
+    """Return a WMS layer's connection. Raises MapLayerNotFound."""
     layer = store.one_of(store.list_layers(work.session, work.actor.utility), request.layer_id)
     if not layer.connection:
         raise MapLayerNotFound

@@ -22,7 +22,6 @@ from services.cases.contract.operations.opinions import (
     WithdrawOpinionRequest,
 )
 from services.cases.contract.opinion_errors import NotInUnit, OpinionNotFound, OpinionNotOpen
-from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.opinions import (
     OpinionCount,
     OpinionView,
@@ -31,7 +30,6 @@ from services.cases.contract.types.opinions import (
 )
 from services.cases.contract.types.parties import PersonRef
 from services.cases.domain.deadlines import local_day
-from services.cases.domain.roles import ensure_role
 from services.cases.domain.statuses import ENDED
 from services.cases.model import Case, Opinion
 from services.cases.opinions import store
@@ -47,10 +45,9 @@ LONGEST_WAIT = timedelta(days=366)
 def request_opinion(request: RequestOpinion, work: Work) -> OpinionView:
     """Ask a unit for its opinion, and notify its members.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, InvalidRequest.
+    Raises CaseNotFound, ActionNotOpen, InvalidRequest.
     """
     case = cases.lock(work, request.case_id)
-    ensure_role(work.actor, "caseworker", "approver")
     if case.status in ENDED:
         raise ActionNotOpen(action="request_opinion", status=case.status, reason="status")
     unit = store.lock_unit(work.session, case.utility, request.unit_id)
@@ -107,10 +104,9 @@ def answer_opinion(request: AnswerOpinion, work: Work) -> OpinionView:
 def withdraw_opinion_request(request: WithdrawOpinionRequest, work: Work) -> OpinionView:
     """Withdraw an unanswered request, and notify the unit.
 
-    Raises CaseNotFound, RoleMissing, OpinionNotFound, OpinionNotOpen.
+    Raises CaseNotFound, OpinionNotFound, OpinionNotOpen.
     """
     case = cases.lock(work, request.case_id)
-    ensure_role(work.actor, "caseworker", "approver")
     opinion = _get(work, case, request.opinion_id)
     _close(work, opinion, case)
     work.emit(OpinionRequestWithdrawn(**about(opinion, case), **to_unit(work.session, opinion)))
@@ -118,9 +114,8 @@ def withdraw_opinion_request(request: WithdrawOpinionRequest, work: Work) -> Opi
 
 
 def list_waiting_opinions(request: ListWaitingOpinions, work: Work) -> WaitingOpinions:
-    """List the requests that the caller must answer or is waiting for. Raises RoleMissing."""
+    """List the requests that the caller must answer or is waiting for."""
     del request
-    ensure_role(work.actor, *STAFF_READERS)
     session, actor, own_units = work.session, work.actor, _own_units(work)
     return WaitingOpinions(
         to_answer=[_row(work, *each, own_units) for each in store.list_to_answer(session, actor)],

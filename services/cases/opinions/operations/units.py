@@ -8,7 +8,6 @@ from services.cases.contract.operations.opinions import AddUnit, DeleteUnit, Lis
 from services.cases.contract.opinion_errors import UnitHasOpenRequests, UnitNotFound
 from services.cases.contract.types.opinions import Units, UnitView
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.roles import ensure_role
 from services.cases.model import Unit
 from services.cases.opinions import store
 from services.chassis.db.work import Work
@@ -25,15 +24,14 @@ def list_units(request: ListUnits, work: Work) -> Units:
 
 
 def add_unit(request: AddUnit, work: Work) -> UnitView:
-    """Add a unit. Raises RoleMissing, InvalidRequest."""
-    ensure_role(work.actor, "administrator")
+    """Add a unit. Raises InvalidRequest."""
     return _save(work, Unit(id=new_id(), utility=work.actor.utility), request)
 
 
 def set_unit(request: SetUnit, work: Work) -> UnitView:
     """Update a unit; new members can answer its open requests.
 
-    Raises RoleMissing, UnitNotFound, Overtaken, InvalidRequest.
+    Raises UnitNotFound, Overtaken, InvalidRequest.
     """
     unit = _lock(work, request.unit_id)
     staff = store.list_eligible_staff(work.session, unit.utility)
@@ -42,7 +40,7 @@ def set_unit(request: SetUnit, work: Work) -> UnitView:
 
 
 def delete_unit(request: DeleteUnit, work: Work) -> Units:
-    """Delete a unit. Raises RoleMissing, UnitNotFound, UnitHasOpenRequests."""
+    """Delete a unit. Raises UnitNotFound, UnitHasOpenRequests."""
     unit = _lock(work, request.unit_id)
     if store.has_unanswered(work.session, unit):
         raise UnitHasOpenRequests
@@ -52,7 +50,6 @@ def delete_unit(request: DeleteUnit, work: Work) -> Units:
 
 
 def _lock(work: Work, unit_id: str) -> Unit:
-    ensure_role(work.actor, "administrator")
     unit = store.lock_unit(work.session, work.actor.utility, unit_id)
     if unit is None:
         raise UnitNotFound

@@ -15,12 +15,13 @@ from services.cases.model import Case, Duty, WorkOrder
 from services.cases.orders import store
 from services.cases.store import orders
 from services.cases.store.access import side_of
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 MAX_PERIOD = timedelta(days=120)
 _INSTANT = timedelta(microseconds=1)
 
 
+@autocommit
 def get_calendar(request: GetCalendar, work: Work) -> Calendar:
     """Return the calendar entries of a period; empty if the actor may not read cases.
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 from services.cases.contract.operations.order_rules import GetOrderRules, SetOrderRules
 from services.cases.contract.types.orders import OrderRules
 from services.cases.contract.zone_errors import NoSuchZone
-from services.cases.domain.roles import ensure_role
 from services.cases.store import order_rules, zones
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
@@ -25,8 +24,8 @@ def set_order_rules(request: SetOrderRules, work: Work) -> OrderRules:
     Raises RoleMissing, NoSuchZone, InvalidRequest for a duplicate crew code within a zone, and
     Overtaken if the rules were changed concurrently.
     """
-    only_crews = request.kinds is None and request.closed is None
-    ensure_role(work.actor, "administrator", *(("zone_operator",) if only_crews else ()))
+    if request.kinds is not None or request.closed is not None:
+        work.actor.ensure_role("administrator")
     utility, session = work.actor.utility, work.session
     for crew in request.crews or []:
         if zones.find(session, utility, crew.zone) is None:

@@ -54,7 +54,6 @@ from services.cases.contract.types.orders import (
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.fees import order_item
 from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
-from services.cases.domain.roles import ensure_role
 from services.cases.domain.withheld import restore_withheld
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
@@ -249,7 +248,7 @@ def accept_order(request: AcceptOrder, work: Work) -> OrderView:
     """
     order = LockedOrder.load(work, request.order_id, seen=request.seen)
     if order.row.with_shut_off and order.row.status in CONFIRMED:  # a client may accept both
-        ensure_role(work.actor, *ORDER_HANDLERS)
+        work.actor.ensure_role(*ORDER_HANDLERS)
         return order.view()
     turn_on = TurnOn(order)
     order.apply("accept")

@@ -9,8 +9,6 @@ from services.cases.contract.order_errors import AnswerMissing, KindNotOffered
 from services.cases.contract.types.drafts import Origin
 from services.cases.contract.types.orders import OrderView
 from services.cases.contract.zone_errors import NoSuchZone
-from services.cases.domain.order_moves import ORDER_HANDLERS
-from services.cases.domain.roles import ensure_role
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import identity, order_rules, zones
 from services.chassis.db.work import Work
@@ -20,10 +18,8 @@ from services.chassis.messages import FieldError, InvalidRequest
 def register_urgent_order(request: RegisterUrgentOrder, work: Work) -> OrderView:
     """Create an accepted order and a draft application that the firm must complete and submit.
 
-    Raises RoleMissing, InvalidRequest unless the firm is approved, NoSuchZone, KindNotOffered,
-    AnswerMissing.
+    Raises InvalidRequest unless the firm is approved, NoSuchZone, KindNotOffered, AnswerMissing.
     """
-    ensure_role(work.actor, *ORDER_HANDLERS)
     utility, session = work.actor.utility, work.session
     missing = [name for name in ("description", "on_site") if not getattr(request.details, name)]
     if missing:

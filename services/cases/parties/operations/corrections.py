@@ -13,22 +13,19 @@ from services.cases.contract.operations.corrections import (
 from services.cases.contract.party_errors import NotOfTheFirm
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import FirmPeople
-from services.cases.domain.roles import ensure_role
 from services.cases.store import cases, identity, parties
 from services.chassis.db.work import Work
 
 
 def list_firm_people(request: ListFirmPeople, work: Work) -> FirmPeople:
-    """List the applicant firm's users, sorted by name. Raises CaseNotFound, RoleMissing."""
+    """List the applicant firm's users, sorted by name. Raises CaseNotFound."""
     row = cases.get(work, request.case_id)
-    ensure_role(work.actor, "caseworker", "approver")
     return FirmPeople(items=identity.list_people_of(work.session, row.firm.firm_id, row.utility))
 
 
 def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
-    """Set the firm's contact person on a case. Raises CaseNotFound, RoleMissing, NotOfTheFirm."""
+    """Set the firm's contact person on a case. Raises CaseNotFound, NotOfTheFirm."""
     case = LockedCase.load(work, request.case_id)
-    ensure_role(work.actor, "caseworker", "approver")
     row = case.row
     people = identity.list_people_of(work.session, row.firm.firm_id, row.utility)
     person = next((each for each in people if each.person_id == request.person_id), None)
@@ -43,8 +40,7 @@ def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
 
 
 def correct_party(request: CorrectParty, work: Work) -> CaseView:
-    """Change a party's role and access immediately. Raises RoleMissing, CaseInvitationNotFound."""
-    ensure_role(work.actor, "caseworker", "approver")
+    """Change a party's role and access immediately. Raises CaseInvitationNotFound."""
     party, row = parties.lock(work, request.party_id)
     case = LockedCase(work, row)
     if row.submitted_at is None:

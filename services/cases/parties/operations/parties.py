@@ -26,6 +26,7 @@ from services.cases.contract.operations.parties import (
     TakeContact,
 )
 from services.cases.contract.party_errors import CaseInvitationNotFound, FirmCannotTakePart
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import (
     FormerCase,
@@ -34,7 +35,6 @@ from services.cases.contract.types.parties import (
     InvitationView,
     PersonRef,
 )
-from services.cases.domain.roles import FIRM_WRITERS, ensure_role
 from services.cases.domain.statuses import ENDED
 from services.cases.model import Case, CaseParty, PreviousFirm
 from services.cases.model.case_indexes import OWN_REFERENCE_FIELD
@@ -105,7 +105,7 @@ def answer_invitation(request: AnswerInvitation, work: Work) -> Nothing:
     party, row = parties.lock(work, request.party_id)
     if party.state != "invited" or party.firm_id != work.actor.firm_id:
         raise CaseInvitationNotFound
-    ensure_role(work.actor, *FIRM_WRITERS)
+    work.actor.ensure_role(*FIRM_WRITERS)
     stopped = identity.is_firm_stopped(work.session, party.firm_id, party.utility)
     if not work.actor.firm_approved or stopped:
         raise FirmNotApproved
@@ -127,7 +127,7 @@ def end_party(request: EndParty, work: Work) -> Nothing:
     party, row = parties.lock(work, request.party_id)
     if work.actor.firm_id not in {row.firm.firm_id, party.firm.firm_id}:
         raise CaseInvitationNotFound
-    ensure_role(work.actor, *FIRM_WRITERS)
+    work.actor.ensure_role(*FIRM_WRITERS)
     had_access = party.state == "active"
     party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)

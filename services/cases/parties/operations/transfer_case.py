@@ -6,7 +6,6 @@ from services.cases.case.locked import LockedCase
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.operations.parties import TransferCase
 from services.cases.contract.types.case import CaseView
-from services.cases.domain.roles import ensure_role
 from services.cases.domain.statuses import ENDED
 from services.cases.parties import transfer
 from services.chassis.db.work import Work
@@ -15,10 +14,9 @@ from services.chassis.db.work import Work
 def transfer_case(request: TransferCase, work: Work) -> CaseView:
     """Transfer a case, with both firms' confirmation or by a new application, per utility rules.
 
-    Raises CaseNotFound, RoleMissing, ActionNotOpen, FirmCannotTakePart, ConfirmationMissing.
+    Raises CaseNotFound, ActionNotOpen, FirmCannotTakePart, ConfirmationMissing.
     """
     case = LockedCase.load(work, request.case_id)
-    ensure_role(work.actor, "caseworker", "approver")
     if case.row.status in ENDED:
         raise ActionNotOpen(action="transfer_case", status=case.row.status, reason="status")
     firm = transfer.eligible_firm(case, request.orgnr)

@@ -9,9 +9,10 @@ from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.context import CasesOnProperty, Colleagues
 from services.cases.search.store import presence, same_property
 from services.cases.store import cases
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 
+@autocommit
 def list_cases_on_property(request: ListCasesOnProperty, work: Work) -> CasesOnProperty:
     """List other cases on the case's properties, open or ended. Raises CaseNotFound."""
     row = cases.get(work, request.case_id)

@@ -7,9 +7,9 @@ from services.cases.case.visible import shared_fields
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.operations.jobs import ListJobs
+from services.cases.contract.readers import FIRM_CORRESPONDENTS, FIRM_WRITERS
 from services.cases.contract.types.case import CaseRow
 from services.cases.contract.types.jobs import Job, Jobs, PhotoTarget
-from services.cases.domain.roles import FIRM_CORRESPONDENTS, FIRM_WRITERS
 from services.cases.domain.withheld import shown_to
 from services.cases.model import Case
 from services.cases.search.store import jobs

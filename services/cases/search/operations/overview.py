@@ -27,10 +27,11 @@ from services.cases.contract.types.overview import (
 from services.cases.search.rules import rank_types
 from services.cases.search.store import overview, saved_views
 from services.cases.store import case_types, cases, search, utility_rules
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
 
 
+@autocommit
 def get_overview(request: GetOverview, work: Work) -> Overview:
     """Return the overview counts, capped at 100, and the firm's next deadlines."""
     del request
@@ -38,6 +39,7 @@ def get_overview(request: GetOverview, work: Work) -> Overview:
     return Overview(**overview.count(work), next=waiting)
 
 
+@autocommit
 def list_usual_types(request: ListUsualTypes, work: Work) -> UsualTypes:
     """List the firm's usual case types. An appeal is never one: it starts from its decision."""
     del request
@@ -56,6 +58,7 @@ def list_usual_types(request: ListUsualTypes, work: Work) -> UsualTypes:
     return UsualTypes(items=[allowed[code].summary(work.now, rules.opens_at) for code in codes])
 
 
+@autocommit
 def list_fitters(request: ListFitters, work: Work) -> Fitters:
     """List the names by which the firm can filter its cases."""
     del request
@@ -80,6 +83,7 @@ def export_cases(request: ExportCases, work: Work) -> CasePage:
     return CasePage(items=[case_row(listed) for listed in rows], next=following)
 
 
+@autocommit
 def list_views(request: ListViews, work: Work) -> SavedViews:
     """List the caller's saved views at this utility and portal."""
     del request

@@ -13,15 +13,17 @@ from services.cases.contract.types.queue import QueueColumn, QueueColumns, Queue
 from services.cases.search.store import queue_counts, queue_options, saved_views
 from services.cases.store import case_types, identity
 from services.cases.store.access import side_of
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 
+@autocommit
 def get_queue_counts(request: GetQueueCounts, work: Work) -> QueueCounts:
     """Count the cases on each tab and work list in one statement, which reads no ended case."""
     del request
     return queue_counts.count(work) if side_of(work.actor) == "staff" else QueueCounts()
 
 
+@autocommit
 def get_queue_options(request: GetQueueOptions, work: Work) -> QueueOptions:
     """Return the caller's columns and saved views, and the choices of the filters.
 

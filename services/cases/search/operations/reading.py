@@ -10,9 +10,10 @@ from services.cases.domain.withheld import shown_to, withheld_from
 from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
 from services.cases.store import case_types, cases, documents, previous_firms, search
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 
+@autocommit
 def get_case(request: GetCase, work: Work) -> CaseView:
     """Return a case with its available actions, or its snapshot to a firm it was transferred from.
 
@@ -25,6 +26,7 @@ def get_case(request: GetCase, work: Work) -> CaseView:
     return VisibleCase(work, row).view()
 
 
+@autocommit
 def list_cases(request: ListCases, work: Work) -> CasePage:
     """List or search cases, for the firm's overview and the utility's queue.
 
@@ -61,6 +63,7 @@ def _matched_answers(
     return matched
 
 
+@autocommit
 def get_timeline(request: GetTimeline, work: Work) -> Timeline:
     """Return a case's history, oldest first; a previous firm sees it up to the transfer.
 

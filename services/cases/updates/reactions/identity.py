@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.contract.readers import FIRM_WRITERS
 from services.cases.contract.types.parties import FirmRef
-from services.cases.domain.roles import FIRM_WRITERS
 from services.cases.store import identity
 from services.cases.updates import batches
 from services.cases.updates.store import erasure, practice

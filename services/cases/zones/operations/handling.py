@@ -12,7 +12,6 @@ from services.cases.contract.operations.handling import AssignCase, AssignCases,
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.handovers import Handover, Handovers
 from services.cases.contract.types.parties import PersonRef
-from services.cases.domain.roles import ensure_role
 from services.cases.store import identity, zones
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -38,9 +37,8 @@ def assign_cases(request: AssignCases, work: Work) -> Handovers:
     """Assign several cases to one caseworker, or return them to the queue.
 
     Each case is checked separately, and a refused case does not block the others. Each affected
-    caseworker gets one notification. Raises RoleMissing, NoSuchCaseworker.
+    caseworker gets one notification. Raises NoSuchCaseworker.
     """
-    ensure_role(work.actor, "caseworker")
     receiver = _find_assignee(work, request.person_id)
     chosen = list(dict.fromkeys(request.case_ids))
     # Lock in id order so that concurrent bulk assignments cannot deadlock.

@@ -15,14 +15,14 @@ from services.cases.contract.operations.zones import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.zones import Caseworkers, ServiceArea, Zones, ZoneSetup
 from services.cases.contract.zone_errors import NoSuchZone, ZoneNotFound
-from services.cases.domain.roles import ensure_role
 from services.cases.domain.statuses import ENDED
 from services.cases.domain.zones import FALLBACK
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.store import identity, zones
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 
 
+@autocommit
 def list_zones(request: ListZones, work: Work) -> Zones:
     """List the utility's zones by code."""
     setups = zones.list_setups(work.session, work.actor.utility, outlines=request.outlines)
@@ -42,9 +42,8 @@ def set_zone(request: SetZone, work: Work) -> ZoneSetup:
     """Create or replace a zone. Existing cases are not rerouted; new cases are routed by the new
     areas.
 
-    Raises RoleMissing, NoSuchCaseworker, ZoneRangeTaken, Overtaken.
+    Raises NoSuchCaseworker, ZoneRangeTaken, Overtaken.
     """
-    ensure_role(work.actor, "administrator")
     utility, caseworker = work.actor.utility, request.default_caseworker
     if caseworker and identity.find_caseworker(work.session, utility, caseworker) is None:
         raise NoSuchCaseworker
@@ -61,9 +60,8 @@ def set_zone(request: SetZone, work: Work) -> ZoneSetup:
 def set_zone_contact(request: SetZoneContact, work: Work) -> ZoneSetup:
     """Set a zone's contact details, which are shown on all its cases.
 
-    Raises RoleMissing, ZoneNotFound, Overtaken.
+    Raises ZoneNotFound, Overtaken.
     """
-    ensure_role(work.actor, "editor", "administrator", "zone_operator")
     _ensure_newest(request, work)
     utility = work.actor.utility
     if not zones.update_contact(work.session, utility, request):
@@ -91,10 +89,9 @@ def route_case(request: RouteCase, work: Work) -> CaseView:
     """Route a case and its orders to another zone.
 
     A case not yet in progress gets that zone's default caseworker. Raises CaseNotFound,
-    RoleMissing, ActionNotOpen if the case has ended, NoSuchZone.
+    ActionNotOpen if the case has ended, NoSuchZone.
     """
     case = LockedCase.load(work, request.case_id)
-    ensure_role(work.actor, "caseworker", "approver", "zone_operator")
     row = case.row
     if row.status in ENDED:
         raise ActionNotOpen(action="route_case", status=row.status, reason="status")
@@ -107,6 +104,7 @@ def route_case(request: RouteCase, work: Work) -> CaseView:
     return case.view()
 
 
+@autocommit
 def list_caseworkers(request: ListCaseworkers, work: Work) -> Caseworkers:
     """List the caseworkers that a case can be assigned to, sorted by name."""
     del request

@@ -12,7 +12,7 @@ from services.chassis.i18n import as_language
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.objects import content_key
 from services.chassis.offload import outside
-from services.documents.access_requests import audit, journal, rules, store, views
+from services.documents.access_requests import audit, journal, store, views
 from services.documents.access_requests.letter import compose_answer
 from services.documents.access_requests.review import Reviewed, review
 from services.documents.contract.access_requests import (
@@ -37,7 +37,6 @@ from services.documents.model import AccessRequest, Document, RequestedDocument,
 
 def answer_access_request(request: AnswerAccessRequest, work: Work) -> AccessRequestView:
     """Freeze the letter, and each document's title, decision and redacted copy."""
-    rules.ensure_may_handle(work.actor)
     row = store.lock_open(work.session, work.actor, request.request_id)
     reviewed = review(work, row, lock=True)
     request.ensure_newest(views.version(row, reviewed))
@@ -55,7 +54,6 @@ def answer_access_request(request: AnswerAccessRequest, work: Work) -> AccessReq
 
 def open_access_letter(request: OpenAccessLetter, work: Work) -> LetterPreview:
     """Render the frozen letter, or a draft that is marked as not sent."""
-    rules.ensure_may_read(work.actor)
     row = store.find(work.session, work.actor, request.request_id)
     if row.letter is None:
         draft = _compose(work, row, review(work, row), request.note)
@@ -66,7 +64,6 @@ def open_access_letter(request: OpenAccessLetter, work: Work) -> LetterPreview:
 
 def open_access_answer(request: OpenAccessAnswer, work: Work) -> AccessAnswer:
     """Return the letter and the released files, provided that all may still be released."""
-    rules.ensure_may_read(work.actor)
     row = store.find(work.session, work.actor, request.request_id)
     if row.letter is None or row.answered_at is None:
         raise AccessRequestNotReady

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
-from services.documents.access_requests import audit, rules, store, views
+from services.documents.access_requests import audit, store, views
 from services.documents.access_requests.review import Reviewed, review
 from services.documents.catalogue import legal_bases
 from services.documents.contract.access_requests import (
@@ -30,7 +30,6 @@ EXEMPTIONS = ("redacted", "withheld")
 
 def list_requestable_documents(request: ListRequestableDocuments, work: Work) -> DocumentList:
     """List a case's accepted journal entries. Raises InvalidRequest for an unknown number."""
-    rules.ensure_may_handle(work.actor)
     rows = store.list_entries_of_case(work.session, work.actor, request.case_number)
     if rows is None:
         raise InvalidRequest(errors=[FieldError(field="case_number", code="no_case_with_number")])
@@ -40,7 +39,6 @@ def list_requestable_documents(request: ListRequestableDocuments, work: Work) ->
 
 def add_requested_documents(request: AddRequestedDocuments, work: Work) -> AccessRequestView:
     """Add the documents that the request does not have yet."""
-    rules.ensure_may_handle(work.actor)
     row = store.lock_open(work.session, work.actor, request.request_id)
     present = {item.document_id for item in store.list_items(work.session, row.id)}
     new = {*request.document_ids} - present
@@ -68,7 +66,6 @@ def add_requested_documents(request: AddRequestedDocuments, work: Work) -> Acces
 
 def decide_disclosures(request: DecideDisclosures, work: Work) -> AccessRequestView:
     """Record decisions and removals. Raises DocumentNotFound, InvalidRequest, Overtaken."""
-    rules.ensure_may_handle(work.actor)
     row = store.lock_open(work.session, work.actor, request.request_id)
     reviewed = review(work, row, lock=True)
     request.ensure_newest(views.version(row, reviewed))

@@ -6,7 +6,7 @@ from typing import Annotated, Any, ClassVar, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Lines, OneLine, Query
+from services.chassis.messages import PUBLIC, Command, Lines, OneLine, Query, firm, staff
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -20,6 +20,7 @@ from services.documents.contract.journals import JournalPage, JournalView
 from services.documents.contract.manual import PictureName, PrintedManual, PrintedPart
 from services.documents.contract.pages import MOST_PAGES, OpenedPage, PageSize
 from services.documents.contract.redaction import Redaction, RedactionMatches
+from services.documents.contract.roles import SHIELDING_ROLES
 from services.documents.contract.stored_files import StoredFiles
 from services.documents.contract.surveys import SurveyCase, SurveyMap, SurveyView
 from services.documents.contract.types import (
@@ -61,6 +62,8 @@ class StartUpload(Command[UploadView]):
     FileTypeNotAllowed.
     """
 
+    access = firm(scope="documents:write") | staff()
+
     case_id: str
     filename: str = Field(min_length=1, max_length=200)
     size: int = Field(ge=0)
@@ -81,11 +84,15 @@ class StartUpload(Command[UploadView]):
 class GetUpload(Query[UploadView]):
     """Get an upload's received parts, so that it can be resumed."""
 
+    access = firm(scope="documents:write") | staff()
+
     upload_id: str
 
 
 class CompleteUpload(Command[DocumentView]):
     """Complete an upload and quarantine the file for inspection. Raises PartsMissing."""
+
+    access = PUBLIC | firm(scope="documents:write") | staff()
 
     upload_id: str
     sha256: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
@@ -94,11 +101,23 @@ class CompleteUpload(Command[DocumentView]):
 class ListDocuments(Query[DocumentList]):
     """List a case's journal. Firms do not see internal or shielded entries. Raises CaseUnknown."""
 
+    access = firm(scope="documents:read") | staff(scope="documents:read")
+
     case_id: str
 
 
 class ListJournal(Query[JournalPage]):
     """List journal entries across the utility's cases. For staff with access to cases."""
+
+    access = staff(
+        "caseworker",
+        "approver",
+        "zone_operator",
+        "duty_officer",
+        "archivist",
+        "administrator",
+        "auditor",
+    )
 
     view: JournalView = "today"
     since: Day | None = None
@@ -121,11 +140,15 @@ class ListFirmLetters(Query[DocumentList]):
     empty list.
     """
 
+    access = firm(scope="firm:read") | staff()
+
     firm_id: str = ""
 
 
 class GetDocument(Query[DocumentView]):
     """Get a document's metadata and inspection state."""
+
+    access = firm(scope="documents:read") | staff(scope="documents:read")
 
     document_id: str
 
@@ -136,6 +159,8 @@ class OpenContent(Query[OpenDocument]):
     Raises NotAccepted.
     """
 
+    access = PUBLIC | firm(scope="documents:read") | staff(scope="documents:read")
+
     document_id: str
 
 
@@ -145,6 +170,7 @@ class OpenCaseFiles(Query[CaseFiles]):
     Receipts that have no PDF yet are rendered first. Raises CaseUnknown.
     """
 
+    access = firm(scope="documents:read") | staff()
     seconds: ClassVar[float] = 30.0
 
     case_id: str
@@ -162,6 +188,7 @@ class BindCaseFiles(Query[BoundFiles]):
     Each read is recorded in the audit log. Raises CaseUnknown, Busy, TooMuchForOnePdf.
     """
 
+    access = firm(scope="documents:read") | staff()
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 
@@ -180,6 +207,8 @@ class OpenPage(Query[OpenedPage]):
     audit log. Raises DocumentNotFound, NotAccepted.
     """
 
+    access = PUBLIC | firm(scope="documents:read") | staff()
+
     document_id: str
     page: int = Field(default=1, ge=1, le=MOST_PAGES)
     size: PageSize = "page"
@@ -188,6 +217,7 @@ class OpenPage(Query[OpenedPage]):
 class DrawPage(OpenPage):
     """Like `OpenPage`, but render the page now if it is not cached. Also raises Busy."""
 
+    access = PUBLIC | firm(scope="documents:read") | staff()
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
@@ -195,9 +225,10 @@ class DrawPage(OpenPage):
 class PreviewFirmLetter(Query[LetterPreview]):
     """Preview the letter for a decision about a firm, in the firm's language, without storing it.
 
-    For firm registrars. Raises RoleMissing, Busy.
+    For firm registrars. Raises Busy.
     """
 
+    access = staff("firm_registrar")
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
@@ -216,6 +247,7 @@ class PreviewLetter(Query[LetterPreview]):
     Raises CaseUnknown, Busy.
     """
 
+    access = staff()
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
@@ -229,6 +261,8 @@ class PreviewLetter(Query[LetterPreview]):
 class PreviewLetterText(Query[LetterText]):
     """Preview the same letter as `PreviewLetter`, as text for a web page. Raises CaseUnknown."""
 
+    access = staff()
+
     case_id: str
     event: str
     """The event's type name, as published by the cases service."""
@@ -239,6 +273,7 @@ class PreviewLetterText(Query[LetterText]):
 class PrintManual(Query[PrintedManual]):
     """Render the chapters supplied by the gateway as a PDF user manual. Raises Busy."""
 
+    access = PUBLIC
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
@@ -256,6 +291,7 @@ class PrintManual(Query[PrintedManual]):
 class CheckSurvey(Query[SurveyView]):
     """Validate a survey file without storing it. Raises FileTypeNotAllowed, FileEmpty, Busy."""
 
+    access = firm(scope="documents:read")
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
@@ -268,6 +304,8 @@ class CheckSurvey(Query[SurveyView]):
 class GetSurveyMap(Query[SurveyMap]):
     """Get a survey's points and lines. Raises DocumentNotFound, NotAccepted, NotASurvey."""
 
+    access = firm(scope="documents:read") | staff(scope="documents:read")
+
     document_id: str
 
 
@@ -277,6 +315,8 @@ class StartFirmUpload(Command[UploadView]):
     The file is completed and inspected like any upload. Raises FileEmpty, FileTooLarge,
     FileTypeNotAllowed.
     """
+
+    access = firm("firm_admin")
 
     filename: str = Field(min_length=1, max_length=200)
     size: int = Field(ge=0)
@@ -292,6 +332,8 @@ class StartPhoto(Command[UploadView]):
     CaseUnknown, FileEmpty, FileTooLarge, FileTypeNotAllowed, EnoughPhotos.
     """
 
+    access = PUBLIC
+
     reference: str = Field(pattern=r"^[AF]-[0-9A-Z]{6}$")
     filename: str = Field(min_length=1, max_length=200)
     size: int = Field(ge=0)
@@ -305,9 +347,11 @@ class StartPhoto(Command[UploadView]):
 class StartPublicFile(Command[UploadView]):
     """Start uploading an image or attachment for a page that the utility publishes. For editors.
 
-    The file is inspected like any upload, and is public while its page is. Raises RoleMissing,
-    FileEmpty, FileTooLarge, FileTypeNotAllowed.
+    The file is inspected like any upload, and is public while its page is. Raises FileEmpty,
+    FileTooLarge, FileTypeNotAllowed.
     """
+
+    access = staff("editor")
 
     kind: PublicFileKind
     filename: str = Field(min_length=1, max_length=200)
@@ -318,6 +362,8 @@ class StartPublicFile(Command[UploadView]):
 class ListLegalBases(Query[LegalBases]):
     """List the legal bases for shielding a document."""
 
+    access = staff()
+
 
 class ShieldDocument(Command[DocumentView], Shield):
     """Shield a document on a legal basis, or replace its shielding.
@@ -325,6 +371,8 @@ class ShieldDocument(Command[DocumentView], Shield):
     Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis or an end date in
     the past.
     """
+
+    access = staff(*SHIELDING_ROLES)
 
     document_id: str
     letters: list[str] | None = Field(default=None, max_length=100)
@@ -345,6 +393,8 @@ class ShieldDocument(Command[DocumentView], Shield):
 class LiftShielding(Command[DocumentView]):
     """Make a shielded document visible again. Raises DocumentNotFound, NotAccepted, NotShielded."""
 
+    access = staff(*SHIELDING_ROLES)
+
     document_id: str
     reason: Annotated[str, Field(min_length=3, max_length=1000), Lines]
 
@@ -355,6 +405,7 @@ class FindRedactionMatches(Query[RedactionMatches], Redaction):
     A phrase that does not occur has the count 0. Raises InvalidRequest for over 5,000 matches.
     """
 
+    access = staff(*SHIELDING_ROLES)
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 
@@ -362,6 +413,7 @@ class FindRedactionMatches(Query[RedactionMatches], Redaction):
 class PreviewRedaction(Query[BoundFiles], Redaction):
     """Return the PDF that `RedactDocument` would add, without adding it."""
 
+    access = staff()
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 
@@ -369,10 +421,11 @@ class PreviewRedaction(Query[BoundFiles], Redaction):
 class RedactDocument(Command[DocumentView], Redaction):
     """Add a redacted copy of a shielded PDF, which replaces it once it is inspected.
 
-    Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded, NotRedactable, Busy, and
-    InvalidRequest if nothing is to be removed, a phrase does not occur or a page does not exist.
+    Raises DocumentNotFound, NotAccepted, NotShielded, NotRedactable, Busy, and InvalidRequest if
+    nothing is to be removed, a phrase does not occur or a page does not exist.
     """
 
+    access = staff(*SHIELDING_ROLES)
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 
@@ -383,11 +436,15 @@ class RedactDocument(Command[DocumentView], Redaction):
 class SettleFollowUp(Command[DocumentView]):
     """Mark an internal document as followed up. Raises DocumentNotFound, NothingToFollowUp."""
 
+    access = staff("caseworker", "approver", "zone_operator", "archivist")
+
     document_id: str
 
 
 class GetStoredFiles(Query[StoredFiles]):
-    """Get the results of the nightly integrity check of the object store. Raises RoleMissing."""
+    """Get the results of the nightly integrity check of the object store."""
+
+    access = staff("administrator")
 
 
 class ExportMine(ExportMineRequest):

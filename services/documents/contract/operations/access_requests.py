@@ -1,6 +1,6 @@
 """RPC requests for registering and answering requests for access to documents (innsyn).
 
-All raise RoleMissing. Those that name a request raise AccessRequestNotFound, and those that change
+Those that name a request raise AccessRequestNotFound, and those that change
 one raise AccessRequestAnswered.
 """
 
@@ -10,8 +10,17 @@ from typing import Annotated, ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Edit,
+    Lines,
+    OneLine,
+    Query,
+    staff,
+)
 from services.documents.contract.access_requests import (
+    ACCESS_HANDLERS,
+    ACCESS_READERS,
     MAX_DOCUMENTS,
     AccessAnswer,
     AccessRequestDetails,
@@ -27,15 +36,21 @@ Note = Annotated[str, Field(max_length=4000), Lines]
 class RegisterAccessRequest(Command[AccessRequestView], AccessRequestDetails):
     """Register an access request."""
 
+    access = staff(*ACCESS_HANDLERS)
+
 
 class UpdateAccessRequest(Edit[AccessRequestView], AccessRequestDetails):
     """Replace the details of an open access request."""
+
+    access = staff(*ACCESS_HANDLERS)
 
     request_id: str
 
 
 class ListAccessRequests(Query[AccessRequestPage]):
     """List open access requests by deadline, or answered ones with the latest first."""
+
+    access = staff(*ACCESS_READERS)
 
     answered: bool = False
     cursor: str = ""
@@ -45,17 +60,23 @@ class ListAccessRequests(Query[AccessRequestPage]):
 class GetAccessRequest(Query[AccessRequestView]):
     """Get an access request with its documents."""
 
+    access = staff(*ACCESS_READERS)
+
     request_id: str
 
 
 class ListRequestableDocuments(Query[DocumentList]):
     """List the journal entries of a case that can be added to an access request."""
 
+    access = staff(*ACCESS_HANDLERS)
+
     case_number: Annotated[str, Field(min_length=1, max_length=100), OneLine]
 
 
 class AddRequestedDocuments(Command[AccessRequestView]):
     """Add journal entries to an access request, undecided. Raises DocumentNotFound."""
+
+    access = staff(*ACCESS_HANDLERS)
 
     request_id: str
     document_ids: list[str] = Field(min_length=1, max_length=MAX_DOCUMENTS)
@@ -67,6 +88,8 @@ class DecideDisclosures(Edit[AccessRequestView]):
     Redacting or withholding an unshielded document shields it from the public on the same basis.
     """
 
+    access = staff(*ACCESS_HANDLERS)
+
     request_id: str
     decisions: dict[str, DisclosureDecision] = Field(default={}, max_length=MAX_DOCUMENTS)
     """The decisions, keyed by document id."""
@@ -77,6 +100,8 @@ class DecideDisclosures(Edit[AccessRequestView]):
 class AnswerAccessRequest(Edit[AccessRequestView]):
     """Freeze the decisions and the answer letter. Raises AccessRequestNotReady."""
 
+    access = staff(*ACCESS_HANDLERS)
+
     request_id: str
     note: Note = ""
     """A remark in the letter. Required if the request has no documents."""
@@ -85,6 +110,7 @@ class AnswerAccessRequest(Edit[AccessRequestView]):
 class OpenAccessLetter(Query[LetterPreview]):
     """Render the answer letter, or a draft if the request is open. Raises AccessRequestNotReady."""
 
+    access = staff(*ACCESS_READERS)
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 30.0
 
@@ -99,6 +125,7 @@ class OpenAccessAnswer(Query[AccessAnswer]):
     Raises AccessRequestNotReady if the request is open, and AccessAnswerOutdated.
     """
 
+    access = staff(*ACCESS_READERS)
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 

@@ -6,9 +6,11 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, OneLine, Query
+from services.chassis.messages import Command, Edit, OneLine, Query, staff
 from services.chassis.norway import Day
 from services.documents.contract.archive import (
+    ARCHIVE_READERS,
+    ARCHIVE_ROLES,
     ArchiveHandover,
     ArchiveSettingsView,
     CaseArchive,
@@ -20,11 +22,15 @@ Name = Annotated[str, Field(max_length=200), OneLine]
 
 
 class GetArchiveSettings(Query[ArchiveSettingsView]):
-    """Return the utility's hand-over settings. Raises RoleMissing."""
+    """Return the utility's hand-over settings."""
+
+    access = staff(*ARCHIVE_READERS)
 
 
 class SetArchiveSettings(Edit[ArchiveSettingsView]):
-    """Replace the utility's hand-over settings. Raises RoleMissing, Overtaken, InvalidRequest."""
+    """Replace the utility's hand-over settings. Raises Overtaken, InvalidRequest."""
+
+    access = staff(*ARCHIVE_ROLES)
 
     since: Day | None = None
     """The first day whose entries are handed over. Null stops the hand-over."""
@@ -40,7 +46,9 @@ class SetArchiveSettings(Edit[ArchiveSettingsView]):
 
 
 class ListHandovers(Query[HandoverPage]):
-    """List the hand-overs that need attention. Raises RoleMissing, InvalidRequest."""
+    """List the hand-overs that need attention. Raises InvalidRequest."""
+
+    access = staff(*ARCHIVE_READERS)
 
     cursor: str = Field(default="", max_length=400)
     limit: int = Field(default=25, ge=1, le=100)
@@ -49,27 +57,35 @@ class ListHandovers(Query[HandoverPage]):
 class GetCaseArchive(Query[CaseArchive]):
     """Return a case's and its entries' numbers in the archive. Raises CaseUnknown."""
 
+    access = staff()
+
     case_id: str
 
 
 class ResendHandover(Command[ArchiveHandover]):
     """Send an entry again now.
 
-    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
+    Raises DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
     """
+
+    access = staff(*ARCHIVE_ROLES)
 
     document_id: str
 
 
 class ResendHandovers(Command[Requeued]):
-    """Send every refused or long-unanswered entry again. Raises RoleMissing."""
+    """Send every refused or long-unanswered entry again."""
+
+    access = staff(*ARCHIVE_ROLES)
 
 
 class ConfirmHandover(Command[ArchiveHandover]):
     """Record that a person has filed the entry, or made its change, in the archive.
 
-    Raises RoleMissing, DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
+    Raises DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
     """
+
+    access = staff(*ARCHIVE_ROLES)
 
     document_id: str
     archive_number: Annotated[str, Field(max_length=40), OneLine] = ""

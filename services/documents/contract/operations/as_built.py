@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 from services.chassis.messages.as_built import AsBuiltBasis
 from services.documents.contract.as_built import AsBuiltPackage, SurveyComparison
 
@@ -12,6 +12,7 @@ from services.documents.contract.as_built import AsBuiltPackage, SurveyCompariso
 class CompareSurvey(Query[SurveyComparison]):
     """Compare the survey files that the caller may read with the permit. Raises Busy."""
 
+    access = firm(scope="documents:read") | staff(scope="documents:read")
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 
@@ -25,6 +26,7 @@ class OpenAsBuiltPackage(Query[AsBuiltPackage]):
     Each read is recorded in the audit log. Raises NoAsBuiltData, NotAccepted, Busy.
     """
 
+    access = firm(scope="documents:read") | staff(scope="documents:read")
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 

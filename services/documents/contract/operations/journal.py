@@ -6,9 +6,10 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, OneLine, Query
+from services.chassis.messages import PUBLIC, Command, Edit, OneLine, Query, staff
 from services.chassis.norway import Day
 from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
+from services.documents.contract.roles import SHIELDING_ROLES
 from services.documents.contract.types import DocumentView
 
 _TypeCodes = Annotated[
@@ -18,6 +19,8 @@ _TypeCodes = Annotated[
 
 class CorrectEntry(Command[DocumentView]):
     """Correct a journal entry. Omitted fields are unchanged; old values are retained."""
+
+    access = staff(*SHIELDING_ROLES)
 
     document_id: str
     title: Annotated[str, Field(min_length=3, max_length=200), OneLine] | None = None
@@ -29,9 +32,13 @@ class CorrectEntry(Command[DocumentView]):
 class GetPublicJournalSettings(Query[PublicJournalSettings]):
     """Get which entries the utility publishes."""
 
+    access = staff("archivist", "administrator")
+
 
 class SetPublicJournal(Edit[PublicJournalSettings]):
     """Switch the public journal on or off. For archivists and administrators."""
+
+    access = staff("archivist", "administrator")
 
     since: Day | None
     """The first day whose entries are published. None switches the public journal off."""
@@ -45,6 +52,8 @@ class SetPublicJournal(Edit[PublicJournalSettings]):
 
 class ListPublicJournal(Query[PublicJournalPage]):
     """List a utility's published entries, newest first, with shielded text masked."""
+
+    access = PUBLIC
 
     utility: str = Field(max_length=100)
     since: Day | None = None

@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Message, Query
+from services.chassis.messages import Message, Query, staff
 
 MAX_LAYER_BYTES = 100 * 1024 * 1024
 MAX_LAYER_OBJECTS = 500_000
@@ -34,12 +34,13 @@ class LayerReading(Message):
 
 
 class ReadLayerFile(Query[LayerReading]):
-    """Read the pipes or areas in a GeoJSON, SOSI, GeoPackage or ZIP file (administrator).
+    """Read the pipes or areas in a GeoJSON, SOSI, GeoPackage or ZIP file.
 
     The objects are stored as lines of JSON. The first line is the reply, and each further line is a
     list of the cases service's `LayerObject`.
     """
 
+    access = staff("administrator")
     heavy = True
     seconds = 200.0
 

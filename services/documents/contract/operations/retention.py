@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, OneLine, Query
+from services.chassis.messages import Command, OneLine, Query, staff
 from services.documents.contract.retention import Disposals, RetentionRules
 
 RULE_EDITORS = ("archivist", "administrator")
@@ -16,9 +16,13 @@ RULE_READERS = (*RULE_EDITORS, "auditor")
 class ListRetentionRules(Query[RetentionRules]):
     """List the utility's proposed rules and rules in force."""
 
+    access = staff(*RULE_READERS)
+
 
 class ProposeRetentionRule(Command[RetentionRules]):
     """Propose a rule for a case type, replacing any proposal. It has no effect until approved."""
+
+    access = staff(*RULE_EDITORS)
 
     type: str = Field(pattern="^[A-Za-z0-9_-]{1,40}$")
     years: int = Field(ge=1, le=100)
@@ -30,17 +34,23 @@ class ProposeRetentionRule(Command[RetentionRules]):
 class ApproveRetentionRule(Command[RetentionRules]):
     """Approve another person's proposal, which replaces the type's rule in force."""
 
+    access = staff(*RULE_EDITORS)
+
     rule_id: str
 
 
 class EndRetentionRule(Command[RetentionRules]):
     """Withdraw a proposal or end a rule. One person is enough, since nothing is deleted."""
 
+    access = staff(*RULE_EDITORS)
+
     rule_id: str
 
 
 class ListDisposals(Query[Disposals]):
     """List the cases that were disposed of, newest first."""
+
+    access = staff(*RULE_READERS)
 
     cursor: str = ""
     limit: int = Field(default=50, ge=1, le=100)

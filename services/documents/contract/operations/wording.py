@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Query
+from services.chassis.messages import Query, staff
 from services.chassis.messages.wording import (
     GetWordingRequest,
     PreviewWordingRequest,
@@ -13,7 +13,9 @@ from services.documents.contract.wording import LetterWordings
 
 
 class ListLetterWordings(Query[LetterWordings]):
-    """List the letters that can be reworded (administrator)."""
+    """List the letters that can be reworded."""
+
+    access = staff("administrator")
 
 
 class GetLetterWording(GetWordingRequest):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.chassis.messages import RoleMissing
 from services.chassis.objects import MovingStore
 from services.documents.contract.operations import GetStoredFiles
 from services.documents.contract.stored_files import FaultyFile, StoredFiles
@@ -15,10 +14,8 @@ from services.documents.store.files import objects
 
 
 def get_stored_files(request: GetStoredFiles, work: Work) -> StoredFiles:
-    """Return the inspector's integrity findings and migration progress. Raises RoleMissing."""
+    """Return the inspector's integrity findings and migration progress."""
     del request
-    if not work.actor.has("administrator"):
-        raise RoleMissing(needs=["administrator"])
     check = work.session.get(StoreCheck, 1)
     moving = check if isinstance(objects(), MovingStore) else None
     faulty, unsent = stored_files.faulty_documents(work.session, work.actor)

@@ -19,9 +19,10 @@ from services.documents.contract.operations import (
     StartUpload,
 )
 from services.documents.contract.parts import MOST_PHOTO_BYTES, part_count
+from services.documents.contract.roles import SHIELDING_ROLES
 from services.documents.contract.types import DocumentView, Entry, UploadView
 from services.documents.domain import anonymous_quota, case_rules
-from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
+from services.documents.domain.shielding import ensure_not_past
 from services.documents.files.intake import create_upload, quarantine
 from services.documents.files.store import uploads
 from services.documents.model import Document, Upload
@@ -56,8 +57,6 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
 
 def start_firm_upload(request: StartFirmUpload, work: Work) -> UploadView:
     """Start an upload to the firm's folder at the utility. It is inspected like a case's files."""
-    if not work.actor.has("firm_admin") or not work.actor.firm_id:
-        raise RoleMissing
     folder = cases.lock_folder(work.session, work.actor.firm_id, work.actor.utility)
     return create_upload(work, folder.case_id, request, sha256=request.sha256)
 
@@ -94,12 +93,10 @@ def start_photo(request: StartPhoto, work: Work) -> UploadView:
 
 
 def start_public_file(request: StartPublicFile, work: Work) -> UploadView:
-    """Start an upload to the utility's public folder. Raises RoleMissing.
+    """Start an upload to the utility's public folder.
 
     Only editors see the file until its page is published.
     """
-    if work.actor.audience != "operator" or not work.actor.has("editor"):
-        raise RoleMissing(needs="editor")
     folder = cases.lock_public_folder(work.session, work.actor.utility)
     return create_upload(
         work,
@@ -144,12 +141,12 @@ def _validate_entry(work: Work, case_id: str, entry: Entry) -> Entry:
     if work.actor.audience == "contractor":
         raise RoleMissing
     if entry.shield is not None:
-        ensure_may_shield(work.actor)
+        work.actor.ensure_role(*SHIELDING_ROLES)
         legal_bases.ensure_offered(entry.shield.basis, "entry.shield.basis")
         ensure_not_past(entry.shield.ends_on, work.now, "entry.shield.ends_on")
     if entry.redacts is None:
         return entry
-    ensure_may_shield(work.actor)
+    work.actor.ensure_role(*SHIELDING_ROLES)
     original = documents.find_shielded(work.session, work.actor, case_id, entry.redacts)
     own = {"journal_type": documents.redacted_copy_type(original), "dated_on": original.dated_on}
     return entry.model_copy(update=own)

@@ -10,7 +10,6 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.documents.contract.errors import NotAnEntry
 from services.documents.contract.operations.journal import CorrectEntry
 from services.documents.contract.types import CorrectedField, DocumentView
-from services.documents.domain.shielding import ensure_may_shield
 from services.documents.journal import corrections
 from services.documents.journal.locked_document import LockedDocument
 
@@ -19,10 +18,9 @@ def correct_entry(request: CorrectEntry, work: Work) -> DocumentView:
     """Correct an entry's title, correspondent or date. Its file and numbers never change.
 
     The audit log names the fields but not their values, which may be shielded. Raises
-    DocumentNotFound, RoleMissing, NotAnEntry, and InvalidRequest for a future date or no change.
+    DocumentNotFound, NotAnEntry, and InvalidRequest for a future date or no change.
     """
     document = LockedDocument.load(work, request.document_id)
-    ensure_may_shield(work.actor)
     row = document.row
     if row.journal_number is None or row.redacts:
         raise NotAnEntry

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.db.work import Work
-from services.chassis.messages import RoleMissing
+from services.chassis.db.work import Work, autocommit
 from services.chassis.objects import content_key
 from services.documents.catalogue import kinds
 from services.documents.contract.errors import DocumentNotFound, NotAccepted
@@ -18,6 +17,7 @@ from services.documents.contract.operations import (
     OpenContent,
     SettleFollowUp,
 )
+from services.documents.contract.roles import SHIELDING_ROLES
 from services.documents.contract.types import (
     CaseFile,
     CaseFiles,
@@ -26,8 +26,6 @@ from services.documents.contract.types import (
     NamingLetter,
     OpenDocument,
 )
-from services.documents.domain.case_rules import STAFF_ROLES
-from services.documents.domain.shielding import SHIELDING_ROLES
 from services.documents.journal.corrections import list_corrections
 from services.documents.journal.locked_document import LockedDocument, record_read
 from services.documents.journal.store import journals, repetitions
@@ -37,6 +35,7 @@ from services.documents.store import cases, documents
 from services.documents.store.bundles import select_bundle
 
 
+@autocommit
 def list_documents(request: ListDocuments, work: Work) -> DocumentList:
     """List a case's journal, oldest first. Raises CaseUnknown.
 
@@ -136,9 +135,7 @@ def _open(work: Work, row: Document) -> None:
 
 
 def settle_follow_up(request: SettleFollowUp, work: Work) -> DocumentView:
-    """Mark a document as followed up. Raises DocumentNotFound, RoleMissing, NothingToFollowUp."""
+    """Mark a document as followed up. Raises DocumentNotFound, NothingToFollowUp."""
     document = LockedDocument.load(work, request.document_id)
-    if not work.actor.has(*STAFF_ROLES):
-        raise RoleMissing
     document.settle_follow_up()
     return document.view()

@@ -11,7 +11,7 @@ from services.documents.contract.operations import (
     ShieldDocument,
 )
 from services.documents.contract.types import DocumentView, LegalBases, LegalBasis, Shield
-from services.documents.domain.shielding import ensure_may_shield, ensure_not_past
+from services.documents.domain.shielding import ensure_not_past
 from services.documents.journal import letter_shielding
 from services.documents.journal.locked_document import LockedDocument
 
@@ -38,11 +38,10 @@ def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
 def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
     """Shield a document and the documents that reveal it, or update its shielding.
 
-    Raises DocumentNotFound, RoleMissing, NotAccepted, and InvalidRequest for an unknown basis, a
-    past end date, or a document already sent to the firm unless `sure` is set.
+    Raises DocumentNotFound, NotAccepted, and InvalidRequest for an unknown basis, a past end date,
+    or a document already sent to the firm unless `sure` is set.
     """
     document = LockedDocument.load(work, request.document_id)
-    ensure_may_shield(work.actor)
     document.ensure_accepted()
     legal_bases.ensure_offered(request.basis, "basis")
     ensure_not_past(request.ends_on, work.now, "ends_on")
@@ -58,10 +57,9 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
 def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
     """Lift a document's shielding, and that of the letters shielded because of it.
 
-    Raises DocumentNotFound, RoleMissing, NotAccepted, NotShielded.
+    Raises DocumentNotFound, NotAccepted, NotShielded.
     """
     document = LockedDocument.load(work, request.document_id)
-    ensure_may_shield(work.actor)
     document.ensure_accepted()
     letter_shielding.end(document, "lifted", work.actor, request.reason)
     letter_shielding.relax_letters(work, document.row.case_id, "lifted", work.actor, request.reason)

@@ -7,7 +7,7 @@ import base64
 from services.cases.contract.types.parties import FirmRef
 from services.chassis.db.wording import wording_at
 from services.chassis.db.work import Work
-from services.chassis.messages import FieldError, InvalidRequest, RoleMissing
+from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.offload import outside
 from services.documents.contract.operations import (
     PreviewFirmLetter,
@@ -37,9 +37,7 @@ def preview_letter_text(request: PreviewLetterText, work: Work) -> LetterText:
 
 
 def preview_firm_letter(request: PreviewFirmLetter, work: Work) -> LetterPreview:
-    """Render a preview of a decision about a firm, signed by the caller. Raises RoleMissing."""
-    if not work.actor.has("firm_registrar"):
-        raise RoleMissing
+    """Render a preview of a decision about a firm, signed by the caller."""
     firm = FirmRef(firm_id=request.firm_id, name=request.name, orgnr=request.orgnr)
     content = firm_decision(
         firm, request.decision, request.words, signed_by=work.actor.name, dated=work.now

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.db.wording import Wordings, current_wordings, ensure_administrator
+from services.chassis.db.wording import Wordings, current_wordings
 from services.chassis.db.work import Work
 from services.chassis.messages.wording import Wording, WordingPreview, WordingSample
 from services.documents.contract.operations.wording import (
@@ -22,9 +22,8 @@ WORDINGS = Wordings(LetterWording, editable_texts)
 
 
 def list_letter_wordings(request: ListLetterWordings, work: Work) -> LetterWordings:
-    """List the kinds of letter and where they are reworded. Raises RoleMissing."""
+    """List the kinds of letter and where they are reworded."""
     del request
-    ensure_administrator(work)
     own = current_wordings(work.session, work.actor.utility)
     return LetterWordings(
         items=[LetterSummary(key=kind, reworded=list(own.get(kind, ()))) for kind in CONTENTS]
@@ -32,13 +31,13 @@ def list_letter_wordings(request: ListLetterWordings, work: Work) -> LetterWordi
 
 
 def get_letter_wording(request: GetLetterWording, work: Work) -> Wording:
-    """Return a letter's wording. Raises RoleMissing, WordingNotFound."""
+    """Return a letter's wording. Raises WordingNotFound."""
     return WORDINGS.get(request, work)
 
 
 def preview_letter_wording(request: PreviewLetterWording, work: Work) -> WordingPreview:
-    """Compose samples with unsaved texts. Raises RoleMissing, WordingNotFound, InvalidRequest."""
-    texts = WORDINGS.check(request, work)
+    """Compose samples with unsaved texts. Raises WordingNotFound, InvalidRequest."""
+    texts = WORDINGS.check(request)
     utility = work.session.get(Utility, work.actor.utility)
     letters = letters_showing(request.key, request.language, utility.name if utility else "", texts)
     return WordingPreview(
@@ -50,7 +49,7 @@ def preview_letter_wording(request: PreviewLetterWording, work: Work) -> Wording
 
 
 def save_letter_wording(request: SaveLetterWording, work: Work) -> Wording:
-    """Save a new version. Raises RoleMissing, WordingNotFound, InvalidRequest, Overtaken."""
+    """Save a new version. Raises WordingNotFound, InvalidRequest, Overtaken."""
     return WORDINGS.save(request, work)
 
 

@@ -6,16 +6,11 @@ from services.chassis.db import trail
 from services.chassis.db.work import Work
 from services.chassis.messages.trail import TrailPage
 from services.identity.contract.operations.trail import ListTrail
-from services.identity.domain.roles import ensure_may_read_staff
 from services.identity.people.store.audit_log import chain_names
 
 
 def list_trail(request: ListTrail, work: Work) -> TrailPage:
-    """List the utility's audit log, newest first, and record the search itself in the log.
-
-    Raises RoleMissing.
-    """
-    ensure_may_read_staff(work.actor)
+    """List the utility's audit log, newest first, and record the search itself in the log."""
     found = TrailPage(items=[], chains=[], next=None)
     if request.service in (None, "identity"):
         found = trail.page(work.session, work.actor.utility, request, chain_names)

@@ -45,7 +45,6 @@ from services.identity.contract.types.invitations import (
     JoiningStep,
     OpenInvitation,
 )
-from services.identity.domain.roles import ensure_administrator, ensure_may_administer_users
 from services.identity.login.phone_code import PhoneCode
 from services.identity.login.rules.passwords import validate_password
 from services.identity.model.firms import FirmAtUtility
@@ -53,7 +52,6 @@ from services.identity.model.people import Invitation
 from services.identity.people.caller import (
     ensure_not_on_hold,
     ensure_owner,
-    ensure_stepped_up,
     sso_only_utility,
 )
 from services.identity.people.views import warnings_of
@@ -64,11 +62,9 @@ from services.identity.store import firms, hashing, invitations, people, sends, 
 def invite_user(request: InviteUser, work: Work) -> InvitationRow:
     """Email a 48-hour invitation to a firm, without revealing whether the address has an account.
 
-    Raises RoleMissing, StepUpNeeded, OnHold, FirmNotFound, NotApprovedYet, FirmNotOpen,
-    AlreadyMember, TooManySends.
+    Raises OnHold, FirmNotFound, NotApprovedYet, FirmNotOpen, AlreadyMember, TooManySends.
     """
     firm = _inviting_firm(work, request.firm_id)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     if users.is_member(work.session, request.email, firm.firm_id, firm.utility):
         raise AlreadyMember
@@ -78,10 +74,8 @@ def invite_user(request: InviteUser, work: Work) -> InvitationRow:
 def invite_staff(request: InviteStaff, work: Work) -> InvitationRow:
     """Email a 48-hour invitation to join the utility's staff.
 
-    Raises RoleMissing, StepUpNeeded, OnHold, AlreadyMember, TooManySends.
+    Raises OnHold, AlreadyMember, TooManySends.
     """
-    ensure_administrator(work.actor)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     if staff.is_staff(work.session, request.email, work.actor.utility):
         raise AlreadyMember
@@ -91,13 +85,12 @@ def invite_staff(request: InviteStaff, work: Work) -> InvitationRow:
 def list_invitations(request: ListInvitations, work: Work) -> InvitationPage:
     """List invitations, newest first.
 
-    Staff invitations require a utility administrator. Raises RoleMissing.
+    Staff invitations require a utility administrator.
     """
     actor = work.actor
-    ensure_may_administer_users(actor)
     firm_id = actor.firm_id if actor.audience == "contractor" else request.firm_id
     if not firm_id:
-        ensure_administrator(actor)
+        actor.ensure_role("administrator")
     found = invitations.page(
         work.session, actor.utility, firm_id or None, before=request.cursor, limit=request.limit + 1
     )
@@ -111,7 +104,7 @@ def list_invitations(request: ListInvitations, work: Work) -> InvitationPage:
 def withdraw_invitation(request: WithdrawInvitation, work: Work) -> InvitationRow:
     """Withdraw an invitation, invalidating its link.
 
-    Raises RoleMissing, InvitationNotFound, InvitationNotOpen.
+    Raises InvitationNotFound, InvitationNotOpen.
     """
     invitation = _lock_invitation(work, request.invitation_id)
     invitation.withdrawn_at = work.now
@@ -122,7 +115,7 @@ def withdraw_invitation(request: WithdrawInvitation, work: Work) -> InvitationRo
 def resend_invitation(request: ResendInvitation, work: Work) -> InvitationRow:
     """Send a new 48-hour link for an open or expired invitation, invalidating the old link.
 
-    Raises RoleMissing, InvitationNotFound, InvitationNotOpen, FirmNotOpen, TooManySends.
+    Raises InvitationNotFound, InvitationNotOpen, FirmNotOpen, TooManySends.
     """
     invitation = _lock_invitation(work, request.invitation_id)
     pause = timedelta(seconds=identity_settings().resend_seconds)
@@ -236,7 +229,6 @@ def _inviting_firm(work: Work, firm_id: str) -> FirmAtUtility:
     Invitations are sent in the utility's name, so an unapproved firm cannot send any. Staff may
     invite users to a firm that is awaiting approval.
     """
-    ensure_may_administer_users(work.actor)
     by_firm = work.actor.audience == "contractor"
     own = work.actor.firm_id if by_firm else firm_id
     _, known = firms.get(work.session, own, work.actor.utility)
@@ -257,11 +249,10 @@ def _invite(
 def _lock_invitation(work: Work, invitation_id: str) -> Invitation:
     """Lock an invitation that the caller administers and that is neither accepted nor withdrawn."""
     actor = work.actor
-    ensure_may_administer_users(actor)
     own_firm = actor.firm_id if actor.audience == "contractor" else None
     invitation = invitations.lock(work.session, invitation_id, actor.utility, firm_id=own_firm)
     if invitation.firm_id is None:
-        ensure_administrator(actor)
+        actor.ensure_role("administrator")
     state = invitation_row(work, invitation).state
     if state in ("accepted", "withdrawn"):
         raise InvitationNotOpen(state=state)

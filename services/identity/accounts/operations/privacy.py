@@ -16,7 +16,7 @@ from services.identity.contract.types.privacy import (
 )
 from services.identity.people.access_changes import end_all_memberships
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_owner, ensure_stepped_up
+from services.identity.people.caller import ensure_not_on_hold, ensure_owner
 from services.identity.people.store import personal_data
 from services.identity.store import people
 
@@ -91,11 +91,10 @@ def erase_me(request: EraseMe, work: Work) -> Nothing:
     """Permanently erase the caller's account.
 
     Memberships are ended first, so that no firm or utility loses its last administrator. Raises
-    StepUpNeeded, OnHold, LastAdministrator.
+    OnHold, LastAdministrator.
     """
     del request
     ensure_owner(work)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     end_all_memberships(work, work.actor.user_id)
     Account.lock(work, work.actor.user_id).erase(work.actor.utility)

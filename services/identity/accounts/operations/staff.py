@@ -30,21 +30,18 @@ from services.identity.contract.types.users import (
 )
 from services.identity.domain.roles import (
     PHONE_RELEASE_LIFETIME,
-    ensure_administrator,
-    ensure_may_read_staff,
     ensure_not_self,
 )
 from services.identity.model.people import PhoneRelease
 from services.identity.people.access_changes import edit_staff_position
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.caller import ensure_not_on_hold
 from services.identity.people.views import next_cursor, staff_row
 from services.identity.store import staff
 
 
 def list_staff(request: ListStaff, work: Work) -> StaffPage:
-    """List staff by name, for administrators and auditors. Raises RoleMissing."""
-    ensure_may_read_staff(work.actor)
+    """List staff by name, for administrators and auditors."""
     wanted = staff.Filters(
         q=request.q, person_id=request.person_id, role=request.role, state=request.state
     )
@@ -60,8 +57,7 @@ def list_staff(request: ListStaff, work: Work) -> StaffPage:
 
 
 def list_roles_on_day(request: ListRolesOnDay, work: Work) -> RolesOnDay:
-    """List the staff roles that were held at any time of a day. Raises RoleMissing."""
-    ensure_may_read_staff(work.actor)
+    """List the staff roles that were held at any time of a day."""
     day = request.day or work.now.astimezone(OSLO).date()
     held = [
         each
@@ -75,10 +71,9 @@ def list_roles_on_day(request: ListRolesOnDay, work: Work) -> RolesOnDay:
 def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
     """Replace a staff member's roles, effective from their next session check.
 
-    Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
+    Raises OnHold, UserNotFound, LastAdministrator, Overtaken.
     """
     editor = edit_staff_position(work, request.person_id)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     request.ensure_newest(staff_row(editor.member).version)
     editor.set_roles(request.roles)
@@ -88,7 +83,7 @@ def change_staff_roles(request: ChangeStaffRoles, work: Work) -> StaffRow:
 def lock_staff(request: LockStaff, work: Work) -> StaffRow:
     """Lock a staff member out of the utility and end all their sessions.
 
-    Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
+    Raises UserNotFound, OwnAccount, LastAdministrator.
     """
     editor = edit_staff_position(work, request.person_id)
     ensure_not_self(work.actor, request.person_id)
@@ -97,7 +92,7 @@ def lock_staff(request: LockStaff, work: Work) -> StaffRow:
 
 
 def unlock_staff(request: UnlockStaff, work: Work) -> StaffRow:
-    """Restore a locked staff member's access. Raises RoleMissing, UserNotFound."""
+    """Restore a locked staff member's access. Raises UserNotFound."""
     editor = edit_staff_position(work, request.person_id)
     editor.unlock()
     return staff_row(editor.member)
@@ -106,7 +101,7 @@ def unlock_staff(request: UnlockStaff, work: Work) -> StaffRow:
 def remove_staff(request: RemoveStaff, work: Work) -> Nothing:
     """Remove a person from the staff without deleting the account.
 
-    Raises RoleMissing, UserNotFound, OwnAccount, LastAdministrator.
+    Raises UserNotFound, OwnAccount, LastAdministrator.
     """
     editor = edit_staff_position(work, request.person_id)
     ensure_not_self(work.actor, request.person_id)
@@ -118,10 +113,9 @@ def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneR
     """Request removal of a staff member's lost phone, recording how their identity was verified.
 
     The staff member is notified at once by email and phone. Nothing changes until a second
-    administrator confirms. Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, OwnAccount.
+    administrator confirms. Raises OnHold, UserNotFound, OwnAccount.
     """
     person = edit_staff_position(work, request.person_id).person
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     ensure_not_self(work.actor, request.person_id)
     release = PhoneRelease(
@@ -145,12 +139,8 @@ def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneR
 
 
 def list_staff_phone_releases(request: ListStaffPhoneReleases, work: Work) -> PhoneReleases:
-    """List lost-phone requests awaiting a second administrator, oldest first.
-
-    Raises RoleMissing.
-    """
+    """List lost-phone requests awaiting a second administrator, oldest first."""
     del request
-    ensure_administrator(work.actor)
     waiting = staff.waiting_phone_releases(work.session, work.actor.utility, work.now)
     return PhoneReleases(
         items=[_release_row(release, name, work.actor.user_id) for release, name in waiting]
@@ -160,11 +150,9 @@ def list_staff_phone_releases(request: ListStaffPhoneReleases, work: Work) -> Ph
 def confirm_staff_phone_release(request: ConfirmStaffPhoneRelease, work: Work) -> Nothing:
     """Confirm a lost-phone request as the second administrator, removing the old mobile number.
 
-    Raises RoleMissing, StepUpNeeded, OnHold, ReleaseNotFound, OwnAccount if the caller is the
-    requester or the phone's owner, and UserNotFound if the owner has left the staff.
+    Raises OnHold, ReleaseNotFound, OwnAccount if the caller is the requester or the phone's owner,
+    and UserNotFound if the owner has left the staff.
     """
-    ensure_administrator(work.actor)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     release = staff.lock_phone_release(
         work.session, request.release_id, work.actor.utility, work.now

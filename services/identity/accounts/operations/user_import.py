@@ -17,21 +17,17 @@ from services.identity.contract.types.user_import import (
     LineProblem,
 )
 from services.identity.domain import user_file
-from services.identity.domain.roles import ensure_administrator
 from services.identity.model.people import Membership, Person
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.caller import ensure_not_on_hold
 from services.identity.store import firms, people, users
 
 
 def import_users(request: ImportUsers, work: Work) -> ImportReport:
     """Import users row by row; invalid rows are reported and the rest are applied.
 
-    Never overwrites values that users set themselves. Raises RoleMissing, StepUpNeeded, OnHold,
-    UnreadableFile.
+    Never overwrites values that users set themselves. Raises OnHold, UnreadableFile.
     """
-    ensure_administrator(work.actor)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     lines = user_file.read(request.content, request.options)
     with work.savepoint(undo=request.dry_run):  # a dry run is rolled back

@@ -17,18 +17,17 @@ from services.identity.contract.operations.users import (
     UnlockUser,
 )
 from services.identity.contract.types.users import UserPage, UserRow
-from services.identity.domain.roles import ensure_may_read_users, ensure_not_self
+from services.identity.domain.roles import ensure_not_self
 from services.identity.people.access_changes import MembershipEditor, edit_firm_membership
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.caller import ensure_not_on_hold
 from services.identity.people.views import next_cursor, user_row
 from services.identity.store import staff, users
 
 
 def list_users(request: ListUsers, work: Work) -> UserPage:
-    """List users by name. A firm administrator sees only their own firm. Raises RoleMissing."""
+    """List users by name. A firm administrator sees only their own firm."""
     actor = work.actor
-    ensure_may_read_users(actor)
     wanted = users.Filters(
         q=request.q,
         firm_id=actor.firm_id if actor.audience == "contractor" else request.firm_id,
@@ -50,10 +49,9 @@ def list_users(request: ListUsers, work: Work) -> UserPage:
 def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:
     """Replace a user's roles in the firm, effective from their next session check.
 
-    Raises RoleMissing, StepUpNeeded, OnHold, UserNotFound, LastAdministrator, Overtaken.
+    Raises OnHold, UserNotFound, LastAdministrator, Overtaken.
     """
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     request.ensure_newest(user_row(editor.member).version)
     editor.set_roles(request.roles)
@@ -63,8 +61,8 @@ def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:
 def lock_user(request: LockUser, work: Work) -> UserRow:
     """Lock a user out of the firm and end all their sessions.
 
-    Only the utility may lock a firm's last administrator. Raises RoleMissing, UserNotFound,
-    OwnAccount, LastAdministrator.
+    Only the utility may lock a firm's last administrator. Raises UserNotFound, OwnAccount,
+    LastAdministrator.
     """
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_not_self(work.actor, request.person_id)
@@ -73,14 +71,14 @@ def lock_user(request: LockUser, work: Work) -> UserRow:
 
 
 def end_remembered_sessions(request: EndRememberedSessions, work: Work) -> UserRow:
-    """Log a user out of every remembered device. Raises RoleMissing, UserNotFound."""
+    """Log a user out of every remembered device. Raises UserNotFound."""
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     Account(work, editor.person).end_remembered_sessions()
     return user_row(editor.member)
 
 
 def unlock_user(request: UnlockUser, work: Work) -> UserRow:
-    """Restore a locked user's access to the firm. Raises RoleMissing, UserNotFound."""
+    """Restore a locked user's access to the firm. Raises UserNotFound."""
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     editor.unlock()
     return user_row(editor.member)
@@ -90,7 +88,7 @@ def remove_user(request: RemoveUser, work: Work) -> Nothing:
     """Remove a user from the firm.
 
     The account is retained, since other firms and signed documents may refer to it. Raises
-    RoleMissing, UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
+    UserNotFound, OwnAccount (use `leave_firm` instead), LastAdministrator.
     """
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     ensure_not_self(work.actor, request.person_id)
@@ -113,11 +111,10 @@ def release_phone(request: ReleasePhone, work: Work) -> UserRow:
 
     Refused if the user is also utility staff, since a firm could otherwise gain access to the
     operator portal. A firm cannot do it for a user of several firms, since any inviter could
-    otherwise remove the factor that protects the other firms. Raises RoleMissing, StepUpNeeded,
-    OnHold, UserNotFound, OwnAccount, TwoPersonsNeeded, InOtherFirms.
+    otherwise remove the factor that protects the other firms. Raises OnHold, UserNotFound,
+    OwnAccount, TwoPersonsNeeded, InOtherFirms.
     """
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     ensure_not_self(work.actor, request.person_id)
     if staff.is_staff_anywhere(work.session, request.person_id):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import PUBLIC, Command, Nothing, Query, firm
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.login import OpenedSession
@@ -21,6 +21,7 @@ class BeginAnsattportenLogin(Command[SentToProvider]):
     Raises NoAnsattporten, AnsattportenUnavailable.
     """
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     seconds: ClassVar[float] = 8.0
     utility: str
@@ -34,6 +35,7 @@ class CompleteAnsattportenLogin(Command[OpenedSession]):
     NotInRepresentedFirm, BlockedByFirm, LoginNotAllowed.
     """
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     seconds: ClassVar[float] = 12.0
     callback: ProviderCallback
@@ -46,6 +48,7 @@ class GetAnsattportenLogout(Query[ProviderLogout]):
     Raises NoAnsattporten, AnsattportenUnavailable.
     """
 
+    access = PUBLIC
     seconds: ClassVar[float] = 8.0
     utility: str
 
@@ -53,9 +56,11 @@ class GetAnsattportenLogout(Query[ProviderLogout]):
 class BeginAnsattportenLink(Command[SentToProvider]):
     """Start linking the caller's account, and return the URL to redirect to.
 
-    Raises StepUpNeeded, OnHold, NoAnsattporten, AnsattportenUnavailable.
+    Raises OnHold, NoAnsattporten, AnsattportenUnavailable.
     """
 
+    access = firm()
+    step_up = "own_factor"
     secret_reply: ClassVar[bool] = True
     seconds: ClassVar[float] = 8.0
     utility: str
@@ -68,9 +73,13 @@ class CompleteAnsattportenLink(Command[Nothing]):
     Raises LoginExpired, AnsattportenDenied, AnsattportenUnavailable, AnsattportenInUse.
     """
 
+    access = firm()
     seconds: ClassVar[float] = 12.0
     callback: ProviderCallback
 
 
 class UnlinkAnsattporten(Command[Nothing]):
-    """Remove the caller's links to Ansattporten. Raises StepUpNeeded, FactorNotFound."""
+    """Remove the caller's links to Ansattporten. Raises FactorNotFound."""
+
+    access = firm()
+    step_up = "own_factor"

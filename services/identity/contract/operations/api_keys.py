@@ -6,7 +6,7 @@ from typing import Annotated, ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.messages import PUBLIC, Command, Nothing, OneLine, Query, firm, staff
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.api_keys import ApiKeys, ApiScope, NewApiKey, UtilityScope
 from services.identity.contract.types.enums import SecretText
@@ -16,9 +16,11 @@ from services.identity.contract.types.login import CheckedSession
 class CreateApiKey(Command[NewApiKey]):
     """Create an API key for the current firm and utility (firm administrator, with step-up).
 
-    Raises StepUpNeeded, FirmNotOpen, TooManyApiKeys.
+    Raises FirmNotOpen, TooManyApiKeys.
     """
 
+    access = firm("firm_admin")
+    step_up = "any_factor"
     secret_reply: ClassVar[bool] = True
     name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
     scopes: Annotated[list[ApiScope], Field(min_length=1, max_length=10)]
@@ -26,11 +28,15 @@ class CreateApiKey(Command[NewApiKey]):
 
 
 class ListApiKeys(Query[ApiKeys]):
-    """List the firm's active API keys (firm administrator)."""
+    """List the firm's active API keys."""
+
+    access = firm("firm_admin")
 
 
 class RevokeApiKey(Command[Nothing]):
-    """Revoke an API key immediately (firm administrator). Raises ApiKeyNotFound."""
+    """Revoke an API key immediately. Raises ApiKeyNotFound."""
+
+    access = firm("firm_admin")
 
     key_id: str
 
@@ -38,9 +44,11 @@ class RevokeApiKey(Command[Nothing]):
 class CreateUtilityKey(Command[NewApiKey]):
     """Create an API key for one of the utility's own systems (administrator, with step-up).
 
-    Raises StepUpNeeded, TooManyApiKeys.
+    Raises TooManyApiKeys.
     """
 
+    access = staff("administrator")
+    step_up = "any_factor"
     secret_reply: ClassVar[bool] = True
     name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
     scopes: Annotated[list[UtilityScope], Field(min_length=1, max_length=10)]
@@ -48,17 +56,23 @@ class CreateUtilityKey(Command[NewApiKey]):
 
 
 class ListUtilityKeys(Query[ApiKeys]):
-    """List the utility's own active API keys (administrator, auditor)."""
+    """List the utility's own active API keys."""
+
+    access = staff("administrator", "auditor")
 
 
 class RevokeUtilityKey(Command[Nothing]):
-    """Revoke one of the utility's own API keys (administrator). Raises ApiKeyNotFound."""
+    """Revoke one of the utility's own API keys. Raises ApiKeyNotFound."""
+
+    access = staff("administrator")
 
     key_id: str
 
 
 class CheckApiKey(Query[CheckedSession]):
     """Authenticate an API key by its secret (public). Raises SessionEnded."""
+
+    access = PUBLIC
 
     secret: SecretText
     caller: Caller = Caller()

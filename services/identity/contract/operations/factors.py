@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Nothing, Query, firm, staff
 from services.identity.contract.types.enums import SecretText
 from services.identity.contract.types.factors import (
     FactorAnswer,
@@ -21,6 +21,8 @@ from services.identity.contract.types.factors import (
 class GetFactors(Query[FactorsView]):
     """Return a summary of the caller's login factors."""
 
+    access = firm() | staff()
+
     utility: str = ""
     """The utility whose portal the browser is on; by default the one that the caller acts at."""
 
@@ -28,9 +30,11 @@ class GetFactors(Query[FactorsView]):
 class BeginTotp(Command[NewTotp]):
     """Generate a TOTP key for an authenticator app. The key is inactive until `ConfirmTotp`.
 
-    Raises StepUpNeeded, OnHold, FactorExists.
+    Raises OnHold, FactorExists.
     """
 
+    access = firm() | staff()
+    step_up = "own_factor"
     secret_reply: ClassVar[bool] = True
 
 
@@ -40,19 +44,30 @@ class ConfirmTotp(Command[Nothing]):
     Raises WrongCode, TooManyTries, FactorNotFound.
     """
 
+    access = firm() | staff()
+    step_up = "own_factor"
+
     code: SecretText
 
 
 class RemoveTotp(Command[Nothing]):
-    """Remove the authenticator app. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    """Remove the authenticator app. Raises OnHold, FactorNotFound, LastFactor."""
+
+    access = firm() | staff()
+    step_up = "own_factor"
 
 
 class ListPasskeys(Query[PasskeyRows]):
     """List the caller's passkeys for both portals."""
 
+    access = firm() | staff()
+
 
 class BeginPasskey(Command[PasskeyOptions]):
-    """Create a challenge for registering a passkey at this portal. Raises StepUpNeeded, OnHold."""
+    """Create a challenge for registering a passkey at this portal. Raises OnHold."""
+
+    access = firm() | staff()
+    step_up = "own_factor"
 
 
 class AddPasskey(Command[PasskeyRow]):
@@ -61,6 +76,9 @@ class AddPasskey(Command[PasskeyRow]):
     Raises PasskeyRefused, TooManyPasskeys.
     """
 
+    access = firm() | staff()
+    step_up = "own_factor"
+
     name: FactorName
     credential: FactorAnswer
 
@@ -68,17 +86,24 @@ class AddPasskey(Command[PasskeyRow]):
 class RenamePasskey(Command[PasskeyRow]):
     """Rename a passkey. Raises FactorNotFound."""
 
+    access = firm() | staff()
+
     passkey_id: str
     name: FactorName
 
 
 class RemovePasskey(Command[Nothing]):
-    """Remove a passkey. Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor."""
+    """Remove a passkey. Raises OnHold, FactorNotFound, LastFactor."""
+
+    access = firm() | staff()
+    step_up = "own_factor"
 
     passkey_id: str
 
 
 class MakeRecoveryCodes(Command[NewRecoveryCodes]):
-    """Generate ten recovery codes, replacing any earlier ones. Raises StepUpNeeded, OnHold."""
+    """Generate ten recovery codes, replacing any earlier ones. Raises OnHold."""
 
+    access = firm() | staff()
+    step_up = "own_factor"
     secret_reply: ClassVar[bool] = True

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, OneLine, Query
+from services.chassis.messages import PUBLIC, Command, OneLine, Query, firm
 from services.chassis.norway import NoNationalId, Phone
 from services.identity.contract.types.enums import FirmName, Language, SecretText
 from services.identity.contract.types.firm_profile import (
@@ -24,13 +24,17 @@ FirmId = Annotated[str, Field(max_length=100)]
 class GetFirmProfile(Query[FirmProfile]):
     """Return the profile of the caller's firm."""
 
+    access = firm(scope="firm:read")
+
 
 class UpdateFirm(Command[FirmProfile]):
-    """Update the firm's profile, or confirm it by changing nothing (firm administrator).
+    """Update the firm's profile, or confirm it by changing nothing.
 
     An approved firm's new name needs the registrar's approval unless it matches Enhetsregisteret. A
     new email address takes effect once its verification link is opened. Raises TooManySends.
     """
+
+    access = firm("firm_admin")
 
     name: FirmName | None = None
     municipality: (
@@ -45,6 +49,8 @@ class UpdateFirm(Command[FirmProfile]):
 class ProveAddress(Command[ProvenAddress]):
     """Verify a firm's new email address with the emailed token (public). Raises LinkExpired."""
 
+    access = PUBLIC
+
     firm_id: FirmId
     utility: str
     purpose: AddressPurpose
@@ -57,6 +63,8 @@ class ConfirmFirm(Command[ProvenAddress]):
     Raises LinkExpired.
     """
 
+    access = PUBLIC
+
     firm_id: FirmId
     utility: str
     token: SecretText
@@ -65,11 +73,15 @@ class ConfirmFirm(Command[ProvenAddress]):
 class ListFirmStandings(Query[FirmStandings]):
     """List the approval status of the caller's firm at each utility."""
 
+    access = firm(scope="firm:read")
+
 
 class AskUtility(Command[FirmStandings]):
-    """Apply for approval at another utility, or reapply after a rejection (firm administrator).
+    """Apply for approval at another utility, or reapply after a rejection.
 
     Raises UnknownUtility, FirmKnown.
     """
+
+    access = firm("firm_admin")
 
     utility: str

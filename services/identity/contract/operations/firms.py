@@ -6,9 +6,10 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, OneLine, Query
+from services.chassis.messages import PUBLIC, SYSTEM, Command, Edit, OneLine, Query, firm, staff
 from services.chassis.norway import Orgnr
 from services.identity.contract.operations.origin import Caller
+from services.identity.contract.roles import REGISTER_READERS
 from services.identity.contract.types.enums import FirmName, FirmStatus, FreeText, Reason
 from services.identity.contract.types.firms import (
     EnteredEmails,
@@ -26,6 +27,8 @@ from services.identity.contract.types.trades import TradeCode
 class FindFirms(Query[FirmHits]):
     """Search firms by fuzzy name or organisation number, for "Finn foretaket" (public)."""
 
+    access = PUBLIC
+
     q: Annotated[str, Field(min_length=2, max_length=100), OneLine]
     utility: str
     caller: Caller = Caller()
@@ -33,6 +36,8 @@ class FindFirms(Query[FirmHits]):
 
 class NameFirm(Query[FirmHit]):
     """Return a firm's public details (public). Raises FirmNotFound."""
+
+    access = PUBLIC
 
     firm_id: str = Field(max_length=100)
     utility: str
@@ -44,12 +49,16 @@ class LookUpFirm(Query[RegistryAnswer]):
     An outage returns `unavailable` instead of an error.
     """
 
+    access = PUBLIC
+
     orgnr: Orgnr
     caller: Caller = Caller()
 
 
 class GetFirm(Query[FirmView]):
     """Return the caller's own firm or, for a registrar, any firm at the utility."""
+
+    access = firm() | staff(*REGISTER_READERS)
 
     firm_id: str
 
@@ -60,12 +69,16 @@ class GetContact(Query[FirmContact]):
     Raises FirmNotFound.
     """
 
+    access = staff("caseworker", "approver", "zone_operator", "duty_officer")
+
     firm_id: str = Field(max_length=100)
     person_id: str = Field(default="", max_length=100)
 
 
 class ListFirms(Query[FirmPage]):
     """List the utility's firms for the registrar."""
+
+    access = staff(*REGISTER_READERS)
 
     status: FirmStatus | None = None
     """Status filter. `waiting` includes firms with a pending change of name or professions."""
@@ -78,7 +91,9 @@ class ListFirms(Query[FirmPage]):
 
 
 class ApproveFirm(Command[FirmView]):
-    """Approve a firm at this utility (registrar). Raises FirmNotOpen, FirmProfileChanged."""
+    """Approve a firm at this utility. Raises FirmNotOpen, FirmProfileChanged."""
+
+    access = staff("firm_registrar")
 
     firm_id: str
     edition: str = Field(default="", max_length=40)
@@ -90,7 +105,9 @@ class ApproveFirm(Command[FirmView]):
 
 
 class RejectFirm(Command[FirmView]):
-    """Reject a firm and send it the reason (registrar). Raises FirmNotOpen, FirmProfileChanged."""
+    """Reject a firm and send it the reason. Raises FirmNotOpen, FirmProfileChanged."""
+
+    access = staff("firm_registrar")
 
     firm_id: str
     edition: str = Field(default="", max_length=40)
@@ -98,35 +115,46 @@ class RejectFirm(Command[FirmView]):
 
 
 class SuspendFirm(Command[FirmView]):
-    """Suspend an approved firm and send it the reason (registrar). Raises StepUpNeeded."""
+    """Suspend an approved firm and send it the reason."""
+
+    access = staff("firm_registrar")
+    step_up = "any_factor"
 
     firm_id: str
     reason: Reason
 
 
 class LiftSuspension(Command[FirmView]):
-    """Lift a firm's suspension so that it can submit again (registrar)."""
+    """Lift a firm's suspension so that it can submit again."""
+
+    access = staff("firm_registrar")
 
     firm_id: str
 
 
 class MergeFirm(Command[FirmView]):
-    """Merge one firm into another at this utility (registrar).
+    """Merge one firm into another at this utility.
 
-    Users, rights and open cases move to `into`, which is returned. Raises StepUpNeeded, SameFirm.
+    Users, rights and open cases move to `into`, which is returned. Raises SameFirm.
     """
+
+    access = staff("firm_registrar")
+    step_up = "any_factor"
 
     firm_id: str
     into: str
 
 
 class CorrectFirm(Edit[FirmView]):
-    """Correct a firm's name or mistyped organisation number (registrar).
+    """Correct a firm's name or mistyped organisation number.
 
     `seen` is the version of the firm's data (`edition`) that the registrar loaded. Raises
-    StepUpNeeded, FirmElsewhere, Overtaken, and InvalidRequest if another firm has the number (merge
-    them instead).
+    FirmElsewhere, Overtaken, and InvalidRequest if another firm has the number (merge them
+    instead).
     """
+
+    access = staff("firm_registrar")
+    step_up = "any_factor"
 
     firm_id: str
     name: FirmName
@@ -134,7 +162,9 @@ class CorrectFirm(Edit[FirmView]):
 
 
 class ApproveFirmName(Command[FirmView]):
-    """Approve a firm's pending name change (registrar). Raises NameNotWaiting."""
+    """Approve a firm's pending name change. Raises NameNotWaiting."""
+
+    access = staff("firm_registrar")
 
     firm_id: str
     name: FirmName
@@ -144,13 +174,17 @@ class ApproveFirmName(Command[FirmView]):
 class RefuseFirmName(Command[FirmView]):
     """Refuse a firm's pending name change and send it the reason. Raises NameNotWaiting."""
 
+    access = staff("firm_registrar")
+
     firm_id: str
     name: FirmName
     reason: Reason
 
 
 class ApproveFirmProfessions(Command[FirmView]):
-    """Approve a firm's pending change of professions (registrar). Raises ProfessionsNotWaiting."""
+    """Approve a firm's pending change of professions. Raises ProfessionsNotWaiting."""
+
+    access = staff("firm_registrar")
 
     firm_id: str
     professions: list[TradeCode] = Field(min_length=1, max_length=20)
@@ -160,6 +194,8 @@ class ApproveFirmProfessions(Command[FirmView]):
 class RefuseFirmProfessions(Command[FirmView]):
     """Refuse a firm's pending professions and send it the reason. Raises ProfessionsNotWaiting."""
 
+    access = staff("firm_registrar")
+
     firm_id: str
     professions: list[TradeCode] = Field(min_length=1, max_length=20)
     reason: Reason
@@ -167,6 +203,8 @@ class RefuseFirmProfessions(Command[FirmView]):
 
 class ImportFirm(Command[FirmView]):
     """Import one firm from a previous system, approved by default (system)."""
+
+    access = SYSTEM
 
     utility: str
     orgnr: Orgnr

@@ -6,9 +6,10 @@ from typing import ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Email, Nothing, Query
+from services.chassis.messages import PUBLIC, Command, Email, Nothing, Query, firm, staff
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.origin import Caller
+from services.identity.contract.roles import FIRM_MANAGERS
 from services.identity.contract.types.enums import Language, Name, NewPassword, SecretText
 from services.identity.contract.types.invitations import (
     InvitationPage,
@@ -27,6 +28,9 @@ class InviteUser(Command[InvitationRow]):
     NotApprovedYet, FirmNotOpen, TooManySends.
     """
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+    step_up = "any_factor"
+
     email: Email
     roles: FirmRoles
     language: Language = "nb"
@@ -35,10 +39,13 @@ class InviteUser(Command[InvitationRow]):
 
 
 class InviteStaff(Command[InvitationRow]):
-    """Send a 48-hour invitation to the utility's staff (administrator).
+    """Send a 48-hour invitation to the utility's staff.
 
     Otherwise as `InviteUser`.
     """
+
+    access = staff("administrator")
+    step_up = "any_factor"
 
     email: Email
     roles: StaffRoles
@@ -51,6 +58,8 @@ class ListInvitations(Query[InvitationPage]):
     Staff get those of `firm_id`, or staff invitations if it is empty.
     """
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+
     firm_id: str = ""
     cursor: str = ""
     limit: int = Field(default=25, ge=1, le=100)
@@ -62,6 +71,8 @@ class WithdrawInvitation(Command[InvitationRow]):
     Raises InvitationNotFound, InvitationNotOpen.
     """
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+
     invitation_id: str
 
 
@@ -71,11 +82,15 @@ class ResendInvitation(Command[InvitationRow]):
     Raises InvitationNotFound, InvitationNotOpen, TooManySends.
     """
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+
     invitation_id: str
 
 
 class OpenInvitationLink(Query[OpenInvitation]):
     """Return the invitation for an emailed token (public). Raises LinkExpired."""
+
+    access = PUBLIC
 
     token: SecretText
     caller: Caller = Caller()
@@ -87,6 +102,8 @@ class AcceptInvitation(Command[Joined]):
     Raises LinkExpired, InvitationForAnother.
     """
 
+    access = firm() | staff()
+
     token: SecretText
 
 
@@ -96,6 +113,7 @@ class BeginJoining(Command[JoiningStep]):
     Raises LinkExpired, AccountExists, WeakPassword, TooManySends.
     """
 
+    access = PUBLIC
     heavy: ClassVar[bool] = True
     token: SecretText
     name: Name
@@ -108,6 +126,8 @@ class BeginJoining(Command[JoiningStep]):
 class ResendJoiningCode(Command[Nothing]):
     """Send a new SMS code to the invitee's mobile (public). Raises LinkExpired, TooManySends."""
 
+    access = PUBLIC
+
     token: SecretText
     caller: Caller = Caller()
 
@@ -117,6 +137,8 @@ class ConfirmJoining(Command[Joined]):
 
     Raises LinkExpired, AccountExists, WrongCode, CodeExpired, TooManyTries.
     """
+
+    access = PUBLIC
 
     token: SecretText
     code: SecretText

@@ -6,7 +6,13 @@ from typing import ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, Query, StoredEmail
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Nothing,
+    Query,
+    StoredEmail,
+)
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import FactorMethod, Portal, SecretText
@@ -16,6 +22,8 @@ from services.identity.contract.types.login import LoginOptions, LoginStep, Open
 
 class GetLoginOptions(Query[LoginOptions]):
     """Return the ways of logging in that a portal offers (public). Raises UnknownUtility."""
+
+    access = PUBLIC
 
     portal: Portal
     utility: str
@@ -28,6 +36,7 @@ class BeginLogin(Command[LoginStep]):
     locked out by their firm gets BlockedByFirm, but only after a correct password.
     """
 
+    access = PUBLIC
     heavy: ClassVar[bool] = True
     secret_reply: ClassVar[bool] = True
     email: StoredEmail
@@ -51,6 +60,8 @@ class BeginLogin(Command[LoginStep]):
 class AskPasswordlessChallenge(Query[PasskeyOptions]):
     """Create a challenge that any of the portal's passkeys can answer (public)."""
 
+    access = PUBLIC
+
     portal: Portal
 
 
@@ -61,6 +72,7 @@ class LogInWithPasskey(Command[OpenedSession]):
     LoginNotAllowed.
     """
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     credential: FactorAnswer
     portal: Portal
@@ -75,12 +87,16 @@ class LogInWithPasskey(Command[OpenedSession]):
 class ResendCode(Command[Nothing]):
     """Send a new SMS code for a login attempt (public). Failed attempts are not reset."""
 
+    access = PUBLIC
+
     attempt: SecretText
     caller: Caller = Caller()
 
 
 class AskLoginPasskey(Command[PasskeyOptions]):
     """Create a passkey challenge bound to this login attempt and portal (public)."""
+
+    access = PUBLIC
 
     attempt: SecretText
 
@@ -91,6 +107,7 @@ class CompleteFactor(Command[OpenedSession]):
     Raises WrongCode, CodeExpired, PasskeyRefused, TooManyTries, LoginExpired.
     """
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     attempt: SecretText
     method: FactorMethod
@@ -101,6 +118,8 @@ class CompleteFactor(Command[OpenedSession]):
 class BeginMobileEnrolment(Command[Nothing]):
     """Start mandatory mobile enrolment, using the token emailed during this login (public)."""
 
+    access = PUBLIC
+
     attempt: SecretText
     mobile: Mobile
     proof: SecretText
@@ -110,6 +129,7 @@ class BeginMobileEnrolment(Command[Nothing]):
 class ConfirmMobileEnrolment(Command[OpenedSession]):
     """Verify the code sent to the newly enrolled mobile and open a session (public)."""
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     attempt: SecretText
     code: SecretText

@@ -6,7 +6,7 @@ from typing import Annotated, ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Query
+from services.chassis.messages import PUBLIC, Command, Query
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import SecretText
 from services.identity.contract.types.login_provider import (
@@ -19,6 +19,8 @@ from services.identity.contract.types.login_provider import (
 class GetStaffLogin(Query[StaffLogin]):
     """Return the SSO login option of a utility's staff, if any (public)."""
 
+    access = PUBLIC
+
     utility: str
 
 
@@ -28,6 +30,7 @@ class BeginProviderLogin(Command[SentToProvider]):
     Raises NoLoginProvider.
     """
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     seconds: ClassVar[float] = 8.0
     utility: str
@@ -40,6 +43,7 @@ class CompleteProviderLogin(Command[BackFromProvider]):
     ProviderDenied, ProviderUnavailable.
     """
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     seconds: ClassVar[float] = 12.0
     attempt: SecretText

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Nothing, StoredEmail
+from services.chassis.messages import PUBLIC, Command, Nothing, StoredEmail, firm, staff
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Portal, SecretText
 
@@ -12,9 +12,11 @@ from services.identity.contract.types.enums import Portal, SecretText
 class ChangePassword(Command[Nothing]):
     """Change the caller's password, end all other sessions and notify the owner.
 
-    Raises StepUpNeeded, WrongPassword, WeakPassword, TooManyTries.
+    Raises WrongPassword, WeakPassword, TooManyTries.
     """
 
+    access = firm() | staff()
+    step_up = "own_factor"
     heavy: ClassVar[bool] = True
     current: SecretText
     password: SecretText
@@ -25,6 +27,8 @@ class AskPasswordReset(Command[Nothing]):
 
     Raises TooManySends, based only on the client's IP address.
     """
+
+    access = PUBLIC
 
     email: StoredEmail
     portal: Portal
@@ -38,6 +42,7 @@ class ResetPassword(Command[Nothing]):
     Does not log the user in or change the second factor. Raises LinkExpired, WeakPassword.
     """
 
+    access = PUBLIC
     heavy: ClassVar[bool] = True
     token: SecretText
     password: SecretText

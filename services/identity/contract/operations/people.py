@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Email, Nothing, Query
+from services.chassis.messages import SYSTEM, Command, Email, Nothing, Query, firm, staff
 from services.chassis.norway import Mobile, Orgnr
 from services.identity.contract.types.enums import FirmRole, Language, Name, SecretText, StaffRole
 from services.identity.contract.types.people import PersonView
@@ -13,9 +13,13 @@ from services.identity.contract.types.people import PersonView
 class GetMe(Query[PersonView]):
     """Return the caller's profile."""
 
+    access = firm() | staff()
+
 
 class UpdateMe(Command[PersonView]):
     """Change the caller's language or name."""
+
+    access = firm() | staff()
 
     language: Language | None = None
     name: Name | None = None
@@ -23,6 +27,8 @@ class UpdateMe(Command[PersonView]):
 
 class EndIntroduction(Command[Nothing]):
     """Mark the current portal's introductory tour as completed or skipped by the caller."""
+
+    access = firm() | staff()
 
 
 class ImportPerson(Command[PersonView]):
@@ -32,6 +38,7 @@ class ImportPerson(Command[PersonView]):
     otherwise the person sets one through a password reset.
     """
 
+    access = SYSTEM
     secret_reply: ClassVar[bool] = False
     utility: str
     name: Name

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Query
+from services.chassis.messages import PUBLIC, Command, Query, firm, staff
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Portal, SecretText
 from services.identity.contract.types.login import OpenedSession
@@ -17,6 +17,7 @@ class OpenPractice(Command[PracticeDoor]):
     Raises NoTraining, TooManyPractices.
     """
 
+    access = firm() | staff()
     secret_reply: ClassVar[bool] = True
     portal: Portal | None = None
     """The portal to practise in; None means the caller's current portal."""
@@ -29,17 +30,22 @@ class OpenPractice(Command[PracticeDoor]):
 class EnterPractice(Command[OpenedSession]):
     """Exchange a ticket for a session in the practice sandbox (public). Raises LoginExpired."""
 
+    access = PUBLIC
     secret_reply: ClassVar[bool] = True
     ticket: SecretText
     caller: Caller = Caller()
 
 
 class CountPractices(Query[PracticeCount]):
-    """Count the active practice sandboxes of this utility's users. Raises RoleMissing."""
+    """Count the active practice sandboxes of this utility's users."""
+
+    access = staff("administrator")
 
 
 class EndPractices(Command[PracticeCount]):
-    """End all practice sandboxes of this utility's users and return the count (administrator).
+    """End all practice sandboxes of this utility's users and return the count.
 
-    Each user gets a new sandbox on their next visit. Raises RoleMissing.
+    Each user gets a new sandbox on their next visit.
     """
+
+    access = staff("administrator")

@@ -6,8 +6,9 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.messages import Command, Nothing, OneLine, Query, firm, staff
 from services.chassis.norway import Day, NoNationalId
+from services.identity.contract.roles import REGISTER_READERS
 from services.identity.contract.types.enums import Reason
 from services.identity.contract.types.qualifications import (
     Applicant,
@@ -23,15 +24,21 @@ class ListQualifications(Query[Qualifications]):
     A registrar gets those of `firm_id`, or all pending ones.
     """
 
+    access = firm(scope="firm:read") | staff(*REGISTER_READERS)
+
     firm_id: str = Field(default="", max_length=100)
 
 
 class GetApplicant(Query[Applicant]):
     """Return the caller's mobile number and their firm's certificates, to prefill a form."""
 
+    access = firm(scope="cases:write")
+
 
 class StateQualification(Command[QualificationView]):
-    """Submit a qualification, which takes effect once verified (firm administrator)."""
+    """Submit a qualification, which takes effect once verified."""
+
+    access = firm("firm_admin")
 
     type: TradeCode
     number: Annotated[str, Field(min_length=1, max_length=60), NoNationalId, OneLine]
@@ -43,19 +50,25 @@ class StateQualification(Command[QualificationView]):
 
 
 class DropQualification(Command[Nothing]):
-    """Withdraw a qualification (firm administrator). Raises QualificationNotFound."""
+    """Withdraw a qualification. Raises QualificationNotFound."""
+
+    access = firm("firm_admin")
 
     qualification_id: str
 
 
 class VerifyQualification(Command[QualificationView]):
-    """Mark a qualification as verified (registrar). Raises QualificationNotOpen."""
+    """Mark a qualification as verified. Raises QualificationNotOpen."""
+
+    access = staff("firm_registrar")
 
     qualification_id: str
 
 
 class RefuseQualification(Command[QualificationView]):
-    """Refuse a qualification with a reason (registrar). Raises QualificationNotOpen."""
+    """Refuse a qualification with a reason. Raises QualificationNotOpen."""
+
+    access = staff("firm_registrar")
 
     qualification_id: str
     reason: Reason

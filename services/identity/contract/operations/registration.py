@@ -6,7 +6,7 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import PUBLIC, Command, Nothing, Query
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import SecretText
 from services.identity.contract.types.firms import NewFirm
@@ -26,6 +26,7 @@ class RegisterFirm(Command[RegistrationReceipt]):
     Raises PrivatePerson, FirmKnown, WeakPassword, TooManySends, UnknownUtility.
     """
 
+    access = PUBLIC
     heavy: ClassVar[bool] = True
     utility: str
     orgnr: FirmNumber
@@ -41,11 +42,15 @@ class GetRegistration(Query[RegistrationReceipt]):
     Raises RegistrationNotFound, also once the registration is a day old.
     """
 
+    access = PUBLIC
+
     registration_id: Annotated[str, Field(max_length=100)]
 
 
 class ResendRegistrationCode(Command[Nothing]):
     """Resend a registration's SMS code or email link (public). Raises TooManySends."""
+
+    access = PUBLIC
 
     registration_id: str
     proves: Literal["mobile", "email"] = "mobile"
@@ -55,12 +60,16 @@ class ResendRegistrationCode(Command[Nothing]):
 class ProveMobile(Command[RegistrationReceipt]):
     """Verify a registration's SMS code (public). Raises WrongCode, CodeExpired, TooManyTries."""
 
+    access = PUBLIC
+
     registration_id: str
     code: SecretText
 
 
 class ProveEmail(Command[RegistrationReceipt]):
     """Verify a registration's emailed token (public). Raises LinkExpired."""
+
+    access = PUBLIC
 
     registration_id: str
     token: SecretText

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Email, Nothing, OneLine
+from services.chassis.messages import PUBLIC, Command, Email, Nothing, OneLine
 from services.chassis.norway import Mobile
 
 
@@ -15,6 +15,8 @@ class ClaimResidentMessage(Command[Nothing]):
 
     The gateway calls this before it asks notify to send the message. Raises TooManySends.
     """
+
+    access = PUBLIC
 
     mobile: Mobile | None = None
     email: Email | None = None

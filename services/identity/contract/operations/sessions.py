@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import PUBLIC, Command, Nothing, Query, firm, staff
 from services.identity.contract.types.enums import Portal, SecretText
 from services.identity.contract.types.login import CheckedSession, SessionRows
 from services.identity.contract.types.people import PersonView
@@ -18,6 +18,8 @@ class CheckSession(Query[CheckedSession]):
     session alive.
     """
 
+    access = PUBLIC
+
     secret: SecretText
     portal: Portal
     passive: bool = False
@@ -26,15 +28,21 @@ class CheckSession(Query[CheckedSession]):
 class EndSession(Command[Nothing]):
     """End one of the caller's sessions, by default the current one."""
 
+    access = firm() | staff()
+
     session_id: str = ""
 
 
 class EndEverySession(Command[Nothing]):
     """End all the caller's sessions on both portals, including the current one."""
 
+    access = firm() | staff()
+
 
 class ListSecurityEvents(Query[SecurityEvents]):
     """List the security events of the caller's account, newest first."""
+
+    access = firm() | staff()
 
     cursor: str = Field(default="", max_length=200)
     limit: int = Field(default=25, ge=1, le=100)
@@ -43,9 +51,13 @@ class ListSecurityEvents(Query[SecurityEvents]):
 class ListSessions(Query[SessionRows]):
     """List the caller's active sessions."""
 
+    access = firm() | staff()
+
 
 class ActFor(Command[PersonView]):
     """Switch the firm and utility that the session acts for."""
+
+    access = firm() | staff()
 
     firm_id: str
     utility: str

@@ -6,7 +6,14 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Nothing, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Edit,
+    Nothing,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.norway import Day
 from services.identity.contract.types.enums import StaffRole
 from services.identity.contract.types.users import (
@@ -24,6 +31,8 @@ from services.identity.contract.types.users import (
 class ListStaff(Query[StaffPage]):
     """List the utility's staff."""
 
+    access = staff("administrator", "auditor")
+
     q: Annotated[str, Field(max_length=100), OneLine] = ""
     person_id: str = ""
     role: StaffRole | None = None
@@ -33,7 +42,9 @@ class ListStaff(Query[StaffPage]):
 
 
 class ListRolesOnDay(Query[RolesOnDay]):
-    """List who held which staff role at any time of a day (auditor, administrator)."""
+    """List who held which staff role at any time of a day."""
+
+    access = staff("administrator", "auditor")
 
     day: Day | None = None
     """Defaults to today."""
@@ -41,6 +52,9 @@ class ListRolesOnDay(Query[RolesOnDay]):
 
 class ChangeStaffRoles(Edit[StaffRow]):
     """Replace a staff member's roles. Raises LastAdministrator, UserNotFound, Overtaken."""
+
+    access = staff("administrator")
+    step_up = "any_factor"
 
     person_id: str
     roles: StaffRoles
@@ -52,11 +66,15 @@ class LockStaff(Command[StaffRow]):
     Raises OwnAccount, LastAdministrator.
     """
 
+    access = staff("administrator")
+
     person_id: str
 
 
 class UnlockStaff(Command[StaffRow]):
     """Restore a locked staff member's access."""
+
+    access = staff("administrator")
 
     person_id: str
 
@@ -64,11 +82,16 @@ class UnlockStaff(Command[StaffRow]):
 class RemoveStaff(Command[Nothing]):
     """Remove a person from the utility's staff. Raises OwnAccount, LastAdministrator."""
 
+    access = staff("administrator")
+
     person_id: str
 
 
 class AskStaffPhoneRelease(Command[PhoneReleaseRow]):
     """Ask a second administrator to remove a staff member's lost phone. Raises OwnAccount."""
+
+    access = staff("administrator")
+    step_up = "any_factor"
 
     person_id: str
     checked: IdentityCheck
@@ -77,11 +100,16 @@ class AskStaffPhoneRelease(Command[PhoneReleaseRow]):
 class ListStaffPhoneReleases(Query[PhoneReleases]):
     """List lost-phone requests awaiting a second administrator."""
 
+    access = staff("administrator")
+
 
 class ConfirmStaffPhoneRelease(Command[Nothing]):
     """Confirm a lost-phone request. The caller must be neither the requester nor the phone's owner.
 
     Raises OwnAccount, ReleaseNotFound.
     """
+
+    access = staff("administrator")
+    step_up = "any_factor"
 
     release_id: str

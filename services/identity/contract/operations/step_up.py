@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Nothing
+from services.chassis.messages import Command, Nothing, firm, staff
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import FactorMethod
 from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
@@ -14,11 +14,15 @@ from services.identity.contract.types.login import OpenedSession
 class SendStepUpCode(Command[Nothing]):
     """Send a step-up code by SMS to the registered mobile number. Raises TooManySends."""
 
+    access = firm() | staff()
+
     caller: Caller = Caller()
 
 
 class AskStepUpPasskey(Command[PasskeyOptions]):
     """Create a step-up passkey challenge bound to this session and portal."""
+
+    access = firm() | staff()
 
 
 class StepUp(Command[OpenedSession]):
@@ -28,6 +32,7 @@ class StepUp(Command[OpenedSession]):
     TooManyTries.
     """
 
+    access = firm() | staff()
     secret_reply: ClassVar[bool] = True
     method: FactorMethod
     code: FactorAnswer

@@ -6,7 +6,16 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Nothing, OneLine, Query
+from services.chassis.messages import (
+    Command,
+    Edit,
+    Nothing,
+    OneLine,
+    Query,
+    firm,
+    staff,
+)
+from services.identity.contract.roles import FIRM_MANAGERS, REGISTER_READERS
 from services.identity.contract.types.enums import FirmRole
 from services.identity.contract.types.users import (
     FirmRoles,
@@ -19,6 +28,8 @@ from services.identity.contract.types.users import (
 
 class ListUsers(Query[UserPage]):
     """List the users of the caller's firm. Staff get the users of `firm_id`, or of all firms."""
+
+    access = firm("firm_admin") | staff(*REGISTER_READERS)
 
     q: Annotated[str, Field(max_length=100), OneLine] = ""
     """Part of a user's name, email address or firm name."""
@@ -33,6 +44,9 @@ class ListUsers(Query[UserPage]):
 class ChangeUserRoles(Edit[UserRow]):
     """Replace a user's roles in the firm. Raises LastAdministrator, UserNotFound, Overtaken."""
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+    step_up = "any_factor"
+
     person_id: str
     firm_id: str = ""
     roles: FirmRoles
@@ -44,12 +58,16 @@ class LockUser(Command[UserRow]):
     Raises OwnAccount, and LastAdministrator unless the caller is utility staff.
     """
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+
     person_id: str
     firm_id: str = ""
 
 
 class EndRememberedSessions(Command[UserRow]):
     """Log a user out of every remembered device, without locking them. Raises UserNotFound."""
+
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
 
     person_id: str
     firm_id: str = ""
@@ -58,6 +76,8 @@ class EndRememberedSessions(Command[UserRow]):
 class UnlockUser(Command[UserRow]):
     """Restore a locked user's access to the firm."""
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+
     person_id: str
     firm_id: str = ""
 
@@ -65,12 +85,16 @@ class UnlockUser(Command[UserRow]):
 class RemoveUser(Command[Nothing]):
     """Remove a user from the firm. Raises LastAdministrator, OwnAccount, UserNotFound."""
 
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+
     person_id: str
     firm_id: str = ""
 
 
 class LeaveFirm(Command[Nothing]):
     """Remove the caller from the current firm. Raises LastAdministrator."""
+
+    access = firm()
 
 
 class ReleasePhone(Command[UserRow]):
@@ -80,6 +104,9 @@ class ReleasePhone(Command[UserRow]):
     OwnAccount, TwoPersonsNeeded if the user is also staff, and InOtherFirms if a firm asks for a
     user of several firms.
     """
+
+    access = firm("firm_admin") | staff(*FIRM_MANAGERS)
+    step_up = "any_factor"
 
     person_id: str
     firm_id: str = ""

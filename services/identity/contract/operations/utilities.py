@@ -6,7 +6,16 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, OneLine, Query
+from services.chassis.messages import (
+    PUBLIC,
+    SYSTEM,
+    Command,
+    Edit,
+    Lines,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.norway import Instant, NoNationalId
 from services.identity.contract.types.enums import Language, Name
 from services.identity.contract.types.legal_notices import LegalNotices, LegalNoticesView
@@ -33,19 +42,25 @@ Explanation = Annotated[str, Field(min_length=1, max_length=1000), NoNationalId,
 class ListUtilities(Query[Utilities]):
     """List all utilities in the installation (public)."""
 
+    access = PUBLIC
+
 
 class ConfigureUtility(Command[UtilityView]):
     """Create or change a utility (system)."""
+
+    access = SYSTEM
 
     view: UtilityView
 
 
 class DescribeUtility(Edit[UtilityView]):
-    """Change the utility's name, branding and preferences (administrator).
+    """Change the utility's name, branding and preferences.
 
     Omitted fields are unchanged. Portal URLs are set by the installation's operator. Raises
-    RoleMissing, Overtaken.
+    Overtaken.
     """
+
+    access = staff("administrator")
 
     name: Name | None = None
     short_name: Name | None = None
@@ -64,10 +79,12 @@ class DescribeUtility(Edit[UtilityView]):
 
 
 class SetLogo(Edit[UtilityView]):
-    """Set the logo shown on every page, as PNG, JPEG or WebP (administrator).
+    """Set the logo shown on every page, as PNG, JPEG or WebP.
 
-    Raises RoleMissing, NotAPicture, Overtaken.
+    Raises NotAPicture, Overtaken.
     """
+
+    access = staff("administrator")
 
     picture: str = Field(max_length=MOST_LOGO)
     """Base64-encoded image of at most 100 KiB before encoding; empty removes the logo."""
@@ -76,18 +93,22 @@ class SetLogo(Edit[UtilityView]):
 class GetLogo(Query[Logo]):
     """Return a utility's logo by name (public). Raises NoSuchLogo."""
 
+    access = PUBLIC
+
     utility: str = Field(max_length=40)
     name: str = Field(max_length=64)
 
 
 class SetTwoFactorPolicy(Edit[TwoFactorPolicy]):
-    """Set the announced start date and explanation of two-factor login (administrator).
+    """Set the announced start date and explanation of two-factor login.
 
     This only changes the notice shown to users. Every login requires a second factor regardless.
 
-    `seen` is the version of the utility's settings that the caller loaded. Raises RoleMissing,
+    `seen` is the version of the utility's settings that the caller loaded. Raises
     ExplanationMissing, Overtaken.
     """
+
+    access = staff("administrator")
 
     since: Instant | None = None
     why: dict[Language, Explanation] = {}
@@ -97,34 +118,46 @@ class SetTwoFactorPolicy(Edit[TwoFactorPolicy]):
 class GetInactivityTimes(Query[InactivityView]):
     """Return the periods after which inactive accounts are deactivated and erased (staff)."""
 
+    access = staff()
+
 
 class SetInactivityTimes(InactivityTimes, Edit[InactivityView]):
-    """Set the utility's account inactivity periods, which cannot be disabled (administrator).
+    """Set the utility's account inactivity periods, which cannot be disabled.
 
-    An account at several utilities gets the longest of each period. Raises RoleMissing, Overtaken.
+    An account at several utilities gets the longest of each period. Raises Overtaken.
     """
+
+    access = staff("administrator")
 
 
 class GetRememberPolicy(Query[RememberPolicyView]):
     """Return how long the devices of firms' users are remembered (staff)."""
 
+    access = staff()
+
 
 class SetRememberPolicy(RememberPolicy, Edit[RememberPolicyView]):
-    """Set how long the devices of firms' users are remembered (administrator).
+    """Set how long the devices of firms' users are remembered.
 
     A shorter period also applies to open sessions, and a longer one only to new logins. Raises
-    RoleMissing, Overtaken.
+    Overtaken.
     """
+
+    access = staff("administrator")
 
 
 class GetLegalNotices(Query[LegalNoticesView]):
     """Return what a utility's privacy and accessibility pages name (public)."""
 
+    access = PUBLIC
+
     utility: str = Field(max_length=100)
 
 
 class SetLegalNotices(LegalNotices, Edit[LegalNoticesView]):
-    """Replace what the privacy and accessibility pages name (administrator).
+    """Replace what the privacy and accessibility pages name.
 
-    Raises RoleMissing, Overtaken.
+    Raises Overtaken.
     """
+
+    access = staff("administrator")

@@ -18,20 +18,17 @@ from services.identity.contract.types.firm_import import (
 )
 from services.identity.contract.types.user_import import LineProblem
 from services.identity.domain import firm_file
-from services.identity.domain.roles import ensure_registrar
 from services.identity.firms.firm_record import profile_of
 from services.identity.firms.imported_firms import upsert_imported_firm
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.caller import ensure_not_on_hold
 from services.identity.store import utilities
 
 
 def import_firms(request: ImportFirms, work: Work) -> FirmImportReport:
     """Import firms row by row; invalid rows are reported and the rest are applied.
 
-    A suspended firm stays suspended. Raises RoleMissing, StepUpNeeded, OnHold, UnreadableFile.
+    A suspended firm stays suspended. Raises OnHold, UnreadableFile.
     """
-    ensure_registrar(work.actor)
-    ensure_stepped_up(work)
     ensure_not_on_hold(work)
     names_by_code = {each.code: (each.code, *each.title.values()) for each in trades().professions}
     lines = firm_file.read(

@@ -61,10 +61,9 @@ def update_firm(request: UpdateFirm, work: Work) -> FirmProfile:
     """Update the firm's profile and mark it as confirmed, even if nothing changed.
 
     An approved or suspended firm's new name or profession needs the registrar's approval. Raises
-    FirmNotFound, RoleMissing, TooManySends, and InvalidRequest for an unknown profession or a name
-    with a URL.
+    FirmNotFound, TooManySends, and InvalidRequest for an unknown profession or a name with a URL.
     """
-    record = FirmRecord.own(work, lock=True, administrator=True)
+    record = FirmRecord.own(work, lock=True)
     changed = _update_plain_fields(request, record.known)
     if request.name is not None:
         changed |= record.rename(request.name)
@@ -129,10 +128,9 @@ def ask_utility(request: AskUtility, work: Work) -> FirmStandings:
     """Apply for approval at another utility, with the caller as the firm's administrator there.
 
     Copies the current profile, without professions that the utility does not offer. Raises
-    FirmNotFound, RoleMissing, UnknownUtility, and FirmKnown if the firm is already pending or
-    approved there.
+    FirmNotFound, UnknownUtility, and FirmKnown if the firm is already pending or approved there.
     """
-    record = FirmRecord.own(work, administrator=True)
+    record = FirmRecord.own(work)
     chosen = utilities.get(work.session, request.utility).professions
     firm = firms.lock_by_orgnr(work.session, record.firm.orgnr)
     profile = {name: getattr(record.known, name) for name in COPIED_FIELDS}

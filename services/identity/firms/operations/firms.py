@@ -48,16 +48,10 @@ from services.identity.contract.types.firms import (
     FirmView,
 )
 from services.identity.contract.types.registry import RegistryAnswer
-from services.identity.domain.roles import (
-    ensure_handles_cases,
-    ensure_may_read_firms,
-    ensure_registrar,
-)
 from services.identity.firms.firm_record import FirmRecord, edition_of, firm_row, profile_of
 from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.firms.store import firm_search, merging
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import enhetsregisteret, firms, people, utilities
 
 MERGE_TARGET_STATUSES: tuple[FirmStatus, ...] = ("waiting", "approved")
@@ -99,9 +93,7 @@ def get_firm(request: GetFirm, work: Work) -> FirmView:
     staff without the role.
     """
     actor = work.actor
-    if actor.audience == "operator":
-        ensure_may_read_firms(actor)
-    elif request.firm_id != actor.firm_id:
+    if actor.audience != "operator" and request.firm_id != actor.firm_id:
         raise FirmNotFound
     sees_people = actor.audience == "operator" or actor.has("firm_admin")
     return FirmRecord.load(work, request.firm_id).view(with_people=sees_people)
@@ -110,9 +102,8 @@ def get_firm(request: GetFirm, work: Work) -> FirmView:
 def get_contact(request: GetContact, work: Work) -> FirmContact:
     """Return a person's phone and email, or the firm's if the person is no longer a member.
 
-    Raises RoleMissing, FirmNotFound.
+    Raises FirmNotFound.
     """
-    ensure_handles_cases(work.actor)
     record = FirmRecord.load(work, request.firm_id)
     for person, _roles in people.members(work.session, request.firm_id, work.actor.utility):
         if person.person_id == request.person_id:
@@ -122,8 +113,7 @@ def get_contact(request: GetContact, work: Work) -> FirmContact:
 
 
 def list_firms(request: ListFirms, work: Work) -> FirmPage:
-    """List the utility's firms, oldest application first. Raises RoleMissing."""
-    ensure_may_read_firms(work.actor)
+    """List the utility's firms, oldest application first."""
     rows = firms.page(
         work.session,
         work.actor.utility,
@@ -143,8 +133,8 @@ def list_firms(request: ListFirms, work: Work) -> FirmPage:
 def approve_firm(request: ApproveFirm, work: Work) -> FirmView:
     """Approve a pending firm at this utility and notify it and its administrators.
 
-    Raises RoleMissing, FirmNotFound, FirmNotOpen if the firm is not pending, and FirmProfileChanged
-    if it changed after the registrar loaded it.
+    Raises FirmNotFound, FirmNotOpen if the firm is not pending, and FirmProfileChanged if it
+    changed after the registrar loaded it.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide("approved", instead_of="waiting", edition=request.edition)
@@ -166,10 +156,8 @@ def reject_firm(request: RejectFirm, work: Work) -> FirmView:
 def suspend_firm(request: SuspendFirm, work: Work) -> FirmView:
     """Suspend an approved firm, which can then read and draft but not submit.
 
-    Raises RoleMissing, StepUpNeeded, FirmNotFound, and FirmNotOpen if the firm is not approved.
+    Raises FirmNotFound, and FirmNotOpen if the firm is not approved.
     """
-    ensure_registrar(work.actor)
-    ensure_stepped_up(work)
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide("suspended", instead_of="approved", reason=request.reason)
     record.emit(FirmSuspended)
@@ -179,7 +167,7 @@ def suspend_firm(request: SuspendFirm, work: Work) -> FirmView:
 def lift_suspension(request: LiftSuspension, work: Work) -> FirmView:
     """Restore a suspended firm to approved and notify it.
 
-    Raises RoleMissing, FirmNotFound, and FirmNotOpen if the firm is not suspended.
+    Raises FirmNotFound, and FirmNotOpen if the firm is not suspended.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide("approved", instead_of="suspended")
@@ -188,7 +176,7 @@ def lift_suspension(request: LiftSuspension, work: Work) -> FirmView:
 
 
 def approve_firm_name(request: ApproveFirmName, work: Work) -> FirmView:
-    """Approve a firm's pending name change. Raises RoleMissing, FirmNotFound, NameNotWaiting."""
+    """Approve a firm's pending name change. Raises FirmNotFound, NameNotWaiting."""
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_name(request.name, approved=True)
     return record.view()
@@ -197,7 +185,7 @@ def approve_firm_name(request: ApproveFirmName, work: Work) -> FirmView:
 def refuse_firm_name(request: RefuseFirmName, work: Work) -> FirmView:
     """Refuse a firm's pending name change with a reason.
 
-    Raises RoleMissing, FirmNotFound, NameNotWaiting.
+    Raises FirmNotFound, NameNotWaiting.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_name(request.name, approved=False, reason=request.reason)
@@ -207,7 +195,7 @@ def refuse_firm_name(request: RefuseFirmName, work: Work) -> FirmView:
 def approve_firm_professions(request: ApproveFirmProfessions, work: Work) -> FirmView:
     """Approve a firm's pending professions, giving it access to their case types.
 
-    Raises RoleMissing, FirmNotFound, ProfessionsNotWaiting.
+    Raises FirmNotFound, ProfessionsNotWaiting.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_professions(request.professions, approved=True)
@@ -217,7 +205,7 @@ def approve_firm_professions(request: ApproveFirmProfessions, work: Work) -> Fir
 def refuse_firm_professions(request: RefuseFirmProfessions, work: Work) -> FirmView:
     """Refuse a firm's pending professions with a reason.
 
-    Raises RoleMissing, FirmNotFound, ProfessionsNotWaiting.
+    Raises FirmNotFound, ProfessionsNotWaiting.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
     record.decide_professions(request.professions, approved=False, reason=request.reason)
@@ -228,11 +216,9 @@ def merge_firm(request: MergeFirm, work: Work) -> FirmView:
     """Merge one firm into another, at the registrar's utility only.
 
     Moves users, API keys, invitations, qualifications and professions. The cases service moves open
-    cases when it consumes the event. Raises RoleMissing, StepUpNeeded, SameFirm, FirmNotFound, and
-    FirmNotOpen if either firm's status does not allow a merge.
+    cases when it consumes the event. Raises SameFirm, FirmNotFound, and FirmNotOpen if either
+    firm's status does not allow a merge.
     """
-    ensure_registrar(work.actor)
-    ensure_stepped_up(work)
     if request.firm_id == request.into:
         raise SameFirm
     # Lock in id order so that concurrent merges cannot deadlock.
@@ -269,11 +255,9 @@ def correct_firm(request: CorrectFirm, work: Work) -> FirmView:
     """Correct a firm's name or organisation number, recording the old values in the audit log.
 
     The firm's cases are updated, and a new number is queued for an Enhetsregisteret lookup. Raises
-    RoleMissing, StepUpNeeded, FirmNotFound, FirmElsewhere, Overtaken, and InvalidRequest if another
-    firm has the number.
+    FirmNotFound, FirmElsewhere, Overtaken, and InvalidRequest if another firm has the number.
     """
     record = FirmRecord.for_registrar(work, request.firm_id)
-    ensure_stepped_up(work)
     request.ensure_newest(edition_of(record.row))
     firm, known = record.firm, record.known
     before, after = (known.name, firm.orgnr), (request.name, request.orgnr)

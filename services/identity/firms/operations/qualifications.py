@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis import clock, ids
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import Nothing
 from services.identity.catalogue.trades import qualification_type, title_of
 from services.identity.contract.errors import QualificationNotOpen
@@ -26,7 +26,6 @@ from services.identity.contract.types.qualifications import (
     QualificationView,
 )
 from services.identity.domain.qualifications import is_valid, validate_qualification
-from services.identity.domain.roles import ensure_may_read_firms, ensure_registrar
 from services.identity.firms.firm_record import FirmRecord
 from services.identity.model.firms import FirmAtUtility, Qualification
 from services.identity.people.views import qualification_event
@@ -36,22 +35,21 @@ from services.identity.store import firms, qualifications
 def list_qualifications(request: ListQualifications, work: Work) -> Qualifications:
     """List the caller's firm's qualifications or, for staff, one firm's or all pending ones.
 
-    Raises FirmNotFound, RoleMissing.
+    Raises FirmNotFound.
     """
     actor = work.actor
     if actor.audience == "contractor":
         FirmRecord.own(work)
         rows = qualifications.for_firm(work.session, actor.firm_id, actor.utility)
+    elif request.firm_id:
+        firms.get(work.session, request.firm_id, actor.utility)
+        rows = qualifications.for_firm(work.session, request.firm_id, actor.utility)
     else:
-        ensure_may_read_firms(actor)
-        if request.firm_id:
-            firms.get(work.session, request.firm_id, actor.utility)
-            rows = qualifications.for_firm(work.session, request.firm_id, actor.utility)
-        else:
-            rows = qualifications.waiting(work.session, actor.utility)
+        rows = qualifications.waiting(work.session, actor.utility)
     return Qualifications(items=[_view(row, firm) for row, firm in rows])
 
 
+@autocommit
 def get_applicant(request: GetApplicant, work: Work) -> Applicant:
     """Return the caller's mobile number and the firm's certificates, verified or not yet."""
     del request
@@ -61,9 +59,9 @@ def get_applicant(request: GetApplicant, work: Work) -> Applicant:
 def state_qualification(request: StateQualification, work: Work) -> QualificationView:
     """Submit a qualification, which has no effect until a registrar verifies it.
 
-    Raises FirmNotFound, RoleMissing, and InvalidRequest for an invalid type, holder or date.
+    Raises FirmNotFound, InvalidRequest for an invalid type, holder or date.
     """
-    known = FirmRecord.own(work, administrator=True).known
+    known = FirmRecord.own(work).known
     kind = qualification_type(request.type)
     validate_qualification(
         kind, request.holder, request.issued_on, request.expires_on, clock.today()
@@ -85,9 +83,9 @@ def state_qualification(request: StateQualification, work: Work) -> Qualificatio
 def drop_qualification(request: DropQualification, work: Work) -> Nothing:
     """Delete one of the firm's qualifications. Cases already submitted are unaffected.
 
-    Raises FirmNotFound, RoleMissing, QualificationNotFound.
+    Raises FirmNotFound, QualificationNotFound.
     """
-    known = FirmRecord.own(work, administrator=True).known
+    known = FirmRecord.own(work).known
     row, _ = qualifications.lock(
         work.session, request.qualification_id, known.utility, known.firm_id
     )
@@ -98,7 +96,7 @@ def drop_qualification(request: DropQualification, work: Work) -> Nothing:
 def verify_qualification(request: VerifyQualification, work: Work) -> QualificationView:
     """Mark a qualification as verified and notify the firm.
 
-    Raises RoleMissing, QualificationNotFound, QualificationNotOpen.
+    Raises QualificationNotFound, QualificationNotOpen.
     """
     return _decide(work, request.qualification_id, "verified")
 
@@ -106,7 +104,7 @@ def verify_qualification(request: VerifyQualification, work: Work) -> Qualificat
 def refuse_qualification(request: RefuseQualification, work: Work) -> QualificationView:
     """Refuse a qualification and send the firm the reason. The firm may submit another.
 
-    Raises RoleMissing, QualificationNotFound, QualificationNotOpen.
+    Raises QualificationNotFound, QualificationNotOpen.
     """
     return _decide(work, request.qualification_id, "refused", request.reason)
 
@@ -114,7 +112,6 @@ def refuse_qualification(request: RefuseQualification, work: Work) -> Qualificat
 def _decide(
     work: Work, qualification_id: str, state: QualificationState, reason: str = ""
 ) -> QualificationView:
-    ensure_registrar(work.actor)
     row, firm = qualifications.lock(work.session, qualification_id, work.actor.utility)
     if row.state != "waiting":
         raise QualificationNotOpen(state=row.state)

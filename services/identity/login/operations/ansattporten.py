@@ -27,7 +27,7 @@ from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.login.store import ansattporten_links
 from services.identity.model.firms import Firm
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up, own_session
+from services.identity.people.caller import ensure_not_on_hold, own_session
 from services.identity.store import enhetsregisteret, people
 
 
@@ -64,9 +64,8 @@ def get_ansattporten_logout(request: GetAnsattportenLogout, work: Work) -> Provi
 def begin_ansattporten_link(request: BeginAnsattportenLink, work: Work) -> SentToProvider:
     """Start linking the caller's account.
 
-    Raises StepUpNeeded, OnHold, NoAnsattporten, AnsattportenUnavailable.
+    Raises OnHold, NoAnsattporten, AnsattportenUnavailable.
     """
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     actor = work.actor
     return ansattporten_flow.begin(work, request.utility, actor.language, link_to=actor.session_id)
@@ -85,9 +84,8 @@ def complete_ansattporten_link(request: CompleteAnsattportenLink, work: Work) ->
 
 
 def unlink_ansattporten(request: UnlinkAnsattporten, work: Work) -> Nothing:
-    """Remove the caller's links at all utilities. Raises StepUpNeeded, FactorNotFound."""
+    """Remove the caller's links at all utilities. Raises FactorNotFound."""
     del request
-    ensure_stepped_up(work, as_owner=True)
     person = people.get(work.session, work.actor.user_id)
     if not ansattporten_links.remove(work.session, person.person_id):
         raise FactorNotFound

@@ -38,7 +38,7 @@ from services.identity.login.rules.codes import RECOVERY_CODES, new_recovery_cod
 from services.identity.login.rules.factors import MAX_PASSKEYS, REGULAR_FACTORS, methods_to_offer
 from services.identity.login.store import ansattporten_links, at_rest, factors, passkeys, totps
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up, own_session
+from services.identity.people.caller import ensure_not_on_hold, own_session
 from services.identity.settings import identity_settings
 from services.identity.store import guards, people
 
@@ -65,10 +65,9 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
 def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
     """Generate a TOTP key, or reuse the pending one so that a reload keeps the QR code valid.
 
-    Raises StepUpNeeded, OnHold, and FactorExists if an authenticator app is already active.
+    Raises OnHold, and FactorExists if an authenticator app is already active.
     """
     del request
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     person = people.lock(work.session, work.actor.user_id)
     found = totps.of_person(work.session, person.person_id)
@@ -86,9 +85,8 @@ def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
 def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
     """Activate the authenticator app by verifying its first code.
 
-    Raises StepUpNeeded, OnHold, FactorNotFound if none is being set up, WrongCode, TooManyTries.
+    Raises OnHold, FactorNotFound if none is being set up, WrongCode, TooManyTries.
     """
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     person_id = work.actor.user_id
     with guards.counted_try(work.session, guards.code_subject(person_id), work.now):
@@ -100,10 +98,9 @@ def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
 def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
     """Remove the caller's authenticator app.
 
-    Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor.
+    Raises OnHold, FactorNotFound, LastFactor.
     """
     del request
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     totps.remove(work.session, work.actor.user_id)
     _ensure_factor_remains(work)
@@ -121,10 +118,9 @@ def list_passkeys(request: ListPasskeys, work: Work) -> PasskeyRows:
 def begin_passkey(request: BeginPasskey, work: Work) -> PasskeyOptions:
     """Create a passkey registration challenge bound to this session.
 
-    Raises StepUpNeeded, OnHold.
+    Raises OnHold.
     """
     del request
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     return _new_passkey(work).options_for_adding()
 
@@ -132,9 +128,8 @@ def begin_passkey(request: BeginPasskey, work: Work) -> PasskeyOptions:
 def add_passkey(request: AddPasskey, work: Work) -> PasskeyRow:
     """Verify the authenticator's response and register the passkey for this portal.
 
-    Raises StepUpNeeded, OnHold, PasskeyRefused, TooManyPasskeys.
+    Raises OnHold, PasskeyRefused, TooManyPasskeys.
     """
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     exchange = _new_passkey(work)
     if len(passkeys.of_person(work.session, work.actor.user_id)) >= MAX_PASSKEYS:
@@ -154,9 +149,8 @@ def rename_passkey(request: RenamePasskey, work: Work) -> PasskeyRow:
 def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
     """Remove one of the caller's passkeys.
 
-    Raises StepUpNeeded, OnHold, FactorNotFound, LastFactor.
+    Raises OnHold, FactorNotFound, LastFactor.
     """
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
     passkeys.remove(work.session, key)
@@ -168,10 +162,9 @@ def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
 def make_recovery_codes(request: MakeRecoveryCodes, work: Work) -> NewRecoveryCodes:
     """Generate ten recovery codes, replacing any earlier ones. They are returned only once.
 
-    Raises StepUpNeeded, OnHold.
+    Raises OnHold.
     """
     del request
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     made = [new_recovery_code() for _ in range(RECOVERY_CODES)]
     factors.replace_recovery_codes(work.session, work.actor.user_id, made, work.now)

@@ -9,16 +9,15 @@ from services.identity.login.phone_code import PhoneCode
 from services.identity.login.store import mobile_changes
 from services.identity.model.people import Person
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.caller import ensure_not_on_hold
 from services.identity.store import guards, people, sends
 
 
 def begin_mobile_change(request: BeginMobileChange, work: Work) -> Nothing:
     """Send a verification code to the new mobile number, without changing the account yet.
 
-    Raises StepUpNeeded, OnHold, TooManySends.
+    Raises OnHold, TooManySends.
     """
-    ensure_stepped_up(work, as_owner=True)
     ensure_not_on_hold(work)
     person = people.lock(work.session, work.actor.user_id)
     sends.claim_new_number(work, person.person_id)
@@ -30,10 +29,8 @@ def begin_mobile_change(request: BeginMobileChange, work: Work) -> Nothing:
 def confirm_mobile_change(request: ConfirmMobileChange, work: Work) -> Nothing:
     """Verify the code, switch to the new number, notify the owner and end other sessions.
 
-    The notice goes to the old number and by email. Raises StepUpNeeded, CodeExpired, WrongCode,
-    TooManyTries.
+    The notice goes to the old number and by email. Raises CodeExpired, WrongCode, TooManyTries.
     """
-    ensure_stepped_up(work, as_owner=True)
     person_id = work.actor.user_id
     change = mobile_changes.get_pending(work.session, person_id, work.now)
     person = people.get(work.session, person_id)

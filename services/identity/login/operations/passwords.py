@@ -16,7 +16,6 @@ from services.identity.contract.operations.passwords import (
 )
 from services.identity.login.store import resets
 from services.identity.people.account import Account
-from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import guards, hashing, people, sends, utilities
 from services.identity.store.guards import PasswordGiven, password_subject
 
@@ -25,10 +24,9 @@ def change_password(request: ChangePassword, work: Work) -> Nothing:
     """Verify the current password, set a new one and end other sessions.
 
     Failures are throttled as at login. Allowed during the 24-hour block that follows a mobile
-    number change, so that an owner can always secure the account. Raises StepUpNeeded,
-    TooManyTries, WrongPassword, WeakPassword.
+    number change, so that an owner can always secure the account. Raises TooManyTries,
+    WrongPassword, WeakPassword.
     """
-    ensure_stepped_up(work, as_owner=True)
     person = people.get(work.session, work.actor.user_id)
     with guards.counted_try(work.session, password_subject(person.email, "own-password"), work.now):
         if not hashing.matches(person.password, request.current):

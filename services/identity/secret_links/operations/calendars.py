@@ -20,7 +20,6 @@ from services.identity.contract.types.calendars import (
     NewCalendarAddress,
 )
 from services.identity.people import actors
-from services.identity.people.caller import ensure_stepped_up
 from services.identity.store import calendars, people
 
 LAST_FETCHED_INTERVAL = timedelta(hours=1)
@@ -30,9 +29,8 @@ LAST_FETCHED_INTERVAL = timedelta(hours=1)
 def make_calendar_address(request: MakeCalendarAddress, work: Work) -> NewCalendarAddress:
     """Create a calendar feed URL. The secret is returned once; only its hash is stored.
 
-    Raises StepUpNeeded, and RoleMissing if the caller has no role.
+    Raises RoleMissing if the caller has no role.
     """
-    ensure_stepped_up(work)
     if not work.actor.roles:
         raise RoleMissing
     secret = ids.secret()

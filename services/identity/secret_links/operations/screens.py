@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from services.chassis import ids
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, Nothing, RoleMissing
+from services.chassis.messages import Actor, Nothing
 from services.identity.contract.errors import ScreenNotFound
 from services.identity.contract.operations.screens import (
     CheckScreen,
@@ -16,11 +16,9 @@ from services.identity.contract.operations.screens import (
 )
 from services.identity.contract.types.screens import NewScreen, ScreenReader, Screens
 from services.identity.people import actors
-from services.identity.people.caller import ensure_stepped_up
 from services.identity.secret_links import store
 from services.identity.secret_links.model import Screen
 
-MANAGER_ROLES = ("duty_officer", "administrator")
 SCREEN_ROLE = "screen"
 """The only role of a wall display. It can read open incidents in notify and nothing else."""
 LAST_SEEN_INTERVAL = timedelta(hours=1)
@@ -28,12 +26,7 @@ LAST_SEEN_INTERVAL = timedelta(hours=1)
 
 
 def make_screen(request: MakeScreen, work: Work) -> NewScreen:
-    """Create a wall display. The secret is returned once; only its hash is stored.
-
-    Raises RoleMissing, StepUpNeeded.
-    """
-    _ensure_may_manage(work)
-    ensure_stepped_up(work)
+    """Create a wall display. The secret is returned once; only its hash is stored."""
     secret = ids.secret()
     screen = Screen(
         screen_id=ids.new_id(),
@@ -48,16 +41,14 @@ def make_screen(request: MakeScreen, work: Work) -> NewScreen:
 
 
 def list_screens(request: ListScreens, work: Work) -> Screens:
-    """List the utility's wall displays. Raises RoleMissing."""
+    """List the utility's wall displays."""
     del request
-    _ensure_may_manage(work)
     found = store.list_of(work.session, work.actor.utility)
     return Screens(items=[each.view() for each in found])
 
 
 def end_screen(request: EndScreen, work: Work) -> Nothing:
-    """Revoke a wall display. Raises RoleMissing, ScreenNotFound."""
-    _ensure_may_manage(work)
+    """Revoke a wall display. Raises ScreenNotFound."""
     screen = work.session.get(Screen, request.screen_id)
     if screen is None or screen.utility != work.actor.utility:
         raise ScreenNotFound
@@ -80,8 +71,3 @@ def check_screen(request: CheckScreen, work: Work) -> ScreenReader:
         roles=frozenset({SCREEN_ROLE}),
     )
     return ScreenReader(token=actors.signer().sign(reader))
-
-
-def _ensure_may_manage(work: Work) -> None:
-    if work.actor.audience != "operator" or not work.actor.has(*MANAGER_ROLES):
-        raise RoleMissing(needs=MANAGER_ROLES[0])

@@ -6,15 +6,17 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Lines
+from services.chassis.messages import Command, Lines, staff
 from services.notify.contract.types.incidents import ClosedIncidents, IncidentCause, IncidentRow
 
 
 class ResolveIncident(Command[IncidentRow]):
-    """Close an incident, recording its cause and what was done (duty officer).
+    """Close an incident, recording its cause and what was done.
 
     `water` is required if the water was shut off and has not been turned on again.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     water: Literal["on", "stays_off"] | None = None
@@ -23,10 +25,12 @@ class ResolveIncident(Command[IncidentRow]):
 
 
 class ResolveSource(Command[ClosedIncidents]):
-    """Close the open incidents reported from the same network as this one (duty officer).
+    """Close the open incidents reported from the same network as this one.
 
     Unrelated reporters may share a network.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     only: list[str] | None = Field(default=None, min_length=1, max_length=200)
@@ -39,6 +43,8 @@ class ResolveSource(Command[ClosedIncidents]):
 
 
 class ReopenIncident(Command[IncidentRow]):
-    """Reopen an incident and all others that were closed with it (duty officer)."""
+    """Reopen an incident and all others that were closed with it."""
+
+    access = staff("duty_officer")
 
     reference: str

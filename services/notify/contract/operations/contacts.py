@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.messages import PUBLIC, SYSTEM, Command, Edit, Nothing, Query, staff
 from services.notify.contract.types.contacts import (
     ContactPoint,
     ContactPoints,
@@ -14,11 +14,15 @@ from services.notify.contract.types.contacts import (
 class ListContacts(Query[ContactPoints]):
     """List a utility's contact points (public)."""
 
+    access = PUBLIC
+
     utility: str
 
 
 class ConfigureContact(Command[Nothing]):
     """Set a contact point from a configuration file, unless it was set in the portal (system)."""
+
+    access = SYSTEM
 
     utility: str
     contact: NewContactPoint
@@ -30,11 +34,15 @@ class SetContact(NewContactPoint, Edit[ContactPoint]):
     Raises RoleMissing, ContactUnreachable, EmergencyNumberStays, Overtaken.
     """
 
+    access = staff("editor", "duty_officer", "administrator")
+
 
 class RemoveContact(Command[Nothing]):
-    """Remove a contact point (editor).
+    """Remove a contact point.
 
-    Raises RoleMissing, EmergencyNumberStays, ContactNotFound.
+    Raises EmergencyNumberStays, ContactNotFound.
     """
+
+    access = staff("editor", "administrator")
 
     purpose: ContactPurpose

@@ -6,7 +6,8 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.messages import PUBLIC, Command, Nothing, OneLine, Query, staff
+from services.notify.contract.roles import CASE_HANDLERS
 from services.notify.contract.types.deliveries import (
     Channels,
     Deliveries,
@@ -22,6 +23,8 @@ class RecordDeliveryStatus(Command[Nothing]):
     the provider's response to the send request was lost.
     """
 
+    access = PUBLIC
+
     provider_id: str = Field(max_length=64)
     delivery_id: str = Field(default="", max_length=64)
     status: str = Field(max_length=32)
@@ -31,20 +34,26 @@ class RecordDeliveryStatus(Command[Nothing]):
 class ListFailedDeliveries(Query[Deliveries]):
     """List a case's failed notifications. Empty for staff who do not handle cases."""
 
+    access = staff()
+
     case_id: str = Field(max_length=100)
 
 
 class ResendDelivery(Command[Nothing]):
     """Resend a failed delivery to the recipient's current address.
 
-    Raises RoleMissing, DeliveryNotFound, NotSentAgain.
+    Raises DeliveryNotFound, NotSentAgain.
     """
+
+    access = staff(*CASE_HANDLERS)
 
     delivery_id: str = Field(max_length=64)
 
 
 class ListMessages(Query[MessageKeys]):
     """List the message templates (staff)."""
+
+    access = staff()
 
     q: Annotated[str, Field(max_length=200), OneLine] = ""
     """Words that must all occur in the template's texts in one language."""
@@ -53,11 +62,15 @@ class ListMessages(Query[MessageKeys]):
 class PreviewMessage(Query[MessagePreview]):
     """Render a message template with example values (staff). Raises MessageNotFound."""
 
+    access = staff()
+
     key: str = Field(max_length=100)
 
 
 class ListDeliveries(Query[Deliveries]):
-    """List sent and queued deliveries (administrator)."""
+    """List sent and queued deliveries."""
+
+    access = staff("administrator")
 
     failed: bool = False
     """Whether to list only failed deliveries that have not been resent."""
@@ -66,4 +79,6 @@ class ListDeliveries(Query[Deliveries]):
 
 
 class CheckChannels(Query[Channels]):
-    """Check whether the utility's SMS and e-mail are being delivered (administrator)."""
+    """Check whether the utility's SMS and e-mail are being delivered."""
+
+    access = staff("administrator")

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Edit, Query
+from services.chassis.messages import Edit, Query, staff
+from services.notify.contract.roles import DUTY
 from services.notify.contract.types.escalation import (
     EscalationPlans,
     EscalationPlanView,
@@ -11,12 +12,16 @@ from services.notify.contract.types.escalation import (
 
 
 class ListEscalationPlans(Query[EscalationPlans]):
-    """List the escalation plan of each severity. Raises RoleMissing."""
+    """List the escalation plan of each severity."""
+
+    access = staff(*DUTY)
 
 
 class SetEscalationPlan(NewEscalationPlan, Edit[EscalationPlanView]):
     """Set the escalation plan of a severity.
 
-    Raises RoleMissing and Overtaken. For severity 1, also CriticalIsCalled, and InvalidRequest if a
-    step waits too long.
+    Raises Overtaken. For severity 1, also CriticalIsCalled, and InvalidRequest if a step waits too
+    long.
     """
+
+    access = staff(*DUTY)

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, OneLine
+from services.chassis.messages import Command, Edit, Lines, OneLine, staff
 from services.notify.contract.types.incidents import IncidentRow, IncidentStep
 
 
@@ -14,15 +14,19 @@ class RecordStep(Command[IncidentRow]):
     """Record a step such as "crew sent" or "water off". The first step also acknowledges the
     incident.
 
-    Raises RoleMissing, IncidentNotFound, IncidentMovedOn.
+    Raises IncidentNotFound, IncidentMovedOn.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     step: IncidentStep
 
 
 class WriteIncidentLog(Command[IncidentRow]):
-    """Add a note to the incident's append-only log. Raises RoleMissing, IncidentNotFound."""
+    """Add a note to the incident's append-only log. Raises IncidentNotFound."""
+
+    access = staff("duty_officer")
 
     reference: str
     text: Annotated[str, Field(min_length=1, max_length=4000), Lines]
@@ -31,8 +35,10 @@ class WriteIncidentLog(Command[IncidentRow]):
 class RemovePhoto(Command[IncidentRow]):
     """Erase a photo from an incident and log who removed it.
 
-    Does nothing if the photo does not exist. Raises RoleMissing, IncidentNotFound.
+    Does nothing if the photo does not exist. Raises IncidentNotFound.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     document_id: str = Field(max_length=64)
@@ -41,8 +47,10 @@ class RemovePhoto(Command[IncidentRow]):
 class DescribeIncident(Edit[IncidentRow]):
     """Replace an incident's severity and findings; every field is overwritten.
 
-    Raises RoleMissing, IncidentNotFound, Overtaken, and rejects a firm that is not approved.
+    Raises IncidentNotFound, Overtaken, and rejects a firm that is not approved.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     severity: int = Field(ge=1, le=4)

@@ -36,4 +36,4 @@ class ListDeeds(ListActivityRequest):
 
 
 class ListTrail(ListTrailRequest):
-    """List notify's audit log. Raises RoleMissing."""
+    """List notify's audit log."""

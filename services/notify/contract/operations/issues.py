@@ -6,7 +6,15 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Email, Lines, Query
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Email,
+    Lines,
+    Query,
+    staff,
+)
 from services.chassis.norway import NoNationalId
 from services.notify.contract.types.issues import (
     Circumstances,
@@ -27,6 +35,8 @@ class ReportIssue(Command[IssueProgress]):
     Logged-in users get the answer at their own address.
     """
 
+    access = PUBLIC
+
     utility: str
     text: Annotated[str, Field(min_length=3, max_length=4000), NoNationalId, Lines]
     email: Email | None = None
@@ -41,11 +51,15 @@ class FollowIssue(Query[IssueProgress]):
     Raises IssueNotFound.
     """
 
+    access = PUBLIC
+
     reference: str
 
 
 class ListIssues(Query[IssueList]):
-    """List open or closed problem reports (administrator). Raises RoleMissing."""
+    """List open or closed problem reports."""
+
+    access = staff("administrator")
 
     which: WhichIssues = "open"
     cursor: str = Field(default="", max_length=20)
@@ -53,16 +67,20 @@ class ListIssues(Query[IssueList]):
 
 
 class GetIssue(Query[IssueView]):
-    """Get a problem report (administrator). Raises RoleMissing, IssueNotFound."""
+    """Get a problem report. Raises IssueNotFound."""
+
+    access = staff("administrator")
 
     reference: str
 
 
 class SettleIssue(Edit[IssueView]):
-    """Set a problem report's state and answer its reporter (administrator).
+    """Set a problem report's state and answer its reporter.
 
-    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises IssueNotFound, IssueJoined, Overtaken.
     """
+
+    access = staff("administrator")
 
     reference: str
     state: IssueState
@@ -71,10 +89,12 @@ class SettleIssue(Edit[IssueView]):
 
 
 class JoinIssues(Command[IssueView]):
-    """Mark a problem report as a duplicate of another, or undo that (administrator).
+    """Mark a problem report as a duplicate of another, or undo that.
 
-    Raises RoleMissing, IssueNotFound, and IssueJoined if the target is itself a duplicate.
+    Raises IssueNotFound, and IssueJoined if the target is itself a duplicate.
     """
+
+    access = staff("administrator")
 
     reference: str
     into: str = ""
@@ -82,10 +102,12 @@ class JoinIssues(Command[IssueView]):
 
 
 class PublishIssue(Edit[IssueView]):
-    """Publish a problem report as a known issue, with a workaround (administrator).
+    """Publish a problem report as a known issue, with a workaround.
 
-    Raises RoleMissing, IssueNotFound, IssueJoined, Overtaken.
+    Raises IssueNotFound, IssueJoined, Overtaken.
     """
+
+    access = staff("administrator")
 
     reference: str
     title: Caption
@@ -94,5 +116,7 @@ class PublishIssue(Edit[IssueView]):
 
 class ListKnownIssues(Query[KnownIssues]):
     """List the utility's published known issues (public)."""
+
+    access = PUBLIC
 
     utility: str

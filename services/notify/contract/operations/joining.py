@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command
+from services.chassis.messages import Command, staff
 from services.notify.contract.types.incidents import IncidentRow
 
 
 class JoinIncidents(Command[IncidentRow]):
     """Merge an incident into another, and return the other.
 
-    Raises RoleMissing, IncidentNotFound, NotToBeJoined.
+    Raises IncidentNotFound, NotToBeJoined.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     into: str
 
 
 class PartIncident(Command[IncidentRow]):
-    """Split a merged report off as its own incident. Raises RoleMissing, IncidentNotFound."""
+    """Split a merged report off as its own incident. Raises IncidentNotFound."""
+
+    access = staff("duty_officer")
 
     reference: str

@@ -6,7 +6,17 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, Markdown, Nothing, OneLine, Query
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Lines,
+    Markdown,
+    Nothing,
+    OneLine,
+    Query,
+    staff,
+)
 from services.notify.contract.types.manual import (
     ChapterSlug,
     ManualChapter,
@@ -22,11 +32,15 @@ Words = Annotated[str, Field(max_length=200), OneLine]
 class ListManualChapters(Query[ManualChapters]):
     """List the manual chapters that a utility has written itself (public)."""
 
+    access = PUBLIC
+
     utility: str
 
 
 class ListManualVersions(Query[ManualVersions]):
-    """List all versions of a manual chapter (editor). Raises RoleMissing."""
+    """List all versions of a manual chapter."""
+
+    access = staff("editor")
 
     slug: str
 
@@ -34,9 +48,10 @@ class ListManualVersions(Query[ManualVersions]):
 class WriteManualChapter(Edit[ManualChapter]):
     """Override a built-in manual chapter or add a new one; published immediately.
 
-    Raises RoleMissing, TextMissing without bokmål, InvalidRequest for another page's pictures, and
-    Overtaken.
+    Raises TextMissing without bokmål, InvalidRequest for another page's pictures, and Overtaken.
     """
+
+    access = staff("editor")
 
     slug: ChapterSlug
     portal: ManualPortal = "contractor"
@@ -50,8 +65,10 @@ class WriteManualChapter(Edit[ManualChapter]):
 class DropManualChapter(Command[Nothing]):
     """Revert a chapter to the built-in text, or remove an added chapter. Versions are retained.
 
-    Raises RoleMissing, ManualChapterNotFound.
+    Raises ManualChapterNotFound.
     """
+
+    access = staff("editor")
 
     slug: str
 
@@ -59,17 +76,23 @@ class DropManualChapter(Command[Nothing]):
 class NoteManualQuestion(Command[Nothing]):
     """Record, anonymously, a manual search that found nothing (public)."""
 
+    access = PUBLIC
+
     utility: str
     portal: ManualPortal
     words: Words
 
 
 class ListManualQuestions(Query[ManualQuestions]):
-    """List the manual searches that found nothing (editor). Raises RoleMissing."""
+    """List the manual searches that found nothing."""
+
+    access = staff("editor")
 
 
 class SettleManualQuestion(Command[Nothing]):
-    """Remove an unanswered search from the list (editor). Raises RoleMissing."""
+    """Remove an unanswered search from the list."""
+
+    access = staff("editor")
 
     portal: ManualPortal
     words: Words

@@ -7,13 +7,24 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, Markdown, OneLine, Query
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Lines,
+    Markdown,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.norway import PossibleYear
 from services.notify.contract.types.news import NewsList, NewsView
 
 
 class ListNews(Query[NewsList]):
     """List published news articles (public), or also drafts (editor)."""
+
+    access = PUBLIC
 
     utility: str
     drafts: bool = False
@@ -24,12 +35,16 @@ class ListNews(Query[NewsList]):
 class GetNews(Query[NewsView]):
     """Get a news article (public once published)."""
 
+    access = PUBLIC
+
     utility: str
     slug: str
 
 
 class WriteNews(Edit[NewsView]):
-    """Create or update a news article (editor). Raises SlugTaken, TextMissing, Overtaken."""
+    """Create or update a news article. Raises SlugTaken, TextMissing, Overtaken."""
+
+    access = staff("editor")
 
     slug: str = Field(default="", pattern="^([a-z0-9-]{3,80})?$")
     """The permanent slug; derived from the title if a new article has none."""
@@ -44,6 +59,8 @@ class WriteNews(Edit[NewsView]):
 class PublishNews(Command[NewsView]):
     """Publish a news article, dated now or as given, and mail it once to each recipient."""
 
+    access = staff("editor")
+
     slug: str
     published_at: Annotated[datetime, PossibleYear] | None = None
     professions: list[str] = []
@@ -55,5 +72,7 @@ class PublishNews(Command[NewsView]):
 
 class WithdrawNews(Command[NewsView]):
     """Revert a news article to a draft. Raises NewsNotFound."""
+
+    access = staff("editor")
 
     slug: str

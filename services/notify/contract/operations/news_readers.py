@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Email, Nothing, Query
+from services.chassis.messages import PUBLIC, Command, Email, Nothing, Query, staff
 from services.notify.contract.types.news import NewsReaders
 
 Secret = Annotated[str, Field(min_length=20, max_length=100)]
@@ -19,6 +19,8 @@ class AskForNews(Command[Nothing]):
     Only a confirmation link is sent until it is used. The response is the same for every address.
     """
 
+    access = PUBLIC
+
     utility: str
     email: Email
     language: Literal["nb", "nn", "en"] = "nb"
@@ -26,6 +28,8 @@ class AskForNews(Command[Nothing]):
 
 class ConfirmNews(Command[Nothing]):
     """Confirm a news subscription (public). Raises NewsReaderNotFound."""
+
+    access = PUBLIC
 
     secret: Secret
 
@@ -36,10 +40,14 @@ class EndNews(Command[Nothing]):
     Raises NewsReaderNotFound.
     """
 
+    access = PUBLIC
+
     secret: Secret
 
 
 class CountNewsReaders(Query[NewsReaders]):
-    """Count the recipients that a news article would be mailed to (editor). Raises RoleMissing."""
+    """Count the recipients that a news article would be mailed to."""
+
+    access = staff("editor")
 
     professions: list[str] = []

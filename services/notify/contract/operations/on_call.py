@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.messages import SYSTEM, Command, Edit, Nothing, Query, staff
+from services.notify.contract.roles import DUTY
 from services.notify.contract.types.on_call import OnCall, OnCallNow
 
 
@@ -12,13 +13,19 @@ class SetOnCall(Edit[OnCall]):
     Raises Overtaken.
     """
 
+    access = staff(*DUTY) | SYSTEM
+
     utility: str
     on_call: OnCall
 
 
 class GetOnCall(Query[OnCallNow]):
-    """Get who is on call now, until when, and who is next (duty officer, administrator)."""
+    """Get who is on call now, until when, and who is next."""
+
+    access = staff("duty_officer", "administrator", "screen")
 
 
 class AskTestCall(Command[Nothing]):
-    """Send a test call and SMS to the caller's mobile. Raises RoleMissing, NoMobileKnown."""
+    """Send a test call and SMS to the caller's mobile. Raises NoMobileKnown."""
+
+    access = staff(*DUTY)

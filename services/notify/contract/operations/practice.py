@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from services.chassis.messages import Query
+from services.chassis.messages import Query, firm, staff
 from services.notify.contract.types.practice import PracticeMessages
 
 
@@ -13,5 +13,7 @@ class ListPracticeMessages(Query[PracticeMessages]):
 
     Raises NotPractising.
     """
+
+    access = firm() | staff()
 
     limit: int = Field(default=30, ge=1, le=100)

@@ -6,20 +6,26 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, firm, staff
 from services.notify.contract.types.preferences import Preferences, Wishes
 
 
 class GetPreferences(Query[Preferences]):
     """Get the caller's notification preferences and the messages that cannot be muted."""
 
+    access = firm() | staff()
+
 
 class SetPreferences(Wishes, Command[Preferences]):
     """Replace the caller's notification preferences."""
 
+    access = firm() | staff()
+
 
 class MuteCase(Command[Preferences]):
     """Mute or unmute a case's optional notifications for the caller."""
+
+    access = firm() | staff()
 
     case_id: Annotated[str, Field(min_length=1, max_length=64)]
     muted: bool = True

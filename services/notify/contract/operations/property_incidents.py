@@ -6,9 +6,12 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import OneLine, Query
+from services.chassis.messages import OneLine, Query, staff
 from services.chassis.norway import Latitude, Longitude
-from services.notify.contract.types.property_incidents import PropertyIncidents
+from services.notify.contract.types.property_incidents import (
+    INCIDENT_READER_ROLES,
+    PropertyIncidents,
+)
 
 MAX_ADDRESSES, MAX_POSITIONS, MAX_CASES = 100, 20, 500
 
@@ -18,6 +21,8 @@ class ListPropertyIncidents(Query[PropertyIncidents]):
 
     Few reports name a gnr/bnr, so the caller adds what else it knows about the property.
     """
+
+    access = staff(*INCIDENT_READER_ROLES)
 
     gnr: int = Field(ge=1, le=99_999)
     bnr: int = Field(ge=1, le=99_999)

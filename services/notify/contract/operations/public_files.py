@@ -6,17 +6,19 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import Command, Nothing, Query, staff
 from services.notify.contract.types.public_files import Caption, Line, PublicFile, ShownOn
 
 DocumentId = Annotated[str, Field(min_length=1, max_length=64)]
 
 
 class GetPublicFile(Query[PublicFile]):
-    """Get a picture or attachment with its captions (editor).
+    """Get a picture or attachment with its captions.
 
-    Raises RoleMissing, PublicFileNotFound.
+    Raises PublicFileNotFound.
     """
+
+    access = staff("editor")
 
     document_id: DocumentId
 
@@ -24,8 +26,10 @@ class GetPublicFile(Query[PublicFile]):
 class PutPicture(Command[PublicFile]):
     """Add an uploaded picture to a page, or update its captions.
 
-    Raises RoleMissing, PublicFileNotFound, or the page's own not-found error.
+    Raises PublicFileNotFound, or the page's own not-found error.
     """
+
+    access = staff("editor")
 
     shown_on: ShownOn
     document_id: DocumentId
@@ -37,12 +41,16 @@ class PutPicture(Command[PublicFile]):
 class PutAttachment(Command[PublicFile]):
     """Add an uploaded attachment to a page, or update it. `caption` is its display name."""
 
+    access = staff("editor")
+
     shown_on: ShownOn
     document_id: DocumentId
     caption: Caption
 
 
 class RemovePublicFile(Command[Nothing]):
-    """Remove a file from its page and erase it. Raises RoleMissing, PublicFileNotFound."""
+    """Remove a file from its page and erase it. Raises PublicFileNotFound."""
+
+    access = staff("editor")
 
     document_id: DocumentId

@@ -6,8 +6,18 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, Nothing, OneLine, Query
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Lines,
+    Nothing,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.norway import Instant, NoNationalId
+from services.notify.contract.roles import NOTICE_AUTHORS
 from services.notify.contract.types.public_notices import (
     PublicNoticeKind,
     PublicNotices,
@@ -23,6 +33,8 @@ Note = Annotated[str, Field(max_length=600), NoNationalId, Lines]
 class ListPublicNotices(Query[PublicNotices]):
     """List published notices (public), or drafts (staff who write notices)."""
 
+    access = PUBLIC
+
     utility: str
     which: WhichNotices = "latest"
     cursor: str = Field(default="", max_length=64)
@@ -35,6 +47,8 @@ class GetPublicNotice(Query[PublicNotices]):
     Raises PublicNoticeNotFound.
     """
 
+    access = PUBLIC
+
     utility: str
     notice_id: str
 
@@ -42,9 +56,11 @@ class GetPublicNotice(Query[PublicNotices]):
 class WritePublicNotice(Edit[PublicNoticeView]):
     """Create or update a draft notice from the template of its kind.
 
-    `seen` is the draft's `revision`. Raises RoleMissing, PublicNoticeNotFound,
-    PublicNoticeMisplaced, IncidentNotFound, Overtaken.
+    `seen` is the draft's `revision`. Raises PublicNoticeNotFound, PublicNoticeMisplaced,
+    IncidentNotFound, Overtaken.
     """
+
+    access = staff(*NOTICE_AUTHORS)
 
     notice_id: str = ""
     """The draft to update; empty for a new draft."""
@@ -64,8 +80,10 @@ class WritePublicNotice(Edit[PublicNoticeView]):
 class PublishPublicNotice(Command[PublicNoticeView]):
     """Publish a draft notice, provided that it still has the given revision.
 
-    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded.
+    Raises PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded.
     """
+
+    access = staff(*NOTICE_AUTHORS)
 
     notice_id: str
     revision: int
@@ -74,12 +92,16 @@ class PublishPublicNotice(Command[PublicNoticeView]):
 
 
 class DiscardPublicNotice(Command[Nothing]):
-    """Delete a draft notice. Raises RoleMissing, PublicNoticeNotFound."""
+    """Delete a draft notice. Raises PublicNoticeNotFound."""
+
+    access = staff(*NOTICE_AUTHORS)
 
     notice_id: str
 
 
 class GetOrderNotice(Query[PublicNotices]):
-    """Get a shut-off order's draft or latest notice; empty if it has none. Raises RoleMissing."""
+    """Get a shut-off order's draft or latest notice; empty if it has none."""
+
+    access = staff(*NOTICE_AUTHORS)
 
     order_id: str = Field(max_length=64)

@@ -7,7 +7,15 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Edit, Lines, Nothing, Query
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Lines,
+    Nothing,
+    Query,
+    staff,
+)
 from services.notify.contract.types.emergencies import (
     EmergencyReport,
     FoundPlace,
@@ -25,6 +33,8 @@ class ReportEmergency(Command[IncidentRow]):
     If `paged_by_lifeline` is set, the lifeline has already called, and the page is not repeated.
     """
 
+    access = PUBLIC
+
     report: EmergencyReport
     paged_by_lifeline: datetime | None = None
     taken: bool = False
@@ -37,8 +47,10 @@ class ReportEmergency(Command[IncidentRow]):
 class WriteDownReport(Edit[IncidentRow]):
     """Record a report taken by phone. Its author becomes responsible and is not paged.
 
-    Raises RoleMissing, IncidentNotFound, Overtaken.
+    Raises IncidentNotFound, Overtaken.
     """
+
+    access = staff("duty_officer")
 
     reference: str = ""
     """The incident already created for the phone call; empty to create a new one."""
@@ -55,6 +67,8 @@ class FollowReport(Query[ReportProgress]):
     caller's).
     """
 
+    access = PUBLIC
+
     reference: str
 
 
@@ -64,6 +78,8 @@ class SendStatusLink(Command[Nothing]):
     Nothing is sent without a Norwegian mobile number, or beyond the hourly limits. Raises
     IncidentNotFound.
     """
+
+    access = PUBLIC
 
     reference: str
     secret: str = Field(pattern=r"^[0-9a-f]{1,64}$", repr=False)
@@ -75,6 +91,8 @@ class KeepRecording(Command[Nothing]):
 
     The gateway has checked the provider's signature. Raises IncidentNotFound.
     """
+
+    access = PUBLIC
 
     reference: str
     recording: str = Field(pattern=r"^https?://[^\s]+$", max_length=500)

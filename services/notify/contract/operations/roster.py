@@ -1,4 +1,4 @@
-"""Requests for the on-call roster (duty officer, administrator). All raise RoleMissing."""
+"""Requests for the on-call roster."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ from datetime import date
 
 from pydantic import AwareDatetime, Field
 
-from services.chassis.messages import Command, Edit, Nothing, Query
+from services.chassis.messages import Command, Edit, Nothing, Query, staff
 from services.chassis.norway import Instant
+from services.notify.contract.roles import DUTY
 from services.notify.contract.types.on_call import DutyLine, Watches
 from services.notify.contract.types.roster import (
     NewRotation,
@@ -21,11 +22,15 @@ from services.notify.contract.types.roster import (
 class ListRosters(Query[Rosters]):
     """Get the roster of each on-call tier for the coming weeks, with gaps and double bookings."""
 
+    access = staff(*DUTY)
+
     weeks: int = Field(default=8, ge=1, le=26)
 
 
 class ListOwnShifts(Query[Watches]):
     """List the caller's on-call shifts that overlap the period from `after` to `before`."""
+
+    access = staff()
 
     after: AwareDatetime
     before: AwareDatetime
@@ -38,6 +43,8 @@ class SetRotation(NewRotation, Edit[RotationView]):
     NotADutyOfficer, Overtaken.
     """
 
+    access = staff(*DUTY)
+
     line: DutyLine
 
 
@@ -47,12 +54,16 @@ class RemoveRotation(Edit[Nothing]):
     Notifications and `seen` work as in `SetRotation`. Raises RosterEntryNotFound, Overtaken.
     """
 
+    access = staff(*DUTY)
+
     line: DutyLine
     begins_on: date
 
 
 class MakeOverride(Command[OverrideView]):
     """Assign an on-call tier to a person for a period. Raises BadInterval, NotADutyOfficer."""
+
+    access = staff(*DUTY)
 
     line: DutyLine
     starts_at: Instant
@@ -62,5 +73,7 @@ class MakeOverride(Command[OverrideView]):
 
 class RemoveOverride(Command[Nothing]):
     """End a roster override now. Raises RosterEntryNotFound."""
+
+    access = staff(*DUTY)
 
     override_id: str

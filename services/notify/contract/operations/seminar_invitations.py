@@ -6,15 +6,18 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, Query
+from services.chassis.messages import PUBLIC, Command, Nothing, Query, firm, staff
+from services.notify.contract.roles import SEMINAR_GUESTS
 from services.notify.contract.types.seminars import SeminarMail, SeminarView
 
 
 class InviteToSeminar(Command[SeminarView]):
     """E-mail an invitation to each eligible approved firm that has not been invited yet.
 
-    Raises RoleMissing, SeminarNotFound, SignUpClosed.
+    Raises SeminarNotFound, SignUpClosed.
     """
+
+    access = staff("editor")
 
     slug: str
 
@@ -22,9 +25,13 @@ class InviteToSeminar(Command[SeminarView]):
 class GetSeminarMail(Query[SeminarMail]):
     """Get whether the caller's firm receives the utility's seminar invitations."""
 
+    access = firm()
+
 
 class ChooseSeminarMail(Command[SeminarMail]):
-    """Opt the caller's firm in to or out of seminar invitations. Raises RoleMissing."""
+    """Opt the caller's firm in to or out of seminar invitations."""
+
+    access = firm(*SEMINAR_GUESTS)
 
     wanted: bool
 
@@ -34,5 +41,7 @@ class EndSeminarMail(Command[Nothing]):
 
     Raises InvitationLinkUnknown.
     """
+
+    access = PUBLIC
 
     secret: Annotated[str, Field(max_length=200)]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Command, Query
+from services.chassis.messages import Command, Query, firm, staff
 from services.notify.contract.types.seminars import (
     LongText,
     OwnFeedback,
@@ -18,12 +18,16 @@ class GiveFeedback(Command[SeminarView]):
     Raises SeminarNotFound, SeminarNotHeld.
     """
 
+    access = firm()
+
     slug: str
     feedback: OwnFeedback
 
 
 class ListRemarks(Query[Remarks]):
-    """List a seminar's questions and feedback. Raises RoleMissing, SeminarNotFound."""
+    """List a seminar's questions and feedback. Raises SeminarNotFound."""
+
+    access = staff("editor")
 
     slug: str
 
@@ -31,8 +35,10 @@ class ListRemarks(Query[Remarks]):
 class AnswerRemark(Command[RemarkView]):
     """Answer a remark by e-mail, or close it silently if `answer` is empty.
 
-    Raises RoleMissing, SeminarNotFound, RemarkNotFound.
+    Raises SeminarNotFound, RemarkNotFound.
     """
+
+    access = staff("editor")
 
     slug: str
     remark_id: str

@@ -8,7 +8,16 @@ from typing import Annotated, Literal
 from pydantic import Field, ValidationInfo, field_validator
 from pydantic_core import PydanticCustomError
 
-from services.chassis.messages import Command, Edit, Lines, Nothing, OneLine, Query
+from services.chassis.messages import (
+    PUBLIC,
+    Command,
+    Edit,
+    Lines,
+    Nothing,
+    OneLine,
+    Query,
+    staff,
+)
 from services.chassis.norway import Day, NoNationalId
 from services.notify.contract.types.seminars import (
     LongText,
@@ -26,6 +35,8 @@ About = Annotated[str, Field(max_length=4000), NoNationalId, Lines]
 class ListSeminars(Query[SeminarList]):
     """List upcoming or past seminars (public), or drafts (editor)."""
 
+    access = PUBLIC
+
     utility: str
     which: WhichSeminars = "coming"
     cursor: str = Field(default="", max_length=100)
@@ -38,6 +49,8 @@ class GetSeminar(Query[SeminarView]):
     Raises SeminarNotFound.
     """
 
+    access = PUBLIC
+
     utility: str
     slug: str
 
@@ -45,8 +58,10 @@ class GetSeminar(Query[SeminarView]):
 class WriteSeminar(Edit[SeminarView]):
     """Create or update a seminar. Firms that signed up are notified of a new time or venue.
 
-    `seen` is the seminar's `revision`. Raises RoleMissing, SeminarNotFound, Overtaken, SlotInUse.
+    `seen` is the seminar's `revision`. Raises SeminarNotFound, Overtaken, SlotInUse.
     """
+
+    access = staff("editor")
 
     slug: str = ""
     """The seminar to update; empty to create one with a generated slug."""
@@ -68,7 +83,9 @@ class WriteSeminar(Edit[SeminarView]):
 
 
 class PublishSeminar(Command[SeminarView]):
-    """Publish a seminar and open it for sign-up. Raises RoleMissing, SeminarNotFound."""
+    """Publish a seminar and open it for sign-up. Raises SeminarNotFound."""
+
+    access = staff("editor")
 
     slug: str
 
@@ -76,9 +93,10 @@ class PublishSeminar(Command[SeminarView]):
 class ThankForSeminar(Edit[SeminarView]):
     """Publish a thank-you note on the seminar's page, and mail it once to the attendees.
 
-    `seen` is the seminar's `revision`. Raises RoleMissing, SeminarNotFound, SeminarNotHeld,
-    Overtaken.
+    `seen` is the seminar's `revision`. Raises SeminarNotFound, SeminarNotHeld, Overtaken.
     """
+
+    access = staff("editor")
 
     slug: str
     thanks: dict[Literal["nb", "nn", "en"], About]
@@ -87,8 +105,10 @@ class ThankForSeminar(Edit[SeminarView]):
 class CallOffSeminar(Command[Nothing]):
     """Cancel a seminar and notify the firms that signed up. A draft is deleted.
 
-    Raises RoleMissing, SeminarNotFound, SeminarOver.
+    Raises SeminarNotFound, SeminarOver.
     """
+
+    access = staff("editor")
 
     slug: str
     reason: LongText = ""

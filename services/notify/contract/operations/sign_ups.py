@@ -7,8 +7,9 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Lines, Query
+from services.chassis.messages import Command, Lines, Query, firm, staff
 from services.chassis.norway import NoNationalId
+from services.notify.contract.roles import SEMINAR_GUESTS
 from services.notify.contract.types.seminars import (
     Headcount,
     LongText,
@@ -22,8 +23,10 @@ from services.notify.contract.types.seminars import (
 class SignUpForSeminar(Command[SeminarView]):
     """Create or update a firm's sign-up for a slot, with seats or on the waiting list.
 
-    Raises RoleMissing, SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull.
+    Raises SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull.
     """
+
+    access = firm(*SEMINAR_GUESTS)
 
     slug: str
     slot: int = Field(ge=1)
@@ -37,8 +40,10 @@ class SignUpForSeminar(Command[SeminarView]):
 class WithdrawSignUp(Command[SeminarView]):
     """Withdraw a firm's sign-up before the slot starts.
 
-    Raises RoleMissing, SeminarNotFound, SignUpClosed.
+    Raises SeminarNotFound, SignUpClosed.
     """
+
+    access = firm(*SEMINAR_GUESTS)
 
     slug: str
     slot: int
@@ -47,12 +52,16 @@ class WithdrawSignUp(Command[SeminarView]):
 class ListOwnSeminars(Query[OwnSeminars]):
     """List the seminars between two dates in which the caller's firm has seats."""
 
+    access = firm()
+
     after: date
     before: date
 
 
 class RecordAttendance(Command[SeminarView]):
-    """Record how many people from a firm attended. Raises RoleMissing, SeminarNotFound."""
+    """Record how many people from a firm attended. Raises SeminarNotFound."""
+
+    access = staff("editor")
 
     slug: str
     slot: int
@@ -62,6 +71,8 @@ class RecordAttendance(Command[SeminarView]):
 
 
 class ListSignUps(Query[SignUpList]):
-    """List a seminar's sign-ups for the organiser. Raises RoleMissing, SeminarNotFound."""
+    """List a seminar's sign-ups for the organiser. Raises SeminarNotFound."""
+
+    access = staff("editor")
 
     slug: str

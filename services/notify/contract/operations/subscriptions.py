@@ -7,7 +7,7 @@ from typing import Annotated, Literal, Self
 from pydantic import Field, model_validator
 from pydantic_core import PydanticCustomError
 
-from services.chassis.messages import Command, Email, Nothing, OneLine
+from services.chassis.messages import PUBLIC, Command, Email, Nothing, OneLine
 from services.chassis.norway import Latitude, Longitude, Mobile
 from services.notify.contract.types.public_notices import PendingSubscription
 
@@ -17,6 +17,8 @@ class SubscribeToAddress(Command[PendingSubscription]):
 
     The response does not depend on the recipient's existing subscriptions.
     """
+
+    access = PUBLIC
 
     utility: str
     address: Annotated[str, Field(min_length=2, max_length=200), OneLine]
@@ -40,6 +42,8 @@ class ConfirmSubscription(Command[Nothing]):
     Raises SubscriptionNotFound, SubscriptionCodeWrong, TooManySubscriptions.
     """
 
+    access = PUBLIC
+
     subscription_id: str = Field(max_length=64)
     code: str = Field(min_length=1, max_length=100)
 
@@ -49,6 +53,8 @@ class EndSubscriptions(Command[Nothing]):
 
     Raises SubscriptionNotFound.
     """
+
+    access = PUBLIC
 
     secret: str = Field(max_length=100)
     """The token in the unsubscribe link of every message."""

@@ -1,11 +1,12 @@
-"""Requests for shift swaps (duty officer, administrator). All raise RoleMissing."""
+"""Requests for shift swaps."""
 
 from __future__ import annotations
 
 from typing import Literal
 
-from services.chassis.messages import Command, Nothing
+from services.chassis.messages import Command, Nothing, staff
 from services.chassis.norway import Instant
+from services.notify.contract.roles import DUTY
 from services.notify.contract.types.on_call import DutyLine
 from services.notify.contract.types.roster import Person, SwapView
 
@@ -15,6 +16,8 @@ class AskSwap(Command[SwapView]):
 
     Raises BadInterval, NotADutyOfficer, ShiftNotHeld.
     """
+
+    access = staff(*DUTY)
 
     line: DutyLine
     starts_at: Instant
@@ -30,6 +33,8 @@ class AnswerSwap(Command[Nothing]):
 
     Raises RosterEntryNotFound (also if it is answered or expired), ShiftNotHeld, NotADutyOfficer.
     """
+
+    access = staff(*DUTY)
 
     swap_id: str
     answer: Literal["accept", "decline", "withdraw"]

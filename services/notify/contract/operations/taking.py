@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.chassis.messages import Command, Query
+from services.chassis.messages import PUBLIC, Command, Query, staff
 from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAnswer
 
 
@@ -14,6 +14,8 @@ class AcknowledgeIncident(Command[IncidentRow]):
     The response to a key press names the responsible person but omits the report. Public: the
     gateway has checked the provider's signature.
     """
+
+    access = PUBLIC
 
     reference: str
     phone: str = ""
@@ -28,6 +30,8 @@ class AcknowledgeByText(Command[TextAnswer]):
     checked the provider's signature.
     """
 
+    access = PUBLIC
+
     phone: str
     at: datetime
     is_one: bool = True
@@ -40,6 +44,8 @@ class HearIncident(Query[Alarm]):
     Public: the gateway has checked the provider's signature. Raises IncidentNotFound.
     """
 
+    access = PUBLIC
+
     reference: str
     phone: str
 
@@ -50,6 +56,8 @@ class PassOnIncident(Command[IncidentRow]):
     Public: the gateway has checked the provider's signature. Raises IncidentNotFound.
     """
 
+    access = PUBLIC
+
     reference: str
     phone: str
 
@@ -57,8 +65,10 @@ class PassOnIncident(Command[IncidentRow]):
 class TakeOverIncident(Command[IncidentRow]):
     """Take over an incident from a colleague, who is notified.
 
-    Raises RoleMissing, IncidentNotFound, IncidentMovedOn.
+    Raises IncidentNotFound, IncidentMovedOn.
     """
+
+    access = staff("duty_officer")
 
     reference: str
 
@@ -66,14 +76,18 @@ class TakeOverIncident(Command[IncidentRow]):
 class AskColleague(Command[IncidentRow]):
     """Ask a colleague, by call and SMS, to take over. Responsibility moves only when they accept.
 
-    Raises RoleMissing, IncidentNotFound, IncidentMovedOn, ColleagueNotFound.
+    Raises IncidentNotFound, IncidentMovedOn, ColleagueNotFound.
     """
+
+    access = staff("duty_officer")
 
     reference: str
     person_id: str
 
 
 class RingNext(Command[IncidentRow]):
-    """Page the next person on call now. Raises RoleMissing, IncidentNotFound, IncidentMovedOn."""
+    """Page the next person on call now. Raises IncidentNotFound, IncidentMovedOn."""
+
+    access = staff("duty_officer")
 
     reference: str

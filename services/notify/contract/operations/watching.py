@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.messages import Message, Query
+from services.chassis.messages import PUBLIC, Message, Query
 
 
 class WatchState(Message):
@@ -13,3 +13,5 @@ class WatchState(Message):
 
 class CheckWatch(Query[WatchState]):
     """Check that emergencies are paged on time (public; for the gateway's internal use)."""
+
+    access = PUBLIC

@@ -11,7 +11,7 @@ from typing import Annotated, ClassVar
 
 from pydantic import Field
 
-from services.chassis.messages import Command, Nothing, OneLine, Query
+from services.chassis.messages import Command, Nothing, OneLine, Query, firm, staff
 from services.chassis.norway.fields import Instant
 from services.notify.contract.types.webhooks import (
     WebhookDeliveries,
@@ -23,6 +23,10 @@ from services.notify.contract.types.webhooks import (
     WebhookWithSecret,
 )
 
+_MANAGERS = firm("firm_admin", "webhook_manager", scope="webhooks:manage") | staff(
+    "administrator", "webhook_manager", scope="webhooks:manage"
+)
+
 
 class CreateWebhook(Command[WebhookWithSecret]):
     """Send the changes from now on to a URL.
@@ -30,6 +34,8 @@ class CreateWebhook(Command[WebhookWithSecret]):
     Raises TooManyWebhooks, WebhookFirmNotApproved, WebhookInPractice.
     """
 
+    access = _MANAGERS
+    step_up = "any_factor"
     secret_reply: ClassVar[bool] = True
     name: Annotated[str, Field(min_length=2, max_length=60), OneLine]
     url: Annotated[str, Field(min_length=1, max_length=500), OneLine]
@@ -42,9 +48,13 @@ class CreateWebhook(Command[WebhookWithSecret]):
 class ListWebhooks(Query[Webhooks]):
     """List the webhooks of the caller's firm, or of the utility."""
 
+    access = _MANAGERS
+
 
 class GetWebhook(Query[WebhookView]):
     """Get a webhook and its state."""
+
+    access = _MANAGERS
 
     webhook_id: str
 
@@ -52,11 +62,15 @@ class GetWebhook(Query[WebhookView]):
 class DeleteWebhook(Command[Nothing]):
     """Delete a webhook with its delivery log."""
 
+    access = _MANAGERS
+
     webhook_id: str
 
 
 class PauseWebhook(Command[WebhookView]):
     """Stop sending. Changes are still queued."""
+
+    access = _MANAGERS
 
     webhook_id: str
 
@@ -64,12 +78,17 @@ class PauseWebhook(Command[WebhookView]):
 class ResumeWebhook(Command[WebhookView]):
     """Send everything that is queued now, and renew the webhook. Raises WebhookFirmNotApproved."""
 
+    access = _MANAGERS
+    step_up = "any_factor"
+
     webhook_id: str
 
 
 class RotateWebhookSecret(Command[WebhookWithSecret]):
     """Replace the secret. For 24 hours, deliveries are also signed with the previous one."""
 
+    access = _MANAGERS
+    step_up = "any_factor"
     secret_reply: ClassVar[bool] = True
     webhook_id: str
 
@@ -80,11 +99,15 @@ class SendWebhookTest(Command[WebhookDeliveryView]):
     Raises WebhookPaused, WebhookFirmNotApproved.
     """
 
+    access = _MANAGERS
+
     webhook_id: str
 
 
 class ReplayWebhook(Command[WebhookReplay]):
     """Send one delivery again, or every change since a time. Raises WebhookDeliveryNotFound."""
+
+    access = _MANAGERS
 
     webhook_id: str
     delivery_id: Annotated[str, Field(max_length=100)] | None = None
@@ -93,6 +116,8 @@ class ReplayWebhook(Command[WebhookReplay]):
 
 class ListWebhookDeliveries(Query[WebhookDeliveries]):
     """List a webhook's deliveries, newest first."""
+
+    access = _MANAGERS
 
     webhook_id: str
     state: WebhookDeliveryState | None = None

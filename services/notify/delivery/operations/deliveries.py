@@ -21,6 +21,7 @@ from services.notify.contract.operations.deliveries import (
     RecordDeliveryStatus,
     ResendDelivery,
 )
+from services.notify.contract.roles import CASE_HANDLERS
 from services.notify.contract.types.deliveries import (
     AccountFaultView,
     Channels,
@@ -46,13 +47,10 @@ from services.notify.delivery.rules.telephone_errors import classify, provider_o
 from services.notify.delivery.store import account_faults, callbacks, deliveries, failed_deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.domain.access import ensure_role
 from services.notify.domain.delivery import DEFAULT_LIFETIME
 from services.notify.settings import text_price_ore
 
 log = logger(__name__)
-HANDLERS = ("caseworker", "approver", "zone_operator", "administrator")
-"""The roles that may see and resend a case's failed notifications."""
 HEALTH_SAMPLE_SIZE = 200
 """The number of recent deliveries from which channel health is judged."""
 ARRIVED = {"sms": {"delivered"}, "email": {"sent", "delivered"}}
@@ -98,8 +96,7 @@ def _resend_if_our_fault(delivery: LockedDelivery, request: RecordDeliveryStatus
 
 
 def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
-    """List the utility's deliveries, newest first, with masked addresses. Raises RoleMissing."""
-    ensure_role(work.actor, "administrator")
+    """List the utility's deliveries, newest first, with masked addresses."""
     rows = deliveries.list_page(
         work.session,
         work.actor.utility,
@@ -128,7 +125,7 @@ def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
 
 def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliveries:
     """List a case's failed deliveries, newest first. Empty for staff who do not handle cases."""
-    if not work.actor.has(*HANDLERS):
+    if not work.actor.has(*CASE_HANDLERS):
         return Deliveries(items=[])
     failed = failed_deliveries.list_of_case(work.session, work.actor.utility, request.case_id)
     return Deliveries(items=[_view(row) for row in failed])
@@ -137,9 +134,8 @@ def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliver
 def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
     """Queue a copy of a failed delivery to the recipient's current address.
 
-    Raises RoleMissing, DeliveryNotFound, NotSentAgain.
+    Raises DeliveryNotFound, NotSentAgain.
     """
-    ensure_role(work.actor, *HANDLERS)
     row = deliveries.lock(work.session, request.delivery_id)
     if row is None or row.utility != work.actor.utility:
         raise DeliveryNotFound
@@ -221,9 +217,8 @@ def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:
 
 
 def check_channels(request: CheckChannels, work: Work) -> Channels:
-    """Return the health of SMS and e-mail, judged by recent deliveries. Raises RoleMissing."""
+    """Return the health of SMS and e-mail, judged by recent deliveries."""
     del request
-    ensure_role(work.actor, "administrator")
     rows = deliveries.list_page(work.session, work.actor.utility, "", HEALTH_SAMPLE_SIZE)
     return Channels(items=[_channel("sms", rows), _channel("email", rows)])
 

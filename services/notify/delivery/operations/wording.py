@@ -23,15 +23,15 @@ WORDINGS = Wordings(MessageWording, editable_texts)
 
 
 def get_message_wording(request: GetMessageWording, work: Work) -> Wording:
-    """Return a message's wording with example values. Raises RoleMissing, WordingNotFound."""
+    """Return a message's wording with example values. Raises WordingNotFound."""
     wording = WORDINGS.get(request, work)
     examples = previews.example_values(message(request.key), request.language, _sender(work))
     return wording.model_copy(update={"examples": examples})
 
 
 def preview_message_wording(request: PreviewMessageWording, work: Work) -> WordingPreview:
-    """Render unsaved texts. Raises RoleMissing, WordingNotFound, InvalidRequest."""
-    texts = WORDINGS.check(request, work)
+    """Render unsaved texts. Raises WordingNotFound, InvalidRequest."""
+    texts = WORDINGS.check(request)
     rendered = previews.texts_of(
         message(request.key), request.language, _sender(work), text_price_ore(), texts
     )
@@ -51,7 +51,7 @@ def preview_message_wording(request: PreviewMessageWording, work: Work) -> Wordi
 
 
 def save_message_wording(request: SaveMessageWording, work: Work) -> Wording:
-    """Save a new version. Raises RoleMissing, WordingNotFound, InvalidRequest, Overtaken."""
+    """Save a new version. Raises WordingNotFound, InvalidRequest, Overtaken."""
     return WORDINGS.save(request, work)
 
 

@@ -17,6 +17,7 @@ from services.notify.contract.operations.taking import (
     TakeOverIncident,
 )
 from services.notify.contract.references import is_test
+from services.notify.contract.roles import DUTY
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.incidents import Alarm, IncidentRow, TextAnswer
 from services.notify.delivery.enqueue import send
@@ -46,6 +47,7 @@ def acknowledge_incident(request: AcknowledgeIncident, work: Work) -> IncidentRo
     """
     at = min(request.at or work.now, work.now)
     if work.actor.audience not in ("public", "system") or not request.phone:
+        work.actor.ensure_role(*DUTY)
         officer = LockedIncident.load(work, request.reference)
         officer.take(at)
         return officer.view()
@@ -196,7 +198,7 @@ def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> 
 def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
     """Make the actor responsible and notify the previous officer, if that is another person.
 
-    Raises RoleMissing, IncidentNotFound, and IncidentMovedOn if it is unacknowledged or closed.
+    Raises IncidentNotFound, and IncidentMovedOn if it is unacknowledged or closed.
     """
     incident = LockedIncident.load(work, request.reference)
     incident.take_over(Officer.who_asks(work))
@@ -206,7 +208,7 @@ def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
 def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
     """Ask a colleague to take over. The current officer stays responsible until they accept.
 
-    Raises RoleMissing, IncidentNotFound, IncidentMovedOn if it is closed, ColleagueNotFound.
+    Raises IncidentNotFound, IncidentMovedOn if it is closed, ColleagueNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
     if incident.row.state == "resolved":
@@ -256,7 +258,7 @@ def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
 def ring_next(request: RingNext, work: Work) -> IncidentRow:
     """Page the next person on call now, without waiting for the current step to time out.
 
-    Raises RoleMissing, IncidentNotFound, and IncidentMovedOn if it is acknowledged.
+    Raises IncidentNotFound, and IncidentMovedOn if it is acknowledged.
     """
     incident = LockedIncident.load(work, request.reference)
     if incident.row.state != incidents.OPEN:

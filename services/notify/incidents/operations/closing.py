@@ -32,8 +32,8 @@ def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
     """Close an incident and those merged into it. If it is already closed, a new note is only
     logged.
 
-    Raises RoleMissing, IncidentNotFound (also for another utility's), and InvalidRequest if the
-    water is off and `water` is not given.
+    Raises IncidentNotFound (also for another utility's), and InvalidRequest if the water is off and
+    `water` is not given.
     """
     incident = LockedIncident.load(work, request.reference)
     row = incident.row
@@ -101,8 +101,7 @@ def _ask_the_firm(incident: LockedIncident) -> None:
 def resolve_source(request: ResolveSource, work: Work) -> ClosedIncidents:
     """Close all or the selected open incidents from one source, and those merged into them.
 
-    Raises RoleMissing, and IncidentNotFound (also for another utility's, or if the source is
-    unknown).
+    Raises IncidentNotFound (also for another utility's, or if the source is unknown).
     """
     incident = find_incident(work, request.reference)
     if not incident.source:
@@ -126,8 +125,7 @@ def reopen_incident(request: ReopenIncident, work: Work) -> IncidentRow:
     """Reopen all incidents that were closed together. The actor acknowledges any unacknowledged
     ones.
 
-    Does nothing if the incident is open. Raises RoleMissing, and IncidentNotFound (also for another
-    utility's).
+    Does nothing if the incident is open. Raises IncidentNotFound (also for another utility's).
     """
     incident, by = find_incident(work, request.reference), work.actor.name
     opened = incidents.reopen(

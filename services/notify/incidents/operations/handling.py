@@ -22,7 +22,7 @@ from services.notify.incidents.views import version
 def record_step(request: RecordStep, work: Work) -> IncidentRow:
     """Record a handling step, acknowledging the incident if needed. Repeating a step does nothing.
 
-    Raises RoleMissing, IncidentNotFound, IncidentMovedOn.
+    Raises IncidentNotFound, IncidentMovedOn.
     """
     incident = LockedIncident.load(work, request.reference)
     reached = state_after(incident.row.state, request.step)
@@ -36,7 +36,7 @@ def record_step(request: RecordStep, work: Work) -> IncidentRow:
 def write_incident_log(request: WriteIncidentLog, work: Work) -> IncidentRow:
     """Add a note to an incident's log, even if it is closed.
 
-    Raises RoleMissing, IncidentNotFound.
+    Raises IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
     incident.note("note", request.text)
@@ -46,7 +46,7 @@ def write_incident_log(request: WriteIncidentLog, work: Work) -> IncidentRow:
 def remove_photo(request: RemovePhoto, work: Work) -> IncidentRow:
     """Remove a photo from an incident or a merged report. The documents service erases the file.
 
-    Raises RoleMissing, IncidentNotFound.
+    Raises IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference)
     parts = incidents.lock_parts(work.session, incident.row.reference)
@@ -67,8 +67,8 @@ def describe_incident(request: DescribeIncident, work: Work) -> IncidentRow:
 
     Raising the severity of an unacknowledged incident escalates it immediately.
 
-    Raises RoleMissing, IncidentNotFound, Overtaken, and InvalidRequest for an unapproved firm or an
-    unknown case.
+    Raises IncidentNotFound, Overtaken, and InvalidRequest for an unapproved firm or an unknown
+    case.
     """
     incident = LockedIncident.load(work, request.reference)
     request.ensure_newest(version(incident.row))

@@ -18,8 +18,8 @@ def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
     The responsible officer is the target's, else the merged incident's, else the actor. An officer
     who loses an incident is notified.
 
-    Raises RoleMissing, IncidentNotFound (also for another utility's), and NotToBeJoined if either
-    is closed or they are the same.
+    Raises IncidentNotFound (also for another utility's), and NotToBeJoined if either is closed or
+    they are the same.
     """
     whole, other = (
         find_incident(work, each).part_of or each for each in (request.into, request.reference)
@@ -69,7 +69,7 @@ def _all_facts(into: IncidentFacts, joined: IncidentFacts) -> IncidentFacts:
 def part_incident(request: PartIncident, work: Work) -> IncidentRow:
     """Split a merged report off and make the actor responsible. Does nothing if it is not merged.
 
-    Raises RoleMissing, IncidentNotFound.
+    Raises IncidentNotFound.
     """
     incident = LockedIncident.load(work, request.reference, whole=False)
     if former := incident.row.part_of:

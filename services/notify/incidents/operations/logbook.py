@@ -11,7 +11,6 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import end_of_day, start_of_day
 from services.notify.contract.operations.logbook import CountIncidents, ReadLogbook
 from services.notify.contract.types.logbook import IncidentCounts, Logbook
-from services.notify.domain.access import INCIDENT_READERS, ensure_role
 from services.notify.incidents.store import incidents, logbook
 from services.notify.incidents.views import logged
 
@@ -20,8 +19,7 @@ LONGEST_PERIOD = 10 * YEAR
 
 
 def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
-    """Return a page of incidents with their logs. Raises RoleMissing."""
-    ensure_role(work.actor, *INCIDENT_READERS)
+    """Return a page of incidents with their logs."""
     period = start_of_day(request.since), end_of_day(request.until)
     after = cursors.read_time(request.cursor)
     found = logbook.page(work.session, work.actor.utility, *period, after)
@@ -36,9 +34,8 @@ def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
 def count_incidents(request: CountIncidents, work: Work) -> IncidentCounts:
     """Return incident statistics by month and severity for an inclusive date range.
 
-    Raises RoleMissing, and InvalidRequest if the range is reversed or longer than ten years.
+    Raises InvalidRequest if the range is reversed or longer than ten years.
     """
-    ensure_role(work.actor, *INCIDENT_READERS)
     until = request.until or work.now.astimezone(OSLO).date()
     since = request.since or until - YEAR
     if until < since or until - since > LONGEST_PERIOD:

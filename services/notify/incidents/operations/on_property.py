@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.chassis.db.work import Work
+from services.chassis.db.work import Work, autocommit
 from services.notify.contract.operations.property_incidents import ListPropertyIncidents
 from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.property_incidents import (
@@ -10,15 +10,14 @@ from services.notify.contract.types.property_incidents import (
     PropertyIncident,
     PropertyIncidents,
 )
-from services.notify.domain.access import INCIDENT_READERS, ensure_role
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.store import on_property
 from services.notify.incidents.texts import describe_place
 
 
+@autocommit
 def list_property_incidents(request: ListPropertyIncidents, work: Work) -> PropertyIncidents:
-    """List the utility's incidents on a property, open or resolved. Raises RoleMissing."""
-    ensure_role(work.actor, *INCIDENT_READERS)
+    """List the utility's incidents on a property, open or resolved."""
     found = on_property.list_matching(work.session, work.actor.utility, request)
     return PropertyIncidents(items=[_view(incident, match) for incident, match in found])
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.notify.contract.operations.incidents import GetIncident, ListIncidents
+from services.notify.contract.roles import SCREEN
 from services.notify.contract.types.incidents import Incidents, IncidentView
-from services.notify.domain.access import INCIDENT_READERS, SCREEN, ensure_role
+from services.notify.contract.types.property_incidents import INCIDENT_READER_ROLES
 from services.notify.incidents.locked_incident import find_incident
 from services.notify.incidents.store import incident_list, incidents
 from services.notify.incidents.views import view, whole_view
@@ -17,7 +18,7 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
 
     Raises RoleMissing.
     """
-    ensure_role(work.actor, *INCIDENT_READERS, *([SCREEN] if request.open_only else []))
+    work.actor.ensure_role(*INCIDENT_READER_ROLES, *([SCREEN] if request.open_only else []))
     rows = incident_list.for_utility(work.session, work.actor.utility, open_only=request.open_only)
     counts = incident_list.count_unresolved(work.session, work.actor.utility)
     parts = incidents.parts_of(work.session, [row.reference for row in rows])
@@ -29,7 +30,7 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
 def get_incident(request: GetIncident, work: Work) -> IncidentView:
     """Return an incident with its details and log.
 
-    Raises RoleMissing, and IncidentNotFound (also for another utility's).
+    Raises IncidentNotFound (also for another utility's).
     """
-    incident = find_incident(work, request.reference, *INCIDENT_READERS)
+    incident = find_incident(work, request.reference)
     return whole_view(work.session, incident, reader=work.actor.user_id, at=work.now)

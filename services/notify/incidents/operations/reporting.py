@@ -18,7 +18,6 @@ from services.notify.contract.operations.reporting import (
 from services.notify.contract.references import new_reference
 from services.notify.contract.types.emergencies import EmergencyReport, ReportProgress
 from services.notify.contract.types.incidents import IncidentRow
-from services.notify.domain.access import DUTY, ensure_role
 from services.notify.incidents.locked_incident import LockedIncident, write_log
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, note_first_page, page_first
@@ -52,9 +51,8 @@ def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
     """Record a report taken by phone and acknowledge it as the actor, without paging.
 
     A new report has no source, so it is never batched or closed with a flood. For an existing
-    incident, the previous text is logged. Raises RoleMissing, IncidentNotFound, Overtaken.
+    incident, the previous text is logged. Raises IncidentNotFound, Overtaken.
     """
-    ensure_role(work.actor, *DUTY)
     said = {name: getattr(request, name) for name in type(request).model_fields if name != "seen"}
     if said.pop("reference"):
         incident = LockedIncident.load(work, request.reference, whole=False)

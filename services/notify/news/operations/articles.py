@@ -14,7 +14,7 @@ from services.notify.contract.operations.news import (
     WriteNews,
 )
 from services.notify.contract.types.news import Correction, NewsList, NewsRow, NewsView
-from services.notify.domain.access import ensure_role, is_editor
+from services.notify.domain.access import is_editor
 from services.notify.domain.news_text import ensure_own_pictures, slug_of
 from services.notify.news import mail
 from services.notify.news.model import News
@@ -53,10 +53,9 @@ def get_news(request: GetNews, work: Work) -> NewsView:
 def write_news(request: WriteNews, work: Work) -> NewsView:
     """Create or update an article, without changing whether it is published.
 
-    Raises RoleMissing, TextMissing without bokmål, InvalidRequest for external pictures, SlugTaken
-    on create, NewsNotFound on update, and Overtaken after a concurrent edit.
+    Raises TextMissing without bokmål, InvalidRequest for external pictures, SlugTaken on create,
+    NewsNotFound on update, and Overtaken after a concurrent edit.
     """
-    ensure_role(work.actor, "editor")
     _ensure_bokmal(request)
     ensure_own_pictures(request.body)
     article = (
@@ -83,9 +82,8 @@ def publish_news(request: PublishNews, work: Work) -> NewsView:
     """Publish an article now or at the given time, which may be in the future.
 
     A new article is mailed, and professions added later are mailed too, but no address twice.
-    Raises RoleMissing and NewsNotFound.
+    Raises NewsNotFound.
     """
-    ensure_role(work.actor, "editor")
     article = articles.lock(work.session, work.actor.utility, request.slug)
     if article is None:
         raise NewsNotFound
@@ -109,9 +107,8 @@ def publish_news(request: PublishNews, work: Work) -> NewsView:
 def withdraw_news(request: WithdrawNews, work: Work) -> NewsView:
     """Revert an article to a draft; does nothing if it already is one.
 
-    Raises RoleMissing and NewsNotFound.
+    Raises NewsNotFound.
     """
-    ensure_role(work.actor, "editor")
     article = articles.lock(work.session, work.actor.utility, request.slug)
     if article is None:
         raise NewsNotFound

@@ -19,7 +19,6 @@ from services.notify.contract.types.news import NewsReaders
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.directory.store import Recipient
-from services.notify.domain.access import ensure_role
 from services.notify.news.model import NewsReader
 from services.notify.news.store import subscribers as news_readers
 
@@ -65,8 +64,7 @@ def end_news(request: EndNews, work: Work) -> Nothing:
 
 
 def count_news_readers(request: CountNewsReaders, work: Work) -> NewsReaders:
-    """Count the recipients of an article published now. Raises RoleMissing."""
-    ensure_role(work.actor, "editor")
+    """Count the recipients of an article published now."""
     utility, wanted = work.actor.utility, {*request.professions}
     firms = news_readers.professions_of_firms(work.session, utility)
     subscribers = news_readers.subscribers(work.session, utility)

@@ -13,7 +13,6 @@ from services.notify.contract.types.escalation import (
     EscalationPlanView,
     EscalationStep,
 )
-from services.notify.domain.access import DUTY, ensure_role
 from services.notify.on_call.rules.escalation import CRITICAL, LONGEST_CRITICAL, Plan, Step
 from services.notify.on_call.store import escalation, roster
 
@@ -21,9 +20,8 @@ ONE_MINUTE = timedelta(minutes=1)
 
 
 def list_escalation_plans(request: ListEscalationPlans, work: Work) -> EscalationPlans:
-    """List the utility's plan for each severity, custom or default. Raises RoleMissing."""
+    """List the utility's plan for each severity, custom or default."""
     del request
-    ensure_role(work.actor, *DUTY)
     plans = escalation.plans(work.session, work.actor.utility)
     return EscalationPlans(items=[_view(severity, plan) for severity, plan in plans.items()])
 
@@ -31,10 +29,9 @@ def list_escalation_plans(request: ListEscalationPlans, work: Work) -> Escalatio
 def set_escalation_plan(request: SetEscalationPlan, work: Work) -> EscalationPlanView:
     """Set a severity's plan. Incidents that are already escalating use it from their next step.
 
-    Raises RoleMissing, CriticalIsCalled, Overtaken, and InvalidRequest if a step of the critical
-    plan waits too long.
+    Raises CriticalIsCalled, Overtaken, and InvalidRequest if a step of the critical plan waits too
+    long.
     """
-    ensure_role(work.actor, *DUTY)
     if request.severity == CRITICAL and not all(step.calls for step in request.steps):
         raise CriticalIsCalled
     if request.severity == CRITICAL and any(

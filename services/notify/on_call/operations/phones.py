@@ -13,7 +13,6 @@ from services.notify.contract.types.on_call import OnCall, OnCallNow
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.domain.access import DUTY, SCREEN, ensure_role
 from services.notify.on_call import phone_schedule
 from services.notify.on_call.rules.roster import next_holder
 from services.notify.on_call.store import phones, roster
@@ -27,12 +26,10 @@ TEST_CALL_WAITS = timedelta(minutes=5)
 def set_on_call(request: SetOnCall, work: Work) -> OnCall:
     """Set the utility's fallback phones and publish the new schedule to the lifeline.
 
-    Raises RoleMissing, Overtaken.
+    Raises Overtaken.
     """
-    if work.actor.audience != "system":
-        ensure_role(work.actor, *DUTY)
-        if work.actor.utility != request.utility:
-            raise RoleMissing(needs="duty_officer")
+    if work.actor.audience != "system" and work.actor.utility != request.utility:
+        raise RoleMissing(needs="duty_officer")
     roster.lock(work.session, request.utility)
     request.ensure_newest(phones.phones_version(work.session, request.utility))
     phones.set_phones(work.session, request.utility, request.on_call.phones, work.now)
@@ -41,12 +38,8 @@ def set_on_call(request: SetOnCall, work: Work) -> OnCall:
 
 
 def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
-    """Return each tier's current and next shift; `next` omits unchanging tiers.
-
-    Raises RoleMissing.
-    """
+    """Return each tier's current and next shift; `next` omits unchanging tiers."""
     del request
-    ensure_role(work.actor, *DUTY, SCREEN)
     plan = roster.roster(work.session, work.actor.utility, work.now)
     shifts = {line: plan.shifts(line, work.now, work.now + LOOKED_AHEAD) for line in plan.lines}
     present = {line: found[0] for line, found in shifts.items()}
@@ -66,9 +59,8 @@ def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
 
 
 def ask_test_call(request: AskTestCall, work: Work) -> Nothing:
-    """Send a test call and SMS to the caller's mobile. Raises RoleMissing, NoMobileKnown."""
+    """Send a test call and SMS to the caller's mobile. Raises NoMobileKnown."""
     del request
-    ensure_role(work.actor, *DUTY)
     actor = work.actor
     mobile = contacts.mobile_of(work.session, actor.user_id)
     if not mobile:

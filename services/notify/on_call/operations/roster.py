@@ -27,7 +27,6 @@ from services.notify.contract.types.roster import (
     RosterView,
     RotationView,
 )
-from services.notify.domain.access import DUTY, ensure_role
 from services.notify.on_call import phone_schedule
 from services.notify.on_call.model import DutyOverride, DutyRotation
 from services.notify.on_call.roster_changes import notify_change, notify_rotation_change
@@ -40,11 +39,7 @@ FURTHEST = timedelta(days=366)
 
 
 def list_rosters(request: ListRosters, work: Work) -> Rosters:
-    """Return all rosters from now, with their gaps, conflicts and open swaps.
-
-    Raises RoleMissing.
-    """
-    ensure_role(work.actor, *DUTY)
+    """Return all rosters from now, with their gaps, conflicts and open swaps."""
     session, utility, now = work.session, work.actor.utility, work.now
     plan = roster.roster(session, utility, now)
     until = now + timedelta(weeks=request.weeks)
@@ -107,9 +102,8 @@ def list_own_shifts(request: ListOwnShifts, work: Work) -> Watches:
 def set_rotation(request: SetRotation, work: Work) -> RotationView:
     """Set a tier's rotation from the given date, and notify the people affected.
 
-    Raises RoleMissing, NotADutyOfficer, Overtaken.
+    Raises NotADutyOfficer, Overtaken.
     """
-    ensure_role(work.actor, *DUTY)
     if abs(request.begins_on - work.now.date()) > FURTHEST:
         raise InvalidRequest(errors=[FieldError(field="begins_on", code="date_invalid")])
     known = _duty_officers(work, request.people)
@@ -125,9 +119,8 @@ def set_rotation(request: SetRotation, work: Work) -> RotationView:
 def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
     """Remove a rotation, so the previous one continues.
 
-    Raises RoleMissing, RosterEntryNotFound, Overtaken.
+    Raises RosterEntryNotFound, Overtaken.
     """
-    ensure_role(work.actor, *DUTY)
     before = _lock(request, work)
     row = roster.get_rotation(work.session, work.actor.utility, request.line, request.begins_on)
     if row is None:
@@ -142,9 +135,8 @@ def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
 def make_override(request: MakeOverride, work: Work) -> OverrideView:
     """Create an override that starts no earlier than now, so that history is unchanged.
 
-    Raises RoleMissing, BadInterval, NotADutyOfficer.
+    Raises BadInterval, NotADutyOfficer.
     """
-    ensure_role(work.actor, *DUTY)
     starts_at = max(request.starts_at, work.now)
     if not starts_at < request.ends_at <= work.now + FURTHEST:
         raise BadInterval
@@ -169,9 +161,8 @@ def make_override(request: MakeOverride, work: Work) -> OverrideView:
 def remove_override(request: RemoveOverride, work: Work) -> Nothing:
     """End an override now, or delete it if it has not started.
 
-    Raises RoleMissing, RosterEntryNotFound.
+    Raises RosterEntryNotFound.
     """
-    ensure_role(work.actor, *DUTY)
     row = work.session.get(DutyOverride, request.override_id)
     if row is None or row.utility != work.actor.utility or row.ends_at <= work.now:
         raise RosterEntryNotFound

@@ -20,7 +20,6 @@ from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.directory import store as contacts
-from services.notify.domain.access import DUTY, ensure_role
 from services.notify.on_call import phone_schedule
 from services.notify.on_call.model import DutyOverride, DutySwap
 from services.notify.on_call.store import roster
@@ -35,9 +34,8 @@ ANSWER_MESSAGES = {"accept": "swap_accepted", "decline": "swap_declined"}
 def ask_swap(request: AskSwap, work: Work) -> SwapView:
     """Request a swap and notify the colleague. The roster is unchanged until they accept.
 
-    Raises RoleMissing, BadInterval, NotADutyOfficer, ShiftNotHeld.
+    Raises BadInterval, NotADutyOfficer, ShiftNotHeld.
     """
-    ensure_role(work.actor, *DUTY)
     wanted = (request.return_line, request.return_starts_at, request.return_ends_at)
     if any(wanted) and not all(wanted):
         raise BadInterval
@@ -66,9 +64,8 @@ def ask_swap(request: AskSwap, work: Work) -> SwapView:
 def answer_swap(request: AnswerSwap, work: Work) -> Nothing:
     """Accept, decline or withdraw a swap. Accepting exchanges the shifts if both still hold them.
 
-    Raises RoleMissing, RosterEntryNotFound, ShiftNotHeld, NotADutyOfficer.
+    Raises RosterEntryNotFound, ShiftNotHeld, NotADutyOfficer.
     """
-    ensure_role(work.actor, *DUTY)
     roster.lock(work.session, work.actor.utility)
     swap = roster.lock_swap(work.session, work.actor.utility, request.swap_id)
     if swap is None or swap.state != "asked" or swap.ends_at <= work.now:

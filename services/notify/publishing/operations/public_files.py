@@ -13,7 +13,6 @@ from services.notify.contract.operations.public_files import (
 )
 from services.notify.contract.types.public_files import PublicFile as PublicFileView
 from services.notify.contract.types.public_files import PublicFileKind
-from services.notify.domain.access import ensure_role
 from services.notify.public_files import store
 from services.notify.public_files.model import InspectedFile, PublicFile
 from services.notify.public_files.pages import publish_files_changed, view
@@ -21,14 +20,14 @@ from services.notify.publishing.pages import lock_page
 
 
 def get_public_file(request: GetPublicFile, work: Work) -> PublicFileView:
-    """Return a file's captions and inspection state. Raises RoleMissing, PublicFileNotFound."""
+    """Return a file's captions and inspection state. Raises PublicFileNotFound."""
     return _view(work, _find(work, request.document_id))
 
 
 def put_picture(request: PutPicture, work: Work) -> PublicFileView:
     """Add a picture to a page or update its captions. Readers see it once it passes inspection.
 
-    Raises RoleMissing, PublicFileNotFound if it is on another page, or the page's not-found error.
+    Raises PublicFileNotFound if it is on another page, or the page's not-found error.
     """
     return _put(request, work, "picture", request.alt.written(), request.credit)
 
@@ -41,7 +40,7 @@ def put_attachment(request: PutAttachment, work: Work) -> PublicFileView:
 def remove_public_file(request: RemovePublicFile, work: Work) -> Nothing:
     """Remove a file from its page; the documents service erases it.
 
-    Raises RoleMissing, PublicFileNotFound.
+    Raises PublicFileNotFound.
     """
     file = _find(work, request.document_id)
     since = lock_page(work.session, file.utility, file.shown_on)
@@ -58,7 +57,6 @@ def _put(
     alt: dict[str, str],
     credit: str,
 ) -> PublicFileView:
-    ensure_role(work.actor, "editor")
     utility = work.actor.utility
     since = lock_page(work.session, utility, request.shown_on)
     file = store.find(work.session, utility, request.document_id)
@@ -80,7 +78,6 @@ def _put(
 
 
 def _find(work: Work, document_id: str) -> PublicFile:
-    ensure_role(work.actor, "editor")
     file = store.find(work.session, work.actor.utility, document_id)
     if file is None:
         raise PublicFileNotFound

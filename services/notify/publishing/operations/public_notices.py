@@ -28,7 +28,7 @@ from services.notify.contract.types.public_notices import (
     PublicNotices,
     PublicNoticeView,
 )
-from services.notify.domain.access import NOTICE_AUTHORS, ensure_role, may_write_notices
+from services.notify.domain.access import may_write_notices
 from services.notify.incidents.locked_incident import find_incident
 from services.notify.public_notices import alerts, approval, store
 from services.notify.public_notices.model import PublicNotice
@@ -75,8 +75,7 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
 
 
 def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
-    """Return a shut-off order's draft or latest notice, if it has one. Raises RoleMissing."""
-    ensure_role(work.actor, *NOTICE_AUTHORS)
+    """Return a shut-off order's draft or latest notice, if it has one."""
     session, utility = work.session, work.actor.utility
     order = store.shut_off(session, utility, request.order_id)
     notice_id = store.current_id(session, order.matter) if order else None
@@ -87,15 +86,14 @@ def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
 def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeView:
     """Create or update a draft from its template. The actor becomes its author.
 
-    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeMisplaced, IncidentNotFound, Overtaken,
-    and InvalidRequest for invalid times.
+    Raises PublicNoticeNotFound, PublicNoticeMisplaced, IncidentNotFound, Overtaken, and
+    InvalidRequest for invalid times.
     """
-    ensure_role(work.actor, *NOTICE_AUTHORS)
     draft = _draft(work, request.notice_id) if request.notice_id else _new_draft(request, work)
     if request.notice_id:
         request.ensure_newest(f"{draft.revision}")
     elif request.incident:
-        draft.incident = find_incident(work, request.incident, *NOTICE_AUTHORS).reference
+        draft.incident = find_incident(work, request.incident).reference
     before = _published(work, draft.follows).kind if draft.follows else None
     if not fits(request.kind, before, correction=draft.correction):
         raise PublicNoticeMisplaced
@@ -123,10 +121,9 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
 def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNoticeView:
     """Publish and mail a draft, superseding the previous notice about the same disruption.
 
-    Raises RoleMissing, PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded,
-    ShutOffNotConfirmed, and InvalidRequest if its end time has passed.
+    Raises PublicNoticeNotFound, PublicNoticeOvertaken, SecondPersonNeeded, ShutOffNotConfirmed, and
+    InvalidRequest if its end time has passed.
     """
-    ensure_role(work.actor, *NOTICE_AUTHORS)
     store.lock_publishing(work.session, work.actor.utility)
     draft = _draft(work, request.notice_id)
     if draft.revision != request.revision:
@@ -151,9 +148,8 @@ def publish_public_notice(request: PublishPublicNotice, work: Work) -> PublicNot
 def discard_public_notice(request: DiscardPublicNotice, work: Work) -> Nothing:
     """Delete a draft. Its audit log entries remain.
 
-    Raises RoleMissing, and PublicNoticeNotFound (also for a published notice).
+    Raises PublicNoticeNotFound (also for a published notice).
     """
-    ensure_role(work.actor, *NOTICE_AUTHORS)
     draft = _draft(work, request.notice_id)
     work.session.delete(draft)
     work.record("public_notice_discarded", chain=chain_of(draft), facts={"kind": draft.kind})

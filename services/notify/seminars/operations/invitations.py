@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.chassis.messages import Nothing, RoleMissing
+from services.chassis.messages import Nothing
 from services.notify.contract.errors import InvitationLinkUnknown, SignUpClosed
 from services.notify.contract.operations.seminar_invitations import (
     ChooseSeminarMail,
@@ -12,19 +12,16 @@ from services.notify.contract.operations.seminar_invitations import (
     InviteToSeminar,
 )
 from services.notify.contract.types.seminars import SeminarMail, SeminarView
-from services.notify.domain.access import ensure_role
 from services.notify.seminars.locked_seminar import LockedSeminar
 from services.notify.seminars.mail import invite, whose_invitations
-from services.notify.seminars.rules import PLANNER, SIGNS_UP
 from services.notify.seminars.store import invitations
 
 
 def invite_to_seminar(request: InviteToSeminar, work: Work) -> SeminarView:
     """Invite the eligible firms that have not been invited yet. Safe to repeat.
 
-    Raises RoleMissing, SeminarNotFound, and SignUpClosed unless sign-up is open.
+    Raises SeminarNotFound, and SignUpClosed unless sign-up is open.
     """
-    ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
     if seminar.state != "open":
         raise SignUpClosed
@@ -45,10 +42,8 @@ def get_seminar_mail(request: GetSeminarMail, work: Work) -> SeminarMail:
 
 
 def choose_seminar_mail(request: ChooseSeminarMail, work: Work) -> SeminarMail:
-    """Opt the caller's firm in to or out of this utility's invitations. Raises RoleMissing."""
+    """Opt the caller's firm in to or out of this utility's invitations."""
     actor = work.actor
-    if not actor.firm_id or not actor.has(*SIGNS_UP):
-        raise RoleMissing(needs=SIGNS_UP[0])
     choose = invitations.opt_in if request.wanted else invitations.opt_out
     choose(work.session, actor.utility, actor.firm_id)
     facts = {"wanted": request.wanted}

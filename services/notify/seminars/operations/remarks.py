@@ -14,11 +14,9 @@ from services.notify.contract.types.seminars import Remarks, RemarkView, Seminar
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
-from services.notify.domain.access import ensure_role
 from services.notify.seminars.locked_seminar import LockedSeminar
 from services.notify.seminars.mail import contact_recipients
 from services.notify.seminars.model import Seminar, SeminarRemark
-from services.notify.seminars.rules import PLANNER
 from services.notify.seminars.store import remarks, seminars
 
 
@@ -58,8 +56,7 @@ def give_feedback(request: GiveFeedback, work: Work) -> SeminarView:
 
 
 def list_remarks(request: ListRemarks, work: Work) -> Remarks:
-    """List a seminar's remarks, open ones first. Raises RoleMissing, SeminarNotFound."""
-    ensure_role(work.actor, PLANNER)
+    """List a seminar's remarks, open ones first. Raises SeminarNotFound."""
     seminar = seminars.get(work.session, work.actor.utility, request.slug)
     if seminar is None:
         raise SeminarNotFound
@@ -71,9 +68,8 @@ def list_remarks(request: ListRemarks, work: Work) -> Remarks:
 def answer_remark(request: AnswerRemark, work: Work) -> RemarkView:
     """Close a remark, and mail the answer to its author if there is one.
 
-    Raises RoleMissing, SeminarNotFound, RemarkNotFound.
+    Raises SeminarNotFound, RemarkNotFound.
     """
-    ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
     every = remarks.with_questions(work.session, seminar.row.seminar_id, seminar.sign_ups)
     remark = next((each for each in every if each.remark_id == request.remark_id), None)

@@ -23,12 +23,12 @@ from services.notify.contract.types.seminars import SeminarList, SeminarView
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
-from services.notify.domain.access import ensure_role, is_editor
+from services.notify.domain.access import is_editor
 from services.notify.public_files.pages import publish_files_changed, remove_all
 from services.notify.seminars import views
 from services.notify.seminars.locked_seminar import LockedSeminar
 from services.notify.seminars.mail import contact_recipients, notify_slot
-from services.notify.seminars.rules import PLANNER, ensure_bokmal, ensure_sound
+from services.notify.seminars.rules import ensure_bokmal, ensure_sound
 from services.notify.seminars.store import seminars
 
 
@@ -66,10 +66,9 @@ def get_seminar(request: GetSeminar, work: Work) -> SeminarView:
 def write_seminar(request: WriteSeminar, work: Work) -> SeminarView:
     """Create a draft or update a seminar, without changing whether it is published.
 
-    Firms that signed up are notified of a new time or venue. Raises RoleMissing, SeminarNotFound,
-    Overtaken, SlotInUse, and InvalidRequest for an invalid plan.
+    Firms that signed up are notified of a new time or venue. Raises SeminarNotFound, Overtaken,
+    SlotInUse, and InvalidRequest for an invalid plan.
     """
-    ensure_role(work.actor, PLANNER)
     texts = request.model_dump(include={"title", "about"})
     ensure_sound(texts, request.slots)
     seminar = (
@@ -94,8 +93,7 @@ def write_seminar(request: WriteSeminar, work: Work) -> SeminarView:
 
 
 def publish_seminar(request: PublishSeminar, work: Work) -> SeminarView:
-    """Publish a seminar; idempotent. Raises RoleMissing and SeminarNotFound."""
-    ensure_role(work.actor, PLANNER)
+    """Publish a seminar; idempotent. Raises SeminarNotFound."""
     seminar = LockedSeminar.load(work, request.slug)
     row = seminar.row
     if row.published_at is None:
@@ -108,10 +106,8 @@ def publish_seminar(request: PublishSeminar, work: Work) -> SeminarView:
 def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
     """Store the thank-you note and mail it to attendees. Later edits change only the page.
 
-    Raises RoleMissing, SeminarNotFound, SeminarNotHeld, Overtaken, and InvalidRequest without
-    bokmål.
+    Raises SeminarNotFound, SeminarNotHeld, Overtaken, and InvalidRequest without bokmål.
     """
-    ensure_role(work.actor, PLANNER)
     thanks = request.model_dump(include={"thanks"})
     ensure_bokmal(thanks)
     seminar = LockedSeminar.load(work, request.slug)
@@ -144,9 +140,8 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
 def call_off_seminar(request: CallOffSeminar, work: Work) -> Nothing:
     """Cancel a seminar and send the reason to firms that signed up, or delete a draft.
 
-    Raises RoleMissing, SeminarNotFound, SeminarOver.
+    Raises SeminarNotFound, SeminarOver.
     """
-    ensure_role(work.actor, PLANNER)
     seminar = LockedSeminar.load(work, request.slug)
     row, state = seminar.row, seminar.state
     if state == "draft":

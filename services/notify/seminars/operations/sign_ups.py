@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db.work import Work
-from services.chassis.messages import Actor, FieldError, InvalidRequest, RoleMissing
+from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.errors import SeminarNotFound
 from services.notify.contract.operations.sign_ups import (
     ListOwnSeminars,
@@ -14,18 +14,17 @@ from services.notify.contract.operations.sign_ups import (
 )
 from services.notify.contract.types.seminars import OwnSeminars, SeminarView, SignUpList, SignUpRow
 from services.notify.directory import store as contacts
-from services.notify.domain.access import ensure_role
 from services.notify.seminars import views
 from services.notify.seminars.locked_seminar import LockedSeminar
-from services.notify.seminars.rules import PLANNER, SIGNS_UP, ensure_may_come
+from services.notify.seminars.rules import ensure_may_come
 from services.notify.seminars.store import seminars
 
 
 def sign_up_for_seminar(request: SignUpForSeminar, work: Work) -> SeminarView:
     """Sign a firm up for a slot. Its whole group is either seated or put on the waiting list.
 
-    Raises RoleMissing, SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull,
-    and InvalidRequest for more people than the slot has seats, or more names than people.
+    Raises SeminarNotFound, ApprovedFirmsOnly, SlotForOthers, SignUpClosed, SlotFull, and
+    InvalidRequest for more people than the slot has seats, or more names than people.
     """
     seminar = _for_firm(work, request.slug)
     slot = seminar.slot(request.slot)
@@ -46,7 +45,7 @@ def sign_up_for_seminar(request: SignUpForSeminar, work: Work) -> SeminarView:
 def withdraw_sign_up(request: WithdrawSignUp, work: Work) -> SeminarView:
     """Withdraw a sign-up and pass its seats on.
 
-    Raises RoleMissing, SeminarNotFound, SignUpClosed.
+    Raises SeminarNotFound, SignUpClosed.
     """
     seminar = _for_firm(work, request.slug)
     seminar.withdraw(seminar.slot(request.slot))
@@ -71,8 +70,7 @@ def list_own_seminars(request: ListOwnSeminars, work: Work) -> OwnSeminars:
 
 
 def list_sign_ups(request: ListSignUps, work: Work) -> SignUpList:
-    """List sign-ups with each firm's contact person. Raises RoleMissing, SeminarNotFound."""
-    ensure_role(work.actor, PLANNER)
+    """List sign-ups with each firm's contact person. Raises SeminarNotFound."""
     seminar = seminars.get(work.session, work.actor.utility, request.slug)
     if seminar is None:
         raise SeminarNotFound
@@ -98,8 +96,7 @@ def list_sign_ups(request: ListSignUps, work: Work) -> SignUpList:
 
 
 def record_attendance(request: RecordAttendance, work: Work) -> SeminarView:
-    """Record or correct a slot's attendance. Raises RoleMissing, SeminarNotFound."""
-    ensure_role(work.actor, PLANNER)
+    """Record or correct a slot's attendance. Raises SeminarNotFound."""
     seminar = LockedSeminar.load(work, request.slug)
     slot = seminar.slot(request.slot)
     seminar.count(slot, request.sign_up_id, request.came)
@@ -109,13 +106,7 @@ def record_attendance(request: RecordAttendance, work: Work) -> SeminarView:
 
 def _for_firm(work: Work, slug: str) -> LockedSeminar:
     """Lock a published seminar, after checking that the actor may sign up a firm."""
-    _ensure_speaks_for_firm(work.actor)
     seminar = LockedSeminar.load(work, slug)
     if seminar.state == "draft":
         raise SeminarNotFound
     return seminar
-
-
-def _ensure_speaks_for_firm(actor: Actor) -> None:
-    if actor.audience != "contractor" or not actor.firm_id or not actor.has(*SIGNS_UP):
-        raise RoleMissing(needs=SIGNS_UP[0])

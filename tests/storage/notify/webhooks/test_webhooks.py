@@ -67,6 +67,7 @@ KEY = FIRM.model_copy(
         "session_id": "key-1",
         "roles": frozenset({"webhook_manager"}),
         "stepped_up_until": None,
+        "scopes": frozenset({"webhooks:manage"}),
     }
 )
 

@@ -11,11 +11,11 @@ from httpx import AsyncClient
 
 from gateway.platform.rpc import RemoteRefusal
 from gateway.platform.session.access import access_of
-from gateway.platform.session.scopes import ROUTES, SCOPE_OF
 from services.chassis import clock
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.operations.api_keys import CheckApiKey
 from services.identity.contract.types.api_keys import ApiScope
+from tests.support.scopes import SCOPE_OF
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import KARI, by_token
 from tests.unit.gateway.test_routes import api_routes
@@ -30,7 +30,6 @@ ERP = KARI.model_copy(
     }
 )
 KEY = by_token("epk_erp")
-WHAT_A_KEY_IS_FOR = frozenset({"contractor", "signed_in"})
 
 
 @pytest.fixture(autouse=True)
@@ -38,18 +37,8 @@ def _the_erp(bus: Bus) -> None:
     bus.make_key("epk_erp", ERP, *get_args(ApiScope))
 
 
-def test_every_scope_has_routes_and_no_route_has_two_scopes() -> None:
-    assert set(ROUTES) == set(get_args(ApiScope))
-    assert len(SCOPE_OF) == sum(len(routes) for routes in ROUTES.values())
-
-
-async def test_scope_table_lists_only_existing_firm_routes(app: FastAPI) -> None:
-    open_to_firms = {
-        name
-        for name, route in api_routes(app)
-        if access_of(route.dependant)[0].audience in WHAT_A_KEY_IS_FOR
-    }
-    assert set(SCOPE_OF) - open_to_firms == set()
+def test_every_scope_has_routes() -> None:
+    assert set(SCOPE_OF.values()) == set(get_args(ApiScope))
 
 
 async def test_no_scope_covers_users_second_factors_or_api_keys() -> None:

@@ -9,9 +9,9 @@ from fastapi import FastAPI
 from httpx import AsyncClient
 
 from gateway.platform.session.access import access_of
-from gateway.platform.session.scopes import UTILITY_ROUTES, UTILITY_SCOPE_OF
 from services.chassis.messages import Actor
 from services.identity.contract.types.api_keys import UtilityScope
+from tests.support.scopes import UTILITY_SCOPE_OF
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.people import by_token
 from tests.unit.gateway.test_routes import api_routes
@@ -27,9 +27,8 @@ def key_with(bus: Bus, name: str, *scopes: UtilityScope) -> dict[str, str]:
     return by_token(f"epk_{name}")
 
 
-async def test_scopes_name_only_existing_routes_that_change_no_case(app: FastAPI) -> None:
-    assert set(UTILITY_ROUTES) == set(get_args(UtilityScope))
-    assert set(UTILITY_SCOPE_OF) <= {name for name, _ in api_routes(app)}
+def test_no_scope_changes_a_case() -> None:
+    assert set(UTILITY_SCOPE_OF.values()) == set(get_args(UtilityScope))
     writes = [name for name in UTILITY_SCOPE_OF if not name.startswith("GET ")]
     assert [name for name in writes if "/webhooks" not in name] == []
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from services.chassis.messages import Command, Message, Nothing, Query, Refusal
+from services.chassis.messages import PUBLIC, Command, Message, Nothing, Query, Refusal, staff
 from services.chassis.messages.housekeeping import (
     CanaryRequest,
     ListParkedRequest,
@@ -19,9 +19,13 @@ class Canary(CanaryRequest):
 class ListParked(ListParkedRequest):
     """List the parked events."""
 
+    access = PUBLIC
+
 
 class ReplayParked(ReplayParkedRequest):
     """Replay a parked event."""
+
+    access = PUBLIC
 
 
 class Echoed(Message):
@@ -33,11 +37,15 @@ class Echoed(Message):
 class Echo(Query[Echoed]):
     """Return the text unchanged."""
 
+    access = PUBLIC
+
     text: str
 
 
 class WriteNote(Command[Echoed]):
     """Insert a note and publish an event; `then` selects a failure to simulate afterwards."""
+
+    access = PUBLIC
 
     looked_up: ClassVar[frozenset[str]] = frozenset({"hint"})
 
@@ -49,11 +57,15 @@ class WriteNote(Command[Echoed]):
 class Guess(Command[Nothing]):
     """Count a guess and fail with an error that commits the count."""
 
+    access = PUBLIC
+
     who: str
 
 
 class GuessInVain(Command[Nothing]):
     """Count a guess and fail with an error that rolls the count back."""
+
+    access = PUBLIC
 
     who: str
 
@@ -67,11 +79,15 @@ class Counted(Message):
 class CountGuesses(Query[Counted]):
     """Return the number of guesses recorded for `who`."""
 
+    access = PUBLIC
+
     who: str
 
 
 class CountNotes(Query[Counted]):
     """Return the number of stored notes with this text."""
+
+    access = PUBLIC
 
     text: str
 
@@ -79,11 +95,15 @@ class CountNotes(Query[Counted]):
 class CountEffects(Query[Counted]):
     """Return how many times the note's event was handled."""
 
+    access = PUBLIC
+
     text: str
 
 
 class WaitOn(Command[Nothing]):
     """Sleep in the database, to exceed the call's deadline."""
+
+    access = PUBLIC
 
     seconds: ClassVar[float] = 1.0
     sleep: float
@@ -93,6 +113,8 @@ class WaitOn(Command[Nothing]):
 class Hold(Command[Echoed]):
     """Append a line to the file `gate`, wait until the file is deleted, and insert a note."""
 
+    access = PUBLIC
+
     seconds: ClassVar[float] = 30.0
     gate: str
 
@@ -100,11 +122,15 @@ class Hold(Command[Echoed]):
 class IssueSecret(Command[Echoed]):
     """Return a secret that must not be stored for idempotent replay."""
 
+    access = PUBLIC
+
     secret_reply: ClassVar[bool] = True
 
 
 class StaffOnly(Query[Nothing]):
     """A query that only staff may call."""
+
+    access = staff()
 
 
 class WrongGuess(Refusal):

@@ -1,0 +1,3 @@
+"""Groups of staff roles that several requests share."""
+
+SHIELDING_ROLES = ("caseworker", "approver", "archivist")

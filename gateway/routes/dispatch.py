@@ -21,7 +21,7 @@ class SegmentDispatcher:
         self._all_routes = all_routes
         self._no_routes = APIRouter(redirect_slashes=False)
         found: defaultdict[str, list[BaseRoute]] = defaultdict(list)
-        for route in all_routes.routes:
+        for route in sorted(all_routes.routes, key=precedence):
             found[_first_segment(getattr(route, "path", ""))].append(route)
         self._routers = {
             segment: APIRouter(routes=routes, redirect_slashes=False)
@@ -34,6 +34,16 @@ class SegmentDispatcher:
         if scope["type"] != "lifespan":
             router = self._routers.get(_first_segment(scope["path"]), self._no_routes)
         await router.app(scope, receive, send)
+
+
+def precedence(route: BaseRoute) -> tuple[list[tuple[bool, bool]], bool]:
+    """Sort key that makes the order of registration irrelevant.
+
+    `/foretak/import` precedes `/foretak/{id}.pdf` and then `/foretak/{id}`. One portal's page
+    precedes a shared page with the same path.
+    """
+    segments = getattr(route, "path", "").split("/")
+    return [("{" in each, each.endswith("}")) for each in segments], not hasattr(route, "portal")
 
 
 def _first_segment(path: str) -> str:

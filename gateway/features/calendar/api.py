@@ -7,17 +7,16 @@ from typing import Annotated
 from fastapi import Query, Request, Response
 
 from gateway.features.calendar.feed import feed_url, read_feed
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Public, SignedIn, access_to
+from gateway.platform.session import Public, SignedIn
 from services.cases.contract.operations.calendar import GetCalendar
-from services.cases.contract.types.calendar import Calendar
 from services.identity.contract.operations.calendars import (
     DropCalendarAddress,
     ListCalendarAddresses,
     MakeCalendarAddress,
 )
-from services.identity.contract.types.calendars import CalendarAddresses, CalendarAddressView
+from services.identity.contract.types.calendars import CalendarAddressView
 
 router = resource("calendar", *WRITES)
 
@@ -28,11 +27,9 @@ class OpenCalendarAddress(CalendarAddressView):
     url: str
 
 
-@router.get("/calendar", summary="List orders, planned starts and deadlines by day")
-async def get_calendar(
-    caller: Annotated[Caller, access_to(GetCalendar)], request: Annotated[GetCalendar, Query()]
-) -> Calendar:
-    return await caller.call(request)
+router.forward("GET", "/calendar", GetCalendar)
+router.forward("GET", "/calendar-addresses", ListCalendarAddresses)
+router.forward("DELETE", "/calendar-addresses/{address_id}", DropCalendarAddress, 204)
 
 
 @router.get(
@@ -45,11 +42,6 @@ async def get_calendar_feed(
     http: Request, caller: Public, key: Annotated[str, Query(min_length=1, max_length=200)]
 ) -> Response:
     return await read_feed(http, caller, key)
-
-
-@router.get("/calendar-addresses", summary="List your calendar feeds")
-async def list_calendar_addresses(caller: SignedIn) -> CalendarAddresses:
-    return await caller.call(ListCalendarAddresses())
 
 
 @router.post(
@@ -66,13 +58,3 @@ async def make_calendar_address(
     return OpenCalendarAddress(
         **made.model_dump(exclude={"secret"}), url=feed_url(http, caller, made)
     )
-
-
-@router.delete(
-    "/calendar-addresses/{address_id}",
-    status_code=204,
-    summary="Revoke a calendar feed URL immediately",
-)
-async def drop_calendar_address(caller: SignedIn, address_id: PathId) -> Response:
-    await caller.call(DropCalendarAddress(address_id=address_id))
-    return Response(status_code=204)

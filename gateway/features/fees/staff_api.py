@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query, Response
+from fastapi import Response
 
 from gateway.features.fees.export import export
 from gateway.platform.api.json_types import STRICT_JSON
@@ -19,7 +19,7 @@ from services.cases.contract.operations.fees import (
     RemovePrice,
     WaiveInvoiceLine,
 )
-from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine, PriceList
+from services.cases.contract.types.fees import InvoiceLine, PriceList
 from services.chassis.messages import Message
 from services.chassis.norway import Day
 
@@ -32,9 +32,8 @@ class Waiver(Message):
     reason: str
 
 
-@router.get("/operator/prices", summary="Get the price list")
-async def get_price_list(caller: Annotated[Caller, access_to(GetPriceList)]) -> PriceList:
-    return await caller.call(GetPriceList())
+router.forward("GET", "/operator/prices", GetPriceList)
+router.forward("GET", "/operator/invoice-basis", GetInvoiceBasis)
 
 
 @router.post("/operator/prices", summary="Add a price from a date")
@@ -49,14 +48,6 @@ async def remove_price(
     caller: Annotated[Caller, access_to(RemovePrice)], price_id: str
 ) -> PriceList:
     return await caller.call(validate(RemovePrice, {"price_id": price_id}))
-
-
-@router.get("/operator/invoice-basis", summary="List the charges and credits of a period")
-async def get_invoice_basis(
-    caller: Annotated[Caller, access_to(GetInvoiceBasis)],
-    request: Annotated[GetInvoiceBasis, Query()],
-) -> InvoiceBasis:
-    return await caller.call(request)
 
 
 @router.get(

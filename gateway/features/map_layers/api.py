@@ -12,18 +12,12 @@ from gateway.platform.api.router import SESSION, resource
 from gateway.platform.session import Contractor
 from gateway.ui.forms import validate
 from services.cases.contract.operations.map_layers import GetCasePictureAccess, GetCasePipes
-from services.cases.contract.types.map_layers import LayerMap, MapLayerNotFound
+from services.cases.contract.types.map_layers import MapLayerNotFound
 
 router = resource("pipes", *SESSION)
 PICTURE_SIZE = (512, 512)
 
-
-@router.get(
-    "/cases/{case_id}/pipes",
-    summary="Get the utility's pipes within 50 m of an approved case; the access is logged",
-)
-async def get_case_pipes(caller: Contractor, case_id: PathId) -> LayerMap:
-    return await caller.call(GetCasePipes(case_id=case_id))
+router.forward("GET", "/cases/{case_id}/pipes", GetCasePipes)
 
 
 @router.get(

@@ -50,10 +50,7 @@ _FORM: dict[str, Any] = {
     "requestBody": {"required": True, "content": {"multipart/form-data": {"schema": _SCHEMA}}}
 }
 
-
-@router.get("/operator/map-layers", summary="List the utility's map layers")
-async def list_map_layers(caller: Annotated[Caller, access_to(ListMapLayers)]) -> MapLayers:
-    return await caller.call(ListMapLayers())
+router.forward("GET", "/operator/map-layers", ListMapLayers)
 
 
 @router.post(

@@ -5,24 +5,17 @@ from __future__ import annotations
 from typing import Annotated
 
 from gateway.features.orders.contacts import contact_request
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import PathId
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to
 from services.cases.contract.operations.order_rules import SetOrderRules
 from services.cases.contract.operations.orders import GetOrder
-from services.cases.contract.types.orders import OrderRules
 from services.identity.contract.operations.firms import GetContact
 from services.identity.contract.types.firms import FirmContact
 
 router = resource("operator: orders", *WRITES)
 
-
-@router.patch("/operator/order-rules", summary="Set lead times, windows, closed days and crews")
-async def set_order_rules(
-    caller: Annotated[Caller, access_to(SetOrderRules)],
-    request: Annotated[SetOrderRules, from_body(SetOrderRules)],
-) -> OrderRules:
-    return await caller.call(request)
+router.forward("PATCH", "/operator/order-rules", SetOrderRules)
 
 
 @router.get("/operator/orders/{order_id}/contact", summary="Get the firm's contact for an order")

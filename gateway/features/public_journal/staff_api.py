@@ -15,12 +15,7 @@ from services.documents.contract.operations.journal import (
 
 router = resource("operator: journal", *WRITES)
 
-
-@router.get("/operator/public-journal", summary="Get which journal entries are published")
-async def get_public_journal_settings(
-    caller: Annotated[Caller, access_to(GetPublicJournalSettings)],
-) -> PublicJournalSettings:
-    return await caller.call(GetPublicJournalSettings())
+router.forward("GET", "/operator/public-journal", GetPublicJournalSettings)
 
 
 @router.put("/operator/public-journal", summary="Switch the public journal on or off")

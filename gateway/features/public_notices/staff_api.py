@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query, Response
+from fastapi import Query
 
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import PathId
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to, operator
 from services.notify.contract.operations.public_notices import (
@@ -16,10 +16,28 @@ from services.notify.contract.operations.public_notices import (
     PublishPublicNotice,
     WritePublicNotice,
 )
-from services.notify.contract.types.public_notices import PublicNotices, PublicNoticeView
+from services.notify.contract.types.public_notices import PublicNotices
 
 router = resource("operator: public notices", *WRITES)
 Writer = Annotated[Caller, operator("duty_officer", "zone_operator", "administrator")]
+
+router.forward(
+    "POST",
+    "/operator/public-notices",
+    WritePublicNotice,
+    201,
+    summary="Create a draft public notice from a template",
+    fill={"notice_id": lambda _: ""},
+)
+router.forward(
+    "PUT",
+    "/operator/public-notices/{notice_id}",
+    WritePublicNotice,
+    name="rewrite_public_notice",
+    summary="Update a draft public notice",
+)
+router.forward("POST", "/operator/public-notices/{notice_id}/publish", PublishPublicNotice)
+router.forward("DELETE", "/operator/public-notices/{notice_id}", DiscardPublicNotice, 204)
 
 
 @router.get("/operator/public-notices", summary="List draft public notices")
@@ -30,49 +48,6 @@ async def list_notice_drafts(
 ) -> PublicNotices:
     asked = ListPublicNotices(utility=caller.utility, which="drafts", cursor=cursor, limit=limit)
     return await caller.call(asked)
-
-
-@router.post(
-    "/operator/public-notices",
-    status_code=201,
-    summary="Create a draft public notice from a template",
-)
-async def write_public_notice(
-    caller: Annotated[Caller, access_to(WritePublicNotice)],
-    request: Annotated[
-        WritePublicNotice, from_body(WritePublicNotice, fill={"notice_id": lambda _: ""})
-    ],
-) -> PublicNoticeView:
-    return await caller.call(request)
-
-
-@router.put("/operator/public-notices/{notice_id}", summary="Update a draft public notice")
-async def rewrite_public_notice(
-    caller: Annotated[Caller, access_to(WritePublicNotice)],
-    request: Annotated[WritePublicNotice, from_body(WritePublicNotice, "notice_id")],
-) -> PublicNoticeView:
-    return await caller.call(request)
-
-
-@router.post(
-    "/operator/public-notices/{notice_id}/publish",
-    summary="Publish the reviewed revision of a draft public notice",
-)
-async def publish_public_notice(
-    caller: Annotated[Caller, access_to(PublishPublicNotice)],
-    request: Annotated[PublishPublicNotice, from_body(PublishPublicNotice, "notice_id")],
-) -> PublicNoticeView:
-    return await caller.call(request)
-
-
-@router.delete(
-    "/operator/public-notices/{notice_id}", status_code=204, summary="Discard a draft public notice"
-)
-async def discard_public_notice(
-    caller: Annotated[Caller, access_to(DiscardPublicNotice)], notice_id: PathId
-) -> Response:
-    await caller.call(DiscardPublicNotice(notice_id=notice_id))
-    return Response(status_code=204)
 
 
 @router.get(

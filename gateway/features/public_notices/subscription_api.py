@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Response
-
 from gateway.features.public_notices.subscribing import subscribe
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import resource
@@ -22,6 +20,9 @@ _asked = from_body(
     SubscribeToAddress, fill={"utility": lambda c: c.utility, "language": lambda c: c.language}
 )
 
+router.forward("POST", "/address-subscriptions/{subscription_id}/confirm", ConfirmSubscription, 204)
+router.forward("DELETE", "/address-subscriptions/{secret}", EndSubscriptions, 204)
+
 
 @router.post(
     "/address-subscriptions", status_code=202, summary="Subscribe to the notices about an address"
@@ -31,28 +32,3 @@ async def subscribe_to_address(
 ) -> PendingSubscription:
     """Send a code to `mobile` or a link to `email`. The response reveals no other subscription."""
     return await subscribe(caller, request)
-
-
-@router.post(
-    "/address-subscriptions/{subscription_id}/confirm",
-    status_code=204,
-    summary="Confirm a subscription to an address",
-)
-async def confirm_subscription(
-    caller: Public,
-    request: Annotated[ConfirmSubscription, from_body(ConfirmSubscription, "subscription_id")],
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)
-
-
-@router.delete(
-    "/address-subscriptions/{secret}",
-    status_code=204,
-    summary="End a recipient's subscriptions with the token from a message",
-)
-async def end_subscriptions(
-    caller: Public, request: Annotated[EndSubscriptions, from_body(EndSubscriptions, "secret")]
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)

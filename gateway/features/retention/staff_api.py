@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query
-
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to
@@ -16,16 +14,12 @@ from services.documents.contract.operations.retention import (
     ListRetentionRules,
     ProposeRetentionRule,
 )
-from services.documents.contract.retention import Disposals, RetentionRules
+from services.documents.contract.retention import RetentionRules
 
 router = resource("operator: retention", *WRITES)
 
-
-@router.get("/operator/retention-rules", summary="List proposed retention rules and rules in force")
-async def list_retention_rules(
-    caller: Annotated[Caller, access_to(ListRetentionRules)],
-) -> RetentionRules:
-    return await caller.call(ListRetentionRules())
+router.forward("GET", "/operator/retention-rules", ListRetentionRules)
+router.forward("GET", "/operator/disposals", ListDisposals)
 
 
 @router.post("/operator/retention-rules", summary="Propose a retention rule for a case type")
@@ -48,10 +42,3 @@ async def end_retention_rule(
     caller: Annotated[Caller, access_to(EndRetentionRule)], rule_id: str
 ) -> RetentionRules:
     return await caller.call(EndRetentionRule(rule_id=rule_id))
-
-
-@router.get("/operator/disposals", summary="List the cases that were disposed of")
-async def list_disposals(
-    caller: Annotated[Caller, access_to(ListDisposals)], request: Annotated[ListDisposals, Query()]
-) -> Disposals:
-    return await caller.call(request)

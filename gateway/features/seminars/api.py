@@ -7,9 +7,9 @@ from typing import Annotated, Literal
 from fastapi import Query, Request, Response
 
 from gateway.features.seminars.exports import calendar_of
-from gateway.platform.api.bodies import PathId, UtilityQuery, from_body
+from gateway.platform.api.bodies import PathId, UtilityQuery
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Contractor, Public, access_to
+from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
 from services.cases.contract.types.map import Point
 from services.chassis.messages import Message
@@ -21,7 +21,7 @@ from services.notify.contract.operations.seminar_invitations import (
 from services.notify.contract.operations.seminar_remarks import GiveFeedback
 from services.notify.contract.operations.seminars import GetSeminar, ListSeminars
 from services.notify.contract.operations.sign_ups import SignUpForSeminar, WithdrawSignUp
-from services.notify.contract.types.seminars import SeminarList, SeminarMail, SeminarView
+from services.notify.contract.types.seminars import SeminarList, SeminarView
 
 router = resource("seminars", *WRITES)
 
@@ -46,6 +46,14 @@ class VenueMap(Message):
 
     type: Literal["FeatureCollection"] = "FeatureCollection"
     features: list[VenueFeature]
+
+
+router.forward("POST", "/seminars/{slug}/registrations", SignUpForSeminar, 201)
+router.forward("DELETE", "/seminars/{slug}/registrations/{slot}", WithdrawSignUp)
+router.forward("POST", "/seminars/{slug}/feedback", GiveFeedback)
+router.forward("GET", "/seminar-mail", GetSeminarMail)
+router.forward("PUT", "/seminar-mail", ChooseSeminarMail)
+router.forward("DELETE", "/seminar-invitations/{secret}", EndSeminarMail, 204)
 
 
 @router.get("/seminars", summary="List upcoming or past seminars")
@@ -94,57 +102,3 @@ async def get_seminar_calendar(
     named = {"Content-Disposition": f'attachment; filename="{found.slug}.ics"'}
     written = calendar_of(found, home, caller.language, slot)
     return Response(written, media_type="text/calendar", headers=named)
-
-
-@router.post(
-    "/seminars/{slug}/registrations",
-    status_code=201,
-    summary="Create or update the firm's sign-up for a slot",
-)
-async def sign_up_for_seminar(
-    caller: Annotated[Caller, access_to(SignUpForSeminar)],
-    request: Annotated[SignUpForSeminar, from_body(SignUpForSeminar, "slug")],
-) -> SeminarView:
-    return await caller.call(request)
-
-
-@router.delete(
-    "/seminars/{slug}/registrations/{slot}", summary="Withdraw the firm's sign-up for a slot"
-)
-async def withdraw_sign_up(
-    caller: Annotated[Caller, access_to(WithdrawSignUp)],
-    request: Annotated[WithdrawSignUp, from_body(WithdrawSignUp, "slug", "slot")],
-) -> SeminarView:
-    return await caller.call(request)
-
-
-@router.post("/seminars/{slug}/feedback", summary="Give feedback on a past seminar")
-async def give_feedback(
-    caller: Contractor, request: Annotated[GiveFeedback, from_body(GiveFeedback, "slug")]
-) -> SeminarView:
-    return await caller.call(request)
-
-
-@router.get("/seminar-mail", summary="Get the firm's seminar invitation preference")
-async def get_seminar_mail(caller: Contractor) -> SeminarMail:
-    return await caller.call(GetSeminarMail())
-
-
-@router.put("/seminar-mail", summary="Set the firm's seminar invitation preference")
-async def choose_seminar_mail(
-    caller: Annotated[Caller, access_to(ChooseSeminarMail)],
-    request: Annotated[ChooseSeminarMail, from_body(ChooseSeminarMail)],
-) -> SeminarMail:
-    return await caller.call(request)
-
-
-@router.delete(
-    "/seminar-invitations/{secret}",
-    status_code=204,
-    summary="Unsubscribe from seminar invitations with the emailed token",
-)
-async def end_seminar_mail(
-    caller: Public, request: Annotated[EndSeminarMail, from_body(EndSeminarMail, "secret")]
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)

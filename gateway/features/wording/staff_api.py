@@ -9,13 +9,12 @@ from pydantic import Field
 from gateway.features.wording.families import REQUESTS, Family
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, access_to, operator
+from gateway.platform.session import Caller, operator
 from gateway.ui.forms import validate
 from services.chassis.i18n import Language
 from services.chassis.messages import Message
 from services.chassis.messages.wording import WordedTexts, Wording, WordingPreview
 from services.documents.contract.operations.wording import ListLetterWordings
-from services.documents.contract.wording import LetterWordings
 
 router = resource("operator: wording", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
@@ -41,11 +40,7 @@ class EarlierWording(Message):
     seen: str = Field(default="", max_length=64)
 
 
-@router.get("/operator/wording/letters", summary="List the letters that can be reworded")
-async def list_letter_wordings(
-    caller: Annotated[Caller, access_to(ListLetterWordings)],
-) -> LetterWordings:
-    return await caller.call(ListLetterWordings())
+router.forward("GET", "/operator/wording/letters", ListLetterWordings)
 
 
 @router.get(WORDING, summary="Get the wording of a letter or message, and its versions")

@@ -21,6 +21,7 @@ from services.chassis.messages import Message
 
 Asked = TypeVar("Asked", bound=BaseModel)
 Filled = Mapping[str, Callable[[Caller], Any]]
+OWN_UTILITY: Filled = {"utility": lambda caller: caller.utility}
 PathId = Annotated[str, Path(max_length=100)]
 UtilityQuery = Annotated[
     str | None,

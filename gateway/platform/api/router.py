@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
-from typing import Any
+import re
+from http import HTTPStatus
+from typing import Annotated, Any
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Query, Response
 from fastapi.routing import APIRoute
 from pydantic import BaseModel, Field
 
+from gateway.platform.api.bodies import Filled, from_body
+from gateway.platform.api.labels import LabelledCase, with_labels
 from gateway.platform.problem import MEDIA_TYPE
-from gateway.platform.session import AccessRoute
+from gateway.platform.session import AccessRoute, Caller, access_to
+from gateway.settings import Portal
+from services.cases.contract.types.case import CaseView
+from services.chassis.messages import Request
 
 PREFIX = "/api/v1"
 
@@ -64,9 +71,64 @@ def _operation_id(route: APIRoute) -> str:
     return route.name
 
 
-def resource(tag: str, *statuses: int) -> APIRouter:
+def summary_of(request: type[Request[Any]]) -> str:
+    """Return the first paragraph of a request's docstring, without the errors that it lists."""
+    paragraph = " ".join((request.__doc__ or "").partition("\n\n")[0].split())
+    return paragraph.partition(" Raises ")[0].removesuffix(".")
+
+
+class Resource(APIRouter):
+    """The router of one API resource."""
+
+    def forward(
+        self,
+        method: str,
+        path: str,
+        request_type: type[Request[Any]],
+        status: int = 200,
+        *,
+        name: str = "",
+        summary: str = "",
+        portal: Portal | None = None,
+        fill: Filled | None = None,
+    ) -> None:
+        """Add a route that only sends one request, whose class gives the access and the schemas.
+
+        Fields come from the path, from `fill` (see `from_body`) and from the body. A GET with
+        neither path parameters nor `fill` reads the query string instead. `name` is the operation
+        ID, and `portal` limits the route to one portal.
+        """
+        in_path = re.findall(r"{(\w+)}", path)
+        is_query = method == "GET" and request_type.model_fields and not in_path and not fill
+        source = Query() if is_query else from_body(request_type, *in_path, fill=fill)
+        reply_type = request_type.reply_type()
+
+        async def send(caller: Caller, request: Request[Any]) -> Any:
+            reply = await caller.call(request)
+            if status == HTTPStatus.NO_CONTENT:
+                return Response(status_code=status)
+            return with_labels(reply, caller.language) if reply_type is CaseView else reply
+
+        access = access_to(request_type, portal) if portal else access_to(request_type)
+        model = LabelledCase if reply_type is CaseView else reply_type
+        send.__annotations__ = {
+            "caller": Annotated[Caller, access],
+            "request": Annotated[request_type, source],
+            "return": Response if status == HTTPStatus.NO_CONTENT else model,
+        }
+        self.add_api_route(
+            path,
+            send,
+            methods=[method],
+            status_code=status,
+            name=name or request_type.operation(),
+            summary=summary or summary_of(request_type),
+        )
+
+
+def resource(tag: str, *statuses: int) -> Resource:
     """Create the router of one API resource. Each operation ID is the handler function's name."""
-    return APIRouter(
+    return Resource(
         prefix=PREFIX,
         tags=[tag],
         route_class=AccessRoute,

@@ -25,9 +25,12 @@ from services.notify.contract.operations.preferences import (
     MuteCase,
     SetPreferences,
 )
-from services.notify.contract.types.preferences import Preferences
 
 router = resource("me", *WRITES)
+
+router.forward("GET", "/me/notifications", GetPreferences)
+router.forward("PUT", "/me/notifications", SetPreferences)
+router.forward("PUT", "/me/notifications/{case_id}", MuteCase)
 
 
 @router.get("/me", summary="Get your profile, firms and roles")
@@ -97,25 +100,6 @@ async def export_part(
     limit: Annotated[int, Query(ge=1, le=200)] = 100,
 ) -> OwnEntries:
     return await page_of(caller, part, cursor, limit)
-
-
-@router.get("/me/notifications", summary="Get your notification preferences")
-async def get_preferences(caller: SignedIn) -> Preferences:
-    return await caller.call(GetPreferences())
-
-
-@router.put("/me/notifications", summary="Set your notification preferences")
-async def set_preferences(
-    caller: SignedIn, request: Annotated[SetPreferences, from_body(SetPreferences)]
-) -> Preferences:
-    return await caller.call(request)
-
-
-@router.put("/me/notifications/{case_id}", summary="Mute or unmute a case's optional notifications")
-async def mute_case(
-    caller: SignedIn, request: Annotated[MuteCase, from_body(MuteCase, "case_id")]
-) -> Preferences:
-    return await caller.call(request)
 
 
 @router.delete("/me", status_code=204, summary="Delete your account permanently")

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query, Response
+from fastapi import Response
 
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import PathId
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Contractor, access_to
+from gateway.platform.session import Caller, access_to
 from services.identity.contract.operations.invitations import (
     InviteUser,
     ListInvitations,
@@ -25,27 +25,27 @@ from services.identity.contract.operations.users import (
     RemoveUser,
     UnlockUser,
 )
-from services.identity.contract.types.invitations import InvitationPage, InvitationRow
-from services.identity.contract.types.users import UserPage, UserRow
+from services.identity.contract.types.users import UserRow
 
 router = resource("firm: users", *WRITES)
 _OWN = {"firm_id": lambda c: c.actor.firm_id}
 
-
-@router.get("/firm/users", summary="List the firm's users by name")
-async def list_users(
-    caller: Annotated[Caller, access_to(ListUsers, "contractor")],
-    request: Annotated[ListUsers, Query()],
-) -> UserPage:
-    return await caller.call(request)
-
-
-@router.post("/firm/users/{person_id}/roles", summary="Change a user's roles in the firm")
-async def change_user_roles(
-    caller: Annotated[Caller, access_to(ChangeUserRoles, "contractor")],
-    request: Annotated[ChangeUserRoles, from_body(ChangeUserRoles, "person_id", fill=_OWN)],
-) -> UserRow:
-    return await caller.call(request)
+router.forward("GET", "/firm/users", ListUsers, portal="contractor")
+router.forward(
+    "POST", "/firm/users/{person_id}/roles", ChangeUserRoles, portal="contractor", fill=_OWN
+)
+router.forward(
+    "POST", "/firm/users/{person_id}/lost-phone", ReleasePhone, portal="contractor", fill=_OWN
+)
+router.forward("POST", "/firm/leave", LeaveFirm, 204)
+router.forward("GET", "/firm/invitations", ListInvitations, portal="contractor")
+router.forward("POST", "/firm/invitations", InviteUser, 201, portal="contractor", fill=_OWN)
+router.forward(
+    "POST", "/firm/invitations/{invitation_id}/withdraw", WithdrawInvitation, portal="contractor"
+)
+router.forward(
+    "POST", "/firm/invitations/{invitation_id}/resend", ResendInvitation, portal="contractor"
+)
 
 
 @router.post("/firm/users/{person_id}/lock", summary="Lock a user and end all their sessions")
@@ -78,52 +78,3 @@ async def remove_user(
 ) -> Response:
     await caller.call(RemoveUser(person_id=person_id))
     return Response(status_code=204)
-
-
-@router.post(
-    "/firm/users/{person_id}/lost-phone",
-    summary="Release a user's lost phone after an identity check",
-)
-async def release_phone(
-    caller: Annotated[Caller, access_to(ReleasePhone, "contractor")],
-    request: Annotated[ReleasePhone, from_body(ReleasePhone, "person_id", fill=_OWN)],
-) -> UserRow:
-    return await caller.call(request)
-
-
-@router.post("/firm/leave", status_code=204, summary="Leave your active firm")
-async def leave_firm(caller: Contractor) -> Response:
-    await caller.call(LeaveFirm())
-    return Response(status_code=204)
-
-
-@router.get("/firm/invitations", summary="List the firm's invitations, newest first")
-async def list_invitations(
-    caller: Annotated[Caller, access_to(ListInvitations, "contractor")],
-    request: Annotated[ListInvitations, Query()],
-) -> InvitationPage:
-    return await caller.call(request)
-
-
-@router.post("/firm/invitations", status_code=201, summary="Invite a user to the firm")
-async def invite_user(
-    caller: Annotated[Caller, access_to(InviteUser, "contractor")],
-    request: Annotated[InviteUser, from_body(InviteUser, fill=_OWN)],
-) -> InvitationRow:
-    return await caller.call(request)
-
-
-@router.post("/firm/invitations/{invitation_id}/withdraw", summary="Withdraw an invitation")
-async def withdraw_invitation(
-    caller: Annotated[Caller, access_to(WithdrawInvitation, "contractor")], invitation_id: PathId
-) -> InvitationRow:
-    return await caller.call(WithdrawInvitation(invitation_id=invitation_id))
-
-
-@router.post(
-    "/firm/invitations/{invitation_id}/resend", summary="Resend an invitation with a new link"
-)
-async def resend_invitation(
-    caller: Annotated[Caller, access_to(ResendInvitation, "contractor")], invitation_id: PathId
-) -> InvitationRow:
-    return await caller.call(ResendInvitation(invitation_id=invitation_id))

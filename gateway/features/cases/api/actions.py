@@ -10,7 +10,7 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.labels import LabelledCase, with_labels
-from gateway.platform.api.router import WRITES, resource
+from gateway.platform.api.router import WRITES, resource, summary_of
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
 from gateway.platform.session import Caller
 from gateway.platform.session.access import access_to
@@ -38,7 +38,7 @@ def _add(move: type[Move]) -> None:
         perform,
         methods=["POST"],
         name=move.operation(),
-        summary=(move.__doc__ or "").partition("\n")[0],
+        summary=summary_of(move),
     )
 
 

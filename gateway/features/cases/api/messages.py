@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Query, Response
+from fastapi import Query
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
@@ -13,6 +13,8 @@ from services.cases.contract.operations.dialogue import ListMessages, ReadMessag
 from services.cases.contract.types.dialogue import Dialogue, DialogueEntry
 
 router = resource("messages", *WRITES)
+
+router.forward("POST", "/cases/{case_id}/messages/read", ReadMessages, 204)
 
 
 @router.get(
@@ -33,14 +35,3 @@ async def send_message(
     request: Annotated[SendMessage, from_body(SendMessage, "case_id")],
 ) -> DialogueEntry:
     return await caller.call_with_retry(request, "DocumentNotReady")
-
-
-@router.post(
-    "/cases/{case_id}/messages/read", status_code=204, summary="Mark a case's messages as read"
-)
-async def read_messages(
-    caller: Annotated[Caller, access_to(ReadMessages)],
-    request: Annotated[ReadMessages, from_body(ReadMessages, "case_id")],
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)

@@ -24,29 +24,15 @@ from services.cases.contract.operations.overview import (
 )
 from services.cases.contract.types.overview import (
     CaseFilters,
-    Fitters,
-    Overview,
-    SavedViews,
     SavedViewView,
-    UsualTypes,
 )
 
 router = resource("overview", *SESSION)
 
-
-@router.get("/overview", summary="Get the firm's pending tasks and unread changes")
-async def get_overview(caller: Annotated[Caller, access_to(GetOverview)]) -> Overview:
-    return await caller.call(GetOverview())
-
-
-@router.get("/usual-types", summary="List the firm's three usual case types")
-async def list_usual_types(caller: Annotated[Caller, access_to(ListUsualTypes)]) -> UsualTypes:
-    return await caller.call(ListUsualTypes())
-
-
-@router.get("/fitters", summary="List the fitters by whom the firm's cases can be filtered")
-async def list_fitters(caller: Annotated[Caller, access_to(ListFitters)]) -> Fitters:
-    return await caller.call(ListFitters())
+router.forward("GET", "/overview", GetOverview)
+router.forward("GET", "/usual-types", ListUsualTypes)
+router.forward("GET", "/fitters", ListFitters)
+router.forward("GET", "/saved-views", ListViews)
 
 
 @router.get(
@@ -75,11 +61,6 @@ async def export_cases(
 )
 async def mark_case_seen(caller: SignedIn, case_id: PathId) -> None:
     await caller.call(MarkCaseSeen(case_id=case_id))
-
-
-@router.get("/saved-views", summary="List your saved views")
-async def list_views(caller: SignedIn) -> SavedViews:
-    return await caller.call(ListViews())
 
 
 @router.post(

@@ -6,7 +6,6 @@ from typing import Annotated
 
 from fastapi import Query
 
-from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, operator
 from services.cases.contract.operations.deficiencies import (
@@ -15,9 +14,7 @@ from services.cases.contract.operations.deficiencies import (
     ListUnanswered,
 )
 from services.cases.contract.types.deficiencies import (
-    ClosingReport,
     DeficiencyStatistics,
-    UnansweredLetters,
 )
 from services.chassis.messages import Message
 
@@ -31,18 +28,8 @@ class Statistics(Message):
     deficiencies: DeficiencyStatistics
 
 
-@router.get("/operator/unanswered", summary="List overdue deficiency letters")
-async def list_unanswered(
-    caller: Staff, request: Annotated[ListUnanswered, Query()]
-) -> UnansweredLetters:
-    return await caller.call(request)
-
-
-@router.post("/cases/close-unanswered", summary="Close unanswered cases, or preview with a dry run")
-async def close_unanswered_cases(
-    caller: Staff, request: Annotated[CloseUnansweredCases, from_body(CloseUnansweredCases)]
-) -> ClosingReport:
-    return await caller.call(request)
+router.forward("GET", "/operator/unanswered", ListUnanswered)
+router.forward("POST", "/cases/close-unanswered", CloseUnansweredCases)
 
 
 @router.get("/operator/statistics", summary="Get deficiency statistics by case type and form step")

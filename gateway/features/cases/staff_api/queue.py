@@ -14,27 +14,12 @@ from services.cases.contract.operations.queue import (
     GetQueueCounts,
     GetQueueOptions,
 )
-from services.cases.contract.types.queue import QueueColumns, QueueCounts, QueueOptions
 
 router = resource("operator: queue", *WRITES)
-Staff = Annotated[Caller, operator()]
 
-
-@router.get("/operator/queue/counts", summary="Count the cases on each tab and work list")
-async def get_queue_counts(caller: Staff) -> QueueCounts:
-    return await caller.call(GetQueueCounts())
-
-
-@router.get("/operator/queue/options", summary="Get your columns and the filters' choices")
-async def get_queue_options(caller: Staff) -> QueueOptions:
-    return await caller.call(GetQueueOptions())
-
-
-@router.put("/operator/queue/columns", summary="Choose the columns of your queue")
-async def choose_queue_columns(
-    caller: Staff, request: Annotated[ChooseQueueColumns, from_body(ChooseQueueColumns)]
-) -> QueueColumns:
-    return await caller.call(request)
+router.forward("GET", "/operator/queue/counts", GetQueueCounts)
+router.forward("GET", "/operator/queue/options", GetQueueOptions)
+router.forward("PUT", "/operator/queue/columns", ChooseQueueColumns)
 
 
 @router.post("/cases/bulk-actions", summary="Take, assign, accept or approve several cases")

@@ -8,7 +8,7 @@ from fastapi import Request
 
 from gateway.platform.api.bodies import PathId, from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Caller, Contractor, Public, access_to
+from gateway.platform.session import Caller, Contractor, access_to
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from services.documents.contract.operations import ListFirmLetters
@@ -21,16 +21,14 @@ from services.identity.contract.operations.firm_profile import (
     ProveAddress,
     UpdateFirm,
 )
-from services.identity.contract.types.firm_profile import FirmProfile, FirmStandings, ProvenAddress
+from services.identity.contract.types.firm_profile import FirmProfile, FirmStandings
 
 router = resource("firm", *WRITES)
 
-
-@router.get(
-    "/firm", summary="Get the firm's profile, including pending and undeliverable email addresses"
-)
-async def get_firm_profile(caller: Annotated[Caller, access_to(GetFirmProfile)]) -> FirmProfile:
-    return await caller.call(GetFirmProfile())
+router.forward("GET", "/firm", GetFirmProfile)
+router.forward("GET", "/firm/utilities", ListFirmStandings)
+router.forward("POST", "/firm-addresses/{firm_id}", ProveAddress)
+router.forward("POST", "/firm-confirmations/{firm_id}", ConfirmFirm)
 
 
 @router.patch("/firm", summary="Update the firm's profile; an empty update confirms it")
@@ -51,34 +49,8 @@ async def list_firm_letters(
     return await caller.call(ListFirmLetters())
 
 
-@router.get("/firm/utilities", summary="List the firm's approval status at each utility")
-async def list_firm_standings(
-    caller: Annotated[Caller, access_to(ListFirmStandings)],
-) -> FirmStandings:
-    return await caller.call(ListFirmStandings())
-
-
 @router.post(
     "/firm/utilities/{utility_id}", status_code=201, summary="Apply for approval at another utility"
 )
 async def ask_utility(caller: Contractor, utility_id: PathId) -> FirmStandings:
     return await caller.call(AskUtility(utility=utility_id))
-
-
-@router.post(
-    "/firm-addresses/{firm_id}", summary="Verify a new email address with the emailed token"
-)
-async def prove_address(
-    caller: Public, request: Annotated[ProveAddress, from_body(ProveAddress, "firm_id")]
-) -> ProvenAddress:
-    return await caller.call(request)
-
-
-@router.post(
-    "/firm-confirmations/{firm_id}",
-    summary="Confirm the firm's details with the yearly reminder's token",
-)
-async def confirm_firm(
-    caller: Public, request: Annotated[ConfirmFirm, from_body(ConfirmFirm, "firm_id")]
-) -> ProvenAddress:
-    return await caller.call(request)

@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Path, Query, Request, Response
 from pydantic import Field
 
-from gateway.platform.api.bodies import UtilityQuery
+from gateway.platform.api.bodies import OWN_UTILITY, UtilityQuery
 from gateway.platform.api.router import resource
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
@@ -19,8 +19,6 @@ from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.operations.utilities import GetLogo, ListUtilities
 from services.identity.contract.types.firms import FirmHit
 from services.identity.contract.types.registry import RegistryAnswer
-from services.identity.contract.types.trades import Trades
-from services.identity.contract.types.utilities import Utilities
 
 router = resource("firms")
 
@@ -35,6 +33,10 @@ class FirmsFound(Message):
     """Firm search results, best match first."""
 
     items: list[FirmHitWithPortal] = Field(max_length=20)
+
+
+router.forward("GET", "/utilities", ListUtilities)
+router.forward("GET", "/trades", ListTrades, fill=OWN_UTILITY)
 
 
 @router.get("/firms", summary="Find a firm by name or organisation number")
@@ -61,11 +63,6 @@ async def look_up_firm(caller: Public, orgnr: Annotated[Orgnr, Path()]) -> Regis
     return await caller.call(LookUpFirm(orgnr=orgnr, caller=caller.origin))
 
 
-@router.get("/utilities", summary="List this installation's utilities")
-async def list_utilities(caller: Public) -> Utilities:
-    return await caller.call(ListUtilities())
-
-
 @router.get(
     "/logo/{name}",
     response_class=Response,
@@ -76,8 +73,3 @@ async def get_logo(caller: Public, name: Annotated[str, Path(max_length=64)]) ->
     logo = await caller.call(GetLogo(utility=caller.utility, name=name))
     headers = {"Cache-Control": "public, max-age=31536000, immutable"}
     return Response(base64.b64decode(logo.content), media_type=logo.media_type, headers=headers)
-
-
-@router.get("/trades", summary="List professions and qualification types")
-async def list_trades(caller: Public) -> Trades:
-    return await caller.call(ListTrades(utility=caller.utility))

@@ -24,29 +24,14 @@ _register = from_body(
     RegisterFirm, fill={"utility": lambda c: c.utility, "caller": lambda c: c.origin}
 )
 
+router.forward("GET", "/registrations/{registration_id}", GetRegistration)
+router.forward("POST", "/registrations/{registration_id}/mobile", ProveMobile)
+router.forward("POST", "/registrations/{registration_id}/email", ProveEmail)
+
 
 @router.post("/registrations", status_code=201, summary="Register a firm")
 async def register_firm(
     caller: Public, request: Annotated[RegisterFirm, _register]
-) -> RegistrationReceipt:
-    return await caller.call(request)
-
-
-@router.get("/registrations/{registration_id}", summary="Get a registration's progress")
-async def get_registration(caller: Public, registration_id: PathId) -> RegistrationReceipt:
-    return await caller.call(GetRegistration(registration_id=registration_id))
-
-
-@router.post("/registrations/{registration_id}/mobile", summary="Verify the mobile number")
-async def prove_mobile(
-    caller: Public, request: Annotated[ProveMobile, from_body(ProveMobile, "registration_id")]
-) -> RegistrationReceipt:
-    return await caller.call(request)
-
-
-@router.post("/registrations/{registration_id}/email", summary="Verify the email address")
-async def prove_email(
-    caller: Public, request: Annotated[ProveEmail, from_body(ProveEmail, "registration_id")]
 ) -> RegistrationReceipt:
     return await caller.call(request)
 

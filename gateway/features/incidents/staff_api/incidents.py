@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from fastapi import Query, Request, Response
+from fastapi import Request, Response
 from fastapi.responses import StreamingResponse
 
 from gateway.features.incidents.logbook import incident_log_csv, stream_logbook_csv
 from gateway.features.incidents.nearby import IncidentSurroundings, surroundings
 from gateway.features.incidents.photos import incident_on_duty, upload_photo
 from gateway.features.incidents.recordings import fetch_recording
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import PathId
 from gateway.platform.api.downloads import audio_response
 from gateway.platform.api.photo_form import PHOTO_FORM
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.formats.spreadsheet import MEDIA_TYPE
-from gateway.platform.session import Caller, access_to, operator
+from gateway.platform.session import Caller, operator
 from gateway.platform.state import gateway_of
 from services.cases.contract.types.map import CaseMap, Point
 from services.chassis.messages import Message
@@ -44,14 +44,9 @@ from services.notify.contract.operations.taking import (
     TakeOverIncident,
 )
 from services.notify.contract.types.incidents import (
-    ClosedIncidents,
     IncidentRow,
-    Incidents,
-    IncidentView,
     Log,
 )
-from services.notify.contract.types.logbook import IncidentCounts
-from services.notify.contract.types.shift_notes import ShiftNote, ShiftNotes
 
 router = resource("operator: incidents", *WRITES)
 Staff = Annotated[Caller, operator()]
@@ -80,14 +75,29 @@ class IncidentMap(Message):
     features: list[IncidentFeature]
 
 
-@router.get("/operator/incidents", summary="List incidents, most severe first")
-async def list_incidents(caller: Staff, request: Annotated[ListIncidents, Query()]) -> Incidents:
-    return await caller.call(request)
-
-
-@router.get("/operator/incidents/{reference}", summary="Get an incident with its log")
-async def get_incident(caller: Staff, reference: PathId) -> IncidentView:
-    return await caller.call(GetIncident(reference=reference))
+router.forward("GET", "/operator/incidents", ListIncidents)
+router.forward("GET", "/operator/incidents/{reference}", GetIncident)
+router.forward("GET", "/operator/incident-counts", CountIncidents)
+router.forward("POST", "/operator/incidents", WriteDownReport, 201)
+router.forward("POST", "/operator/incidents/{reference}/log", WriteIncidentLog)
+router.forward(
+    "DELETE",
+    "/operator/incidents/{reference}/photos/{document_id}",
+    RemovePhoto,
+    name="remove_incident_photo",
+)
+router.forward("PUT", "/operator/incidents/{reference}/facts", DescribeIncident)
+router.forward("POST", "/operator/incidents/{reference}/actions/escalate", RingNext)
+router.forward("POST", "/operator/incidents/{reference}/actions/take-over", TakeOverIncident)
+router.forward("POST", "/operator/incidents/{reference}/actions/ask-colleague", AskColleague)
+router.forward("POST", "/operator/incidents/{reference}/actions/join", JoinIncidents)
+router.forward("POST", "/operator/incidents/{reference}/actions/part", PartIncident)
+router.forward("POST", "/operator/incidents/{reference}/actions/step", RecordStep)
+router.forward("POST", "/operator/incidents/{reference}/actions/resolve", ResolveIncident)
+router.forward("POST", "/operator/incidents/{reference}/actions/resolve-source", ResolveSource)
+router.forward("POST", "/operator/incidents/{reference}/actions/reopen", ReopenIncident)
+router.forward("GET", "/operator/shift-notes", ListShiftNotes)
+router.forward("POST", "/operator/shift-notes", WriteShiftNote, 201)
 
 
 @router.get("/operator/incidents/{reference}/map", summary="Get an incident's location as GeoJSON")
@@ -168,31 +178,6 @@ def _portal(http: Request, caller: Caller) -> str:
     return gateway_of(http).portals.url_of(caller.portal, caller.utility)
 
 
-@router.get("/operator/incident-counts", summary="Get incident counts and response times")
-async def count_incidents(
-    caller: Staff, request: Annotated[CountIncidents, Query()]
-) -> IncidentCounts:
-    return await caller.call(request)
-
-
-@router.post(
-    "/operator/incidents", status_code=201, summary="Record an emergency reported by phone"
-)
-async def write_down_report(
-    caller: Annotated[Caller, access_to(WriteDownReport)],
-    request: Annotated[WriteDownReport, from_body(WriteDownReport)],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
-@router.post("/operator/incidents/{reference}/log", summary="Add an entry to an incident's log")
-async def write_incident_log(
-    caller: Annotated[Caller, access_to(WriteIncidentLog)],
-    request: Annotated[WriteIncidentLog, from_body(WriteIncidentLog, "reference")],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
 @router.post(
     "/operator/incidents/{reference}/photos",
     status_code=204,
@@ -204,126 +189,6 @@ async def add_incident_photo(http: Request, caller: Duty, reference: PathId) -> 
     return Response(status_code=204)
 
 
-@router.delete(
-    "/operator/incidents/{reference}/photos/{document_id}",
-    summary="Delete a photo from an incident",
-)
-async def remove_incident_photo(
-    caller: Annotated[Caller, access_to(RemovePhoto)], reference: PathId, document_id: PathId
-) -> IncidentRow:
-    return await caller.call(RemovePhoto(reference=reference, document_id=document_id))
-
-
-@router.put("/operator/incidents/{reference}/facts", summary="Update an incident's details")
-async def describe_incident(
-    caller: Annotated[Caller, access_to(DescribeIncident)],
-    request: Annotated[DescribeIncident, from_body(DescribeIncident, "reference")],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
 @router.post("/operator/incidents/{reference}/actions/ack", summary="Acknowledge an incident")
 async def acknowledge_incident(caller: Duty, reference: PathId) -> IncidentRow:
     return await caller.call(AcknowledgeIncident(reference=reference))
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/escalate",
-    summary="Escalate an incident to the next person on call",
-)
-async def ring_next(
-    caller: Annotated[Caller, access_to(RingNext)], reference: PathId
-) -> IncidentRow:
-    return await caller.call(RingNext(reference=reference))
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/take-over",
-    summary="Take over an incident from a colleague",
-)
-async def take_over_incident(
-    caller: Annotated[Caller, access_to(TakeOverIncident)], reference: PathId
-) -> IncidentRow:
-    return await caller.call(TakeOverIncident(reference=reference))
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/ask-colleague",
-    summary="Ask a colleague to take over an incident",
-)
-async def ask_colleague(
-    caller: Annotated[Caller, access_to(AskColleague)],
-    request: Annotated[AskColleague, from_body(AskColleague, "reference")],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/join", summary="Merge an incident into another"
-)
-async def join_incidents(
-    caller: Annotated[Caller, access_to(JoinIncidents)],
-    request: Annotated[JoinIncidents, from_body(JoinIncidents, "reference")],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
-@router.post("/operator/incidents/{reference}/actions/part", summary="Split off a merged incident")
-async def part_incident(
-    caller: Annotated[Caller, access_to(PartIncident)], reference: PathId
-) -> IncidentRow:
-    return await caller.call(PartIncident(reference=reference))
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/step",
-    summary="Record the progress of work on an incident",
-)
-async def record_step(
-    caller: Annotated[Caller, access_to(RecordStep)],
-    request: Annotated[RecordStep, from_body(RecordStep, "reference")],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/resolve", summary="Close an incident with a note"
-)
-async def resolve_incident(
-    caller: Annotated[Caller, access_to(ResolveIncident)],
-    request: Annotated[ResolveIncident, from_body(ResolveIncident, "reference")],
-) -> IncidentRow:
-    return await caller.call(request)
-
-
-@router.post(
-    "/operator/incidents/{reference}/actions/resolve-source",
-    summary="Close the incidents from the same sender with a note",
-)
-async def resolve_source(
-    caller: Annotated[Caller, access_to(ResolveSource)],
-    request: Annotated[ResolveSource, from_body(ResolveSource, "reference")],
-) -> ClosedIncidents:
-    return await caller.call(request)
-
-
-@router.post("/operator/incidents/{reference}/actions/reopen", summary="Reopen an incident")
-async def reopen_incident(
-    caller: Annotated[Caller, access_to(ReopenIncident)], reference: PathId
-) -> IncidentRow:
-    return await caller.call(ReopenIncident(reference=reference))
-
-
-@router.get("/operator/shift-notes", summary="List shift notes, newest first")
-async def list_shift_notes(
-    caller: Staff, request: Annotated[ListShiftNotes, Query()]
-) -> ShiftNotes:
-    return await caller.call(request)
-
-
-@router.post("/operator/shift-notes", status_code=201, summary="Write a note for the next shift")
-async def write_shift_note(
-    caller: Annotated[Caller, access_to(WriteShiftNote)],
-    request: Annotated[WriteShiftNote, from_body(WriteShiftNote)],
-) -> ShiftNote:
-    return await caller.call(request)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Request, Response
+from fastapi import Request
 
 from gateway.features.incidents.screens import screen_url
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to
 from services.identity.contract.operations.screens import EndScreen, ListScreens, MakeScreen
-from services.identity.contract.types.screens import Screens, ScreenView
+from services.identity.contract.types.screens import ScreenView
 
 router = resource("operator: incidents", *WRITES)
 
@@ -22,9 +22,8 @@ class OpenScreen(ScreenView):
     url: str
 
 
-@router.get("/operator/screens", summary="List the wall screens that show the incident board")
-async def list_screens(caller: Annotated[Caller, access_to(ListScreens)]) -> Screens:
-    return await caller.call(ListScreens())
+router.forward("GET", "/operator/screens", ListScreens)
+router.forward("DELETE", "/operator/screens/{screen_id}", EndScreen, 204)
 
 
 @router.post("/operator/screens", status_code=201, summary="Register a wall screen")
@@ -35,13 +34,3 @@ async def make_screen(
 ) -> OpenScreen:
     made = await caller.call(request)
     return OpenScreen(**made.model_dump(exclude={"secret"}), url=screen_url(http, caller, made))
-
-
-@router.delete(
-    "/operator/screens/{screen_id}", status_code=204, summary="Revoke a wall screen immediately"
-)
-async def end_screen(
-    caller: Annotated[Caller, access_to(EndScreen)], screen_id: PathId
-) -> Response:
-    await caller.call(EndScreen(screen_id=screen_id))
-    return Response(status_code=204)

@@ -8,7 +8,7 @@ from fastapi import Response
 
 from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
-from gateway.platform.session import Public, SignedIn
+from gateway.platform.session import Public
 from services.identity.contract.operations.passwords import (
     AskPasswordReset,
     ChangePassword,
@@ -25,13 +25,8 @@ _ask = from_body(
     },
 )
 
-
-@router.post("/me/password", status_code=204, summary="Change your password")
-async def change_password(
-    caller: SignedIn, request: Annotated[ChangePassword, from_body(ChangePassword)]
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)
+router.forward("POST", "/me/password", ChangePassword, 204)
+router.forward("POST", "/password-resets/{token}", ResetPassword, 204)
 
 
 @router.post(
@@ -44,13 +39,3 @@ async def ask_password_reset(
 ) -> Response:
     await caller.call(request)
     return Response(status_code=202)
-
-
-@router.post(
-    "/password-resets/{token}", status_code=204, summary="Reset a password with the emailed token"
-)
-async def reset_password(
-    caller: Public, request: Annotated[ResetPassword, from_body(ResetPassword, "token")]
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from fastapi import Request, Response
 from pydantic import Field
 
-from gateway.platform.api.bodies import PathId, from_body
+from gateway.platform.api.bodies import from_body
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Public, SignedIn, cookies
@@ -31,7 +31,7 @@ from services.identity.contract.operations.login import (
 from services.identity.contract.operations.sessions import EndEverySession, EndSession, ListSessions
 from services.identity.contract.types.enums import FactorMethod, SecretText
 from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
-from services.identity.contract.types.login import LoginOptions, OpenedSession, SessionRows
+from services.identity.contract.types.login import LoginOptions, OpenedSession
 from services.identity.contract.types.people import PersonView
 
 router = resource("sessions", *WRITES)
@@ -97,6 +97,16 @@ _begin = from_body(
         "caller": lambda c: c.origin,
         "attempt": lambda _: "",
     },
+)
+
+router.forward("GET", "/sessions", ListSessions)
+router.forward(
+    "DELETE",
+    "/sessions/{session_id}",
+    EndSession,
+    204,
+    name="end_one_session",
+    summary="End one of your sessions",
 )
 
 
@@ -208,11 +218,6 @@ async def confirm_mobile_enrolment(
     return signed_in_person(response, opened, token=confirmation.token)
 
 
-@router.get("/sessions", summary="List your active sessions")
-async def list_sessions(caller: SignedIn) -> SessionRows:
-    return await caller.call(ListSessions())
-
-
 @router.delete("/sessions", status_code=204, summary="Log out of all sessions")
 async def end_every_session(http: Request, caller: SignedIn) -> Response:
     await caller.call(EndEverySession())
@@ -229,12 +234,6 @@ async def end_current_session(http: Request, caller: SignedIn) -> Response:
     response = Response(status_code=204)
     cookies.end_session(response)
     return response
-
-
-@router.delete("/sessions/{session_id}", status_code=204, summary="End one of your sessions")
-async def end_one_session(caller: SignedIn, session_id: PathId) -> Response:
-    await caller.call(EndSession(session_id=session_id))
-    return Response(status_code=204)
 
 
 def signed_in_person(response: Response, opened: OpenedSession, *, token: bool) -> SignedInPerson:

@@ -15,7 +15,7 @@ from gateway.platform.state import gateway_of
 from services.chassis.messages import Message
 from services.identity.contract.operations.step_up import AskStepUpPasskey, SendStepUpCode, StepUp
 from services.identity.contract.types.enums import FactorMethod
-from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
+from services.identity.contract.types.factors import FactorAnswer
 
 router = resource("step-up", *WRITES)
 
@@ -27,17 +27,15 @@ class Proof(Message):
     code: FactorAnswer
 
 
+router.forward("POST", "/sessions/current/step-up/options", AskStepUpPasskey)
+
+
 @router.post(
     "/sessions/current/step-up/code", status_code=202, summary="Send an SMS code for a step-up"
 )
 async def send_step_up_code(caller: SignedIn) -> Response:
     await caller.call(SendStepUpCode(caller=caller.origin))
     return Response(status_code=202)
-
-
-@router.post("/sessions/current/step-up/options", summary="Get a passkey challenge for a step-up")
-async def ask_step_up_passkey(caller: SignedIn) -> PasskeyOptions:
-    return await caller.call(AskStepUpPasskey())
 
 
 @router.post(

@@ -16,27 +16,12 @@ _ask = from_body(
     AskForNews, fill={"utility": lambda c: c.utility, "language": lambda c: c.language}
 )
 
+router.forward("POST", "/news-subscriptions/{secret}/confirm", ConfirmNews, 204)
+router.forward("DELETE", "/news-subscriptions/{secret}", EndNews, 204)
+
 
 @router.post("/news-subscriptions", status_code=202, summary="Subscribe to news by email")
 async def ask_for_news(caller: Public, request: Annotated[AskForNews, _ask]) -> Response:
     """Email a confirmation link. The response is the same for every address."""
     await caller.call(request)
     return Response(status_code=202)
-
-
-@router.post(
-    "/news-subscriptions/{secret}/confirm", status_code=204, summary="Confirm a news subscription"
-)
-async def confirm_news(
-    caller: Public, request: Annotated[ConfirmNews, from_body(ConfirmNews, "secret")]
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)
-
-
-@router.delete("/news-subscriptions/{secret}", status_code=204, summary="Unsubscribe from news")
-async def end_news(
-    caller: Public, request: Annotated[EndNews, from_body(EndNews, "secret")]
-) -> Response:
-    await caller.call(request)
-    return Response(status_code=204)

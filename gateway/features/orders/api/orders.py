@@ -20,15 +20,16 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.urgent_orders import RegisterUrgentOrder
 from services.cases.contract.types.enums import OrderKind
-from services.cases.contract.types.orders import OrderDays, OrderRules, Orders, OrderView
+from services.cases.contract.types.orders import OrderDays, Orders
 from services.chassis.norway import Day
 
 router = resource("orders", *WRITES)
 
-
-@router.get("/order-kinds", summary="List order kinds with their lead times and time windows")
-async def list_order_kinds(caller: Annotated[Caller, access_to(GetOrderRules)]) -> OrderRules:
-    return await caller.call(GetOrderRules())
+router.forward("GET", "/order-kinds", GetOrderRules, name="list_order_kinds")
+router.forward("POST", "/orders/urgent", RegisterUrgentOrder, 201)
+router.forward("POST", "/cases/{case_id}/orders", PlaceOrder, 201)
+router.forward("GET", "/orders", ListOrders)
+router.forward("GET", "/orders/{order_id}", GetOrder)
 
 
 @router.get(
@@ -43,24 +44,6 @@ async def list_order_days(
     to: Day | None = None,
 ) -> OrderDays:
     return await caller.call(ListOrderDays(kind=kind, case_id=case_id, from_=since, to=to))
-
-
-@router.post(
-    "/orders/urgent", status_code=201, summary="Register an urgent order phoned in by a firm"
-)
-async def register_urgent_order(
-    caller: Annotated[Caller, access_to(RegisterUrgentOrder)],
-    request: Annotated[RegisterUrgentOrder, from_body(RegisterUrgentOrder)],
-) -> OrderView:
-    return await caller.call(request)
-
-
-@router.post("/cases/{case_id}/orders", status_code=201, summary="Order work for an approved case")
-async def place_order(
-    caller: Annotated[Caller, access_to(PlaceOrder)],
-    request: Annotated[PlaceOrder, from_body(PlaceOrder, "case_id")],
-) -> OrderView:
-    return await caller.call(request)
 
 
 @router.post(
@@ -80,15 +63,3 @@ async def list_orders_of_case(
     caller: Annotated[Caller, access_to(GetCase)], case_id: PathId
 ) -> Orders:
     return Orders(items=(await caller.call(GetCase(case_id=case_id))).orders)
-
-
-@router.get("/orders", summary="List the firm's or the utility's orders by time")
-async def list_orders(
-    caller: Annotated[Caller, access_to(ListOrders)], request: Annotated[ListOrders, Query()]
-) -> Orders:
-    return await caller.call(request)
-
-
-@router.get("/orders/{order_id}", summary="Get an order")
-async def get_order(caller: Annotated[Caller, access_to(GetOrder)], order_id: PathId) -> OrderView:
-    return await caller.call(GetOrder(order_id=order_id))

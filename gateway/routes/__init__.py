@@ -2,16 +2,29 @@
 
 from __future__ import annotations
 
-from fastapi import FastAPI
+from collections.abc import Iterator
+from importlib import import_module
+from pkgutil import walk_packages
 
+from fastapi import APIRouter, FastAPI
+
+from gateway import features
 from gateway.edge import probes
 from gateway.hooks import incoming, twilio, vonage
-from gateway.routes import api, contractor, operator, shared
+from gateway.platform.api import problem_types
+from gateway.platform.live import api as live
+from gateway.ui import assets
+
+
+def feature_routers() -> Iterator[APIRouter]:
+    """Yield the `router` of every module under `gateway/features/` that has one."""
+    for found in walk_packages(features.__path__, f"{features.__name__}."):
+        if router := getattr(import_module(found.name), "router", None):
+            yield router
 
 
 def add_routes(app: FastAPI) -> None:
-    """Register the API, the webhooks, the probes and the pages of both portals."""
-    hooks = (twilio.router, vonage.router, incoming.router)
-    pages = (*contractor.ROUTERS, *operator.ROUTERS, *shared.ROUTERS)
-    for router in (*api.ROUTERS, *hooks, probes.router, *pages):
+    """Register every route. `dispatch.precedence` decides between paths that overlap."""
+    common = (live, problem_types, twilio, vonage, incoming, probes, assets)
+    for router in (*feature_routers(), *(module.router for module in common)):
         app.router.routes.extend(router.routes)  # one flat list, for dispatch and OpenAPI

@@ -4,140 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.cases.contract.readers import OPINION_GIVERS, STAFF_READERS
+from gateway.ui.manifests import AdministrationEntry, MenuEntry, manifests
 from services.chassis.messages import Actor
 
 MAX_IN_BAR = 6
 """The number of entries that fit on one line at 1280 px. Further entries go under "More"."""
-EVERY_ROLE = (*STAFF_READERS, "firm_registrar", "editor")
-
-
-@dataclass(frozen=True)
-class Entry:
-    """A menu entry."""
-
-    href: str
-    label: str
-    """A translation key."""
-    daily: tuple[str, ...]
-    """The roles that get the entry in the bar."""
-    occasional: tuple[str, ...] = ()
-    """The roles that get the entry under "More"."""
-    covers: tuple[str, ...] = ()
-    """Other paths that belong to the entry, with everything below them."""
-    count: str = ""
-    """The field of `GET /api/v1/operator/menu-counts` that is shown beside the label."""
-    counted_for: tuple[str, ...] = ()
-    """The roles that get the count."""
-
-
-ENTRIES = (
-    Entry("/i-dag", "today.title", ("editor", "archivist", "firm_registrar", "administrator")),
-    Entry("/dagens-jobber", "day.title", ("zone_operator",), ("duty_officer",)),
-    Entry(
-        "/hendelser",
-        "incidents.title",
-        ("duty_officer", "administrator"),
-        ("auditor",),
-        covers=("/ny-hendelse", "/tavle", "/vaktstatistikk"),
-        count="incidents",
-        counted_for=("duty_officer", "administrator"),
-    ),
-    Entry(
-        "/",
-        "queue.title",
-        ("caseworker", "approver", "zone_operator", "archivist", "administrator", "auditor"),
-        STAFF_READERS,
-        covers=("/saker", "/fordel", "/ubesvarte", "/fravar"),
-        count="cases",
-        counted_for=("caseworker", "approver"),
-    ),
-    Entry(
-        "/bestillinger",
-        "orders.title",
-        ("caseworker", "approver", "zone_operator", "duty_officer"),
-        ("administrator",),
-        count="orders",
-        counted_for=("zone_operator", "duty_officer"),
-    ),
-    Entry(
-        "/dokumentasjon",
-        "documentation.title",
-        ("caseworker", "approver", "zone_operator"),
-        count="documentation",
-        counted_for=("caseworker", "approver", "zone_operator"),
-    ),
-    Entry(
-        "/uttalelser",
-        "opinions.menu",
-        OPINION_GIVERS,
-        count="opinions",
-        counted_for=OPINION_GIVERS,
-    ),
-    Entry(
-        "/journal",
-        "journals.title",
-        ("archivist",),
-        ("caseworker", "approver", "auditor"),
-        count="journal",
-        counted_for=("archivist",),
-    ),
-    Entry("/innsyn", "access.title", ("archivist",), ("caseworker", "approver", "auditor")),
-    Entry("/arkiv", "archive.title", ("archivist",), ("administrator", "auditor")),
-    Entry("/sporing", "trail.title", ("auditor",), ("administrator",)),
-    Entry(
-        "/foretak",
-        "firms.title",
-        ("firm_registrar", "auditor"),
-        ("administrator",),
-        covers=("/kompetanse",),
-        count="firms",
-        counted_for=("firm_registrar",),
-    ),
-    Entry("/eiendommer", "property_page.menu", (), STAFF_READERS),
-    Entry("/rapporter", "report.menu", ("approver",), STAFF_READERS, covers=("/statistikk",)),
-    Entry("/ansatte", "staff.title", ("auditor",)),
-    Entry("/brukere", "users.title", ("firm_registrar", "administrator"), ("auditor",)),
-    Entry("/vaktplan", "roster.title", ("duty_officer",), ("administrator",)),
-    Entry(
-        "/driftsmeldinger",
-        "public_notices.title",
-        ("duty_officer", "zone_operator"),
-        ("administrator",),
-    ),
-    Entry("/nyheter", "desk.title", ("editor",), covers=("/bilder", "/vedlegg", "/filer")),
-    Entry("/fagdager", "seminars.title", ("editor",)),
-    Entry("/hjelpesider", "manual_desk.title", ("editor",)),
-    Entry(
-        "/administrasjon",
-        "administration.title",
-        ("administrator",),
-        EVERY_ROLE,
-        covers=(
-            "/ansatte",
-            "/api-nokler",
-            "/drift",
-            "/enheter",
-            "/fakturagrunnlag",
-            "/feilmeldinger",
-            "/import",
-            "/kartlag",
-            "/katalog",
-            "/kontaktpunkter",
-            "/meldinger",
-            "/nedetid",
-            "/oppsett",
-            "/ordlyd",
-            "/priser",
-            "/regler",
-            "/skjermer",
-            "/soner",
-            "/standardtekster",
-            "/webhooks",
-        ),
-        count="problem_reports",
-        counted_for=("administrator",),
-    ),
+ENTRIES = sorted((x for each in manifests() for x in each.menu), key=lambda x: x.position)
+ADMINISTRATION = sorted(
+    (x for each in manifests() for x in each.administration), key=lambda x: x.position
 )
 
 
@@ -145,9 +19,9 @@ ENTRIES = (
 class Menu:
     """One user's main menu on one page."""
 
-    bar: list[Entry]
-    more: list[Entry]
-    current: Entry | None
+    bar: list[MenuEntry]
+    more: list[MenuEntry]
+    current: MenuEntry | None
     """The entry that the page belongs to."""
 
 
@@ -162,9 +36,15 @@ def menu_for(actor: Actor, path: str) -> Menu:
     return Menu(bar, more, _entry_of(path, [*bar, *more]))
 
 
-def _entry_of(path: str, entries: list[Entry]) -> Entry | None:
+def administration_for(actor: Actor) -> list[AdministrationEntry]:
+    """Return the links on the administration page that the actor may open."""
+    return [entry for entry in ADMINISTRATION if not entry.roles or actor.has(*entry.roles)]
+
+
+def _entry_of(path: str, entries: list[MenuEntry]) -> MenuEntry | None:
     """Return the entry with the longest path that equals `path` or is a parent of it."""
-    owners = {prefix: entry for entry in entries for prefix in entry.covers}
+    owners = {x.href: e for e in entries if e.href == "/administrasjon" for x in ADMINISTRATION}
+    owners |= {prefix: entry for entry in entries for prefix in entry.covers}
     owners |= {entry.href: entry for entry in entries}
     matching = [prefix for prefix in owners if path == prefix or path.startswith(f"{prefix}/")]
     return owners[max(matching, key=len)] if matching else None

@@ -7,6 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from gateway.platform.texts import texts
+from gateway.ui.navigation import ADMINISTRATION, ENTRIES
 from services.chassis.i18n import LANGUAGES, Catalogue
 from services.documents.letters.letter import catalogue as letter_texts
 from services.notify.delivery.messages.catalogue import FOLDER, messages, words
@@ -31,6 +32,7 @@ def test_translations_are_consistent_across_languages(home: str) -> None:
 @pytest.mark.parametrize("home", CATALOGUES)
 def test_no_text_is_unused(home: str) -> None:
     asked = literals([*python(home), *files(home, ".html", ".js", ".xml", ".typ")])
+    asked |= {x.label for x in ENTRIES} | {key for x in ADMINISTRATION for key in (x.title, x.lead)}
     spelled = {f"{prefix}{word}" for prefix, words in CLOSED.items() for word in words}
     known = asked | (spelled if home == "gateway" else frozenset())
     none_of(unused(CATALOGUES[home]().keys(), known, PUT_TOGETHER[home]))

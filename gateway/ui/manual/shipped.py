@@ -5,17 +5,19 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Mapping
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
-from typing import Any, get_args
+from typing import get_args
 
 import yaml
 
+from gateway.platform.resources import GATEWAY
 from gateway.settings import Portal
+from gateway.ui.manifests import manifests
 from gateway.ui.manual.chapter import Chapter, chapter_of
 from services.chassis.i18n import LANGUAGES, Language
 
-FOLDER = Path(__file__).with_name("chapters")
+FOLDER = Path(__file__).parent
 
 
 @dataclass(frozen=True)
@@ -32,19 +34,34 @@ class Group:
 @lru_cache(maxsize=2)
 def groups_of(portal: Portal) -> tuple[Group, ...]:
     """Return a portal's chapter groups, in reading order."""
+    groups = yaml.safe_load((FOLDER / "groups.yaml").read_text("utf-8"))[portal]
+    slugs: dict[str, list[str]] = {name: [] for name in groups}
+    entries = (x for each in manifests() for x in each.chapters if x.portal == portal)
+    for entry in sorted(entries, key=lambda x: x.position):
+        slugs[entry.group].append(entry.slug)
     return tuple(
-        Group(name, each["title"], frozenset(each.get("roles", ())), tuple(each["chapters"]))
-        for name, each in _read("contents.yaml")[portal].items()
+        Group(name, each["title"], frozenset(each.get("roles", ())), tuple(slugs[name]))
+        for name, each in groups.items()
     )
+
+
+def chapter_file(slug: str, language: Language) -> Path:
+    """Find a chapter in the features' `chapters` folders. Raises KeyError."""
+    return _chapter_files(language)[slug]
+
+
+@cache
+def _chapter_files(language: Language) -> Mapping[str, Path]:
+    return {file.stem: file for file in GATEWAY.glob(f"features/*/chapters/{language}/*.md")}
 
 
 @lru_cache(maxsize=512)
 def shipped_chapter(slug: str, language: Language) -> Chapter:
-    """Load a built-in chapter. Raises FileNotFoundError for an unknown slug.
+    """Load a built-in chapter. Raises KeyError for an unknown slug.
 
     The file's first line is `# Title`; the other headings are promoted one level.
     """
-    source = (FOLDER / language / f"{slug}.md").read_text(encoding="utf-8")
+    source = chapter_file(slug, language).read_text(encoding="utf-8")
     title, _, text = source.replace("\n##", "\n#").partition("\n")
     anchors = () if language == "nb" else tuple(shipped_chapter(slug, "nb").anchors.values())
     return chapter_of(slug, title.lstrip("# "), text, anchors=anchors)
@@ -66,7 +83,7 @@ def fingerprint(slug: str) -> str:
     """Return a hash of a built-in chapter in all languages; empty if there is no such chapter."""
     if slug not in chapter_locations():
         return ""
-    files = [FOLDER / language / f"{slug}.md" for language in LANGUAGES]
+    files = [chapter_file(slug, language) for language in LANGUAGES]
     return hashlib.sha256(b"".join(file.read_bytes() for file in files)).hexdigest()[:16]
 
 
@@ -85,17 +102,12 @@ def section_for_route(portal: Portal, route: str) -> str:
 
     A route without an entry, such as a form's action, uses its nearest parent's.
     """
-    screens = _screens()[portal]
+    screens = _screens(portal)
     while route and route not in screens:
         route = route.rpartition("/")[0]
     return screens.get(route, "")
 
 
-@lru_cache(maxsize=1)
-def _screens() -> Mapping[Portal, Mapping[str, str]]:
-    found: Mapping[Portal, Mapping[str, str]] = _read("screens.yaml")
-    return found
-
-
-def _read(name: str) -> Any:
-    return yaml.safe_load((FOLDER / name).read_text(encoding="utf-8"))
+@cache
+def _screens(portal: Portal) -> Mapping[str, str]:
+    return dict(link for each in manifests() for link in each.help.get(portal, {}).items())

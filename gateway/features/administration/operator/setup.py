@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated, Any
 
@@ -11,12 +10,11 @@ from fastapi import Request, Response
 from gateway.features.administration.own_utility import own_utility
 from gateway.platform.session import Caller, access_to, operator
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.navigation import administration_for
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
 from services.cases.contract.operations.rules import GetRules, SetRules
-from services.cases.contract.readers import STAFF_READERS
 from services.chassis.clock import OSLO
-from services.chassis.messages import Actor
 from services.chassis.norway import start_of_day
 from services.identity.contract.operations.utilities import (
     GetInactivityTimes,
@@ -32,61 +30,11 @@ Staff = Annotated[Caller, operator()]
 Administrator = Annotated[Caller, access_to(SetRules)]
 
 
-@dataclass(frozen=True)
-class MenuEntry:
-    """An administration menu entry: URL, text keys, and required roles (empty for all staff)."""
-
-    href: str
-    title: str
-    words: str
-    roles: tuple[str, ...] = ()
-
-
-MENU = (
-    MenuEntry("/oppsett/klart", "ready.title", "administration.ready", ("administrator",)),
-    MenuEntry("/katalog", "type_desk.title", "administration.types", ("administrator",)),
-    MenuEntry("/standardtekster", "standard_texts.title", "standard_texts.lead", STAFF_READERS),
-    MenuEntry("/soner", "zones.title", "administration.zones"),
-    MenuEntry(
-        "/regler", "case_rules.title", "case_rules.lead", ("caseworker", "administrator", "auditor")
-    ),
-    MenuEntry("/kartlag", "layers.title", "layers.lead", ("administrator",)),
-    MenuEntry("/priser", "fees.prices", "fees.prices_lead", ("administrator",)),
-    MenuEntry("/fakturagrunnlag", "fees.basis", "fees.basis_lead", ("administrator",)),
-    MenuEntry("/enheter", "units.title", "units.lead", ("administrator",)),
-    MenuEntry("/nedetid", "freezes.title", "administration.freezes"),
-    MenuEntry(
-        "/kontaktpunkter",
-        "contacts.title",
-        "administration.contacts",
-        ("editor", "administrator", "duty_officer", "zone_operator"),
-    ),
-    MenuEntry("/hjelpesider", "manual_desk.title", "manual_desk.place", ("editor",)),
-    MenuEntry("/ansatte", "staff.title", "administration.staff", ("administrator", "auditor")),
-    MenuEntry("/skjermer", "screens.title", "screens.lead", ("duty_officer", "administrator")),
-    MenuEntry("/oppsett", "setup.title", "administration.setup"),
-    MenuEntry("/oppsett/oving", "practices.title", "practices.lead", ("administrator",)),
-    MenuEntry("/import", "legacy.title", "administration.legacy", ("administrator",)),
-    MenuEntry("/api-nokler", "api_keys.title", "utility_keys.lead", ("administrator", "auditor")),
-    MenuEntry("/webhooks", "webhooks.title", "webhooks.lead", ("administrator",)),
-    MenuEntry("/sporing", "trail.title", "administration.trail", ("administrator", "auditor")),
-    MenuEntry("/meldinger", "sent_texts.title", "sent_texts.lead"),
-    MenuEntry("/ordlyd", "wording.letters", "wording.letters_lead", ("administrator",)),
-    MenuEntry("/feilmeldinger", "issues.title", "issues.lead", ("administrator",)),
-    MenuEntry("/drift", "running.title", "administration.running", ("administrator",)),
-)
-
-
-def menu_for(actor: Actor) -> list[MenuEntry]:
-    """Return the administration menu entries that the actor may open."""
-    return [place for place in MENU if not place.roles or actor.has(*place.roles)]
-
-
 @router.get("/administrasjon")
 async def show_menu(request: Request, caller: Staff) -> Response:
     """Show the administration menu."""
-    places = menu_for(caller.actor)
-    return await page(request, caller, "operator/administration.html", open_to=places)
+    entries = administration_for(caller.actor)
+    return await page(request, caller, "operator/administration.html", entries=entries)
 
 
 @router.get("/oppsett")

@@ -9,8 +9,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from gateway.ui.manual.shipped import chapter_file
 from services.cases.catalogue.case_type import CaseType
-from services.cases.catalogue.files import HERE, read_types
+from services.cases.catalogue.files import read_types
 from services.cases.catalogue.form_check import required
 from services.cases.contract.errors import InvalidForm
 from services.cases.contract.types.catalogue import FieldView
@@ -24,7 +25,6 @@ PROMISED = {
     "SPRI", "PASL-OLJE", "PASL-FETT", "UTSL", "VANNPOST", "DISP", "PALEGG", "ETTER", "REV",
     "KLAGE", "VAKART",
 }  # fmt: skip
-MANUAL = HERE.parents[2] / "gateway/ui/manual/chapters"
 
 
 def _types() -> Any:
@@ -81,7 +81,7 @@ def test_type_shows_processing_time_audience_and_links(kind: CaseType) -> None:
     limit = kind.definition.deadline.weeks or kind.definition.deadline.working_days
     assert all(str(limit) in words for words in view.how_long.values())
     slug = kind.definition.manual.removeprefix("/hjelp/")
-    assert all((MANUAL / language / f"{slug}.md").is_file() for language in ("nb", "nn", "en"))
+    assert all(chapter_file(slug, language).is_file() for language in ("nb", "nn", "en"))
     assert kind.definition.letters[0] == "receipt"
     assert kind.definition.old_names
     assert kind.definition.keywords

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.features.administration.operator.setup import MENU, menu_for
 from gateway.ui import navigation
+from gateway.ui.navigation import ADMINISTRATION, administration_for
 from tests.unit.gateway.people import SIGRID
 
 
@@ -34,15 +34,17 @@ from tests.unit.gateway.people import SIGRID
             ["editor"],
             ["/soner", "/nedetid", "/kontaktpunkter", "/hjelpesider", "/oppsett", "/meldinger"],
         ),
-        (["administrator"], [place.href for place in MENU if place.roles != ("editor",)]),
+        (["administrator"], [place.href for place in ADMINISTRATION if place.roles != ("editor",)]),
     ],
 )
 def test_menu_lists_the_pages_that_the_roles_may_open(roles: list[str], places: list[str]) -> None:
     somebody = SIGRID.model_copy(update={"roles": frozenset(roles)})
-    assert [place.href for place in menu_for(somebody)] == places
+    assert [place.href for place in administration_for(somebody)] == places
 
 
 def test_header_highlights_an_entry_on_every_administration_page() -> None:
     somebody = SIGRID.model_copy(update={"roles": frozenset({"administrator", "editor"})})
-    unmarked = [each.href for each in MENU if not navigation.menu_for(somebody, each.href).current]
+    unmarked = [
+        each.href for each in ADMINISTRATION if not navigation.menu_for(somebody, each.href).current
+    ]
     assert unmarked == []

@@ -11,7 +11,7 @@ import yaml
 from httpx import AsyncClient
 
 from gateway.platform.rpc import RemoteRefusal
-from gateway.ui.manual.shipped import FOLDER
+from gateway.ui.manual.shipped import chapter_file
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_type, read_types
 from services.cases.contract.operations.publishing import CheckTypeVersion, PublishTypeVersion
@@ -60,7 +60,7 @@ async def test_first_own_version_is_shown_as_number_one(
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_examples_on_the_help_page_are_valid(language: str) -> None:
-    text = (FOLDER / language / "sakstype-format.md").read_text(encoding="utf-8")
+    text = chapter_file("sakstype-format", language).read_text(encoding="utf-8")
     blocks = re.findall(r"```\n(.*?)```", text, re.DOTALL)
     [question], condition, quick = (yaml.safe_load(dedent(block)) for block in blocks)
     meter = json.loads(json.dumps(next(each for each in read_types() if each["code"] == "VMAL")))

@@ -1,0 +1,16 @@
+menu:
+  - href: /innsyn
+    label: access.title
+    position: 90
+    daily: [archivist]
+    occasional: [caseworker, approver, auditor]
+chapters:
+  - {slug: innsyn, portal: operator, group: cases, position: 40}
+help:
+  operator:
+    /innsyn: innsyn
+    /innsyn/nytt: innsyn
+    /innsyn/{request_id}: innsyn
+    /innsyn/{request_id}/dokumenter: innsyn
+    /innsyn/{request_id}/endre: innsyn
+    /innsyn/{request_id}/svar: innsyn

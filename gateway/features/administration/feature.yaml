@@ -1,0 +1,31 @@
+menu:
+  - href: /administrasjon
+    label: administration.title
+    position: 220
+    daily: [administrator]
+    occasional: [caseworker, approver, zone_operator, duty_officer, archivist, auditor, firm_registrar, editor]
+    count: problem_reports
+    counted_for: [administrator]
+administration:
+  - {href: /oppsett/klart, title: ready.title, lead: administration.ready, position: 10, roles: [administrator]}
+  - {href: /kontaktpunkter, title: contacts.title, lead: administration.contacts, position: 110, roles: [editor, administrator, duty_officer, zone_operator]}
+  - {href: /oppsett, title: setup.title, lead: administration.setup, position: 150}
+  - {href: /drift, title: running.title, lead: administration.running, position: 240, roles: [administrator]}
+chapters:
+  - {slug: kontaktpunkter, portal: operator, group: editor, position: 40}
+  - {slug: ta-i-bruk, portal: operator, group: running, position: 10}
+  - {slug: drift, portal: operator, group: running, position: 120}
+help:
+  operator:
+    /administrasjon: ta-i-bruk
+    /drift: drift
+    /kontaktpunkter: kontaktpunkter
+    /kontaktpunkter/soner/{code}: kontaktpunkter
+    /kontaktpunkter/{purpose}: kontaktpunkter
+    /oppsett: ta-i-bruk#sett-opp-vannverket
+    /oppsett/klart: ta-i-bruk#sett-opp-vannverket
+    /oppsett/personvern: ta-i-bruk#sett-opp-vannverket
+    /oppsett/huskede-telefoner: ansatte#krav-til-innlogging
+    /oppsett/to-trinn: ansatte#krav-til-innlogging
+    /oppsett/ubrukte-kontoer: ansatte#krav-til-innlogging
+    /oppsett/vannverket: ta-i-bruk#sett-opp-vannverket

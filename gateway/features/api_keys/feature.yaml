@@ -1,0 +1,7 @@
+administration:
+  - {href: /api-nokler, title: api_keys.title, lead: utility_keys.lead, position: 180, roles: [administrator, auditor]}
+help:
+  contractor:
+    /foretak/api-nokler: egne-programmer
+  operator:
+    /api-nokler: egne-systemer

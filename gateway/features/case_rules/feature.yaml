@@ -1,0 +1,9 @@
+administration:
+  - {href: /regler, title: case_rules.title, lead: case_rules.lead, position: 50, roles: [caseworker, administrator, auditor]}
+chapters:
+  - {slug: regler, portal: operator, group: running, position: 70}
+help:
+  operator:
+    /regler: regler
+    /regler/ny: regler
+    /regler/{rule_id}: regler

@@ -1,0 +1,35 @@
+menu:
+  - href: /
+    label: queue.title
+    position: 40
+    daily: [caseworker, approver, zone_operator, archivist, administrator, auditor]
+    occasional: [duty_officer]
+    covers: [/saker, /fordel, /ubesvarte, /fravar]
+    count: cases
+    counted_for: [caseworker, approver]
+chapters:
+  - {slug: finne-saker, portal: contractor, group: follow, position: 10}
+  - {slug: mangelbrev, portal: contractor, group: follow, position: 20}
+  - {slug: skrive-til-oss, portal: contractor, group: follow, position: 30}
+  - {slug: flere-foretak, portal: contractor, group: follow, position: 40}
+  - {slug: under-saken, portal: contractor, group: follow, position: 60}
+  - {slug: saksbehandling, portal: operator, group: cases, position: 10}
+  - {slug: finne-i-koen, portal: operator, group: cases, position: 20}
+  - {slug: klage-og-frister, portal: operator, group: cases, position: 70}
+help:
+  contractor:
+    /saker: finne-saker
+    /saker/invitasjoner: flere-foretak#svar-pa-en-invitasjon
+    /saker/{case_id}: finne-saker#hva-betyr-statusen
+    /saker/{case_id}/kart: finne-saker
+    /saker/{case_id}/versjoner: finne-saker#brev-og-dokumenter
+  operator:
+    /: finne-i-koen#fanene-og-soket
+    /fordel: finne-i-koen#flytt-eller-fordel-en-sak
+    /fravar: saksbehandling#nar-en-godkjenner-er-borte
+    /saker/{case_id}: saksbehandling#gangen-i-en-sak
+    /saker/{case_id}/kart: saksbehandling
+    /saker/{case_id}/rett-foretak: saksbehandling#rett-eller-bytt-foretak
+    /saker/{case_id}/versjoner: saksbehandling
+    /statistikk: finne-i-koen#hva-mangler-oftest
+    /ubesvarte: finne-i-koen#mangelbrev-ingen-har-svart-pa

@@ -1,0 +1,17 @@
+menu:
+  - href: /journal
+    label: journals.title
+    position: 80
+    daily: [archivist]
+    occasional: [caseworker, approver, auditor]
+    count: journal
+    counted_for: [archivist]
+chapters:
+  - {slug: vedlegg, portal: contractor, group: apply, position: 20}
+  - {slug: dokumenter, portal: operator, group: cases, position: 30}
+help:
+  operator:
+    /journal: dokumenter#journalen-pa-tvers-av-saker
+    /saker/{case_id}/dokumenter/nytt: dokumenter#legg-til-et-dokument
+    /saker/{case_id}/dokumenter/{document_id}/sladd: dokumenter#skjerm-et-dokument
+    /saker/{case_id}/dokumenter/{document_id}: dokumenter#skjerm-et-dokument

@@ -1,0 +1,27 @@
+menu:
+  - href: /foretak
+    label: firms.title
+    position: 120
+    daily: [firm_registrar, auditor]
+    occasional: [administrator]
+    covers: [/kompetanse]
+    count: firms
+    counted_for: [firm_registrar]
+chapters:
+  - {slug: foretaket, portal: contractor, group: begin, position: 40}
+  - {slug: foretak, portal: operator, group: firms, position: 10}
+help:
+  contractor:
+    /finn-firma: kom-i-gang#er-foretaket-registrert
+    /foretak/bekreft: foretaket#endre-navn-adresser-og-fagomrader
+    /foretak/epost: foretaket#endre-navn-adresser-og-fagomrader
+    /foretaket: foretaket
+    /foretaket/kompetanse: foretaket#sertifikater-og-kompetanse
+    /foretaket/verk: foretaket#sok-godkjenning-hos-flere-vannverk
+    /registrer: kom-i-gang#registrer-foretaket
+    /registrer/{registration_id}: kom-i-gang#registrer-foretaket
+    /registrer/{registration_id}/epost: kom-i-gang#registrer-foretaket
+  operator:
+    /foretak: foretak
+    /foretak/{firm_id}: foretak#godkjenn-eller-avsla
+    /kompetanse: foretak#kontroller-kompetanse

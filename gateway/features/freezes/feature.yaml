@@ -1,0 +1,8 @@
+administration:
+  - {href: /nedetid, title: freezes.title, lead: administration.freezes, position: 100}
+chapters:
+  - {slug: nedetid, portal: operator, group: running, position: 110}
+help:
+  operator:
+    /nedetid: nedetid
+    /nedetid/{freeze_id}: nedetid

@@ -1,0 +1,25 @@
+menu:
+  - href: /hendelser
+    label: incidents.title
+    position: 30
+    daily: [duty_officer, administrator]
+    occasional: [auditor]
+    covers: [/ny-hendelse, /tavle, /vaktstatistikk]
+    count: incidents
+    counted_for: [duty_officer, administrator]
+administration:
+  - {href: /skjermer, title: screens.title, lead: screens.lead, position: 140, roles: [duty_officer, administrator]}
+chapters:
+  - {slug: akutt, portal: contractor, group: around, position: 10}
+  - {slug: vakt, portal: operator, group: duty, position: 10}
+help:
+  contractor:
+    /akutt: akutt
+    /akutt/{reference}/{secret}: akutt
+  operator:
+    /hendelser: vakt
+    /hendelser/{reference}: vakt#mens-det-pagar
+    /ny-hendelse: vakt#nar-noen-ringer-til-deg
+    /tavle: vakt#vakttavlen
+    /skjermer: vakt#vakttavlen
+    /vaktstatistikk: vakt

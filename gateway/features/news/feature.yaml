@@ -1,0 +1,20 @@
+menu:
+  - href: /nyheter
+    label: desk.title
+    position: 190
+    daily: [editor]
+    covers: [/bilder, /vedlegg, /filer]
+chapters:
+  - {slug: folge-med, portal: contractor, group: around, position: 20}
+  - {slug: nyheter, portal: operator, group: editor, position: 10}
+help:
+  contractor:
+    /nyheter: folge-med
+    /nyheter/avslutt/{secret}: folge-med#nyheter-pa-e-post
+    /nyheter/bekreft/{secret}: folge-med#nyheter-pa-e-post
+    /nyheter/{slug}: folge-med
+  operator:
+    /nyheter: nyheter
+    /nyheter/ny: nyheter
+    /nyheter/{slug}: nyheter
+    /nyheter/{slug}/publiser: nyheter

@@ -1,0 +1,2 @@
+chapters:
+  - {slug: pa-telefonen, portal: contractor, group: work, position: 40}

@@ -1,0 +1,12 @@
+menu:
+  - href: /vaktplan
+    label: roster.title
+    position: 170
+    daily: [duty_officer]
+    occasional: [administrator]
+chapters:
+  - {slug: vaktplan, portal: operator, group: duty, position: 20}
+help:
+  operator:
+    /vaktplan: vaktplan
+    /vaktplan/varsling: vaktplan#hvem-blir-ringt

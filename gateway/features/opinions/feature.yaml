@@ -1,0 +1,17 @@
+menu:
+  - href: /uttalelser
+    label: opinions.menu
+    position: 70
+    daily: [caseworker, approver, zone_operator, duty_officer, archivist, administrator]
+    count: opinions
+    counted_for: [caseworker, approver, zone_operator, duty_officer, archivist, administrator]
+administration:
+  - {href: /enheter, title: units.title, lead: units.lead, position: 90, roles: [administrator]}
+chapters:
+  - {slug: uttalelser, portal: operator, group: cases, position: 50}
+help:
+  operator:
+    /saker/{case_id}/uttalelser: uttalelser
+    /enheter: uttalelser#enheter
+    /enheter/{unit_id}: uttalelser#enheter
+    /uttalelser: uttalelser

@@ -1,0 +1,27 @@
+menu:
+  - href: /dagens-jobber
+    label: day.title
+    position: 20
+    daily: [zone_operator]
+    occasional: [duty_officer]
+  - href: /bestillinger
+    label: orders.title
+    position: 50
+    daily: [caseworker, approver, zone_operator, duty_officer]
+    occasional: [administrator]
+    count: orders
+    counted_for: [zone_operator, duty_officer]
+chapters:
+  - {slug: bestille, portal: contractor, group: work, position: 10}
+  - {slug: bestillinger, portal: operator, group: zone, position: 10}
+help:
+  contractor:
+    /bestillinger: bestille
+    /bestillinger/{order_id}: bestille#endre-eller-avbestill
+    /saker/{case_id}/bestill: bestille#slik-bestiller-du
+  operator:
+    /bestillinger: bestillinger
+    /bestillinger/haster: bestillinger#nar-et-foretak-ringer-og-det-haster
+    /bestillinger/regler: bestillinger#frister-tider-og-arbeidslag
+    /bestillinger/{order_id}: bestillinger#svar-pa-bestillinger
+    /dagens-jobber: bestillinger#nar-dere-er-ute

@@ -1,0 +1,15 @@
+administration:
+  - {href: /feilmeldinger, title: issues.title, lead: issues.lead, position: 230, roles: [administrator]}
+chapters:
+  - {slug: feilmeldinger, portal: operator, group: running, position: 130}
+help:
+  contractor:
+    /meld-feil: folge-med#virker-portalen
+    /meld-feil/{reference}/{secret}: folge-med#virker-portalen
+    /status: folge-med#virker-portalen
+  operator:
+    /feilmeldinger: feilmeldinger
+    /feilmeldinger/{reference}: feilmeldinger
+    /meld-feil: feilmeldinger
+    /meld-feil/{reference}/{secret}: feilmeldinger
+    /status: feilmeldinger

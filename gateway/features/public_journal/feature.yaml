@@ -1,0 +1,3 @@
+help:
+  operator:
+    /journal/offentlig: dokumenter#offentlig-journal

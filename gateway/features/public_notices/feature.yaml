@@ -1,0 +1,21 @@
+menu:
+  - href: /driftsmeldinger
+    label: public_notices.title
+    position: 180
+    daily: [duty_officer, zone_operator]
+    occasional: [administrator]
+chapters:
+  - {slug: driftsmeldinger, portal: operator, group: zone, position: 20}
+help:
+  contractor:
+    /driftsmeldinger: folge-med#er-vannet-stengt
+    /driftsmeldinger/{notice_id}: folge-med#er-vannet-stengt
+    /adressevarsel: folge-med#er-vannet-stengt
+    /adressevarsel/bekreft/{subscription_id}: folge-med#er-vannet-stengt
+    /adressevarsel/bekreft/{subscription_id}/{secret}: folge-med#er-vannet-stengt
+    /adressevarsel/stopp/{secret}: folge-med#er-vannet-stengt
+  operator:
+    /driftsmeldinger: driftsmeldinger
+    /driftsmeldinger/ny: driftsmeldinger
+    /driftsmeldinger/{notice_id}: driftsmeldinger
+    /driftsmeldinger/{notice_id}/endre: driftsmeldinger

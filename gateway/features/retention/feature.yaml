@@ -1,0 +1,3 @@
+help:
+  operator:
+    /kassasjon: dokumenter#kassasjon

@@ -1,0 +1,24 @@
+menu:
+  - href: /fagdager
+    label: seminars.title
+    position: 200
+    daily: [editor]
+chapters:
+  - {slug: fagdager, portal: contractor, group: around, position: 30}
+  - {slug: arrangere-fagdag, portal: operator, group: editor, position: 20}
+help:
+  contractor:
+    /fagdager: fagdager
+    /fagdager/invitasjoner/avslutt/{secret}: fagdager
+    /fagdager/{slug}: fagdager
+    /fagdager/{slug}/pamelding/{number}: fagdager
+  operator:
+    /fagdager: arrangere-fagdag
+    /fagdager/ny: arrangere-fagdag
+    /fagdager/{slug}: arrangere-fagdag
+    /fagdager/{slug}/endre: arrangere-fagdag
+    /fagdager/{slug}/innspill: arrangere-fagdag
+    /fagdager/{slug}/innspill/{remark_id}: arrangere-fagdag
+    /fagdager/{slug}/navneskilt: arrangere-fagdag
+    /fagdager/{slug}/oppmote: arrangere-fagdag
+    /fagdager/{slug}/pameldte: arrangere-fagdag

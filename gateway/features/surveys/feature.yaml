@@ -1,0 +1,3 @@
+help:
+  contractor:
+    /sjekk-innmaling: vedlegg#innmaling

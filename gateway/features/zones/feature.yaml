@@ -1,0 +1,7 @@
+administration:
+  - {href: /soner, title: zones.title, lead: administration.zones, position: 40}
+chapters:
+  - {slug: soner, portal: operator, group: running, position: 50}
+help:
+  operator:
+    /soner: soner

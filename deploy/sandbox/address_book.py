@@ -6,11 +6,12 @@ from typing import Any
 
 import yaml
 
+from services.chassis.geometry import METRES_PER_DEGREE
+
 FILE = Path(__file__).with_name("addresses.yaml")
 EPSG = "EPSG:4258"
 HOUSE_SPACING = 0.00018
 """Degrees of latitude between neighbouring houses, about twenty metres."""
-METRES_PER_DEGREE = 111_320.0
 Address = dict[str, Any]
 
 

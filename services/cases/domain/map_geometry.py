@@ -8,18 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice, pairwise
-from math import ceil, cos, radians, sqrt
+from math import ceil, sqrt
 
 from services.cases.contract.types.map import Position
 from services.cases.contract.types.map_layers import Bounds
-from services.cases.domain.polygons import contains
+from services.chassis.geometry import contains, in_degrees, offset
 
 Path = Sequence[Position]
 Segment = tuple[Position, Position]
 Span = tuple[float, float]
 """A part of a segment, as shares of its length from its start."""
-METRES_PER_DEGREE = 111_700.0
-"""Slightly more than any degree of latitude in Norway, so that distances are never too short."""
 
 
 def bounds_of(positions: Iterable[Position]) -> Bounds:
@@ -31,8 +29,7 @@ def bounds_of(positions: Iterable[Position]) -> Bounds:
 def widened(bounds: Bounds, metres: float) -> Bounds:
     """Return a box with a margin on every side."""
     west, south, east, north = bounds
-    up = metres / METRES_PER_DEGREE
-    across = up / cos(radians(south))
+    across, up = in_degrees(metres, south)
     return west - across, south - up, east + across, north + up
 
 
@@ -74,9 +71,9 @@ class Surroundings:
     """Everything within a distance of some paths."""
 
     def __init__(self, paths: Iterable[Path], metres: float) -> None:
-        self._metres = metres
+        self._metres = metres * 0.9973  # so that the approximation never reveals too much
         self._segments = [segment for path in paths for segment in segments_of(path)]
-        self.boxes = [widened(bounds_of(segment), metres) for segment in self._segments]
+        self.boxes = [widened(bounds_of(segment), self._metres) for segment in self._segments]
         """Boxes that together cover the surroundings."""
 
     def clip(self, line: Path) -> list[list[Position]]:
@@ -99,9 +96,9 @@ class Surroundings:
     def _centres(self) -> Iterator[Position]:
         taken: list[Position] = []
         for segment in self._segments:
-            steps = max(1, ceil(abs(_offset(*segment)) / self._metres * 4))
+            steps = max(1, ceil(abs(offset(*segment)) / self._metres * 4))
             for at in (_along(segment, step / steps) for step in range(steps + 1)):
-                if all(abs(_offset(at, other)) > self._metres * 0.6 for other in taken):
+                if all(abs(offset(at, other)) > self._metres * 0.6 for other in taken):
                     taken.append(at)
                     yield at
 
@@ -125,7 +122,7 @@ class Surroundings:
 
 def _within(segment: Segment, own: Segment, metres: float) -> Iterator[Span]:
     """Yield where a segment's line crosses the discs at the ends of `own`, and the band between."""
-    start, end, far = (_offset(own[0], at) for at in (*segment, own[1]))
+    start, end, far = (offset(own[0], at) for at in (*segment, own[1]))
     step = end - start
     if not step:
         return
@@ -146,12 +143,6 @@ def _between(start: float, step: float, low: float, high: float) -> Span:
         return (0.0, 1.0) if low <= start <= high else (1.0, 0.0)
     one, other = (low - start) / step, (high - start) / step
     return min(one, other), max(one, other)
-
-
-def _offset(origin: Position, at: Position) -> complex:
-    """Return the metres east and north from `origin`."""
-    east = (at[0] - origin[0]) * cos(radians(origin[1]))
-    return complex(east, at[1] - origin[1]) * METRES_PER_DEGREE
 
 
 def _along(segment: Segment, share: float) -> Position:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Protocol
 
-from services.cases.domain.polygons import Point, contains, size
+from services.chassis.geometry import Point, area_of, contains
 from services.chassis.norway import Property
 from services.chassis.norway.utm import to_utm32
 
@@ -47,7 +47,7 @@ def zone_of(
     Polygons take precedence over cadastral ranges. Among overlaps, the smallest polygon or
     narrowest range wins.
     """
-    outlines = sorted(polygons, key=lambda outline: (size(outline.ring), outline.zone))
+    outlines = sorted(polygons, key=lambda outline: (area_of(outline.ring), outline.zone))
     ranges = sorted(areas, key=lambda area: (*_width(area), area.zone))
     for place in properties:
         found = _on_the_map(place, outlines) or _by_number(place, ranges)

@@ -15,10 +15,10 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.map import Corner
 from services.cases.contract.types.sites import SiteContact
+from services.chassis.geometry import METRES_PER_DEGREE
 
 RADIUS = 300
 """In metres. Water from a damaged main can surface a street away."""
-METRES_PER_DEGREE = 111_320
 SURVEY_AGE = timedelta(days=730)
 """How long a survey counts as recent."""
 SURVEY_ITEM = "survey"

@@ -4,23 +4,22 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
-from math import cos, radians
 
 from sqlalchemy import ColumnElement, Row, and_, func, literal_column, or_, select
 
 from services.cases.contract.types.map import Corner
 from services.cases.model import Case, DeliveredItem, WorkOrder
 from services.cases.model.case_indexes import EXTENT, UNFINISHED
-from services.cases.sites.rules import METRES_PER_DEGREE, RADIUS, SURVEY_AGE, SURVEY_ITEM
+from services.cases.sites.rules import RADIUS, SURVEY_AGE, SURVEY_ITEM
 from services.cases.store.access import visible
 from services.chassis.db.work import Work
+from services.chassis.geometry import in_degrees
 
 MAX_SURVEYS = 10
 
 
 def _near(work: Work, at: Corner) -> ColumnElement[bool]:
-    north = RADIUS / METRES_PER_DEGREE
-    east = north / cos(radians(at.lat))
+    east, north = in_degrees(RADIUS, at.lat)
     corners = func.point(at.lon - east, at.lat - north), func.point(at.lon + east, at.lat + north)
     return and_(visible(work.actor), literal_column(EXTENT).bool_op("&&")(func.box(*corners)))
 

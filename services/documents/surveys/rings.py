@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
-from itertools import pairwise
+
+from services.chassis.geometry import area_of, contains, signed_area
 
 Position = tuple[float, float]
 Ring = list[Position]
@@ -38,27 +39,14 @@ def closed_rings(lines: Sequence[Ring]) -> list[Ring] | None:
 def polygons_of(rings: Sequence[Ring]) -> list[list[Ring]]:
     """Group rings into an anticlockwise outer ring and its clockwise holes (RFC 7946)."""
     polygons: list[list[Ring]] = []
-    for ring in sorted(rings, key=lambda each: -abs(_area(each))):
-        anticlockwise = ring if _area(ring) > 0 else ring[::-1]
+    for ring in sorted(rings, key=lambda each: -area_of(each)):
+        anticlockwise = ring if signed_area(ring) > 0 else ring[::-1]
         (ax, ay), (bx, by) = ring[:2]
-        on_edge = ((ax + bx) / 2, (ay + by) / 2)  # rings may share a corner, but not an edge
+        midpoint = ((ax + bx) / 2, (ay + by) / 2)  # rings may share a corner, but not an edge
         for polygon in polygons:
-            if sum(_contains(each, on_edge) for each in polygon) % 2:
+            if sum(contains(each, midpoint, on_edge=False) for each in polygon) % 2:
                 polygon.append(anticlockwise[::-1])
                 break
         else:
             polygons.append([anticlockwise])
     return polygons
-
-
-def _area(ring: Ring) -> float:
-    return sum((ax - bx) * (ay + by) for (ax, ay), (bx, by) in pairwise(ring)) / 2
-
-
-def _contains(ring: Ring, point: Position) -> bool:
-    x, y = point
-    crossings = sum(
-        (ay > y) != (by > y) and x < ax + (y - ay) * (bx - ax) / (by - ay)
-        for (ax, ay), (bx, by) in pairwise(ring)
-    )
-    return crossings % 2 == 1

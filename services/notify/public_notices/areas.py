@@ -5,15 +5,13 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Mapping, Sequence
-from itertools import pairwise
 
 from pydantic import ValidationError
 
+from services.chassis.geometry import contains, in_degrees
 from services.notify.contract.types.public_notices import Corner
 
 Ring = Sequence[Mapping[str, float]]
-METRES_PER_DEGREE = 111_400
-"""The length of a degree of latitude in Norway."""
 CORNERS = 12
 _AFTER_STREET = re.compile(r",|\d(?!\d?\. ?[a-zæøå])")
 """A comma, or a number that is not an ordinal as in "17. mai-gata" or "Haakon 7. gate"."""
@@ -23,8 +21,7 @@ def around(lat: float | None, lon: float | None, metres: int) -> list[Ring]:
     """Return a polygon that encloses the circle, or none if there is no valid position."""
     if lat is None or lon is None:
         return []
-    north = metres / math.cos(math.pi / CORNERS) / METRES_PER_DEGREE
-    east = north / math.cos(math.radians(lat))
+    east, north = in_degrees(metres / math.cos(math.pi / CORNERS), lat)
     angles = [math.tau * step / CORNERS for step in range(CORNERS)]
     points = [(lat + north * math.cos(each), lon + east * math.sin(each)) for each in angles]
     try:
@@ -34,16 +31,8 @@ def around(lat: float | None, lon: float | None, metres: int) -> list[Ring]:
 
 
 def covers(rings: Sequence[Ring], lat: float, lon: float) -> bool:
-    """Return whether any of the polygons contains the point, using ray casting."""
-    return any(_crossings(ring, lat, lon) % 2 for ring in rings)
-
-
-def _crossings(ring: Ring, lat: float, lon: float) -> int:
-    return sum(
-        lon < a["lon"] + (lat - a["lat"]) * (b["lon"] - a["lon"]) / (b["lat"] - a["lat"])
-        for a, b in pairwise([*ring, ring[0]])
-        if (a["lat"] > lat) != (b["lat"] > lat)
-    )
+    """Return whether any of the polygons contains the point."""
+    return any(contains([(at["lon"], at["lat"]) for at in ring], (lon, lat)) for ring in rings)
 
 
 def street_of(place: str) -> str:

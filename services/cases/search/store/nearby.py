@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from math import cos, radians
 from typing import NamedTuple
 
 from sqlalchemy import Double, literal_column, select
@@ -12,9 +11,9 @@ from services.cases.model import Case
 from services.cases.model.case_indexes import PLACED_LAT, PLACED_LON, UNFINISHED
 from services.cases.store.access import visible
 from services.chassis.db.work import Work
+from services.chassis.geometry import in_degrees
 
 METRES_AROUND = 300
-METRES_PER_DEGREE = 111_320
 MAX_RESULTS = 50
 _LAT = literal_column(PLACED_LAT, Double)
 _LON = literal_column(PLACED_LON, Double)
@@ -33,8 +32,7 @@ def list_nearby(work: Work, case_id: str, at: Position) -> list[PlacedCase]:
     The most recently changed come first.
     """
     lon, lat = at
-    north = METRES_AROUND / METRES_PER_DEGREE
-    east = north / cos(radians(lat))
+    east, north = in_degrees(METRES_AROUND, lat)
     found = work.session.execute(
         select(Case, _LAT, _LON)
         .where(

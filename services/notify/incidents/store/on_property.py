@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from math import cos, radians
 from typing import get_args
 
 from sqlalchemy import (
@@ -23,6 +22,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import ARRAY
 from sqlalchemy.orm import Session
 
+from services.chassis.geometry import in_degrees
 from services.notify.contract.operations.property_incidents import ListPropertyIncidents
 from services.notify.contract.types.property_incidents import IncidentMatch
 from services.notify.incidents.model.incidents import (
@@ -37,7 +37,6 @@ from services.notify.incidents.model.incidents import (
 
 MAX_LISTED = 200
 METRES_AROUND = 25
-METRES_PER_DEGREE = 111_320
 MATCHES: tuple[IncidentMatch, ...] = get_args(IncidentMatch)
 
 
@@ -77,8 +76,7 @@ def _address_key(address: str) -> str:
 
 
 def _is_beside(lat: float, lon: float) -> ColumnElement[bool]:
-    north = METRES_AROUND / METRES_PER_DEGREE
-    east = north / cos(radians(lat))
+    east, north = in_degrees(METRES_AROUND, lat)
     its_lat, its_lon = literal_column(LAT, Double), literal_column(LON, Double)
     up, across = (its_lat - lat) / north, (its_lon - lon) / east
     return and_(

@@ -8,7 +8,7 @@ from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.maps import GetCaseMap
 from services.cases.contract.types.case import CaseView
-from services.cases.search.store.nearby import METRES_PER_DEGREE
+from services.chassis.geometry import METRES_PER_DEGREE
 from services.chassis.messages import Actor
 from tests.storage.cases.desk import Desk
 from tests.storage.cases.parties.test_parties import know

@@ -10,8 +10,9 @@ from services.cases.contract.operations.completion import DeliverCompletion, Del
 from services.cases.contract.operations.endings import ReportStart
 from services.cases.contract.operations.orders import CancelOrder, CompleteOrder
 from services.cases.contract.operations.sites import ListWorkNearby
-from services.cases.sites.rules import METRES_PER_DEGREE, contacts_in
+from services.cases.sites.rules import contacts_in
 from services.chassis.clock import OSLO
+from services.chassis.geometry import METRES_PER_DEGREE
 from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, TOLD, ZONE, ordering
 from tests.storage.cases.people import CASEWORKER, FIRM
 from tests.storage.cases.search.test_case_map import HERE, place

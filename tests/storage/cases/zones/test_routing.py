@@ -23,7 +23,7 @@ from services.cases.contract.operations.zones import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.zones import ZoneRange
-from services.cases.domain.polygons import Point
+from services.chassis.geometry import Point
 from services.chassis.norway import Property
 from services.chassis.norway.utm import to_utm32
 from tests.storage.cases.complete_forms import PROPERTY

@@ -8,8 +8,8 @@ import pytest
 from pydantic import ValidationError
 
 from services.cases.contract.types.zones import ZoneRange
-from services.cases.domain.polygons import Point
 from services.cases.domain.zones import FALLBACK, zone_of
+from services.chassis.geometry import Point
 from services.chassis.norway import Property
 from services.chassis.norway.utm import to_utm32
 

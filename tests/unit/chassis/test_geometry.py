@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.cases.domain.polygons import Point, contains, size
+from services.chassis.geometry import Point, area_of, contains
 
 SQUARE: list[Point] = [(0, 0), (10, 0), (10, 10), (0, 10)]
 HORSESHOE: list[Point] = [(0, 0), (10, 0), (10, 10), (7, 10), (7, 3), (3, 3), (3, 10), (0, 10)]
@@ -41,5 +41,5 @@ def test_result_does_not_depend_on_the_starting_vertex(x: float, y: float, turn:
 
 
 def test_size() -> None:
-    assert size(SQUARE) == 100
-    assert size(HORSESHOE) == 72
+    assert area_of(SQUARE) == 100
+    assert area_of(HORSESHOE) == 72

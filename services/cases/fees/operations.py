@@ -31,6 +31,7 @@ from services.cases.fees import store
 from services.cases.model import FeeLine, Price
 from services.cases.store import case_types, fees
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
@@ -80,13 +81,15 @@ def get_invoice_basis(request: GetInvoiceBasis, work: Work) -> InvoiceBasis:
     period = store.in_period(work.actor.utility, start_of_day(since), end)
     after = cursors.read_time(request.cursor)
     rows = store.page_lines(work.session, period, after, request.limit + 1)
-    shown = rows[: request.limit]
+    shown, cursor = paginate(
+        rows, request.limit, lambda last: cursors.write(last[0].at, last[0].id)
+    )
     sums = [(with_vat(ore, vat), n) for ore, vat, n in store.count_amounts(work.session, period)]
     return InvoiceBasis(
         since=since,
         until=until,
         items=[_line(line, credit_id) for line, credit_id in shown],
-        next=cursors.write(shown[-1][0].at, shown[-1][0].id) if len(rows) > len(shown) else None,
+        next=cursor,
         amount_ore=sum(fee.amount_ore * lines for fee, lines in sums),
         vat_ore=sum(fee.vat_ore * lines for fee, lines in sums),
     )

@@ -17,6 +17,7 @@ from services.cases.model import Case, DeliveredItem
 from services.cases.model.case_indexes import OWING
 from services.cases.store.access import visible
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 
 
@@ -34,10 +35,9 @@ def page_owed(work: Work, wanted: ListOwedDocumentation) -> tuple[Sequence[Case]
         at, key = position
         owing = owing.where(or_(Case.due_at > at, and_(Case.due_at == at, Case.id > key)))
     rows = work.session.scalars(owing.order_by(Case.due_at, Case.id).limit(wanted.limit + 1)).all()
-    if len(rows) <= wanted.limit:
-        return rows, None
-    last = rows[wanted.limit - 1]
-    return rows[: wanted.limit], cursors.write(last.due_at or last.created_at, last.id)
+    return paginate(
+        rows, wanted.limit, lambda last: cursors.write(last.due_at or last.created_at, last.id)
+    )
 
 
 def page_unchecked(
@@ -62,10 +62,7 @@ def page_unchecked(
         waiting = waiting.where(tuple_(delivered.c.since, Case.id) > position)
     ordered = waiting.order_by(delivered.c.since, Case.id).limit(wanted.limit + 1)
     rows = [(*row,) for row in work.session.execute(ordered)]
-    if len(rows) <= wanted.limit:
-        return rows, None
-    last, since = rows[wanted.limit - 1]
-    return rows[: wanted.limit], cursors.write(since, last.id)
+    return paginate(rows, wanted.limit, lambda last: cursors.write(last[1], last[0].id))
 
 
 def remove_file(session: Session, case_id: str, document_id: str) -> bool:

@@ -26,6 +26,7 @@ from services.cases.contract.types.dialogue import Side
 from services.cases.contract.types.parties import PersonRef
 from services.cases.model import Case, CaseMessage, MessageReading
 from services.cases.store.access import ME
+from services.chassis.db.cursors import paginate
 from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
@@ -51,8 +52,7 @@ def list_page(
     before = int(wanted.cursor) if wanted.cursor else None
     asked = {"case_id": wanted.case_id, "before": before, "limit": wanted.limit + 1}
     newest = session.scalars(_newest(actor.audience), asked).all()
-    shown = newest[: wanted.limit]
-    older = str(shown[-1].number) if len(newest) > wanted.limit else None
+    shown, older = paginate(newest, wanted.limit, lambda last: str(last.number))
     return shown[::-1], older
 
 

@@ -11,6 +11,7 @@ from services.cases.contract.operations.duties import ListDuties
 from services.cases.model import Case, Duty
 from services.cases.store.access import visible
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 
 
@@ -37,7 +38,4 @@ def page(work: Work, wanted: ListDuties) -> tuple[Sequence[tuple[Duty, Case]], s
         .limit(wanted.limit + 1)
     ).all()
     found = [(duty, case) for duty, case in rows]
-    if len(found) <= wanted.limit:
-        return found, None
-    last = found[wanted.limit - 1][0]
-    return found[: wanted.limit], cursors.write(last.due_at, last.id)
+    return paginate(found, wanted.limit, lambda last: cursors.write(last[0].due_at, last[0].id))

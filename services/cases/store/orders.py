@@ -16,6 +16,7 @@ from services.cases.domain.order_times import Booking, Interval
 from services.cases.model import Case, KnownFirm, WorkOrder
 from services.cases.store.access import side_of, visible
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, start_of_day
@@ -180,7 +181,6 @@ def page(work: Work, wanted: ListOrders) -> tuple[Sequence[WorkOrder], str | Non
         .order_by(by_time.nulls_first(), WorkOrder.id)
         .limit(wanted.limit + 1)
     ).all()
-    if len(rows) <= wanted.limit:
-        return rows, None
-    last = rows[wanted.limit - 1]
-    return rows[: wanted.limit], cursors.write(last.starts_at or UNPLANNED_AT, last.id)
+    return paginate(
+        rows, wanted.limit, lambda last: cursors.write(last.starts_at or UNPLANNED_AT, last.id)
+    )

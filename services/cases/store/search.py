@@ -40,6 +40,7 @@ from services.cases.store.words import (
     share_of_cases,
     ungroup_orgnr,
 )
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
@@ -112,13 +113,13 @@ def page(work: Work, wanted: ListCases) -> tuple[list[ListedCase], str | None]:
         hits, quotes = _searched_with_messages(listing)
     else:
         hits = listing.run(_listed(listing.shape, wanted.sort, continued=listing.continued))
-    rows = list_rows.read(work, [case_id for case_id, _key in hits[: wanted.limit]])
+    shown, cursor = paginate(
+        hits, wanted.limit, lambda last: sorting.cursor_after(wanted.sort, last[1], last[0])
+    )
+    rows = list_rows.read(work, [case_id for case_id, _key in shown])
     if quotes:
         rows = [row._replace(found_in_message=quotes.get(row.id, "")) for row in rows]
-    if len(hits) <= wanted.limit:
-        return rows, None
-    last_id, last_key = hits[wanted.limit - 1]
-    return rows, sorting.cursor_after(wanted.sort, last_key, last_id)
+    return rows, cursor
 
 
 def count(work: Work, wanted: ListCases) -> int:

@@ -5,11 +5,21 @@ from __future__ import annotations
 import base64
 import binascii
 import json
+from collections.abc import Callable, Sequence
 from datetime import datetime
+from typing import TypeVar
 
 from services.chassis.messages import FieldError, InvalidRequest
 
 MAX_DIGITS = 18
+Row = TypeVar("Row")
+
+
+def paginate(
+    rows: Sequence[Row], limit: int, cursor_of: Callable[[Row], str]
+) -> tuple[Sequence[Row], str | None]:
+    """Split the result of a query for `limit + 1` rows into a page and the next cursor, if any."""
+    return rows[:limit], cursor_of(rows[limit - 1]) if len(rows) > limit else None
 
 
 def write(*sort_key: str | datetime) -> str:

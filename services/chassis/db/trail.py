@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, collate, or_, select, tuple_
 from sqlalchemy.orm import Session
 
 from services.chassis.db import audit, cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.tables import Audit, AuditHead
 from services.chassis.messages import Actor
 from services.chassis.messages.trail import (
@@ -44,15 +45,15 @@ def page(
     """
     which = (Audit.utility == utility, *_conditions(request), *only)
     found = _newest(session, which, request.cursor, request.limit + 1)
-    items = [_entry(entry) for entry in found[: request.limit]]
+    entries = [_entry(entry) for entry in found]
+    items, cursor = paginate(entries, request.limit, lambda last: last.place)
     chains = sorted({entry.chain for entry in items})
     named = names(session, utility, chains)
     if request.export:
         states = _unverified(chains, named)
     else:
         states = _states(session, chains, named, alone=bool(request.chain))
-    more = len(found) > len(items)
-    return TrailPage(items=items, chains=states, next=items[-1].place if more else None)
+    return TrailPage(items=items, chains=states, next=cursor)
 
 
 def list_activity(
@@ -65,11 +66,11 @@ def list_activity(
         Audit.utility == actor.utility,
     )
     found = _newest(session, own, request.cursor, request.limit + 1)
-    items = [_entry(entry).model_copy(update={"facts": {}}) for entry in found[: request.limit]]
+    entries = [_entry(entry).model_copy(update={"facts": {}}) for entry in found]
+    items, cursor = paginate(entries, request.limit, lambda last: last.place)
     chains = sorted({entry.chain for entry in items})
     known = _unverified(chains, names(session, actor.utility, chains))
-    more = len(found) > len(items)
-    return TrailPage(items=items, chains=known, next=items[-1].place if more else None)
+    return TrailPage(items=items, chains=known, next=cursor)
 
 
 def _unverified(chains: Sequence[str], names: Mapping[str, str]) -> list[Chain]:

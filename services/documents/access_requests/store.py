@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis.clock import OSLO
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.messages import Actor
 from services.chassis.norway import start_of_day
 from services.documents.contract.access_requests import (
@@ -76,11 +77,11 @@ def page_requests(
             place = (after[0].astimezone(OSLO).date(), after[1])
             query = query.where(tuple_(AccessRequest.due_on, AccessRequest.id) > place)
     rows = session.scalars(query.limit(wanted.limit + 1)).all()
-    if len(rows) <= wanted.limit:
-        return rows, None
-    last = rows[wanted.limit - 1]
-    cursor = cursors.write(last.answered_at or start_of_day(last.due_on), last.id)
-    return rows[: wanted.limit], cursor
+    return paginate(
+        rows,
+        wanted.limit,
+        lambda last: cursors.write(last.answered_at or start_of_day(last.due_on), last.id),
+    )
 
 
 def list_items(session: Session, request_id: str) -> Sequence[RequestedDocument]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import uuid
 
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work, autocommit
 from services.chassis.messages import (
     FieldError,
@@ -73,8 +74,7 @@ def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
     """List the hand-overs that need attention. Raises InvalidRequest."""
     utility, after = work.actor.utility, (cursors.read(request.cursor, 1) or [""])[0]
     found = desk.list_needing_attention(work.session, utility, work.now, after, request.limit + 1)
-    items = list(found[: request.limit])
-    following = cursors.write(items[-1].document_id) if len(found) > len(items) else None
+    items, following = paginate(found, request.limit, lambda last: cursors.write(last.document_id))
     return HandoverPage(counts=desk.count(work.session, utility), items=items, next=following)
 
 

@@ -9,6 +9,7 @@ from sqlalchemy import Row
 
 from services.chassis.clock import OSLO
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest, is_practice
 from services.chassis.messages.editing import version_of
@@ -79,7 +80,7 @@ def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournal
     if last - first > LONGEST_PERIOD:
         raise InvalidRequest(errors=[FieldError(field="until", code="period_over_a_year")])
     rows = store.list_entries(work.session, request, first, last)
-    shown = rows[: request.limit]
+    shown, cursor = paginate(rows, request.limit, _cursor)
     utility = work.session.get(Utility, request.utility)
     return PublicJournalPage(
         utility=request.utility,
@@ -88,7 +89,7 @@ def list_public_journal(request: ListPublicJournal, work: Work) -> PublicJournal
         until=last,
         delay_days=settings.delay_days,
         items=[_entry(row) for row in shown],
-        next=_cursor(shown[-1]) if len(rows) > len(shown) else None,
+        next=cursor,
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.documents.contract.operations.retention import (
@@ -70,6 +71,11 @@ def list_disposals(request: ListDisposals, work: Work) -> Disposals:
     """List the cases that were disposed of. Raises InvalidRequest."""
     before = cursors.read_time(request.cursor)
     rows = store.page_disposals(work.session, work.actor.utility, before, request.limit + 1)
+    shown, cursor = paginate(
+        rows,
+        request.limit,
+        lambda last: cursors.write(last[0].disposed_at or work.now, last[0].case_id),
+    )
     items = [
         DisposalView(
             number=disposal.number,
@@ -80,12 +86,9 @@ def list_disposals(request: ListDisposals, work: Work) -> Disposals:
             documents=disposal.documents,
             disposed_at=disposal.disposed_at,
         )
-        for disposal, rule in rows[: request.limit]
+        for disposal, rule in shown
     ]
-    if len(rows) <= request.limit:
-        return Disposals(items=items)
-    last = rows[request.limit - 1][0]
-    return Disposals(items=items, next=cursors.write(items[-1].disposed_at, last.case_id))
+    return Disposals(items=items, next=cursor)
 
 
 def _lock_rules(work: Work) -> None:

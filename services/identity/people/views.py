@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from datetime import datetime
 from typing import Any, TypeVar
 
@@ -58,13 +57,8 @@ def staff_row(member: StaffMember) -> StaffRow:
     )
 
 
-def next_cursor(
-    found: Sequence[FirmUser | StaffMember], shown: Sequence[FirmUser | StaffMember]
-) -> str | None:
-    """Return the cursor for the next page, or None if this is the last page."""
-    if len(found) == len(shown):
-        return None
-    last = shown[-1]
+def member_cursor(last: FirmUser | StaffMember) -> str:
+    """Return the cursor of the page that follows a member."""
     key = [last.person.name, last.person.person_id]
     return cursors.write(*key, *([last.firm.firm_id] if isinstance(last, FirmUser) else []))
 

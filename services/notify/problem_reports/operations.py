@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import version_of
 from services.notify.contract.errors import IssueJoined, IssueNotFound
@@ -83,11 +84,11 @@ def list_issues(request: ListIssues, work: Work) -> IssueList:
         cursor=request.cursor,
         limit=request.limit + 1,
     )
-    shown = found[: request.limit]
+    shown, cursor = paginate(found, request.limit, lambda last: last.reference)
     parts = store.count_parts(work.session, [each.reference for each in shown])
     return IssueList(
         items=[_row(each, parts[each.reference]) for each in shown],
-        next=shown[-1].reference if len(found) > len(shown) else None,
+        next=cursor,
     )
 
 

@@ -8,6 +8,7 @@ from typing import get_args
 from services.cases.contract.types.feed import ChangeType
 from services.chassis import outbound
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import (
@@ -171,9 +172,9 @@ def list_webhook_deliveries(request: ListWebhookDeliveries, work: Work) -> Webho
     """Return a page of the delivery log. Raises InvalidRequest for a malformed cursor."""
     webhook = store.get(work.session, work.actor, request.webhook_id)
     rows = store.list_deliveries(work.session, request, _read_cursor(request.cursor), PAGE_SIZE + 1)
-    page, following = rows[:PAGE_SIZE], None
-    if len(rows) > PAGE_SIZE:
-        following = cursors.write(page[-1].created_at, str(page[-1].sequence))
+    page, following = paginate(
+        rows, PAGE_SIZE, lambda last: cursors.write(last.created_at, str(last.sequence))
+    )
     return WebhookDeliveries(items=[delivery_view(webhook, row) for row in page], next=following)
 
 

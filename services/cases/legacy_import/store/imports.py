@@ -25,6 +25,7 @@ from services.cases.model import (
 )
 from services.cases.store import case_types
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 
 MAX_LISTED = 100
 """Maximum unknown type and status names listed; the next ones appear as these are mapped."""
@@ -221,9 +222,7 @@ def list_page(
     rows = session.scalars(
         query.order_by(StagedCase.line, StagedCase.number).limit(wanted.limit + 1)
     ).all()
-    shown = rows[: wanted.limit]
-    more = len(rows) > len(shown)
-    return shown, cursors.write(str(shown[-1].line), shown[-1].number) if more else None
+    return paginate(rows, wanted.limit, lambda last: cursors.write(str(last.line), last.number))
 
 
 def count_states(session: Session, utility: str) -> dict[str, int]:

@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, and_, select, tuple_
 
 from services.chassis.clock import OSLO
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.norway import end_of_day, start_of_day
 from services.documents.contract.journals import JournalView
@@ -48,11 +49,12 @@ def page_entries(work: Work, wanted: ListJournal) -> tuple[Sequence[Entry], str 
         entries = entries.order_by(at, Document.id)
         entries = entries.where(place > last_read) if last_read else entries
     rows = [(*row,) for row in work.session.execute(entries.limit(wanted.limit + 1))]
-    if len(rows) <= wanted.limit:
-        return rows, None
-    document, shielding, _ = rows[wanted.limit - 1]
-    ended = shielding.ends_at if wanted.view == "ending" and shielding else document.sent_at
-    return rows[: wanted.limit], cursors.write(ended or document.created_at, document.id)
+
+    def cursor_after(document: Document, shielding: Shielding | None) -> str:
+        ended = shielding.ends_at if wanted.view == "ending" and shielding else document.sent_at
+        return cursors.write(ended or document.created_at, document.id)
+
+    return paginate(rows, wanted.limit, lambda last: cursor_after(last[0], last[1]))
 
 
 def _view_filters(wanted: ListJournal, now: datetime) -> Sequence[ColumnElement[bool]]:

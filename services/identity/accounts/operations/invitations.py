@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.norway import mask_phone
@@ -94,10 +95,10 @@ def list_invitations(request: ListInvitations, work: Work) -> InvitationPage:
     found = invitations.page(
         work.session, actor.utility, firm_id or None, before=request.cursor, limit=request.limit + 1
     )
-    shown = found[: request.limit]
+    shown, cursor = paginate(found, request.limit, lambda last: last.invitation_id)
     return InvitationPage(
         items=[invitation_row(work, invitation) for invitation in shown],
-        next=shown[-1].invitation_id if len(found) > len(shown) else None,
+        next=cursor,
     )
 
 

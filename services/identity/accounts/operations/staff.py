@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.chassis import ids
 from services.chassis.clock import OSLO
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.norway import end_of_day, start_of_day
@@ -36,7 +37,7 @@ from services.identity.model.people import PhoneRelease
 from services.identity.people.access_changes import edit_staff_position
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold
-from services.identity.people.views import next_cursor, staff_row
+from services.identity.people.views import member_cursor, staff_row
 from services.identity.store import staff
 
 
@@ -52,8 +53,8 @@ def list_staff(request: ListStaff, work: Work) -> StaffPage:
         after=cursors.read(request.cursor, 2),
         limit=request.limit + 1,
     )
-    shown = found[: request.limit]
-    return StaffPage(items=[staff_row(member) for member in shown], next=next_cursor(found, shown))
+    shown, cursor = paginate(found, request.limit, member_cursor)
+    return StaffPage(items=[staff_row(member) for member in shown], next=cursor)
 
 
 def list_roles_on_day(request: ListRolesOnDay, work: Work) -> RolesOnDay:

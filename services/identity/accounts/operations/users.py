@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.identity.contract.errors import InOtherFirms, TwoPersonsNeeded
@@ -21,7 +22,7 @@ from services.identity.domain.roles import ensure_not_self
 from services.identity.people.access_changes import MembershipEditor, edit_firm_membership
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold
-from services.identity.people.views import next_cursor, user_row
+from services.identity.people.views import member_cursor, user_row
 from services.identity.store import staff, users
 
 
@@ -42,8 +43,8 @@ def list_users(request: ListUsers, work: Work) -> UserPage:
         after=cursors.read(request.cursor, 3),
         limit=request.limit + 1,
     )
-    shown = found[: request.limit]
-    return UserPage(items=[user_row(member) for member in shown], next=next_cursor(found, shown))
+    shown, cursor = paginate(found, request.limit, member_cursor)
+    return UserPage(items=[user_row(member) for member in shown], next=cursor)
 
 
 def change_user_roles(request: ChangeUserRoles, work: Work) -> UserRow:

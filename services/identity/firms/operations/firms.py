@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.identity.catalogue.trades import ensure_professions
@@ -121,12 +122,13 @@ def list_firms(request: ListFirms, work: Work) -> FirmPage:
         after=cursors.read_time(request.cursor),
         limit=request.limit + 1,
     )
-    shown = rows[: request.limit]
+    shown, cursor = paginate(
+        rows, request.limit, lambda last: cursors.write(last[1].asked_at, last[0].firm_id)
+    )
     answers = enhetsregisteret.last_answers(work.session, [firm.orgnr for firm, _ in shown])
-    more = len(rows) > len(shown)
     return FirmPage(
         items=[firm_row(firm, known, answers.get(firm.orgnr)) for firm, known in shown],
-        next=cursors.write(shown[-1][1].asked_at, shown[-1][0].firm_id) if more else None,
+        next=cursor,
     )
 
 

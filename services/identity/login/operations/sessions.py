@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.identity.contract.errors import (
@@ -161,11 +162,12 @@ def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEve
         before=int(after[1]) if after and after[1].isdecimal() else None,
         limit=request.limit + 1,
     )
-    shown = entries[: request.limit]
-    more = len(entries) > request.limit
+    shown, cursor = paginate(
+        entries, request.limit, lambda last: cursors.write(last.at, str(last.position))
+    )
     return SecurityEvents(
         items=[event for event in map(security_event, shown) if event is not None],
-        next=cursors.write(shown[-1].at, str(shown[-1].position)) if more else None,
+        next=cursor,
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Literal
 
+from services.chassis.db.cursors import paginate
 from services.chassis.db.wording import current_wordings
 from services.chassis.db.work import Work
 from services.chassis.i18n import LANGUAGES
@@ -104,10 +105,10 @@ def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
         request.limit + 1,
         failed=request.failed,
     )
-    shown = rows[: request.limit]
+    shown, cursor = paginate(rows, request.limit, lambda last: last.id)
     return Deliveries(
         items=[_view(row) for row in shown],
-        next=shown[-1].id if len(rows) > request.limit else None,
+        next=cursor,
         faults=[
             AccountFaultView(
                 account=fault.account,

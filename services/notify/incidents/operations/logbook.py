@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from services.chassis.clock import OSLO
 from services.chassis.db import cursors
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import end_of_day, start_of_day
@@ -23,11 +24,13 @@ def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
     period = start_of_day(request.since), end_of_day(request.until)
     after = cursors.read_time(request.cursor)
     found = logbook.page(work.session, work.actor.utility, *period, after)
-    rows, more = found[: logbook.PAGE_SIZE], len(found) > logbook.PAGE_SIZE
+    rows, cursor = paginate(
+        found, logbook.PAGE_SIZE, lambda last: cursors.write(last.reported_at, last.reference)
+    )
     parts = incidents.parts_of(work.session, [row.reference for row in rows])
     return Logbook(
         items=[logged(work.session, row, parts.get(row.reference, ())) for row in rows],
-        next=cursors.write(rows[-1].reported_at, rows[-1].reference) if more else None,
+        next=cursor,
     )
 
 

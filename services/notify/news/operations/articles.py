@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import version_of
 from services.notify.contract.errors import NewsNotFound, SlugTaken, TextMissing
@@ -32,10 +33,10 @@ def list_news(request: ListNews, work: Work) -> NewsList:
         cursor=request.cursor,
         limit=request.limit + 1,
     )
-    shown = rows[: request.limit]
+    shown, cursor = paginate(rows, request.limit, lambda last: last.slug)
     return NewsList(
         items=[_row(row) for row in shown],
-        next=shown[-1].slug if len(rows) > request.limit else None,
+        next=cursor,
     )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.messages import Actor, Nothing
@@ -51,9 +52,8 @@ def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices
         limit=request.limit + 1,
     )
     reader = work.actor if writes else None
-    items = [_view(row, holds, reader) for row, holds in found[: request.limit]]
-    more = len(found) > request.limit
-    return PublicNotices(items=items, next=items[-1].notice_id if more else None)
+    shown, cursor = paginate(found, request.limit, lambda last: last[0].notice_id)
+    return PublicNotices(items=[_view(row, holds, reader) for row, holds in shown], next=cursor)
 
 
 def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis.clock import OSLO
+from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.notify.contract.errors import (
@@ -44,11 +45,11 @@ def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
         cursor=request.cursor,
         limit=request.limit + 1,
     )
-    shown = found[: request.limit]
+    shown, cursor = paginate(found, request.limit, lambda last: last.slug)
     slots = seminars.slots_of(work.session, [each.seminar_id for each in shown])
     return SeminarList(
         items=[views.row(each, slots[each.seminar_id], work.now) for each in shown],
-        next=shown[-1].slug if len(found) > request.limit else None,
+        next=cursor,
     )
 
 

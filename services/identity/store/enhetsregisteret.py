@@ -11,10 +11,10 @@ from sqlalchemy import delete, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
-from services.chassis import clock
+from services.chassis import clock, http_client
+from services.chassis.http_client import pause_after
 from services.chassis.logging import logger
 from services.chassis.norway.firm_names import in_ordinary_case
-from services.chassis.retry_after import pause_after
 from services.identity.contract.types.registry import RegistryAnswer
 from services.identity.model.firms import RegistryEntry
 from services.identity.settings import identity_settings
@@ -124,11 +124,11 @@ def _get(kind: str, orgnr: str, ends: float) -> requests.Response:
     left = ends - clock.monotonic()
     if left <= 0:
         raise requests.Timeout
-    return requests.get(
+    return http_client.request(
+        "GET",
         f"{identity_settings().registry_url}/{kind}/{orgnr}",
         headers={"Accept": "application/json"},
         timeout=(left / 3, left * 2 / 3),
-        allow_redirects=False,
     )
 
 

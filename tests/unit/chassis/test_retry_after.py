@@ -8,7 +8,7 @@ import pytest
 import requests
 
 from services.chassis import clock
-from services.chassis.retry_after import pause_after
+from services.chassis.http_client import pause_after
 
 
 @pytest.mark.parametrize(

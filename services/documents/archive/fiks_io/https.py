@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 import urllib3
 
+from services.chassis.http_client import HttpClient, root_cause
 from services.documents.archive.port import ArchiveUnavailableError
 
 CONNECT_SECONDS, READ_SECONDS = 15.0, 15.0
@@ -55,10 +56,10 @@ def one_line(text: str) -> str:
 
 
 class Https:
-    """A thread-safe client. It follows no redirect, so only the named host sees the credentials."""
+    """A client that reuses its connections and limits the size of responses."""
 
     def __init__(self, context: ssl.SSLContext) -> None:
-        self._pools = urllib3.PoolManager(ssl_context=context, maxsize=2, retries=False)
+        self._client = HttpClient(context)
 
     def request(
         self,
@@ -71,24 +72,23 @@ class Https:
     ) -> Response:
         """POST the body, or GET if there is none. Raises ArchiveUnavailableError."""
         host = urlsplit(url).netloc
-        timeout = urllib3.Timeout(connect=CONNECT_SECONDS, read=read_seconds)
         try:
-            with self._pools.request(
+            with self._client.request(
                 "GET" if body is None else "POST",
                 url,
                 headers=headers,
-                body=body,
-                timeout=timeout,
-                redirect=False,
-                preload_content=False,
-            ) as raw:
-                response = Response(host, raw.status, raw.read(max_bytes))
+                data=body,
+                timeout=(CONNECT_SECONDS, read_seconds),
+                stream=True,
+            ) as reply:
+                content = reply.raw.read(max_bytes, decode_content=True)
+                response = Response(host, reply.status_code, content)
         except (urllib3.exceptions.HTTPError, OSError) as error:
-            raise ArchiveUnavailableError(one_line(f"{host}: {error}")) from error
+            raise ArchiveUnavailableError(one_line(f"{host}: {root_cause(error)}")) from error
         if response.status in TEMPORARY or response.status // 100 not in (2, 4):
             raise ArchiveUnavailableError(response.describe())
         return response
 
     def close(self) -> None:
         """Close the idle connections."""
-        self._pools.clear()
+        self._client.close()

@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 import requests
 
+from services.chassis import http_client
 from services.identity.domain.ansattporten import Ansattporten
 from services.identity.domain.oidc import LoginProvider
 from services.identity.login.rules.oidc_errors import TokenError
@@ -33,7 +34,7 @@ def redirect_uri() -> str:
 def discover(provider: Provider) -> dict[str, Any]:
     """Fetch the discovery document (Discovery 1.0, 4). Raises WrongIssuerError, or FAILURES."""
     url = f"{provider.issuer}/.well-known/openid-configuration"
-    response = requests.get(url, timeout=TIMEOUT, allow_redirects=False)
+    response = http_client.request("GET", url, timeout=TIMEOUT)
     _raise_for_outage(response)
     if response.status_code != requests.codes.ok:
         raise WrongIssuerError(f"HTTP {response.status_code}")
@@ -60,14 +61,14 @@ def request_tokens(provider: Provider, description: dict[str, Any], **grant: str
         grant["client_id"] = provider.client_id  # Digdir requires it in the body as well
     else:
         secret = identity_settings().oidc_client_secrets[provider.utility].get_secret_value()
-    response = requests.post(
+    response = http_client.request(
+        "POST",
         description["token_endpoint"],
         data=grant,
         # RFC 6749, 2.3.1: both parts are form-encoded first, which `requests` does not do.
         auth=(quote(provider.client_id, safe=""), quote(secret, safe="")),
         headers={"Accept": "application/json"},
         timeout=TIMEOUT,
-        allow_redirects=False,
     )
     _raise_for_outage(response)
     answer = dict(response.json())
@@ -82,7 +83,7 @@ def userinfo(description: dict[str, Any], access_token: str) -> dict[str, Any]:
 
 
 def _get(url: str, **headers: str) -> dict[str, Any]:
-    response = requests.get(url, headers=headers, timeout=TIMEOUT, allow_redirects=False)
+    response = http_client.request("GET", url, headers=headers, timeout=TIMEOUT)
     if response.status_code != requests.codes.ok:
         raise requests.HTTPError(f"HTTP {response.status_code}")
     return dict(response.json())

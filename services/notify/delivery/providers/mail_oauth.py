@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 from http import HTTPStatus
-from http.client import HTTPException, HTTPSConnection
-from urllib.parse import urlencode, urlsplit
 
 from pydantic import BaseModel, Field, ValidationError
 
-from services.chassis import clock
+from services.chassis import clock, http_client
 from services.notify.delivery.providers.mail_tls import (
     NOT_REACHED,
     LoginFailed,
@@ -68,23 +66,21 @@ def _request_token(client: OAuthClient, private_ca: str) -> tuple[str, datetime]
 
 
 def _post(client: OAuthClient, private_ca: str) -> tuple[int, bytes]:
-    """POST the token request. Redirects are not followed, so only that host sees the secret."""
-    url = urlsplit(client.token_url)
     form = {
         "grant_type": "client_credentials",
         "client_id": client.client_id,
         "client_secret": client.client_secret.get_secret_value(),
         "scope": client.scope,
     }
-    connection = HTTPSConnection(
-        url.netloc, timeout=TIMEOUT_SECONDS, context=tls_context(private_ca)
-    )
     try:
-        headers = {"Content-Type": "application/x-www-form-urlencoded"}
-        connection.request("POST", url.path, urlencode(form), headers)
-        response = connection.getresponse()
-        return response.status, response.read()
-    except (OSError, HTTPException) as error:
-        raise connection_failure(error, host=SETTING, mode=SETTING) from error
-    finally:
-        connection.close()
+        response = http_client.request(
+            "POST",
+            client.token_url,
+            data=form,
+            timeout=TIMEOUT_SECONDS,
+            tls=tls_context(private_ca),
+        )
+    except OSError as error:
+        cause = http_client.root_cause(error)
+        raise connection_failure(cause, host=SETTING, mode=SETTING) from error
+    return response.status_code, response.content

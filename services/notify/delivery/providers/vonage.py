@@ -12,7 +12,7 @@ from uuid import UUID, uuid4
 import jwt
 import requests
 
-from services.chassis import clock
+from services.chassis import clock, http_client
 from services.notify.contract.call_addresses import call_address
 from services.notify.contract.telephony import talk_actions
 from services.notify.delivery.providers.unanswered import classify_exception, rate_limited
@@ -139,13 +139,12 @@ class Vonage:
         except (jwt.PyJWTError, ValueError, TypeError, AttributeError):
             return AccountFault("vonage key", "VONAGE")
         try:
-            answer = requests.request(
+            answer = http_client.request(
                 method,
                 self._account.url.rstrip("/") + path,
                 json=body,
                 headers={"Authorization": f"Bearer {token}"},
                 timeout=self._timeout,
-                allow_redirects=False,
             )
         except requests.RequestException as problem:
             return classify_exception(problem)

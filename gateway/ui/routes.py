@@ -91,6 +91,11 @@ def operator_pages() -> APIRouter:
     return APIRouter(route_class=OperatorRoute, include_in_schema=False)
 
 
+def portal_pages(portal: Portal) -> APIRouter:
+    """Create one portal's router, for pages that both have under different paths."""
+    return operator_pages() if portal == "operator" else contractor_pages()
+
+
 def shared_pages() -> APIRouter:
     """Create a router for pages that exist on both portals."""
     return APIRouter(route_class=PageRoute, include_in_schema=False)

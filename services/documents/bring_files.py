@@ -24,8 +24,8 @@ from services.chassis.messages import Actor, Refusal
 from services.documents.catalogue import kinds
 from services.documents.contract.parts import PART_SIZE, part_count, part_key, size_of_part
 from services.documents.contract.types import Entry
-from services.documents.domain import filenames
 from services.documents.files.intake import ensure_allowed, quarantine
+from services.documents.files.rules import filenames
 from services.documents.files.store import uploads
 from services.documents.model import Upload
 from services.documents.store import cases, documents

@@ -13,8 +13,8 @@ from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.utilities import InactivityTimes
-from services.identity.domain.ansattporten import Ansattporten
-from services.identity.domain.oidc import LoginProvider
+from services.identity.login.rules.ansattporten import Ansattporten
+from services.identity.login.rules.oidc import LoginProvider
 
 
 class IdentitySettings(BaseSettings):

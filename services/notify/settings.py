@@ -9,8 +9,8 @@ from pydantic import AfterValidator, BaseModel, Field, SecretStr
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from services.chassis.outbound import normalise_origin
-from services.notify.domain.text_pace import TextPace
-from services.notify.domain.weekly_test import WeeklyTest
+from services.notify.delivery.rules.text_pace import TextPace
+from services.notify.incidents.rules.weekly_test import WeeklyTest
 
 IMPLICIT_TLS_PORT = 465
 """The SMTP port that uses implicit TLS (RFC 8314)."""

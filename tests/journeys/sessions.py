@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from services.chassis import clock
-from services.identity.domain.lifetimes import STEP_UP_WINDOW
+from services.identity.people.rules.lifetimes import STEP_UP_WINDOW
 
 _OPENED: dict[tuple[str, str], tuple[datetime, dict[str, str]]] = {}
 """The time and cookies of the latest login, by portal URL and email address."""

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from deploy.doctor.check import Problem
-from services.identity.domain.ansattporten import Ansattporten
 from services.identity.login.ansattporten_flow import CALLBACK
+from services.identity.login.rules.ansattporten import Ansattporten
 from services.identity.login.rules.oidc_errors import TokenError
 from services.identity.login.store import oidc_endpoints
 from services.identity.settings import identity_settings

@@ -11,7 +11,7 @@ from urllib.parse import parse_qs, urlsplit
 import requests
 
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
-from services.identity.domain.oidc import OFFLINE, LoginProvider
+from services.identity.login.rules.oidc import OFFLINE, LoginProvider
 from services.identity.login.rules.oidc_errors import TokenError
 from services.identity.login.store import oidc_endpoints
 from services.identity.login.store.oidc_client import ALGORITHMS

@@ -11,8 +11,7 @@ from deploy.clamav.signatures import TEST_FILE
 from deploy.doctor.check import Problem
 from services.chassis import clock
 from services.chassis.settings import settings
-from services.documents.domain.virus_answers import signatures_built
-from services.documents.inspection.virus_scanner import NoAnswer, scan, signatures
+from services.documents.inspection.virus_scanner import NoAnswer, scan, signatures, signatures_built
 from services.documents.settings import documents_settings
 
 SIGNATURE_AGE = timedelta(days=7)

@@ -6,19 +6,19 @@ import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import pairwise
 from typing import Any
 
 from fastapi import Request, Response
 
 from gateway.features.addresses.form_rows import AddressLookup, pick_value
 from gateway.features.cases.case_page_data import documents_by_id
-from gateway.features.drafts.organisations import asks_for_orgnr, numbers_first
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller
 from gateway.ui.case_type import fields_of
 from gateway.ui.form_errors import with_instructions
-from gateway.ui.form_fields import answers_from_other_steps, shown_fields
+from gateway.ui.form_fields import ShownField, answers_from_other_steps, shown_fields
 from gateway.ui.page import page
 from services.cases.contract.operations.drafts import CheckCase
 from services.cases.contract.types.case import CaseView
@@ -29,6 +29,21 @@ from services.chassis import clock
 from services.documents.contract.types import DocumentView
 
 RECENT_EDIT_WINDOW = timedelta(minutes=15)
+
+
+def asks_for_orgnr(step: StepView) -> bool:
+    """Return whether a field or column of the step is an organisation number."""
+    return any(each.type == "orgnr" for view in step.fields for each in (view, *view.columns))
+
+
+def numbers_first(fields: list[ShownField]) -> list[ShownField]:
+    """Move each `x_orgnr` in front of the `x_name` that it follows, which it will fill in."""
+    ordered = list(fields)
+    for at, (name, number) in enumerate(pairwise(fields)):
+        owner = number.view.name.removesuffix("_orgnr")
+        if number.view.type == "orgnr" and name.view.name == f"{owner}_name":
+            ordered[at : at + 2] = number, name
+    return ordered
 
 
 @dataclass(frozen=True)

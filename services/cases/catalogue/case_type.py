@@ -16,7 +16,6 @@ from pydantic import BaseModel, ValidationError
 from services.cases.catalogue import checks, checks_of_quick_form
 from services.cases.catalogue.answers import form_model
 from services.cases.catalogue.definition import CaseTypeDefinition
-from services.cases.catalogue.durations import with_time
 from services.cases.catalogue.fallback import with_fallback
 from services.cases.catalogue.faults import CatalogueInvalid, from_validation_error
 from services.cases.catalogue.form_check import (
@@ -31,13 +30,42 @@ from services.cases.catalogue.schema import json_schema
 from services.cases.catalogue.unfinished import as_typed, can_be_typed
 from services.cases.contract.errors import InvalidForm
 from services.cases.contract.types.catalogue import CaseTypeSummary, CaseTypeView, FieldView
-from services.cases.contract.types.enums import FieldType
+from services.cases.contract.types.enums import FieldType, Texts
 from services.cases.contract.types.forms import FieldProblem
 from services.cases.contract.types.map import Corner
 from services.cases.contract.types.parties import ClientView
+from services.cases.domain.deadlines import DeadlineRule
+from services.chassis.i18n import Language
 from services.chassis.norway import Property
 
+WEEKS: dict[Language, tuple[str, str]] = {
+    "nb": ("uke", "uker"),
+    "nn": ("veke", "veker"),
+    "en": ("week", "weeks"),
+}
+WORKING_DAYS: dict[Language, tuple[str, str]] = {
+    "nb": ("arbeidsdag", "arbeidsdager"),
+    "nn": ("arbeidsdag", "arbeidsdagar"),
+    "en": ("working day", "working days"),
+}
 _FREE_TEXT: frozenset[FieldType] = frozenset({"text", "long_text", "email", "mobile", "orgnr"})
+
+
+def with_time(words: Texts, deadline: DeadlineRule) -> Texts:
+    """Replace `{time}` in each translation with the period, such as `3 uker` or `10
+    arbeidsdager`.
+    """
+    return {
+        language: text.replace("{time}", _time(deadline, language))
+        for language, text in words.items()
+    }
+
+
+def _time(deadline: DeadlineRule, language: Language) -> str:
+    """Format the deadline's period with the singular or plural unit."""
+    names = WEEKS if deadline.weeks else WORKING_DAYS
+    number = deadline.weeks or deadline.working_days or 0
+    return f"{number} {names[language][number != 1]}"
 
 
 class CaseType:

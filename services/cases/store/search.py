@@ -6,7 +6,7 @@ the best index depends on them. The second reads the rows (`list_rows.py`).
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from functools import lru_cache
 from typing import Any, NamedTuple
@@ -16,20 +16,27 @@ from sqlalchemy import (
     Select,
     and_,
     bindparam,
+    exists,
+    false,
     func,
     literal_column,
     select,
     true,
+    type_coerce,
     union,
 )
+from sqlalchemy.dialects.postgresql import JSONB, distinct_on
+from sqlalchemy.orm import Session, aliased
 
 from services.cases.contract.case_numbers import full_number
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.queue import MAX_TOTAL
-from services.cases.model import Case
+from services.cases.model import Case, CaseMessage
 from services.cases.model.case_indexes import OWN_REFERENCE_FIELD, PIECES, SEARCH
-from services.cases.store import filters, list_rows, message_search, sorting
-from services.cases.store.access import HAS_WITHHELD_ANSWERS, side_of
+from services.cases.model.dialogue import MESSAGE_WORDS
+from services.cases.store import filters, list_rows, sorting
+from services.cases.store.access import HAS_WITHHELD_ANSWERS, reads_internal_text, side_of
+from services.cases.store.dialogue import readable_by
 from services.cases.store.list_rows import ListedCase
 from services.cases.store.words import (
     firm_mark,
@@ -42,7 +49,9 @@ from services.cases.store.words import (
 )
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
+from services.chassis.messages import Actor
 
+EXCERPT = 'MaxFragments=1, MaxWords=12, MinWords=5, StartSel="", StopSel=""'
 SEARCHED = (Case.search, Case.pieces, Case.search_text)
 _SHARED_ANSWERS = (
     "replace(' ' || answers_text || ' ', "
@@ -62,6 +71,46 @@ FREQUENT, FIRST = 0.01, 4000
 """
 MAX_ID_LOOKUPS = 300
 """Maximum hits that are fetched by id, without narrowing by firm or date first."""
+
+
+def has_matching_message(actor: Actor, q: str) -> ColumnElement[bool]:
+    """Match the cases with a message that the actor may read and that contains all the words."""
+    return Case.id.in_(select(CaseMessage.case_id).where(_matches(actor, q)))
+
+
+def excerpts(session: Session, actor: Actor, case_ids: Collection[str], q: str) -> dict[str, str]:
+    """Return, per case, a short excerpt of the latest matching message that the actor may read."""
+    if not case_ids:
+        return {}
+    quoted = func.ts_headline("norwegian", CaseMessage.text, _query(q), EXCERPT)
+    latest = (
+        select(CaseMessage.case_id, quoted)
+        .where(CaseMessage.case_id.in_(case_ids), _matches(actor, q))
+        .ext(distinct_on(CaseMessage.case_id))
+        .order_by(CaseMessage.case_id, CaseMessage.number.desc())
+    )
+    return {row[0]: row[1] for row in session.execute(latest)}
+
+
+def _matches(actor: Actor, q: str) -> ColumnElement[bool]:
+    return and_(
+        CaseMessage.utility == actor.utility,
+        _readable(actor),
+        literal_column(MESSAGE_WORDS).op("@@")(_query(q)),
+        func.querytree(_query(q)) != "T",  # `-word` alone would match almost every message
+    )
+
+
+def _readable(actor: Actor) -> ColumnElement[bool]:
+    if actor.audience != "contractor":
+        return true() if reads_internal_text(actor) else false()
+    case = aliased(Case)
+    withheld = type_coerce(case.withheld, JSONB)["messages"].has_key(CaseMessage.id)
+    return readable_by(actor.audience) & ~exists().where(case.id == CaseMessage.case_id, withheld)
+
+
+def _query(q: str) -> ColumnElement[Any]:
+    return func.websearch_to_tsquery("norwegian", q)
 
 
 class _Listing(NamedTuple):
@@ -145,7 +194,7 @@ def _count_hits(listing: _Listing, q: str) -> Select[int]:
     hits = hits.where(*listing.not_by_withheld)
     if not shared and share_of_cases(work.session, q) <= FREQUENT:
         hits = hits.where(in_index(work.session, q))
-    return _count_union(hits, cases.where(message_search.has_matching_message(work.actor, q)))
+    return _count_union(hits, cases.where(has_matching_message(work.actor, q)))
 
 
 def _count_union(*parts: Select[str]) -> Select[int]:
@@ -175,13 +224,13 @@ def _searched_with_messages(listing: _Listing) -> tuple[Hits, dict[str, str]]:
     if number := full_number(q):
         return listing.first(cases.where(Case.number == number)), {}
     hits = _searched(listing)
-    by_message = listing.first(cases.where(message_search.has_matching_message(work.actor, q)))
+    by_message = listing.first(cases.where(has_matching_message(work.actor, q)))
     if not by_message:
         return hits, {}
     ids = [case_id for case_id, _key in by_message]
     either = Case.id.in_([*ids, *(case_id for case_id, _key in hits)])
     merged = listing.first(select(Case.id).where(either))
-    return merged, message_search.excerpts(work.session, work.actor, ids, q)
+    return merged, excerpts(work.session, work.actor, ids, q)
 
 
 def _searched(listing: _Listing) -> Hits:

@@ -82,7 +82,7 @@ class Wordings:
 
     def get(self, request: GetWordingRequest | Change, work: Work) -> Wording:
         """Return the current texts and all versions."""
-        editable, rows = self._editable(request, work), self._versions(request)
+        editable, rows = self._editable(request), self._versions(request, work)
         stored = rows[0].texts if rows else {}
         own = usable(editable, stored)
         return Wording(

@@ -13,7 +13,7 @@ import yaml
 
 from services.chassis.clock import OSLO
 from services.documents.catalogue import legal_bases
-from services.documents.domain.case_rules import CLOSED
+from services.documents.files.rules.case_rules import CLOSED
 from services.documents.model import ArchiveCase, ArchiveSettings, CaseAccess, Document, Shielding
 from services.documents.model.documents import NEUTRAL_TITLE
 

@@ -21,7 +21,7 @@ from services.documents.contract.operations import (
 from services.documents.contract.parts import PART_SIZE
 from services.documents.contract.surveys import SurveyCase
 from services.documents.contract.types import Entry, JournalType, UploadView
-from services.documents.domain import filenames
+from services.documents.files.rules import filenames
 from services.documents.files.store import uploads
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.model import Document, Upload

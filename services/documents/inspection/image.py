@@ -2,14 +2,26 @@
 
 from __future__ import annotations
 
+import re
 import struct
+from typing import BinaryIO
 
 from PIL import Image
 
 from services.documents.inspection import heif
-from services.documents.inspection.jpeg import MAX_SCANS, count_scans
 from services.documents.inspection.subject import Rejected, Subject
 
+MAX_SCANS = 32
+"""The maximum scans in a JPEG.
+
+Encoders write ten and optimisers about twenty, but 300 kB can hold thousands, which would keep any
+viewer busy for minutes.
+"""
+_MARKER = re.compile(rb"\xff[\x01-\xcf\xd8-\xfe]")
+"""A segment marker (ITU-T T.81, B.1.1). Stuffed zeros and restart markers are image data."""
+_END, _SCAN = b"\xff\xd9", b"\xff\xda"
+_MARKER_BYTES = 2
+"""The size of a marker in bytes, which its segment's length field excludes."""
 MAX_PIXELS = 80_000_000
 MAX_GREY_PIXELS = 160_000_000
 """The pixel limit for greyscale images (one byte per pixel).
@@ -19,6 +31,22 @@ An A0 scan at 300 dpi has 140 million.
 _OPENED = {"jpeg": "JPEG", "png": "PNG", "tiff": "TIFF"}
 _SMALLEST = (64, 64)
 Image.MAX_IMAGE_PIXELS = None  # this module checks the size itself before decoding
+
+
+def count_scans(file: BinaryIO) -> int:
+    """Count a JPEG's scans, stopping at `MAX_SCANS + 1`.
+
+    Data after the end marker is ignored, because phones append video there.
+    """
+    file.seek(0)
+    whole = file.read()
+    found, at = 0, _MARKER_BYTES
+    while found <= MAX_SCANS and (marker := _MARKER.search(whole, at)):
+        if marker.group() == _END:
+            break
+        found += marker.group() == _SCAN
+        at = marker.end() + int.from_bytes(whole[marker.end() : marker.end() + 2], "big")
+    return found
 
 
 def image(subject: Subject) -> None:

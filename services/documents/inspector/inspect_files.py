@@ -2,23 +2,52 @@
 
 from __future__ import annotations
 
+import hashlib
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import BinaryIO
+
 from services.chassis import clock, faults
 from services.chassis.logging import logger
-from services.chassis.objects import NoSuchObject, content_key
+from services.chassis.objects import NoSuchObject, Stored, content_key
 from services.documents.catalogue import kinds
 from services.documents.inspection.expectations import expected_of
 from services.documents.inspection.isolation import InspectionFailed, inspect_isolated
 from services.documents.inspection.subject import Rejected, Subject
 from services.documents.inspection.virus_scanner import NoAnswer
 from services.documents.inspector import quarantine
-from services.documents.inspector.assembly import assembled, chunks_of
 from services.documents.inspector.metrics import INSPECTED, INSPECTION_SECONDS, INTERRUPTED
 from services.documents.inspector.quarantine import Claim
 from services.documents.inspector.virus_checks import check_content, current_signatures
-from services.documents.store.files import objects
+from services.documents.store.files import objects, staging_file
 
+CHUNK = 256 * 1024
 log = logger(__name__)
 ERRORS_WITH_SAFE_MESSAGE = (InspectionFailed, NoAnswer)
+
+
+@contextmanager
+def assembled(parts: Sequence[str]) -> Iterator[tuple[BinaryIO, Stored]]:
+    """Join the parts in a temporary file and yield it with its size and SHA-256.
+
+    Raises NoSuchObject if a part is missing.
+    """
+    with staging_file() as file:
+        digest, size = hashlib.sha256(), 0
+        for part in parts:
+            for chunk in objects().get(part):
+                digest.update(chunk)
+                size += len(chunk)
+                file.write(chunk)
+        file.flush()
+        yield file, Stored(size, digest.hexdigest())
+
+
+def chunks_of(file: BinaryIO) -> Iterator[bytes]:
+    """Yield the file's content in chunks, from the start."""
+    file.seek(0)
+    while chunk := file.read(CHUNK):
+        yield chunk
 
 
 def inspect_next_file() -> int:

@@ -6,10 +6,9 @@ from collections.abc import Callable, Iterable
 
 from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
-from services.documents.domain.virus_answers import Verdict, signatures_built
 from services.documents.files.store import virus_checks
 from services.documents.inspection import virus_scanner
-from services.documents.inspection.virus_scanner import NoAnswer
+from services.documents.inspection.virus_scanner import NoAnswer, Verdict, signatures_built
 from services.documents.inspector.metrics import SCANNER_AVAILABLE, SIGNATURES_BUILT
 from services.documents.inspector.quarantine import inspector
 

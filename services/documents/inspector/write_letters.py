@@ -11,12 +11,12 @@ from services.chassis.db.wording import wording_at
 from services.chassis.i18n import as_language
 from services.chassis.ids import new_id
 from services.chassis.logging import logger
-from services.documents.domain.letter_content import CONTENTS
 from services.documents.inspector.idle import machine_is_idle
 from services.documents.inspector.metrics import LETTERS
 from services.documents.inspector.quarantine import inspector
 from services.documents.journal.letter_shielding import shield_new
 from services.documents.letters import issuing
+from services.documents.letters.content import CONTENTS
 from services.documents.letters.letter import Letter, compose
 from services.documents.model import LetterJob
 from services.documents.store import documents, letters

@@ -35,8 +35,8 @@ from services.documents.contract.events import (
 from services.documents.contract.folders import is_case, is_incident, is_public_folder
 from services.documents.contract.surveys import SurveyReport
 from services.documents.contract.types import DocumentView, RejectionReason, Shield
-from services.documents.domain.shielding import ends_at
 from services.documents.journal.opening import record_opening
+from services.documents.journal.rules import ends_at
 from services.documents.model import Document, Shielding, Upload
 from services.documents.store import documents
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.chassis.i18n import BoundTexts, last_day, show_date, show_datetime, show_deadline
-from services.documents.domain.letter_content import (
+from services.documents.letters.content import (
     AcceptanceContent,
     AppealContent,
     ClosingContent,

@@ -9,8 +9,8 @@ from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 from services.chassis.offload import outside
 from services.documents.contract.events import LetterIssued, ReceiptIssued
-from services.documents.domain.case_rules import REMIND_AFTER
-from services.documents.domain.letter_content import LetterContent, ReceiptContent
+from services.documents.files.rules.case_rules import REMIND_AFTER
+from services.documents.letters.content import LetterContent, ReceiptContent
 from services.documents.letters.letter import Letter, compose
 from services.documents.letters.typesetting import typeset
 from services.documents.model import Document

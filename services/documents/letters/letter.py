@@ -11,15 +11,15 @@ from services.chassis.clock import OSLO
 from services.chassis.i18n import BoundTexts, Catalogue, Language, show_date
 from services.chassis.norway import format_orgnr, show_phone
 from services.documents.contract.types import LetterKind
-from services.documents.domain.letter_content import (
+from services.documents.letters import bodies
+from services.documents.letters.bodies import Block
+from services.documents.letters.content import (
     AppealContent,
     CompletionContent,
     DecisionContent,
     DeficiencyContent,
     LetterContent,
 )
-from services.documents.letters import bodies
-from services.documents.letters.bodies import Block
 from services.documents.letters.typesetting import LAYOUT, typeset
 from services.documents.letters.wording import TEXTS, WordedTexts
 

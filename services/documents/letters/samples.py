@@ -9,7 +9,7 @@ from pathlib import Path
 import yaml
 
 from services.chassis.i18n import Language
-from services.documents.domain.letter_content import CONTENTS, LetterContent
+from services.documents.letters.content import CONTENTS, LetterContent
 from services.documents.letters.letter import Letter, compose
 
 

@@ -11,7 +11,7 @@ from services.chassis.i18n import BoundTexts, Catalogue, Language
 from services.chassis.i18n.catalogue import fill, read_texts
 from services.chassis.messages.wording import EditableText, TextRole
 from services.chassis.wording import editable_text, usable
-from services.documents.domain.letter_content import CONTENTS, LetterContent
+from services.documents.letters.content import CONTENTS, LetterContent
 
 TEXTS = Path(__file__).with_name("texts")
 FIXED = (

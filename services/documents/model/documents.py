@@ -29,7 +29,7 @@ from services.documents.contract.types import (
     ShieldScope,
     UploadView,
 )
-from services.documents.domain import filenames
+from services.documents.files.rules import filenames
 from services.documents.model.base import Base
 
 NEUTRAL_TITLE = "Vedlegg"

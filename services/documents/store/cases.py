@@ -18,7 +18,7 @@ from services.chassis.i18n import Language
 from services.chassis.messages import Actor
 from services.documents.contract.errors import CaseUnknown
 from services.documents.contract.folders import firm_folder, public_folder
-from services.documents.domain.case_rules import is_in_journal
+from services.documents.files.rules.case_rules import is_in_journal
 from services.documents.model import CaseAccess
 from services.documents.store.access import FOLDER, PUBLISHED, previously_had_by, visible_to
 

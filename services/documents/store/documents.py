@@ -13,7 +13,7 @@ from services.chassis.clock import OSLO
 from services.chassis.messages import Actor
 from services.documents.contract.errors import DocumentNotFound, NotShielded
 from services.documents.contract.types import JournalType
-from services.documents.domain.anonymous_quota import ANONYMOUS_PREFIX
+from services.documents.files.rules.anonymous_quota import ANONYMOUS_PREFIX
 from services.documents.model import CaseAccess, Document, Shielding
 from services.documents.store.access import is_public, readable_by
 

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from services.chassis import ids
 from services.chassis.db.work import Work
 from services.chassis.seal import seal
+from services.identity.accounts.rules import INVITATION_LIFETIME, state_of_invitation
 from services.identity.contract.errors import FirmNotOpen
 from services.identity.contract.events.invitations import (
     InvitationAccepted,
@@ -15,7 +16,6 @@ from services.identity.contract.events.invitations import (
 )
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.invitations import InvitationRow, Joined
-from services.identity.domain.roles import INVITATION_LIFETIME, state_of_invitation
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Invitation, Person
 from services.identity.people.access_changes import MembershipEditor

@@ -9,6 +9,12 @@ from services.chassis.db import ended_sessions
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.identity.api_keys import store
+from services.identity.api_keys.rules import (
+    AUDIT_INTERVAL,
+    EXPIRY_WARNING,
+    LAST_USED_INTERVAL,
+    ensure_below_key_limit,
+)
 from services.identity.contract.errors import FirmNotOpen
 from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyRevoked, ApiKeyUsed
 from services.identity.contract.events.sessions import SessionEnded
@@ -24,12 +30,6 @@ from services.identity.contract.operations.api_keys import (
 from services.identity.contract.types.api_keys import ApiKeys, ApiKeyView, NewApiKey
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.login import CheckedSession
-from services.identity.domain.api_keys import (
-    AUDIT_INTERVAL,
-    EXPIRY_WARNING,
-    LAST_USED_INTERVAL,
-    ensure_below_key_limit,
-)
 from services.identity.model.firms import ApiKey
 from services.identity.people.actors import machine, signer, utility_machine
 from services.identity.store import firms, utilities

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from services.chassis.db.work import Work
 from services.identity.api_keys import store
+from services.identity.api_keys.rules import EXPIRY_WARNING
 from services.identity.contract.events.api_keys import ApiKeyExpiring
-from services.identity.domain.api_keys import EXPIRY_WARNING
 
 
 def warn_of_expiring_keys(work: Work) -> int:

@@ -12,8 +12,8 @@ from services.identity.contract.errors import (
     TooManySends,
 )
 from services.identity.contract.events.qualifications import QualificationEnding
-from services.identity.domain.qualifications import reminder_due
 from services.identity.firms.firm_record import FirmRecord, apply_registry_answer
+from services.identity.firms.rules import reminder_due
 from services.identity.people.views import qualification_event
 from services.identity.store import enhetsregisteret, firms, qualifications
 

@@ -17,8 +17,8 @@ from services.identity.contract.errors import (
 )
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.login_provider import ProviderCallback, SentToProvider
-from services.identity.domain.ansattporten import Ansattporten
-from services.identity.domain.oidc import ATTEMPT
+from services.identity.login.rules.ansattporten import Ansattporten
+from services.identity.login.rules.oidc import ATTEMPT
 from services.identity.login.store import ansattporten_links, oidc_client, provider_logins
 from services.identity.login.store.provider_logins import Proofs
 from services.identity.settings import identity_settings

@@ -34,11 +34,11 @@ from services.chassis.db.work import Work
 from services.identity.contract.errors import PasskeyRefused
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.factors import PasskeyOptions
-from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
 from services.identity.login.model.factors import Passkey
 from services.identity.login.store import passkeys
 from services.identity.model.base import ChallengePurpose
 from services.identity.model.people import Person
+from services.identity.people.rules.lifetimes import PASSKEY_CHALLENGE
 from services.identity.settings import identity_settings
 
 MALFORMED_RESPONSE_ERRORS = (

@@ -18,8 +18,6 @@ from services.identity.contract.events.sessions import SessionOpened
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import Portal, Proof
 from services.identity.contract.types.login import LoginStep, OpenedSession
-from services.identity.domain.acting import Acting, initial_firm, initial_utility
-from services.identity.domain.lifetimes import ATTEMPT, SessionLimits, session_limits
 from services.identity.login.factor_challenge import FactorChallenge
 from services.identity.login.model.sessions import LoginAttempt, LoginSession
 from services.identity.login.provider_account import ProviderLink, link_account
@@ -34,6 +32,8 @@ from services.identity.people.memberships import (
     opened_session,
     usable_memberships,
 )
+from services.identity.people.rules.acting import Acting, initial_firm, initial_utility
+from services.identity.people.rules.lifetimes import ATTEMPT, SessionLimits, session_limits
 from services.identity.settings import identity_settings
 from services.identity.store import people, sends, utilities
 

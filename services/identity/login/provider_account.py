@@ -10,9 +10,8 @@ from services.chassis.messages import Message
 from services.identity.contract.errors import NoLoginProvider, ProviderDenied
 from services.identity.contract.events.sessions import ProviderAccessEnded, ProviderVouched
 from services.identity.contract.types.enums import StaffRole
-from services.identity.domain.acting import Acting
-from services.identity.domain.oidc import LoginProvider
 from services.identity.login.model.sessions import ProviderAccount
+from services.identity.login.rules.oidc import LoginProvider
 from services.identity.login.store import at_rest, provider_logins, sessions
 from services.identity.login.store.oidc_client import (
     Recheck,
@@ -22,6 +21,7 @@ from services.identity.login.store.oidc_client import (
 )
 from services.identity.model.people import Person
 from services.identity.people.account import Account, EndReason, end_session
+from services.identity.people.rules.acting import Acting
 from services.identity.settings import identity_settings
 from services.identity.store import people
 

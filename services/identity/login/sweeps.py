@@ -14,14 +14,14 @@ from services.identity.contract.errors import (
     TooManySends,
 )
 from services.identity.contract.events.secrets import LinkIssued
-from services.identity.domain.lifetimes import PASSWORD_RESET
-from services.identity.domain.oidc import RECHECK_INTERVAL
 from services.identity.login.model.factors import ResetRequest
 from services.identity.login.provider_account import apply_recheck, get_provider, token_owner
+from services.identity.login.rules.oidc import RECHECK_INTERVAL
 from services.identity.login.store import at_rest, oidc_client, provider_logins, resets, sessions
 from services.identity.model.people import Person
 from services.identity.people.account import end_session
 from services.identity.people.memberships import may_use_portal
+from services.identity.people.rules.lifetimes import PASSWORD_RESET
 from services.identity.settings import identity_settings
 from services.identity.store import people, sends
 

@@ -9,10 +9,10 @@ from services.chassis.db.work import Work
 from services.chassis.messages import RoleMissing
 from services.identity.contract.errors import LastAdministrator
 from services.identity.contract.events.standing import StandingChange, StandingChanged
-from services.identity.domain.acting import Acting
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Membership, Person, Staff
 from services.identity.people.account import Account
+from services.identity.people.rules.acting import Acting
 from services.identity.store import staff, users, utilities
 from services.identity.store.staff import StaffMember
 from services.identity.store.users import FirmUser

@@ -17,8 +17,6 @@ from services.identity.contract.events.secrets import MobileEnrolled
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.events.standing import PhoneReleased
 from services.identity.contract.types.people import FirmPlace, StaffPost
-from services.identity.domain.acting import Acting
-from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.rules.passwords import validate_password
 from services.identity.login.store import (
@@ -31,6 +29,8 @@ from services.identity.login.store import (
 )
 from services.identity.model.people import Person
 from services.identity.model.practice import Practice
+from services.identity.people.rules.acting import Acting
+from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.people.store import personal_data
 from services.identity.store import calendars, hashing, invitations, people, practices
 

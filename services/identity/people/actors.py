@@ -10,12 +10,12 @@ from services.chassis import clock
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.tokens import TokenSigner
+from services.identity.api_keys.rules import roles_of_firm_key, roles_of_utility_key
 from services.identity.contract.types.login import ActingChoice
-from services.identity.domain.api_keys import roles_of_firm_key, roles_of_utility_key
-from services.identity.domain.lifetimes import step_up_expiry
 from services.identity.login.model.sessions import LoginSession
 from services.identity.model.firms import ApiKey, Firm, FirmAtUtility
 from services.identity.model.people import CalendarAddress, Person, Staff
+from services.identity.people.rules.lifetimes import step_up_expiry
 from services.identity.settings import identity_settings
 from services.identity.store import qualifications
 from services.identity.store.people import FirmMembership, roles_at

@@ -15,9 +15,9 @@ from __future__ import annotations
 from services.chassis.db.work import Work
 from services.chassis.messages.access import StepUpLevel
 from services.identity.contract.errors import OnHold, StepUpNeeded
-from services.identity.domain.lifetimes import step_up_expiry
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.store import factors, sessions
+from services.identity.people.rules.lifetimes import step_up_expiry
 from services.identity.store import people
 
 

@@ -10,10 +10,10 @@ from services.chassis.norway import mask_phone
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.people import FirmOfPerson, PersonView
-from services.identity.domain.acting import Acting, may_act_as_staff
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.store import provider_logins
 from services.identity.model.people import Person, Staff
+from services.identity.people.rules.acting import Acting, may_act_as_staff
 from services.identity.store import invitations, people
 
 

@@ -14,9 +14,9 @@ from services.identity.contract.events.qualifications import QualificationEvent
 from services.identity.contract.events.utilities import UtilityConfigured
 from services.identity.contract.types.users import AccountWarning, StaffRow, UserRow, UserState
 from services.identity.contract.types.utilities import TwoFactorPolicy, UtilityView
-from services.identity.domain.pictures import name_of
 from services.identity.model.firms import FirmAtUtility, Qualification, Utility
 from services.identity.model.people import Person
+from services.identity.people.rules.pictures import name_of
 from services.identity.store.staff import StaffMember
 from services.identity.store.users import FirmUser
 

@@ -12,8 +12,8 @@ from services.chassis.db.work import Work
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import CalendarAddressNotFound
 from services.identity.contract.types.enums import Portal
-from services.identity.domain.acting import Acting
 from services.identity.model.people import CalendarAddress, Person
+from services.identity.people.rules.acting import Acting
 
 
 def secret_hash(secret: str) -> str:

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import CodeExpired, TooManyTries
-from services.identity.domain import waits
+from services.identity.login.rules import waits
 from services.identity.model.limits import Guard
 
 RETENTION = timedelta(days=90)

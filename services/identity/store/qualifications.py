@@ -12,7 +12,7 @@ from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.messages import Actor
 from services.identity.contract.errors import QualificationNotFound
 from services.identity.contract.types.qualifications import Applicant
-from services.identity.domain.qualifications import REMINDERS
+from services.identity.firms.rules import REMINDERS
 from services.identity.model.firms import FirmAtUtility, Qualification
 
 Row = tuple[Qualification, FirmAtUtility]

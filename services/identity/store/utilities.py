@@ -8,8 +8,8 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from services.identity.contract.errors import NoTraining, UnknownUtility
-from services.identity.domain.lifetimes import REMEMBERED_DEVICE
 from services.identity.model.firms import Utility
+from services.identity.people.rules.lifetimes import REMEMBERED_DEVICE
 
 
 def list_all(session: Session) -> Sequence[Utility]:

@@ -31,9 +31,9 @@ from services.identity.contract.types.utilities import (
     Utilities,
     UtilityView,
 )
-from services.identity.domain.pictures import media_type_of, name_of
 from services.identity.login.store import sessions
 from services.identity.model.firms import Utility
+from services.identity.people.rules.pictures import media_type_of, name_of
 from services.identity.people.views import (
     configured_columns,
     configured_view,

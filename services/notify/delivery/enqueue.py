@@ -11,11 +11,11 @@ from services.chassis.wake import wake
 from services.notify.delivery import preferences
 from services.notify.delivery.messages import job
 from services.notify.delivery.messages.catalogue import message
+from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
 from services.notify.delivery.store import deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
 from services.notify.directory.store import Recipient
-from services.notify.domain.delivery import DEFAULT_LIFETIME
 
 LANES = {
     "code": "deliver_codes",

@@ -21,6 +21,7 @@ from services.notify.delivery.messages.rendering import call_opening, email_of, 
 from services.notify.delivery.providers.smtp import MailClient
 from services.notify.delivery.providers.telephone import Telephone, open_telephone
 from services.notify.delivery.reply_addresses import reply_address
+from services.notify.delivery.rules.delivery import Urgency
 from services.notify.delivery.rules.outcome import (
     FAILURES,
     Accepted,
@@ -32,7 +33,6 @@ from services.notify.delivery.rules.outcome import (
 )
 from services.notify.delivery.store import callbacks, deliveries
 from services.notify.delivery.store.deliveries import Task
-from services.notify.domain.delivery import Urgency
 from services.notify.settings import mail_settings, seal_settings
 
 log = logger(__name__)

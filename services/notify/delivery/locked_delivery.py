@@ -17,6 +17,17 @@ from services.notify.delivery.rules.account_faults import OTHERS_FIRST, pause_af
 from services.notify.delivery.rules.call_limits import RATE_WINDOW, free_at
 from services.notify.delivery.rules.callback import furthest, state_for_status
 from services.notify.delivery.rules.daytime import Daytime
+from services.notify.delivery.rules.delivery import (
+    FINAL_STATES,
+    MAX_ATTEMPTS,
+    UNKNOWN_PAUSE,
+    Due,
+    State,
+    Step,
+    check_after_acceptance,
+    next_step,
+    pause_before_retry,
+)
 from services.notify.delivery.rules.outcome import (
     Accepted,
     AccountFault,
@@ -36,17 +47,6 @@ from services.notify.delivery.store import (
 )
 from services.notify.delivery.store.deliveries import Task
 from services.notify.directory import store as contacts
-from services.notify.domain.delivery import (
-    FINAL_STATES,
-    MAX_ATTEMPTS,
-    UNKNOWN_PAUSE,
-    Due,
-    State,
-    Step,
-    check_after_acceptance,
-    next_step,
-    pause_before_retry,
-)
 from services.notify.settings import text_hours, text_pace
 
 

@@ -12,6 +12,7 @@ from sqlalchemy import ColumnElement, and_, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.db.planned import run_planned
+from services.notify.delivery.rules.delivery import Channel
 from services.notify.directory.base import Base
 from services.notify.directory.model import (
     CaseParty,
@@ -21,7 +22,6 @@ from services.notify.directory.model import (
     Freeze,
     Utility,
 )
-from services.notify.domain.delivery import Channel
 
 
 @dataclass(frozen=True)

@@ -16,9 +16,9 @@ from services.notify.contract.references import test_reference_for
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.messages.catalogue import word
+from services.notify.delivery.rules.delivery import Channel
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.domain.delivery import Channel
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident
 from services.notify.incidents.store import incidents

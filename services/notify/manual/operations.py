@@ -25,12 +25,12 @@ from services.notify.contract.types.manual import (
     ManualVersions,
 )
 from services.notify.contract.types.manual import ManualQuestion as QuestionView
-from services.notify.domain.access import is_editor
-from services.notify.domain.news_text import ensure_own_pictures
+from services.notify.directory.rules import is_editor
 from services.notify.manual import store
 from services.notify.manual.model import ManualChapter
 from services.notify.manual.rules import normalise_question
 from services.notify.public_files.pages import files_of, publish_files_changed
+from services.notify.public_files.rules import ensure_own_pictures
 
 
 def list_manual_chapters(request: ListManualChapters, work: Work) -> ManualChapters:

@@ -18,7 +18,7 @@ from services.notify.contract.types.seminars import (
     SlotView,
     Venue,
 )
-from services.notify.domain.access import is_editor
+from services.notify.directory.rules import is_editor
 from services.notify.public_files.pages import files_of
 from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
 from services.notify.seminars.rules import state_of

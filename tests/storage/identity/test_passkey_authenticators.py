@@ -9,7 +9,7 @@ import pytest
 from services.chassis.messages import Actor
 from services.identity.contract.errors import PasskeyRefused
 from services.identity.contract.operations.factors import AddPasskey, BeginPasskey
-from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
+from services.identity.people.rules.lifetimes import PASSKEY_CHALLENGE
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import Desk
 from tests.storage.identity.login.test_passkeys import asked, by_passkey

@@ -11,9 +11,9 @@ from services.chassis import clock
 from services.chassis.wake import on_wake
 from services.notify.delivery import lanes
 from services.notify.delivery.enqueue import LANES
+from services.notify.delivery.rules.delivery import Urgency
 from services.notify.delivery.rules.outcome import Accepted
 from services.notify.delivery.store import deliveries
-from services.notify.domain.delivery import Urgency
 
 FINAL_STATUS = {"sms": "delivered", "call": "completed"}
 

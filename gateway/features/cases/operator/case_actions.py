@@ -2,23 +2,26 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated, Any, get_origin
+from urllib.parse import parse_qs, urlencode
 
 from fastapi import Request, Response
+from pydantic import ValidationError
 
 from gateway.features.cases import dialogue
 from gateway.features.cases.case_forms import FORMS, deficiency_rows, read_move
 from gateway.features.cases.operator.case import case_page
+from gateway.features.cases.operator.case_context import FINISHED
 from gateway.features.cases.operator.letter_forms import (
     DEFICIENCY_FORMS,
     store_enclosures,
     submit_deficiencies,
 )
-from gateway.features.cases.operator.next_case import address_after
+from gateway.features.cases.operator.queue import NextQuery, open_next
 from gateway.platform.letter_previews import PREVIEWS, preview_letter
 from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Caller, access_to, operator
-from gateway.ui.forms import PostedForm, on_refusal, read_form, submit, validate
+from gateway.ui.forms import FAILURES, PostedForm, on_refusal, read_form, submit, validate
 from gateway.ui.page import redirect
 from gateway.ui.routes import operator_pages
 from gateway.ui.uploads import remove_unsent
@@ -31,6 +34,30 @@ router = operator_pages()
 Staff = Annotated[Caller, operator()]
 Handler = Annotated[Caller, access_to(RouteCase)]
 Caseworker = Annotated[Caller, access_to(TransferCase)]
+
+
+async def address_after(caller: Caller, case_id: str, list_query: str) -> str:
+    """Return the page to show when the user has finished a case.
+
+    `list_query` is the query string of the "next case" link. The action has already succeeded, so
+    if the list is empty, invalid or unavailable, this is the finished case itself.
+    """
+    try:
+        following = (await open_next(caller, _parse(case_id, list_query))).headers["location"]
+    except (ValidationError, *FAILURES):
+        following = ""
+    path = following if following.startswith("/saker/") else f"/saker/{case_id}"
+    return f"{path}{'&' if '?' in path else '?'}{urlencode({FINISHED: case_id})}"
+
+
+def _parse(case_id: str, list_query: str) -> NextQuery:
+    given = parse_qs(list_query.removeprefix("?"))
+    values = {
+        name: given[name] if get_origin(field.annotation) is list else given[name][0]
+        for name, field in NextQuery.model_fields.items()
+        if name in given
+    }
+    return NextQuery.model_validate({**values, "sak": case_id})
 
 
 @router.post("/saker/{case_id}/melding")

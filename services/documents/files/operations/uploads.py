@@ -21,10 +21,10 @@ from services.documents.contract.operations import (
 from services.documents.contract.parts import MOST_PHOTO_BYTES, part_count
 from services.documents.contract.roles import SHIELDING_ROLES
 from services.documents.contract.types import DocumentView, Entry, UploadView
-from services.documents.domain import anonymous_quota, case_rules
-from services.documents.domain.shielding import ensure_not_past
 from services.documents.files.intake import create_upload, quarantine
+from services.documents.files.rules import anonymous_quota, case_rules
 from services.documents.files.store import uploads
+from services.documents.journal.rules import ensure_not_past
 from services.documents.model import Document, Upload
 from services.documents.store import cases, documents
 

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from services.chassis.messages import Actor
 from services.documents.contract.errors import UploadNotFound
 from services.documents.contract.parts import part_count, part_key, size_of_part
-from services.documents.domain.anonymous_quota import ANONYMOUS_PREFIX, QuotaUsage
+from services.documents.files.rules.anonymous_quota import ANONYMOUS_PREFIX, QuotaUsage
 from services.documents.model import CaseAccess, Document, Upload
 from services.documents.store.access import is_on_side_of, shown_to_firms, visible_to
 from services.documents.store.files import objects

@@ -23,7 +23,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
-from services.documents.domain.virus_answers import Verdict
+from services.documents.inspection.virus_scanner import Verdict
 from services.documents.model import Document, VirusCheck
 from services.documents.store.documents import is_accepted, is_withdrawn
 

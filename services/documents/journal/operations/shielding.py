@@ -11,9 +11,9 @@ from services.documents.contract.operations import (
     ShieldDocument,
 )
 from services.documents.contract.types import DocumentView, LegalBases, LegalBasis, Shield
-from services.documents.domain.shielding import ensure_not_past
 from services.documents.journal import letter_shielding
 from services.documents.journal.locked_document import LockedDocument
+from services.documents.journal.rules import ensure_not_past
 
 
 def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:

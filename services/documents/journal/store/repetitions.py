@@ -10,8 +10,8 @@ from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from services.documents.contract.types import Shield, ShieldScope
-from services.documents.domain.generated_text import GeneratedText
-from services.documents.domain.shielding import names_file
+from services.documents.journal.generated_text import GeneratedText
+from services.documents.journal.rules import names_file
 from services.documents.model import Document, LetterJob, RecordSheet, Shielding
 from services.documents.store.access import shown_to_firms
 

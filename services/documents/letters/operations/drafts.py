@@ -15,8 +15,8 @@ from services.documents.contract.operations import (
     PreviewLetterText,
 )
 from services.documents.contract.types import LetterPreview, LetterText
-from services.documents.domain.letter_content import LetterContent, firm_decision
-from services.documents.domain.letters_of_cases import EVENTS, letter_of
+from services.documents.letters.case_letters import EVENTS, letter_of
+from services.documents.letters.content import LetterContent, firm_decision
 from services.documents.letters.letter import Letter, compose, marked_as_preview
 from services.documents.letters.typesetting import typeset
 from services.documents.store import cases, documents, letters

@@ -13,7 +13,7 @@ from services.documents.contract.operations.wording import (
     SaveLetterWording,
 )
 from services.documents.contract.wording import LetterSummary, LetterWordings
-from services.documents.domain.letter_content import CONTENTS
+from services.documents.letters.content import CONTENTS
 from services.documents.letters.samples import letters_showing
 from services.documents.letters.wording import editable_texts
 from services.documents.model import LetterWording, Utility

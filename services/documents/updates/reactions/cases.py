@@ -12,10 +12,10 @@ from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.types.records import CaseRecord
 from services.chassis.db.work import Work
 from services.documents.contract.events import DocumentsEntered
-from services.documents.domain.letters_of_cases import letter_of, receipt_of
 from services.documents.journal.letter_shielding import shield_new
 from services.documents.journal.records import add_records
 from services.documents.letters import issuing
+from services.documents.letters.case_letters import letter_of, receipt_of
 from services.documents.letters.records import application_of
 from services.documents.store import cases, documents
 from services.documents.store.cases import LockedCase

@@ -6,9 +6,9 @@ from services.cases.contract.types.parties import FirmRef
 from services.chassis.db import ended_sessions, inbox
 from services.chassis.db.work import Work
 from services.documents.contract.types import FirmDecision
-from services.documents.domain.letter_content import firm_decision
 from services.documents.files.store import uploads
 from services.documents.letters import issuing
+from services.documents.letters.content import firm_decision
 from services.documents.store import cases, letters, practice
 from services.identity.contract.events.aggregates import FirmEvent
 from services.identity.contract.events.firms import (

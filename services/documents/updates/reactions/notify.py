@@ -7,8 +7,8 @@ from base64 import b64decode
 from services.chassis.db.work import Work
 from services.documents.catalogue import kinds
 from services.documents.contract.parts import PART_SIZE, part_count, part_key
-from services.documents.domain import filenames
 from services.documents.files.intake import quarantine
+from services.documents.files.rules import filenames
 from services.documents.files.store import uploads
 from services.documents.model import CaseAccess, Document, Upload
 from services.documents.store import documents, public_files

@@ -14,13 +14,13 @@ from services.identity.contract.operations.people import (
 )
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.people import PersonView
-from services.identity.domain.acting import Acting
 from services.identity.login.rules.passwords import validate_password
 from services.identity.login.store import sessions
 from services.identity.model.people import Person
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_owner
 from services.identity.people.memberships import Memberships, person_view, usable_memberships
+from services.identity.people.rules.acting import Acting
 from services.identity.store import firms, hashing, people, utilities
 
 

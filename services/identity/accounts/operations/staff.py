@@ -10,6 +10,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
 from services.chassis.norway import end_of_day, start_of_day
 from services.identity.accounts.role_history import role_periods
+from services.identity.accounts.rules import PHONE_RELEASE_LIFETIME, ensure_not_self
 from services.identity.contract.events.standing import PhoneReleaseAsked
 from services.identity.contract.operations.staff import (
     AskStaffPhoneRelease,
@@ -28,10 +29,6 @@ from services.identity.contract.types.users import (
     RolesOnDay,
     StaffPage,
     StaffRow,
-)
-from services.identity.domain.roles import (
-    PHONE_RELEASE_LIFETIME,
-    ensure_not_self,
 )
 from services.identity.model.people import PhoneRelease
 from services.identity.people.access_changes import edit_staff_position

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from services.chassis.db.work import Work
+from services.identity.accounts import user_file
 from services.identity.contract.errors import LastAdministrator
 from services.identity.contract.operations.user_import import ImportUsers
 from services.identity.contract.types.enums import FirmRole
@@ -16,7 +17,6 @@ from services.identity.contract.types.user_import import (
     ImportReport,
     LineProblem,
 )
-from services.identity.domain import user_file
 from services.identity.model.people import Membership, Person
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold

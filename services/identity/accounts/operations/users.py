@@ -6,6 +6,7 @@ from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
 from services.chassis.messages import Nothing
+from services.identity.accounts.rules import ensure_not_self
 from services.identity.contract.errors import InOtherFirms, TwoPersonsNeeded
 from services.identity.contract.operations.users import (
     ChangeUserRoles,
@@ -18,7 +19,6 @@ from services.identity.contract.operations.users import (
     UnlockUser,
 )
 from services.identity.contract.types.users import UserPage, UserRow
-from services.identity.domain.roles import ensure_not_self
 from services.identity.people.access_changes import MembershipEditor, edit_firm_membership
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold

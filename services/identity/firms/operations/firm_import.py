@@ -17,7 +17,7 @@ from services.identity.contract.types.firm_import import (
     ImportedFirm,
 )
 from services.identity.contract.types.user_import import LineProblem
-from services.identity.domain import firm_file
+from services.identity.firms import firm_file
 from services.identity.firms.firm_record import profile_of
 from services.identity.firms.imported_firms import upsert_imported_firm
 from services.identity.people.caller import ensure_not_on_hold

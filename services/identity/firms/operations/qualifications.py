@@ -25,8 +25,8 @@ from services.identity.contract.types.qualifications import (
     QualificationState,
     QualificationView,
 )
-from services.identity.domain.qualifications import is_valid, validate_qualification
 from services.identity.firms.firm_record import FirmRecord
+from services.identity.firms.rules import is_valid, validate_qualification
 from services.identity.model.firms import FirmAtUtility, Qualification
 from services.identity.people.views import qualification_event
 from services.identity.store import firms, qualifications

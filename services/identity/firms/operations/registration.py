@@ -23,7 +23,6 @@ from services.identity.contract.operations.registration import (
 from services.identity.contract.types.enums import FirmStatus
 from services.identity.contract.types.firms import FirmDetails
 from services.identity.contract.types.registration import RegistrationReceipt
-from services.identity.domain.lifetimes import REGISTRATION
 from services.identity.firms.firm_record import (
     REGISTRANT_ROLES,
     FirmRecord,
@@ -37,6 +36,7 @@ from services.identity.login.phone_code import PhoneCode
 from services.identity.login.rules.passwords import validate_password
 from services.identity.model.people import Person, Registration
 from services.identity.people.account import Account
+from services.identity.people.rules.lifetimes import REGISTRATION
 from services.identity.people.views import warnings_of
 from services.identity.store import (
     enhetsregisteret,

@@ -30,7 +30,6 @@ from services.identity.contract.types.factors import (
     PasskeyRow,
     PasskeyRows,
 )
-from services.identity.domain.lifetimes import TOTP_SETUP, step_up_expiry
 from services.identity.login.model.factors import Passkey
 from services.identity.login.passkey_exchange import PasskeyExchange
 from services.identity.login.rules import totp
@@ -39,6 +38,7 @@ from services.identity.login.rules.factors import MAX_PASSKEYS, REGULAR_FACTORS,
 from services.identity.login.store import ansattporten_links, at_rest, factors, passkeys, totps
 from services.identity.people.account import Account
 from services.identity.people.caller import ensure_not_on_hold, own_session
+from services.identity.people.rules.lifetimes import TOTP_SETUP, step_up_expiry
 from services.identity.settings import identity_settings
 from services.identity.store import guards, people
 

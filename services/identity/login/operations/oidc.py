@@ -15,9 +15,9 @@ from services.identity.contract.types.login_provider import (
     SentToProvider,
     StaffLogin,
 )
-from services.identity.domain.oidc import ATTEMPT
 from services.identity.login.pending_login import LoginContext, PendingLogin
 from services.identity.login.provider_account import get_provider, provision
+from services.identity.login.rules.oidc import ATTEMPT
 from services.identity.login.store import oidc_client, provider_logins
 from services.identity.login.store.provider_logins import Proofs
 from services.identity.store import utilities

@@ -25,14 +25,14 @@ from services.identity.contract.operations.sessions import (
 from services.identity.contract.types.login import CheckedSession, SessionRow, SessionRows
 from services.identity.contract.types.people import PersonView
 from services.identity.contract.types.security import SecurityEvents
-from services.identity.domain.acting import Acting
-from services.identity.domain.lifetimes import IDLE_REFRESH_INTERVAL, session_limits
 from services.identity.login.model.sessions import LoginSession
 from services.identity.login.store import sessions
 from services.identity.people import account, actors
 from services.identity.people.actors import signer
 from services.identity.people.caller import own_session, sso_only_utility
 from services.identity.people.memberships import person_view, usable_memberships, usable_positions
+from services.identity.people.rules.acting import Acting
+from services.identity.people.rules.lifetimes import IDLE_REFRESH_INTERVAL, session_limits
 from services.identity.people.security_events import AUDITED, security_event
 from services.identity.people.store import audit_log
 from services.identity.store import people, utilities

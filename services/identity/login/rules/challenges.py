@@ -11,7 +11,7 @@ from services.chassis import ids
 from services.chassis.keyed_hash import keyed_hash, same
 from services.identity.contract.errors import PasskeyRefused
 from services.identity.contract.types.enums import Portal
-from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
+from services.identity.people.rules.lifetimes import PASSKEY_CHALLENGE
 
 
 def new_challenge(portal: Portal, at: datetime) -> str:

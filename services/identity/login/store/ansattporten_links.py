@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import AnsattportenInUse
-from services.identity.domain.ansattporten import Ansattporten
 from services.identity.login.model.factors import AnsattportenLink
+from services.identity.login.rules.ansattporten import Ansattporten
 from services.identity.store import guards
 
 

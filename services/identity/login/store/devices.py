@@ -8,8 +8,8 @@ from sqlalchemy import delete, exists, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
-from services.identity.domain.lifetimes import KNOWN_DEVICE
 from services.identity.model.people import KnownDevice
+from services.identity.people.rules.lifetimes import KNOWN_DEVICE
 
 
 def any_known(session: Session, person_id: str) -> bool:

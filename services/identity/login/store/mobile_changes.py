@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from services.chassis.ids import new_id
 from services.identity.contract.errors import CodeExpired
-from services.identity.domain.lifetimes import MOBILE_CHANGE
 from services.identity.login.model.factors import MobileChange
+from services.identity.people.rules.lifetimes import MOBILE_CHANGE
 
 
 def begin(session: Session, person_id: str, mobile: str, at: datetime) -> str:

@@ -21,7 +21,7 @@ from prometheus_client import Gauge
 from services.chassis import clock
 from services.chassis.logging import logger
 from services.identity.contract.errors import ProviderDenied, ProviderUnavailable
-from services.identity.domain.oidc import OFFLINE, LoginProvider
+from services.identity.login.rules.oidc import OFFLINE, LoginProvider
 from services.identity.login.rules.oidc_errors import Cause, TokenError
 from services.identity.login.store import oidc_endpoints
 from services.identity.login.store.oidc_endpoints import Provider

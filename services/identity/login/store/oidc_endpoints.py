@@ -8,8 +8,8 @@ from urllib.parse import quote
 import requests
 
 from services.chassis import http_client
-from services.identity.domain.ansattporten import Ansattporten
-from services.identity.domain.oidc import LoginProvider
+from services.identity.login.rules.ansattporten import Ansattporten
+from services.identity.login.rules.oidc import LoginProvider
 from services.identity.login.rules.oidc_errors import TokenError
 from services.identity.settings import identity_settings
 

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 
 from services.identity.contract.errors import FactorNotFound, PasskeyRefused
 from services.identity.contract.types.enums import Portal
-from services.identity.domain.lifetimes import PASSKEY_CHALLENGE
 from services.identity.login.model.factors import Passkey, PasskeyChallenge
 from services.identity.model.base import ChallengePurpose
+from services.identity.people.rules.lifetimes import PASSKEY_CHALLENGE
 
 
 def of_person(session: Session, person_id: str) -> Sequence[Passkey]:

@@ -12,8 +12,8 @@ from services.chassis.ids import new_id
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import LinkExpired
 from services.identity.contract.types.enums import Portal
-from services.identity.domain.lifetimes import PASSWORD_RESET
 from services.identity.login.model.factors import PasswordReset, ResetRequest
+from services.identity.people.rules.lifetimes import PASSWORD_RESET
 from services.identity.settings import identity_settings
 
 BATCH_SIZE = 20

@@ -20,9 +20,9 @@ from services.chassis.db.planned import PLANNED
 from services.chassis.keyed_hash import keyed_hash
 from services.identity.contract.errors import SessionEnded
 from services.identity.contract.types.enums import Portal
-from services.identity.domain.lifetimes import SESSION
 from services.identity.login.model.sessions import LoginSession
 from services.identity.model.people import Person
+from services.identity.people.rules.lifetimes import SESSION
 
 RETENTION = timedelta(days=30)
 BATCH_SIZE = 200

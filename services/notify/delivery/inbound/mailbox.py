@@ -10,6 +10,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.logging import logger
 from services.chassis.messages import Actor
 from services.notify.delivery.inbound import receipts, replies
+from services.notify.delivery.inbound.returned_mail import Answered, Bounced, understand
 from services.notify.delivery.locked_delivery import LockedDelivery
 from services.notify.delivery.providers.imap import Inbox, open_inbox
 from services.notify.delivery.providers.mail_tls import LoginFailed
@@ -17,7 +18,6 @@ from services.notify.delivery.reply_addresses import delivery_of
 from services.notify.delivery.rules.outcome import AccountFault
 from services.notify.delivery.rules.smtp_replies import classify_bounce
 from services.notify.delivery.store import account_faults
-from services.notify.domain.returned_mail import Answered, Bounced, understand
 from services.notify.settings import Mailbox, MailboxAccount, mail_settings, mailbox
 
 ACTOR = Actor.system("notify")

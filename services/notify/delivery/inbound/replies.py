@@ -12,13 +12,13 @@ from services.chassis.db.work import Work
 from services.documents.contract.parts import PART_SIZE, part_count
 from services.notify.contract.events.answers import FileMailed, MailAnswered
 from services.notify.delivery import links
+from services.notify.delivery.inbound.mail_text import MailedFile
+from services.notify.delivery.inbound.returned_mail import Answered
 from services.notify.delivery.messages.catalogue import word
 from services.notify.delivery.messages.rendering import email_of
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.reply_addresses import reply_address, without_reply_address
 from services.notify.directory.model import Contact, Utility
-from services.notify.domain.mail_text import MailedFile
-from services.notify.domain.returned_mail import Answered
 
 ANSWERED_WITHIN = timedelta(days=30)
 """How long the reply address of a mail is valid."""

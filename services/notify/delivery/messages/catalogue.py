@@ -12,7 +12,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.chassis.i18n import LANGUAGES, Catalogue, Language, as_language
 from services.chassis.i18n.catalogue import placeholders, problems, read_texts
-from services.notify.domain.delivery import Channel, Urgency
+from services.notify.delivery.rules.delivery import Channel, Urgency
 
 FOLDER = Path(__file__).parent
 WORDS = FOLDER / "texts"

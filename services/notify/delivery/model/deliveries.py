@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from services.chassis.db.base import SortedId
 from services.notify.delivery.rules.account_faults import Account
+from services.notify.delivery.rules.delivery import Channel, State, Urgency
 from services.notify.directory.base import Base
-from services.notify.domain.delivery import Channel, State, Urgency
 
 
 class Delivery(Base):

@@ -43,12 +43,12 @@ from services.notify.delivery.messages.wording import is_editable
 from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.providers.rejected_accounts import note_rejected
 from services.notify.delivery.rules.callback import CALL_ENDED, state_for_status
+from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
 from services.notify.delivery.rules.outcome import AccountFault, NotTaken
 from services.notify.delivery.rules.telephone_errors import classify, provider_of
 from services.notify.delivery.store import account_faults, callbacks, deliveries, failed_deliveries
 from services.notify.delivery.store.deliveries import NewDelivery
 from services.notify.directory import store as contacts
-from services.notify.domain.delivery import DEFAULT_LIFETIME
 from services.notify.settings import text_price_ore
 
 log = logger(__name__)

@@ -8,7 +8,7 @@ https://developer.vonage.com/en/voice/voice-api/webhook-reference#event-webhook
 
 from __future__ import annotations
 
-from services.notify.domain.delivery import State
+from services.notify.delivery.rules.delivery import State
 
 _MEANS: dict[str, State] = {
     "accepted": "sent",

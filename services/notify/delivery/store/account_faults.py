@@ -16,8 +16,8 @@ from services.notify.delivery.rules.account_faults import (
     Account,
     pause_before_probe,
 )
+from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME, Channel
 from services.notify.delivery.rules.outcome import AccountFault
-from services.notify.domain.delivery import DEFAULT_LIFETIME, Channel
 
 _UNSYNCHRONIZED = {"synchronize_session": False}
 

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from services.notify.delivery.model.deliveries import Attempt, Delivery, EarlyCallback
 from services.notify.delivery.rules.callback import furthest
-from services.notify.domain.delivery import State
+from services.notify.delivery.rules.delivery import State
 
 
 def lock_by_provider_id(session: Session, provider_id: str) -> Delivery | None:

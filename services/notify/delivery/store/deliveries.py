@@ -17,7 +17,7 @@ from services.chassis.db.transaction import plain_connection
 from services.chassis.ids import new_id
 from services.notify.delivery.model.deliveries import Attempt, Delivery
 from services.notify.delivery.rules.account_faults import SHORTEST_PAUSE
-from services.notify.domain.delivery import LEASE, Channel, Urgency
+from services.notify.delivery.rules.delivery import LEASE, Channel, Urgency
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from services.notify.delivery.model.deliveries import Delivery
-from services.notify.domain.text_pace import LATEST, TextPace
+from services.notify.delivery.rules.text_pace import LATEST, TextPace
 
 
 def reserve(session: Session, row: Delivery, pace: TextPace, now: datetime) -> datetime | None:

@@ -7,8 +7,8 @@ from datetime import timedelta
 from services.chassis.db.work import Work
 from services.notify.contract.operations.watching import CheckWatch, WatchState
 from services.notify.delivery.rules.account_faults import ALERT_AFTER
+from services.notify.delivery.rules.delivery import Urgency
 from services.notify.delivery.store import account_faults, deliveries
-from services.notify.domain.delivery import Urgency
 from services.notify.incidents.store import incidents
 
 LATE = timedelta(seconds=60)

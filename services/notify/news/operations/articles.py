@@ -15,12 +15,12 @@ from services.notify.contract.operations.news import (
     WriteNews,
 )
 from services.notify.contract.types.news import Correction, NewsList, NewsRow, NewsView
-from services.notify.domain.access import is_editor
-from services.notify.domain.news_text import ensure_own_pictures, slug_of
+from services.notify.directory.rules import is_editor
 from services.notify.news import mail
 from services.notify.news.model import News
 from services.notify.news.store import articles
 from services.notify.public_files.pages import files_of, publish_files_changed
+from services.notify.public_files.rules import ensure_own_pictures, slug_of
 
 
 def list_news(request: ListNews, work: Work) -> NewsList:

@@ -29,7 +29,7 @@ from services.notify.contract.types.public_notices import (
     PublicNotices,
     PublicNoticeView,
 )
-from services.notify.domain.access import may_write_notices
+from services.notify.directory.rules import may_write_notices
 from services.notify.incidents.locked_incident import find_incident
 from services.notify.public_notices import alerts, approval, store
 from services.notify.public_notices.model import PublicNotice

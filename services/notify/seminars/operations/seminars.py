@@ -24,7 +24,7 @@ from services.notify.contract.types.seminars import SeminarList, SeminarView
 from services.notify.delivery import links
 from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import in_language
-from services.notify.domain.access import is_editor
+from services.notify.directory.rules import is_editor
 from services.notify.public_files.pages import publish_files_changed, remove_all
 from services.notify.seminars import views
 from services.notify.seminars.locked_seminar import LockedSeminar

@@ -15,7 +15,7 @@ from services.cases.contract.operations.reading import GetCase, ListCases
 from services.cases.model import Case
 from services.cases.search.sweeps import learn_place_words
 from services.cases.store import search, words
-from services.cases.store.word_shares import WordShares
+from services.cases.store.words import WordShares
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor

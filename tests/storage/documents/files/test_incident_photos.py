@@ -26,7 +26,7 @@ from services.documents.contract.operations import (
 )
 from services.documents.contract.parts import MOST_PHOTO_BYTES
 from services.documents.contract.types import DocumentView
-from services.documents.domain import anonymous_quota
+from services.documents.files.rules import anonymous_quota
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.store import documents
 from services.notify.contract.events.incidents import IncidentPhotoRemoved

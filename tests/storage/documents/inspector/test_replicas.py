@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from services.chassis.objects import ObjectStore
-from services.documents.domain.virus_answers import Verdict
 from services.documents.inspection import virus_scanner
+from services.documents.inspection.virus_scanner import Verdict
 from services.documents.inspector import draw_pages
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.rescan import Rescanner

@@ -10,8 +10,8 @@ import pytest
 from services.cases.contract.events.completion import CompletionLetterOrdered
 from services.chassis.i18n import Language
 from services.chassis.objects import ObjectStore
-from services.documents.domain.letters_of_cases import letter_of
 from services.documents.inspector.write_letters import write_next_letter
+from services.documents.letters.case_letters import letter_of
 from services.documents.letters.letter import compose
 from tests.storage.documents.letters.test_letters import text_of, utility
 from tests.storage.documents.stories import NOON, about, created, hear, journal, submitted

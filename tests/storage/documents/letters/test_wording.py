@@ -16,8 +16,8 @@ from services.documents.contract.operations.wording import (
     RestoreLetterWording,
     SaveLetterWording,
 )
-from services.documents.domain.letter_content import CONTENTS
 from services.documents.inspector.write_letters import write_next_letter
+from services.documents.letters.content import CONTENTS
 from services.documents.letters.letter import compose
 from services.documents.letters.samples import letters_showing, variants
 from services.documents.letters.wording import editable_texts

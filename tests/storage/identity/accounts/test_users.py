@@ -40,8 +40,8 @@ from services.identity.contract.operations.users import (
     RemoveUser,
     UnlockUser,
 )
-from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.people.account import Account
+from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.store import people
 from tests.storage.identity.desk import (
     BERGEN,

@@ -8,6 +8,7 @@ from services.chassis.db import ended_sessions
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
 from services.identity.accounts.sweeps import erase_due
+from services.identity.api_keys.rules import MAX_KEYS
 from services.identity.api_keys.sweeps import warn_of_expiring_keys
 from services.identity.contract.errors import (
     ApiKeyNotFound,
@@ -24,7 +25,6 @@ from services.identity.contract.operations.api_keys import (
 )
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.api_keys import ApiScope, NewApiKey
-from services.identity.domain.api_keys import MAX_KEYS
 from tests.storage.identity.desk import OTHER_ORGNR, SYSTEM, TRAINING, Desk
 
 OFFICE = Caller(address="192.0.2.1")

@@ -9,9 +9,9 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor
 from services.identity.contract.errors import OnHold, StepUpNeeded
 from services.identity.contract.operations.sessions import EndSession
-from services.identity.domain.lifetimes import MOBILE_CHANGE_HOLD
 from services.identity.model.people import Person
 from services.identity.people.caller import ensure_not_on_hold, ensure_stepped_up
+from services.identity.people.rules.lifetimes import MOBILE_CHANGE_HOLD
 from tests.storage.identity.desk import SYSTEM, Desk
 
 

@@ -9,7 +9,7 @@ from services.identity.contract.operations.login import BeginLogin, CompleteFact
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.operations.passwords import ChangePassword
 from services.identity.contract.types.login import OpenedSession
-from services.identity.domain import waits
+from services.identity.login.rules import waits
 from services.identity.store import hashing
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, TRAINING, Desk
 from tests.storage.identity.invited import PER, PERS_MOBILE

@@ -28,7 +28,7 @@ from services.identity.contract.operations.users import LockUser
 from services.identity.contract.operations.utilities import ConfigureUtility
 from services.identity.contract.types.enums import Portal
 from services.identity.contract.types.utilities import UtilityView
-from services.identity.domain import waits
+from services.identity.login.rules import waits
 from services.identity.settings import identity_settings
 from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Desk
 from tests.storage.identity.provider import OPERATOR, SIRI, Provider

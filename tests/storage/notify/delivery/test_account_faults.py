@@ -16,9 +16,9 @@ from services.notify.contract.operations.watching import CheckWatch
 from services.notify.delivery import account_alarms
 from services.notify.delivery.enqueue import send
 from services.notify.delivery.messages.rendering import Mail
+from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME, Channel, Urgency
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
 from services.notify.delivery.store.deliveries import NewDelivery
-from services.notify.domain.delivery import DEFAULT_LIFETIME, Channel, Urgency
 from tests.storage.notify.desk import NORAS_MOBILE, SYSTEM, UTILITY, Desk, code_issued, staff
 from tests.support import seeded
 

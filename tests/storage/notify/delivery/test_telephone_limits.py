@@ -15,9 +15,9 @@ from services.notify.contract.operations.deliveries import RecordDeliveryStatus
 from services.notify.delivery import lanes, locked_delivery
 from services.notify.delivery.providers.telephone import Telephone
 from services.notify.delivery.providers.twilio import Twilio
+from services.notify.delivery.rules.delivery import Urgency
 from services.notify.delivery.rules.outcome import Accepted, NotTaken
-from services.notify.domain.delivery import Urgency
-from services.notify.domain.text_pace import BURST
+from services.notify.delivery.rules.text_pace import BURST
 from services.notify.settings import TwilioSettings, text_pace
 from tests.storage.notify.delivery.test_account_faults import queue, wait
 from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued

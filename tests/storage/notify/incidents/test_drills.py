@@ -14,8 +14,8 @@ from services.notify.contract.operations.logbook import CountIncidents
 from services.notify.contract.operations.taking import AcknowledgeByText, AcknowledgeIncident
 from services.notify.contract.operations.watching import CheckWatch
 from services.notify.contract.types.incidents import IncidentRow
-from services.notify.domain.weekly_test import WeeklyTest
 from services.notify.incidents import sweeps
+from services.notify.incidents.rules.weekly_test import WeeklyTest
 from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk
 from tests.storage.notify.duty_roster import ADA, BIRK, deliver, officer, roster, rotate, told
 from tests.storage.notify.incidents.test_incidents import REFERENCE, escalate, report

@@ -14,7 +14,7 @@ from pypdf import PdfReader
 
 from services.chassis.i18n import LANGUAGES, Language
 from services.documents.contract.types import LetterKind
-from services.documents.domain.letter_content import CONTENTS
+from services.documents.letters.content import CONTENTS
 from services.documents.letters.letter import Letter, catalogue, compose
 from services.documents.letters.typesetting import LAYOUTS, typeset
 from tests.unit.documents.letter_facts import LETTERS, SENDER

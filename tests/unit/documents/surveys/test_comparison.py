@@ -10,8 +10,8 @@ import pytest
 
 from services.chassis.messages.as_built import Permit
 from services.documents.contract.as_built import ComparisonFinding, SurveyComparison
+from services.documents.surveys.compare_places import farthest
 from services.documents.surveys.comparison import compare
-from services.documents.surveys.distances import farthest
 from services.documents.surveys.features import feature_of
 from services.documents.surveys.pipes import dimension_of, material_of, service_of
 from services.documents.surveys.placed import place

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from services.identity.domain.ansattporten import ALTINN_RESOURCE, Ansattporten
+from services.identity.login.rules.ansattporten import ALTINN_RESOURCE, Ansattporten
 
 RESOURCE = "urn:altinn:resource:portal"
 CLIENT = Ansattporten(utility="nordvik", client_id="id", client_secret="s", resource=RESOURCE)

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from services.identity.domain.waits import MAX_CONSECUTIVE, wait_after
 from services.identity.login.rules import codes
+from services.identity.login.rules.waits import MAX_CONSECUTIVE, wait_after
 
 
 def test_a_code_is_six_digits_and_seldom_the_same() -> None:

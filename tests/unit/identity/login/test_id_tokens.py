@@ -9,7 +9,7 @@ from jwt.algorithms import ECAlgorithm
 
 from services.chassis import clock
 from services.identity.contract.errors import ProviderDenied
-from services.identity.domain.oidc import LoginProvider
+from services.identity.login.rules.oidc import LoginProvider
 from services.identity.login.store import oidc_client, oidc_endpoints
 
 KEY = ec.generate_private_key(ec.SECP256R1())

@@ -8,7 +8,7 @@ import pytest
 from pydantic import ValidationError
 
 from services.identity.contract.errors import ProviderDenied
-from services.identity.domain.oidc import LoginProvider
+from services.identity.login.rules.oidc import LoginProvider
 from services.identity.login.rules.oidc_errors import TokenError
 
 GIVEN: dict[str, Any] = {

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.notify.delivery.rules.callback import furthest, state_for_status
-from services.notify.domain.delivery import State
+from services.notify.delivery.rules.delivery import State
 
 STATES: list[State] = ["waiting", "sending", "sent", "delivered", "failed"]
 MESSAGE = ["queued", "sending", "sent", "delivered"]

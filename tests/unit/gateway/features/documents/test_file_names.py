@@ -8,7 +8,7 @@ from aiohttp.multipart import content_disposition_filename, parse_content_dispos
 from werkzeug.http import parse_options_header
 
 from gateway.platform.api.downloads import disposition
-from services.documents.domain.filenames import clean
+from services.documents.files.rules.filenames import clean
 
 NAMES = 5000
 PIECES = (

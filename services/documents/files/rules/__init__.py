@@ -1,0 +1,1 @@
+"""Rules for uploads, without I/O."""

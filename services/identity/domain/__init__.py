@@ -1,1 +1,0 @@
-"""Pure rules shared by identity's features, with no I/O or framework imports."""

@@ -1,0 +1,1 @@
+"""Rules about accounts and their sessions, without I/O."""

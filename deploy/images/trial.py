@@ -105,7 +105,6 @@ def run(process: Process, settings: Mapping[str, str], data: DataFolder, *argume
 
 
 def mounted_paths(settings: Mapping[str, str], data: DataFolder) -> list[str]:
-    """Return the paths in the data folder that the settings refer to, for mounting."""
     values = (value.removeprefix("folder:") for value in settings.values())
     return sorted({value for value in values if value.startswith(f"{data.root}/")})
 

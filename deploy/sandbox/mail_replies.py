@@ -55,7 +55,6 @@ async def reply_with_form(
 async def reply_with_file(
     address: str, id: str, world: TheWorld, eml: Annotated[UploadFile | None, File()] = None
 ) -> Response:
-    """Deliver an uploaded .eml as a reply to the mail."""
     mail, content = _mail(world, id, address), await eml.read() if eml else b""
     if not content:
         return _back_to(mail, "feil=ingen-fil")

@@ -209,7 +209,6 @@ def title_of(code: str, kind: str, language: Language) -> str:
 
 
 def field_message(error: FieldError, language: Language) -> str:
-    """Return the translated message for a field error."""
     return _field(error, language).message
 
 

@@ -44,5 +44,4 @@ class Gateway:
 
 
 def gateway_of(request: Request) -> Gateway:
-    """Return the gateway that serves this request."""
     return cast(Gateway, request.app.state.gateway)

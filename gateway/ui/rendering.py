@@ -117,7 +117,6 @@ def environment() -> Environment:
 
 
 def render(template: str, language: Language, values: Mapping[str, Any]) -> str:
-    """Render a template in the given language."""
     bound = texts().bound(language)
     return (
         environment()

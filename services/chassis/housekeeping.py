@@ -27,9 +27,8 @@ def canary(request: CanaryRequest, work: Work) -> CanaryReply:
     return CanaryReply(service=request.served_by())
 
 
-def list_parked(request: ListParkedRequest, work: Work) -> ParkedEvents:
+def list_parked(_request: ListParkedRequest, work: Work) -> ParkedEvents:
     """List the events that failed every attempt, newest first."""
-    del request
     return parked_events.list_of(work.session, work.actor.utility)
 
 
@@ -60,11 +59,9 @@ class Records:
         return own_data.page(work.session, work.actor, self.sections, request)
 
     def list_activity(self, request: ListActivityRequest, work: Work) -> TrailPage:
-        """List the caller's own actions in this service, newest first."""
         return trail.list_activity(work.session, work.actor, request, self.chain_names)
 
     def list_deeds(self, request: ListActivityRequest, work: Work) -> TrailPage:
-        """Deprecated name of `list_activity`."""
         return self.list_activity(request, work)
 
     def list_trail(self, request: ListTrailRequest, work: Work) -> TrailPage:

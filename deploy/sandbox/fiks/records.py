@@ -86,7 +86,6 @@ class Records:
         return message
 
     def file_folder(self, element: etree._Element) -> tuple[Record, bool]:
-        """Return the folder and whether it is new."""
         if existing := _by_key(self.folders, element):
             return existing, False
         self.folders.append(Record(_key(element), FIRST_FOLDER + len(self.folders), element))

@@ -17,7 +17,6 @@ from services.documents.contract.types import LetterPreview
 
 
 def letter_response(letter: LetterPreview) -> Response:
-    """Return the letter as a download."""
     pdf = base64.b64decode(letter.pdf)
     return Response(pdf, media_type="application/pdf", headers=_headers(letter.filename))
 

@@ -46,7 +46,6 @@ async def show_users(
 
 @router.get("/brukere/{person_id}")
 async def show_user(request: Request, caller: Administrator, person_id: str) -> Response:
-    """Show one user of the firm."""
     found = (await caller.call(ListUsers(person_id=person_id))).items
     return await member_page(request, caller, found, f"/brukere/{person_id}", get_args(FirmRole))
 

@@ -55,7 +55,6 @@ async def show_new_rule(
 async def add_rule(
     request: Request, caller: Administrator, kind: CaseRuleKind = "routing", code: TypeCode = ""
 ) -> Response:
-    """Add a rule."""
     terms = _read_terms(await read_form(request))
     await submit(request, caller, AddCaseRule, kind=kind, case_type=code, **terms)
     return redirect(f"/regler#{kind}")
@@ -93,7 +92,6 @@ async def set_rule(request: Request, caller: Administrator, rule_id: str) -> Res
 @router.post("/regler/{rule_id}/bryter")
 @on_refusal(show_case_rules)
 async def switch_rule(request: Request, caller: Administrator, rule_id: str) -> Response:
-    """Switch a rule on or off."""
     enabled = (await read_form(request)).text("enabled") == "yes"
     await submit(request, caller, SwitchCaseRule, rule_id=rule_id, enabled=enabled)
     return redirect(f"/regler#regel-{rule_id}")
@@ -111,7 +109,6 @@ async def reorder_rule(request: Request, caller: Administrator, rule_id: str) ->
 @router.post("/regler/{rule_id}/slett")
 @on_refusal(show_case_rules)
 async def delete_rule(request: Request, caller: Administrator, rule_id: str) -> Response:
-    """Delete a rule."""
     await submit(request, caller, DeleteCaseRule, rule_id=rule_id)
     return redirect("/regler")
 

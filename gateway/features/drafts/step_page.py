@@ -61,7 +61,6 @@ class DraftStep:
 
     @property
     def url(self) -> str:
-        """The URL of this step."""
         return f"/saker/{self.case.case_id}/skjema/{self.step.key}"
 
     @property

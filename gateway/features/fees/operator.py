@@ -32,7 +32,6 @@ Administrator = Annotated[Caller, access_to(AddPrice)]
 
 @router.get("/priser")
 async def show_prices(request: Request, caller: Reader) -> Response:
-    """Show the price list, and the form for a new price."""
     prices = await caller.call(GetPriceList())
     return await page(
         request, caller, "operator/prices.html", items=prices.items, today=clock.today()
@@ -42,7 +41,6 @@ async def show_prices(request: Request, caller: Reader) -> Response:
 @router.post("/priser")
 @on_refusal(show_prices)
 async def add_price(request: Request, caller: Administrator) -> Response:
-    """Add a price."""
     form = await read_form(request)
     values = form.texts("item", "vat_percent", "applies_from")
     await submit(request, caller, AddPrice, amount_ore=_in_ore(form), **values)
@@ -52,7 +50,6 @@ async def add_price(request: Request, caller: Administrator) -> Response:
 @router.post("/priser/{price_id}/fjern")
 @on_refusal(show_prices)
 async def remove_price(request: Request, caller: Administrator, price_id: str) -> Response:
-    """Remove a planned price."""
     await submit(request, caller, RemovePrice, price_id=price_id)
     return redirect("/priser")
 

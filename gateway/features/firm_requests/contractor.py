@@ -23,7 +23,6 @@ PAGE = "/foresporsler"
 
 @router.get(PAGE)
 async def show_requests(request: Request, caller: Contractor) -> Response:
-    """List the requests by and to the firm."""
     found = await caller.call(ListFirmRequests())
     return await page(request, caller, "contractor/requests.html", requests=found.items)
 
@@ -38,7 +37,6 @@ async def show_time_form(request: Request, caller: Contractor, case_id: str) -> 
 @router.post("/saker/{case_id}/mer-tid")
 @on_refusal(show_time_form)
 async def request_more_time(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Ask for more time."""
     values = (await read_form(request)).texts("until", "reason")
     await submit(request, caller, RequestMoreTime, case_id=case_id, **values)
     return redirect(f"/saker/{case_id}#foresporsler")
@@ -72,6 +70,5 @@ async def answer_takeover(request: Request, caller: Contractor, firm_request_id:
 @router.post(PAGE + "/{firm_request_id}/trekk")
 @on_refusal(show_requests)
 async def withdraw(request: Request, caller: Contractor, firm_request_id: str) -> Response:
-    """Withdraw a request."""
     await submit(request, caller, WithdrawFirmRequest, firm_request_id=firm_request_id)
     return redirect(PAGE)

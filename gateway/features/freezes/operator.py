@@ -76,7 +76,6 @@ async def grant_exemption(request: Request, caller: Exempter, freeze_id: str) ->
 @router.post("/nedetid/unntak/{exemption_id}/avslutt")
 @on_refusal(show_freezes)
 async def revoke_exemption(request: Request, caller: Exempter, exemption_id: str) -> Response:
-    """Revoke an exemption from a freeze window."""
     await submit(request, caller, RevokeExemption, exemption_id=exemption_id)
     return redirect("/nedetid")
 

@@ -40,7 +40,6 @@ async def stream_logbook_csv(
 
 
 def incident_log_csv(caller: Caller, portal: str, incident: IncidentView) -> bytes:
-    """Return one incident's log as CSV."""
     return heading(caller) + lines(_rows(incident, caller, portal)).encode()
 
 

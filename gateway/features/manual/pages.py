@@ -49,7 +49,6 @@ async def note_unanswered(request: Request, caller: Public) -> Response:
 
 @router.get("/hjelp/{slug}")
 async def show_chapter(request: Request, caller: Public, slug: str) -> Response:
-    """Show a manual chapter."""
     chapter = (await gateway_of(request).part(Library).of(caller)).chapters.get(slug)
     if chapter is None:
         raise PageNotFound

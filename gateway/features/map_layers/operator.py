@@ -38,7 +38,6 @@ async def show_file_form(request: Request, caller: Administrator) -> Response:
 @router.post("/kartlag/fil")
 @on_refusal(show_file_form)
 async def save_file(request: Request, caller: Administrator) -> Response:
-    """Import a file."""
     layer = await import_posted_file(request, caller)
     return redirect(f"/kartlag#lag-{layer.code}")
 
@@ -62,7 +61,6 @@ async def save_service(request: Request, caller: Administrator) -> Response:
 @router.post("/kartlag/{layer_id}/fjern")
 @on_refusal(show_layers)
 async def remove_layer(request: Request, caller: Administrator, layer_id: str) -> Response:
-    """Remove a layer."""
     await submit(request, caller, RemoveMapLayer, layer_id=layer_id)
     return redirect("/kartlag")
 

@@ -48,7 +48,6 @@ async def show_desk(request: Request, caller: Staff) -> Response:
 
 @router.get("/nyheter/ny")
 async def show_new(request: Request, caller: Editor) -> Response:
-    """Show the form for a new news article."""
     return await page(request, caller, TEMPLATE, post=None)
 
 

@@ -102,7 +102,6 @@ async def place_order(
     case_id: str,
     kind: Annotated[str, Query(alias="type", max_length=40)] = "",
 ) -> Response:
-    """Place an order and redirect to it."""
     form = await read_form(request)
     order = await submit(
         request,

@@ -34,7 +34,6 @@ async def show_issues(
     vis: WhichIssues = "open",
     cursor: Annotated[str, Query(max_length=20)] = "",
 ) -> Response:
-    """List open or resolved problem reports."""
     found = await caller.call(ListIssues(which=vis, cursor=cursor))
     return await page(
         request, caller, "operator/issues.html", vis=vis, issues=found.items, next=found.next

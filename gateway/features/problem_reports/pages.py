@@ -78,7 +78,6 @@ async def show_own_issue(request: Request, caller: Public, reference: str, secre
 @router.post("/meld-feil/{reference}/{secret}/bilder")
 @on_refusal(show_own_issue)
 async def send_picture(request: Request, caller: Public, reference: str, secret: str) -> Response:
-    """Add one picture to a submitted problem report."""
     issue = await follow_own(caller, reference, secret)
     caller = with_idempotency_key(caller, await read_form(request))
     await add_picture(request, caller, issue)

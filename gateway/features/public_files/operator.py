@@ -50,13 +50,11 @@ LABELS = {
 
 @router.get("/bilder/{shown_on}")
 async def show_new_picture(request: Request, caller: Editor, shown_on: str) -> Response:
-    """Show the form for adding a picture."""
     return await _show(request, caller, "picture", shown_on)
 
 
 @router.get("/vedlegg/{shown_on}")
 async def show_new_attachment(request: Request, caller: Editor, shown_on: str) -> Response:
-    """Show the form for adding an attachment."""
     return await _show(request, caller, "attachment", shown_on)
 
 
@@ -92,7 +90,6 @@ async def describe_file(request: Request, caller: Editor, document_id: str) -> R
 @router.post("/filer/{document_id}/fjern")
 @on_refusal(show_file)
 async def remove_file(request: Request, caller: Editor, document_id: str) -> Response:
-    """Remove a file from its page."""
     file = await caller.call(GetPublicFile(document_id=document_id))
     await submit(request, caller, RemovePublicFile, document_id=document_id)
     return redirect(_home(file.shown_on))

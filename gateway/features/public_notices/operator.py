@@ -105,7 +105,6 @@ async def decide(request: Request, caller: Writer, notice_id: str) -> Response:
 
 @router.get("/driftsmeldinger/{notice_id}/endre")
 async def show_draft(request: Request, caller: Writer, notice_id: str) -> Response:
-    """Show the form for editing a draft notice."""
     draft = await _find(caller, notice_id)
     if draft.published_at:
         raise PageNotFound

@@ -78,7 +78,6 @@ async def show_code(request: Request, caller: Public) -> Response:
 @router.post("/adressevarsel/bekreft/{subscription_id}")
 @on_refusal(show_code)
 async def confirm_by_code(request: Request, caller: Public, subscription_id: str) -> Response:
-    """Confirm a subscription by SMS."""
     code = (await read_form(request)).text("code")
     await submit(request, caller, ConfirmSubscription, subscription_id=subscription_id, code=code)
     return await _step(request, caller, "confirmed")

@@ -42,7 +42,6 @@ class FormState:
 
     @classmethod
     def of_draft(cls, case_type: CaseTypeView, case: CaseView) -> FormState:
-        """Return the state of a stored draft."""
         return cls(case_type, {**case.values, **case.unfinished}, case, is_saved=True)
 
 

@@ -100,7 +100,6 @@ async def show_schema(request: Request, caller: Public, schema: str) -> Response
 
 @router.get(PAGE)
 async def show_problem_codes(request: Request, caller: Public) -> Response:
-    """List every problem code."""
     return await page(request, caller, "shared/api_problems.html", codes=explanations().values())
 
 

@@ -84,7 +84,6 @@ async def show_seminar(request: Request, caller: Public, slug: str) -> Response:
 @router.post("/fagdager/{slug}/tilbakemelding")
 @on_refusal(show_seminar, feedback="useful")
 async def give_feedback(request: Request, caller: Contractor, slug: str) -> Response:
-    """Submit feedback on a seminar."""
     said = (await read_form(request)).texts("useful", "text")
     feedback = {**said, "useful": said["useful"] or None}
     await submit(request, caller, GiveFeedback, slug=slug, feedback=feedback)
@@ -93,7 +92,6 @@ async def give_feedback(request: Request, caller: Contractor, slug: str) -> Resp
 
 @router.get("/fagdager/{slug}/pamelding/{number}")
 async def show_sign_up(request: Request, caller: SpeaksForFirm, slug: str, number: int) -> Response:
-    """Show the sign-up form for a seminar slot."""
     seminar = await caller.call(GetSeminar(utility=caller.utility, slug=slug))
     slot = next((each for each in seminar.slots if each.number == number), None)
     if slot is None:

@@ -66,7 +66,6 @@ async def show_texts(request: Request, caller: Reader, code: ChosenType) -> Resp
 
 @router.get("/standardtekster/ny/{kind}")
 async def show_new_text(request: Request, caller: Editor, kind: str, code: ChosenType) -> Response:
-    """Show the form for a new text of the given kind."""
     if kind not in get_args(TextKind):
         raise PageNotFound
     blank = {"text_id": "", "title": {}, "text": {}, "types": [code] if code else []}
@@ -77,7 +76,6 @@ async def show_new_text(request: Request, caller: Editor, kind: str, code: Chose
 @router.post("/standardtekster/ny/{kind}")
 @on_refusal(show_new_text)
 async def add_text(request: Request, caller: Editor, kind: str, code: ChosenType) -> Response:
-    """Add a standard text."""
     content = _content(await read_form(request))
     text = await submit(request, caller, AddStandardText, kind=kind, **content)
     return _to_list(text, code)
@@ -93,7 +91,6 @@ async def show_text(request: Request, caller: Editor, text_id: str, code: Chosen
 @router.post("/standardtekster/{text_id}")
 @on_refusal(show_text)
 async def change_text(request: Request, caller: Editor, text_id: str, code: ChosenType) -> Response:
-    """Save a changed text."""
     content = _content(await read_form(request))
     text = await submit(request, caller, ChangeStandardText, text_id=text_id, **content)
     return _to_list(text, code)

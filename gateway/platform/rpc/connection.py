@@ -75,7 +75,6 @@ class AsyncChannel:
 
     @property
     def is_open(self) -> bool:
-        """Whether the channel is open."""
         return bool(self.raw.is_open)
 
     def on_close(self, callback: Callable[[], None]) -> None:

@@ -82,7 +82,6 @@ def of_item(item: LetterItem, case_type: CaseType | None = None) -> Row:
 
 
 def of_message(message: CaseMessage) -> CaseRecord:
-    """Return a message to or from a firm."""
     return CaseRecord(
         source=f"message:{message.id}",
         subject="message",

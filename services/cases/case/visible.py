@@ -70,7 +70,6 @@ class VisibleCase(GuardedCase):
 
     @property
     def zone_contact(self) -> ZoneView | None:
-        """The contact details of the case's zone."""
         return self.zone.view() if self.zone else None
 
     @property

@@ -30,9 +30,8 @@ from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
 
 
-def list_case_rules(request: ListCaseRules, work: Work) -> CaseRules:
+def list_case_rules(_request: ListCaseRules, work: Work) -> CaseRules:
     """List the current rules, each with the faults that prevent it from being applied."""
-    del request
     return current_rules(work)
 
 
@@ -44,7 +43,6 @@ def list_case_rule_versions(request: ListCaseRuleVersions, work: Work) -> CaseRu
 
 
 def add_case_rule(request: AddCaseRule, work: Work) -> CaseRuleView:
-    """Add a rule after the others of its kind. Raises InvalidRequest."""
     rules, terms = _lock_rules(work), _terms_of(request)
     _ensure_valid(work, request.kind, terms)
     last = max((rule.position for rule in rules if rule.kind == request.kind), default=0)
@@ -53,7 +51,6 @@ def add_case_rule(request: AddCaseRule, work: Work) -> CaseRuleView:
 
 
 def set_case_rule(request: SetCaseRule, work: Work) -> CaseRuleView:
-    """Save a new version of a rule. Raises RuleNotFound, Overtaken, InvalidRequest."""
     rule, terms = _find(_lock_rules(work), request.rule_id), _terms_of(request)
     request.ensure_newest(str(rule.version))
     _ensure_valid(work, rule.kind, terms)
@@ -73,7 +70,6 @@ def switch_case_rule(request: SwitchCaseRule, work: Work) -> CaseRuleView:
 
 
 def reorder_case_rule(request: ReorderCaseRule, work: Work) -> CaseRules:
-    """Move a rule among those of its kind. Raises RuleNotFound."""
     rules = _lock_rules(work)
     moved = _find(rules, request.rule_id)
     ordered = [rule for rule in rules if rule.kind == moved.kind and rule is not moved]
@@ -86,7 +82,6 @@ def reorder_case_rule(request: ReorderCaseRule, work: Work) -> CaseRules:
 
 
 def delete_case_rule(request: DeleteCaseRule, work: Work) -> CaseRules:
-    """Retire a rule's current version. Raises RuleNotFound."""
     rule = _find(_lock_rules(work), request.rule_id)
     rule.retired_at = work.now
     work.record("case_rule_deleted", chain=_chain(rule), facts=rule.ref.model_dump())

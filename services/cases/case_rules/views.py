@@ -20,7 +20,6 @@ from services.chassis.db.work import Work
 
 
 def current_rules(work: Work) -> CaseRules:
-    """Build the list of the utility's current rules."""
     setup = store.load_setup(work.session, work.actor.utility, work.now)
     rules = store.list_current(work.session, work.actor.utility)
     return CaseRules(

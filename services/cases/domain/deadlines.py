@@ -202,7 +202,6 @@ def draft_expires_at(edited_at: datetime, warned_at: datetime | None) -> datetim
 
 
 def local_day(instant: datetime) -> date:
-    """Return the local date in Oslo."""
     return instant.astimezone(OSLO).date()
 
 

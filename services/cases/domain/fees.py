@@ -14,7 +14,6 @@ def case_item(code: str) -> str:
 
 
 def order_item(kind: str) -> str:
-    """Return the price list's item for a kind of order."""
     return f"order:{kind}"
 
 

@@ -53,7 +53,6 @@ class Interval:
 
 
 def crews_for(rules: OrderRules, zone: str, kind: OrderKind) -> list[Crew]:
-    """Return the zone's crews that handle the given kind of order."""
     return [
         crew for crew in rules.crews if crew.zone == zone and (not crew.kinds or kind in crew.kinds)
     ]

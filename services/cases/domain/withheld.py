@@ -46,7 +46,6 @@ class Withheld(BaseModel):
     passages: frozenset[str] = frozenset()
 
     def hides_answer(self, field: str, value: Any) -> bool:
-        """Return whether this value of the field is withheld."""
         return value in self.answers.get(field, ())
 
     def hides_text(self, text: str) -> bool:

@@ -38,9 +38,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import start_of_day
 
 
-def get_price_list(request: GetPriceList, work: Work) -> PriceList:
-    """Return every item with its prices."""
-    del request
+def get_price_list(_request: GetPriceList, work: Work) -> PriceList:
     return _price_list(work)
 
 

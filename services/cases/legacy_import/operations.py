@@ -84,20 +84,17 @@ def _cells_by_field(request: StageLegacyCases) -> Iterator[tuple[int, dict[Legac
 
 
 def get_legacy_columns(request: GetLegacyColumns, work: Work) -> ColumnSpec:
-    """Return the columns that an import file may have."""
     del work
     del request
     return column_spec()
 
 
-def get_legacy_import(request: GetLegacyImport, work: Work) -> LegacyImport:
+def get_legacy_import(_request: GetLegacyImport, work: Work) -> LegacyImport:
     """Return the status of the import, with freshly computed counts."""
-    del request
     return _view(work)
 
 
 def list_legacy_rows(request: ListLegacyRows, work: Work) -> LegacyRows:
-    """List staged rows in file order."""
     rows, following = imports.list_page(work.session, work.actor.utility, request)
     return LegacyRows(items=[row.view() for row in rows], next=following)
 
@@ -145,7 +142,6 @@ def bring_over_legacy_cases(request: BringOverLegacyCases, work: Work) -> Legacy
 
 
 def discard_legacy_rows(request: DiscardLegacyRows, work: Work) -> Nothing:
-    """Delete the staged rows that have no case; imported cases remain."""
     imports.discard(work.session, work.actor.utility, request.upload)
     work.record("legacy_rows_discarded", chain=_chain(work), facts={})
     return Nothing()

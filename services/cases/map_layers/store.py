@@ -32,7 +32,6 @@ _MEASURE = text(
 
 
 def list_layers(session: Session, utility: str) -> Sequence[MapLayer]:
-    """Return a utility's layers by name."""
     found = select(MapLayer).where(MapLayer.utility == utility).order_by(MapLayer.name)
     return session.scalars(found).all()
 

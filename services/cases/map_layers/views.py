@@ -36,7 +36,6 @@ def view(layer: MapLayer) -> MapLayerView:
 
 
 def listed(layers: Iterable[MapLayer]) -> MapLayers:
-    """Return the list of layers."""
     return MapLayers(items=[view(layer) for layer in layers])
 
 

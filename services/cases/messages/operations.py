@@ -34,9 +34,7 @@ def list_messages(request: ListMessages, work: Work) -> Dialogue:
 
 
 @autocommit
-def list_colleagues(request: ListColleagues, work: Work) -> Colleagues:
-    """List the colleagues whom the caller can mention in a note."""
-    del request
+def list_colleagues(_request: ListColleagues, work: Work) -> Colleagues:
     return Colleagues(items=store.list_colleagues(work.session, work.actor))
 
 

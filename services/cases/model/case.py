@@ -213,7 +213,6 @@ class Case(Base):
 
     @property
     def has_decision(self) -> bool:
-        """Whether a decision is in force."""
         return self.decision is not None
 
     @property

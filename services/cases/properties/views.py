@@ -146,7 +146,6 @@ def _number(answer: object) -> float | None:
 
 
 def orders(session: Session, cases: Sequence[TypedCase]) -> list[PropertyOrder]:
-    """Return the cases' orders."""
     links = {case.row.id: case.link for case in cases}
     return [
         PropertyOrder(

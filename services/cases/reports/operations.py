@@ -58,7 +58,6 @@ def get_case_report(request: GetCaseReport, work: Work) -> CaseReport:
 
 
 def get_case_timings(request: GetCaseTimings, work: Work) -> CaseTimings:
-    """Return the dates and durations of those of the cases that the caller may see."""
     return CaseTimings(items=timings.of_cases(work, request.case_ids))
 
 

@@ -31,7 +31,6 @@ MOBILE_FIELD = "responsible_mobile"
 
 @autocommit
 def list_work_nearby(request: ListWorkNearby, work: Work) -> WorkNearby:
-    """List the open trenches, today's shut-offs and recent surveys near a position."""
     at, distance = Corner(lat=request.lat, lon=request.lon), attrgetter("metres", "case.case_id")
     return WorkNearby(
         radius=rules.RADIUS,

@@ -39,7 +39,6 @@ OPTIONS: dict[TextKind, set[str]] = {
 
 
 def list_standard_texts(request: ListStandardTexts, work: Work) -> StandardTexts:
-    """List the utility's standard texts. Raises NoSuchCaseType."""
     texts = standard_texts.list_all(work.session, work.actor.utility)
     if request.type:
         case_type = case_types.get_newest(work.session, work.actor.utility, request.type, work.now)
@@ -50,13 +49,11 @@ def list_standard_texts(request: ListStandardTexts, work: Work) -> StandardTexts
 
 
 def get_standard_text(request: GetStandardText, work: Work) -> StandardTextView:
-    """Return a standard text. Raises StandardTextNotFound."""
     text = standard_texts.get(work.session, work.actor.utility, request.text_id)
     return standard_texts.view(text)
 
 
 def add_standard_text(request: AddStandardText, work: Work) -> StandardTextView:
-    """Add a standard text. Raises InvalidRequest."""
     text = _validated(work, request, text_id=new_id(), kind=request.kind)
     standard_texts.save(work.session, work.actor.utility, text)
     work.record("standard_text_added", chain=_chain(work), facts=_facts(text))
@@ -78,7 +75,6 @@ def change_standard_text(request: ChangeStandardText, work: Work) -> StandardTex
 
 
 def retire_standard_text(request: RetireStandardText, work: Work) -> StandardTextView:
-    """Stop offering a text. Raises StandardTextNotFound, LegalBasisNeeded."""
     text = _locked(work, request.text_id).model_copy(update={"retired": True})
     _replace(work, text)
     work.record("standard_text_retired", chain=_chain(work), facts=_facts(text))
@@ -86,7 +82,6 @@ def retire_standard_text(request: RetireStandardText, work: Work) -> StandardTex
 
 
 def restore_standard_text(request: RestoreStandardText, work: Work) -> StandardTextView:
-    """Offer a retired text again. Raises StandardTextNotFound."""
     text = _locked(work, request.text_id).model_copy(update={"retired": False})
     _replace(work, text)
     work.record("standard_text_restored", chain=_chain(work), facts=_facts(text))

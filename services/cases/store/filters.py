@@ -72,7 +72,6 @@ class Shape(NamedTuple):
 
 
 def shape_of(actor: Actor, wanted: ListCases) -> Shape:
-    """Return the shape of the actor's list with these filters."""
     return Shape(
         side=access.side_of(actor),
         shared=wanted.shared,

@@ -65,7 +65,6 @@ def start_imported(session: Session, case: Case, sequence: int, at: datetime, to
 
 
 def delete_of(session: Session, case_ids: Sequence[str]) -> None:
-    """Delete the rounds of the given cases."""
     session.execute(delete(HandlingRound).where(HandlingRound.case_id.in_(case_ids)))
 
 

@@ -98,7 +98,6 @@ def get_firm(session: Session, firm_id: str, utility: str) -> KnownFirm:
 
 
 def is_training_utility(session: Session, utility: str) -> bool:
-    """Return whether the utility is a training utility."""
     training = select(KnownUtility.training).where(KnownUtility.utility == utility)
     return bool(session.scalar(training))
 

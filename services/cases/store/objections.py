@@ -83,7 +83,6 @@ def list_by_case(
 
 
 def kinds_by_case(work: Work, case_ids: Sequence[str]) -> dict[str, list[ObjectionKind]]:
-    """Return the kinds of objection of each case in a list."""
     found = list_by_case(work.session, work.actor, case_ids)
     return {case_id: kinds_of(found[case_id]) for case_id in case_ids}
 

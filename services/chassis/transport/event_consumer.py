@@ -105,5 +105,4 @@ class ExpressConsumer(EventConsumer):
     """
 
     def queue_name(self) -> str:
-        """Return the name of the service's express queue."""
         return topology.express_queue(self.container.service_name)

@@ -114,7 +114,6 @@ class RawQueueConsumer(QueueConsumer):
         self._settle(message, message.ack)
 
     def requeue_message(self, message: Any) -> None:
-        """Return a message to its queue."""
         self._settle(message, message.requeue)
 
     def reject_message(self, message: Any) -> None:

@@ -19,7 +19,6 @@ DELIVERY_LIMIT = 20
 
 
 def rpc_queue(service: str) -> str:
-    """Return the name of a service's RPC queue."""
     return f"rpc-{service}"
 
 

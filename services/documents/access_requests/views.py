@@ -20,7 +20,6 @@ from services.documents.model import AccessRequest
 
 
 def row_of(request: AccessRequest, now: datetime) -> AccessRequestRow:
-    """Return a request's view without its documents."""
     due_at = end_of_day(request.due_on)
     return AccessRequestRow(
         **_details(request),

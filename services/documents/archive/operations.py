@@ -41,9 +41,7 @@ from services.documents.settings import documents_settings
 from services.documents.store import cases, documents
 
 
-def get_archive_settings(request: GetArchiveSettings, work: Work) -> ArchiveSettingsView:
-    """Return the utility's hand-over settings."""
-    del request
+def get_archive_settings(_request: GetArchiveSettings, work: Work) -> ArchiveSettingsView:
     return _settings_view(work.session.get(ArchiveSettings, work.actor.utility))
 
 
@@ -71,7 +69,6 @@ def set_archive_settings(request: SetArchiveSettings, work: Work) -> ArchiveSett
 
 
 def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
-    """List the hand-overs that need attention. Raises InvalidRequest."""
     utility, after = work.actor.utility, (cursors.read(request.cursor, 1) or [""])[0]
     found = desk.list_needing_attention(work.session, utility, work.now, after, request.limit + 1)
     items, following = paginate(found, request.limit, lambda last: cursors.write(last.document_id))
@@ -80,7 +77,6 @@ def list_handovers(request: ListHandovers, work: Work) -> HandoverPage:
 
 @autocommit
 def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
-    """Return a case's and its entries' numbers in the archive. Raises CaseUnknown."""
     cases.find(work.session, work.actor, request.case_id)
     known = archive_cases.find_number(work.session, request.case_id)
     items = desk.list_for_case(work.session, request.case_id)
@@ -88,10 +84,6 @@ def get_case_archive(request: GetCaseArchive, work: Work) -> CaseArchive:
 
 
 def resend_handover(request: ResendHandover, work: Work) -> ArchiveHandover:
-    """Send an entry again now.
-
-    Raises DocumentNotFound, NotQueued, AlreadyFiled, NotSendable.
-    """
     row = _lock_unfiled(work, request.document_id)
     if row.cause in MANUAL_CAUSES:
         raise NotSendable
@@ -101,19 +93,13 @@ def resend_handover(request: ResendHandover, work: Work) -> ArchiveHandover:
     return desk.view(work.session, row.document_id)
 
 
-def resend_handovers(request: ResendHandovers, work: Work) -> Requeued:
-    """Send every refused or long-unanswered entry again."""
-    del request
+def resend_handovers(_request: ResendHandovers, work: Work) -> Requeued:
     count = desk.requeue_all(work.session, work.actor.utility, work.now)
     work.record("archive_all_resent", chain=f"archive:{work.actor.utility}", facts={"count": count})
     return Requeued(count=count)
 
 
 def confirm_handover(request: ConfirmHandover, work: Work) -> ArchiveHandover:
-    """Record that a person has filed the entry, or made its change, in the archive.
-
-    Raises DocumentNotFound, NotQueued, AlreadyFiled, InvalidRequest.
-    """
     row = _lock_unfiled(work, request.document_id)
     number = rules.parse_number(request.archive_number)
     is_optional = row.filed_at is not None or row.cause == "withdrawn"

@@ -15,7 +15,6 @@ from services.documents.store import documents, letters
 
 
 def compare_survey(request: CompareSurvey, work: Work) -> SurveyComparison:
-    """Compare the delivered surveys with the permit. Raises Busy."""
     basis = request.basis
     readable = _readable(work, basis)
     rows = {document_id: readable.get(document_id) for document_id in basis.survey_ids}

@@ -96,7 +96,6 @@ def allowed_format(filename: str, kind: str) -> str | None:
 
 
 def allowed_extensions(kind: str) -> list[str]:
-    """Return the file extensions allowed for a document kind."""
     return [e for name in allowed_formats(kind) for e in table().formats[name].extensions]
 
 

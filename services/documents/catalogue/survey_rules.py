@@ -30,5 +30,4 @@ def table() -> dict[str, SurveyRule]:
 
 
 def rule_for(case_type: str) -> SurveyRule:
-    """Return the survey rule of a case type, or the default rule."""
     return table().get(case_type, table()[ANY_TYPE])

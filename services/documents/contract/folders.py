@@ -11,12 +11,10 @@ _PUBLIC = "public:"
 
 
 def firm_folder(firm_id: str, utility: str) -> str:
-    """Return the id of the folder for a firm's own documents at a utility."""
     return f"{_FIRM}{firm_id}@{utility}"
 
 
 def is_firm_folder(case_id: str) -> bool:
-    """Return whether the id denotes a firm's folder."""
     return case_id.startswith(_FIRM)
 
 

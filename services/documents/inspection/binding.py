@@ -116,11 +116,9 @@ class _Window(io.RawIOBase):
         self._file, self._part, self._at = file, part, 0
 
     def readable(self) -> bool:
-        """Return True."""
         return True
 
     def seekable(self) -> bool:
-        """Return True."""
         return True
 
     def seek(self, offset: int, whence: int = os.SEEK_SET) -> int:

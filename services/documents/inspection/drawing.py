@@ -90,7 +90,6 @@ class _PdfBackend(BackendInterface):
         self.draw_solid_lines([(pos, pos)], properties)
 
     def draw_line(self, start: Vec2, end: Vec2, properties: BackendProperties) -> None:
-        """Draw a line segment."""
         self.draw_solid_lines([(start, end)], properties)
 
     def draw_solid_lines(
@@ -109,7 +108,6 @@ class _PdfBackend(BackendInterface):
         self.drawn.append(f"{_colour(properties)} rg {' '.join(map(_outline, paths))} f*")
 
     def draw_filled_polygon(self, points: BkPoints2d, properties: BackendProperties) -> None:
-        """Fill a polygon."""
         first, *others = points.vertices()
         sides = " ".join(f"{_at(each)} l" for each in others)
         self.drawn.append(f"{_colour(properties)} rg {_at(first)} m {sides} f*")

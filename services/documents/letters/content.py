@@ -46,7 +46,6 @@ class LetterContent(BaseModel):
 
     @property
     def title_key(self) -> str:
-        """The translation key of the letter's title."""
         return f"{self.kind}.title"
 
     @property

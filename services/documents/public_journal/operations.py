@@ -33,15 +33,12 @@ LONGEST_PERIOD = timedelta(days=366)
 
 
 def get_public_journal_settings(
-    request: GetPublicJournalSettings, work: Work
+    _request: GetPublicJournalSettings, work: Work
 ) -> PublicJournalSettings:
-    """Return which entries the caller's utility publishes."""
-    del request
     return _settings(work.session.get(PublicJournal, work.actor.utility))
 
 
 def set_public_journal(request: SetPublicJournal, work: Work) -> PublicJournalSettings:
-    """Switch the public journal on or off. Raises Overtaken."""
     utility = work.actor.utility
     stored = work.session.get(PublicJournal, utility, with_for_update=True)
     before = _settings(stored)

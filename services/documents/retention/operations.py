@@ -24,14 +24,11 @@ from services.documents.model import RetentionRule
 from services.documents.retention import store
 
 
-def list_retention_rules(request: ListRetentionRules, work: Work) -> RetentionRules:
-    """List the proposals and rules in force."""
-    del request
+def list_retention_rules(_request: ListRetentionRules, work: Work) -> RetentionRules:
     return _rules(work)
 
 
 def propose_retention_rule(request: ProposeRetentionRule, work: Work) -> RetentionRules:
-    """Propose a rule in place of the type's earlier proposal."""
     _lock_rules(work)
     _end_current(work, request.type, approved=False)
     rule = RetentionRule(

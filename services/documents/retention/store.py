@@ -115,7 +115,6 @@ def list_due(
 
 
 def list_sources(session: Session, case_id: str) -> list[str]:
-    """List the sources of the case's records."""
     sources = session.scalars(select(Document.source).where(Document.case_id == case_id))
     return sorted(filter(None, sources))
 

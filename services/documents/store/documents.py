@@ -177,7 +177,6 @@ def is_content_used(session: Session, sha256: str) -> bool:
 
 
 def is_accepted() -> ColumnElement[bool]:
-    """Filter to accepted documents."""
     return Document.state == "accepted"
 
 
@@ -288,6 +287,5 @@ def lock_ended_shieldings(session: Session, now: datetime) -> Sequence[tuple[Shi
 
 
 def count_quarantined(session: Session) -> int:
-    """Count the files in quarantine."""
     waiting = select(func.count()).select_from(Document).where(Document.state == "quarantined")
     return session.scalar(waiting) or 0

@@ -40,7 +40,6 @@ def staging_file() -> BinaryIO:
 
 
 def staging_folder() -> tempfile.TemporaryDirectory[str]:
-    """Return a temporary directory in the staging folder."""
     folder = documents_settings().staging_dir
     folder.mkdir(parents=True, exist_ok=True)
     return tempfile.TemporaryDirectory(dir=folder)

@@ -105,7 +105,6 @@ def lock_unwritten(session: Session, job_id: str) -> LetterJob | None:
 
 
 def language_and_sender(session: Session, firm_id: str, utility_id: str) -> tuple[Language, str]:
-    """Return the firm's letter language and the utility's name."""
     firm, utility = session.get(Firm, firm_id), session.get(Utility, utility_id)
     return as_language(firm.language if firm else ""), utility.name if utility else ""
 

@@ -149,7 +149,6 @@ def invitation_row(work: Work, invitation: Invitation) -> InvitationRow:
 
 
 def organisation_name(work: Work, invitation: Invitation) -> str:
-    """Return the name of the firm or utility that the invitation is for."""
     if invitation.firm_id is None:
         return utilities.get(work.session, invitation.utility).name
     return firms.get(work.session, invitation.firm_id, invitation.utility)[1].name

@@ -28,7 +28,6 @@ def state_of_invitation(
     expires_at: datetime,
     at: datetime,
 ) -> InvitationState:
-    """Return an invitation's state at the given time."""
     if accepted:
         return "accepted"
     if withdrawn:

@@ -47,10 +47,6 @@ def create_api_key(request: CreateApiKey, work: Work) -> NewApiKey:
 
 
 def create_utility_key(request: CreateUtilityKey, work: Work) -> NewApiKey:
-    """Create an API key for the utility and notify its administrators.
-
-    Raises TooManyApiKeys.
-    """
     utilities.get(work.session, work.actor.utility, lock=True)  # serialises the limit check
     return _create(request, work, None)
 
@@ -88,7 +84,6 @@ def _create(request: CreateApiKey | CreateUtilityKey, work: Work, firm_id: str |
 
 
 def list_api_keys(_request: ListApiKeys, work: Work) -> ApiKeys:
-    """List the firm's active API keys at the current utility."""
     found = store.for_owner(work.session, work.actor.firm_id, work.actor.utility, work.now)
     return ApiKeys(items=[_key_view(key, work.now) for key in found])
 
@@ -102,13 +97,11 @@ def revoke_api_key(request: RevokeApiKey, work: Work) -> Nothing:
 
 
 def list_utility_keys(_request: ListUtilityKeys, work: Work) -> ApiKeys:
-    """List the utility's own active API keys."""
     found = store.for_owner(work.session, None, work.actor.utility, work.now)
     return ApiKeys(items=[_key_view(key, work.now) for key in found])
 
 
 def revoke_utility_key(request: RevokeUtilityKey, work: Work) -> Nothing:
-    """Revoke one of the utility's own keys. Raises ApiKeyNotFound (also a firm's)."""
     return _revoke(work, request.key_id, None)
 
 

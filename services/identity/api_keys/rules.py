@@ -39,10 +39,8 @@ def role_of(scopes: Iterable[str]) -> FirmRole:
 
 
 def roles_of_firm_key(scopes: Collection[str]) -> frozenset[str]:
-    """Return the roles of a firm's API key."""
     return frozenset({role_of(scopes), *([WEBHOOK_MANAGER] if "webhooks:manage" in scopes else [])})
 
 
 def roles_of_utility_key(scopes: Iterable[str]) -> frozenset[str]:
-    """Return the roles of an API key of the utility's own."""
     return frozenset(UTILITY_KEY_ROLES[scope] for scope in scopes)

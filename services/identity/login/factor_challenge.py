@@ -47,7 +47,6 @@ class FactorChallenge:
 
     @classmethod
     def of_login(cls, work: Work, attempt: LoginAttempt, person: Person) -> Self:
-        """Create the challenge for a login attempt."""
         return cls(
             work=work,
             purpose="login",
@@ -77,7 +76,6 @@ class FactorChallenge:
 
     @property
     def phone_code(self) -> PhoneCode:
-        """The SMS code for this challenge."""
         cause: sends.Cause = "named" if self.enrolling else "owner"
         return PhoneCode(
             work=self.work,

@@ -180,7 +180,6 @@ class PasskeyExchange:
 
 
 def relying_party(portal: Portal) -> str:
-    """Return the portal's relying party id."""
     return urlsplit(identity_settings().url_of(portal)).hostname or ""
 
 

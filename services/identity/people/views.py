@@ -24,7 +24,6 @@ Q = TypeVar("Q", bound=QualificationEvent)
 
 
 def user_row(user: FirmUser) -> UserRow:
-    """Build a firm user's row for the administration list."""
     person = user.person
     return UserRow(
         person_id=person.person_id,
@@ -42,7 +41,6 @@ def user_row(user: FirmUser) -> UserRow:
 
 
 def staff_row(member: StaffMember) -> StaffRow:
-    """Build a staff member's row for the administration list."""
     person = member.person
     return StaffRow(
         person_id=person.person_id,

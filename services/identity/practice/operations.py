@@ -49,20 +49,16 @@ def open_practice(request: OpenPractice, work: Work) -> PracticeDoor:
 
 
 def enter_practice(request: EnterPractice, work: Work) -> OpenedSession:
-    """Exchange a ticket for a session as a fictional user of the sandbox. Raises LoginExpired."""
     login = PendingLogin.resume(work, request.ticket, "practice")
     return login.open_session(request.caller, "practice")
 
 
-def count_practices(request: CountPractices, work: Work) -> PracticeCount:
-    """Count the active practice sandboxes of this utility's users."""
-    del request
+def count_practices(_request: CountPractices, work: Work) -> PracticeCount:
     return PracticeCount(count=practices.count(work.session, work.actor.utility))
 
 
-def end_practices(request: EndPractices, work: Work) -> PracticeCount:
+def end_practices(_request: EndPractices, work: Work) -> PracticeCount:
     """End all practice sandboxes of this utility's users; they are erased later."""
-    del request
     ended = practices.lock_active(work.session, came_from=work.actor.utility)
     for each in ended:
         close_practice(work, each)

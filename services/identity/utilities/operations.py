@@ -44,9 +44,8 @@ from services.identity.settings import default_inactivity
 from services.identity.store import utilities
 
 
-def list_utilities(request: ListUtilities, work: Work) -> Utilities:
+def list_utilities(_request: ListUtilities, work: Work) -> Utilities:
     """List utilities by name, with the training utility last."""
-    del request
     return Utilities(items=[utility_view(row) for row in utilities.list_all(work.session)])
 
 
@@ -86,7 +85,6 @@ def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
 
 
 def set_logo(request: SetLogo, work: Work) -> UtilityView:
-    """Set or remove the utility's logo. Raises NotAPicture, Overtaken."""
     picture = request.picture or None
     if picture is not None and media_type_of(picture) is None:
         raise NotAPicture
@@ -127,9 +125,8 @@ def set_two_factor_policy(request: SetTwoFactorPolicy, work: Work) -> TwoFactorP
     return policy
 
 
-def get_inactivity_times(request: GetInactivityTimes, work: Work) -> InactivityView:
+def get_inactivity_times(_request: GetInactivityTimes, work: Work) -> InactivityView:
     """Return the utility's account inactivity periods, or the defaults if it has set none."""
-    del request
     return _inactivity_view(utilities.get(work.session, work.actor.utility))
 
 
@@ -150,9 +147,8 @@ def set_inactivity_times(request: SetInactivityTimes, work: Work) -> InactivityV
     return _inactivity_view(utility)
 
 
-def get_remember_policy(request: GetRememberPolicy, work: Work) -> RememberPolicyView:
+def get_remember_policy(_request: GetRememberPolicy, work: Work) -> RememberPolicyView:
     """Return the utility's period for remembered devices, or the default if it has set none."""
-    del request
     return RememberPolicyView(days=utilities.remember_days(work.session, work.actor.utility))
 
 
@@ -180,7 +176,6 @@ def get_legal_notices(request: GetLegalNotices, work: Work) -> LegalNoticesView:
 
 
 def set_legal_notices(request: SetLegalNotices, work: Work) -> LegalNoticesView:
-    """Replace the utility's legal notices. Raises Overtaken."""
     utility = utilities.get(work.session, work.actor.utility, lock=True)
     request.ensure_newest(_legal_notices_view(utility).version)
     utility.legal_notices = request.model_dump(mode="json", exclude={"seen"})

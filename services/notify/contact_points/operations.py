@@ -29,9 +29,6 @@ def list_contacts(request: ListContacts, work: Work) -> ContactPoints:
 
 
 def configure_contact(request: ConfigureContact, work: Work) -> Nothing:
-    """Set a contact point from a configuration file, unless it was edited or removed in the
-    portal.
-    """
     point = request.contact
     if store.configure(work.session, utility=request.utility, **point.model_dump()):
         work.record(

@@ -296,7 +296,6 @@ class LockedDelivery:
             self.advance(early.state, early.error)
 
     def _store_provider_id(self, number: int, provider_id: str) -> None:
-        """Store the provider's id on the delivery and on the attempt."""
         self.row.provider_id = provider_id
         deliveries.note_attempt(self.work.session, self.row.id, number, provider_id=provider_id)
 

@@ -7,10 +7,8 @@ from services.notify.contract.roles import NOTICE_AUTHORS
 
 
 def is_editor(actor: Actor, utility: str) -> bool:
-    """Return whether the actor is an editor at the utility."""
     return actor.audience == "operator" and actor.has("editor") and actor.utility == utility
 
 
 def may_write_notices(actor: Actor, utility: str) -> bool:
-    """Return whether the actor may write the utility's public notices."""
     return actor.audience == "operator" and actor.has(*NOTICE_AUTHORS) and actor.utility == utility

@@ -126,7 +126,6 @@ def staff_with(session: Session, utility: str, roles: Sequence[str]) -> list[Rec
 
 
 def approved_firms(session: Session, utility: str) -> list[Recipient]:
-    """Return the utility's approved firms as recipients."""
     approved = select(FirmStanding.firm_id).where(
         FirmStanding.utility == utility, FirmStanding.status == "approved"
     )

@@ -44,7 +44,6 @@ Rounds = Mapping[tuple[str, int], Sequence[EscalationStep]]
 
 
 def new_incident(work: Work, report: EmergencyReport) -> Incident:
-    """Return a new, unsaved incident for a report."""
     return Incident(
         reference=report.reference,
         utility=report.utility,

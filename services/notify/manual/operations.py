@@ -41,7 +41,6 @@ def list_manual_chapters(request: ListManualChapters, work: Work) -> ManualChapt
 
 
 def list_manual_versions(request: ListManualVersions, work: Work) -> ManualVersions:
-    """List a chapter's versions with author and time."""
     found = store.versions(work.session, work.actor.utility, request.slug)
     return ManualVersions(items=[ManualVersion(**_facts(each)) for each in found])
 
@@ -81,9 +80,7 @@ def note_manual_question(request: NoteManualQuestion, work: Work) -> Nothing:
     return Nothing()
 
 
-def list_manual_questions(request: ListManualQuestions, work: Work) -> ManualQuestions:
-    """List the searches that found nothing, for an editor."""
-    del request
+def list_manual_questions(_request: ListManualQuestions, work: Work) -> ManualQuestions:
     found = store.questions(work.session, work.actor.utility)
     return ManualQuestions(
         items=[

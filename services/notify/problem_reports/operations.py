@@ -38,7 +38,6 @@ SHOWN_AFTER_FIX = timedelta(days=14)
 
 
 def report_issue(request: ReportIssue, work: Work) -> IssueProgress:
-    """Store a problem report and notify the administrators."""
     actor = work.actor
     names = filter(None, (actor.name, actor.firm_name))
     email = "" if actor.user_id else request.email or ""
@@ -93,7 +92,6 @@ def list_issues(request: ListIssues, work: Work) -> IssueList:
 
 
 def get_issue(request: GetIssue, work: Work) -> IssueView:
-    """Return a problem report with its duplicates. Raises IssueNotFound."""
     return _view(work, _find(work, request.reference))
 
 

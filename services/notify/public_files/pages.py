@@ -42,7 +42,6 @@ def publish_files_changed(
 
 
 def remove_all(work: Work, shown_on: str) -> None:
-    """Remove all files of a deleted page."""
     files = store.of_page(work.session, work.actor.utility, shown_on)
     for file, _ in files:
         work.session.delete(file)

@@ -48,7 +48,6 @@ RULES: Mapping[PublicNoticeKind, Rule] = {
 
 
 def follow_ups(kind: PublicNoticeKind) -> list[PublicNoticeKind]:
-    """Return the kinds of notice that can follow this kind."""
     return [each for each, rule in RULES.items() if kind in rule.follows]
 
 

@@ -42,7 +42,6 @@ def state(seminar: Seminar, slots: Sequence[SeminarSlot], now: datetime) -> Semi
 
 
 def row(seminar: Seminar, slots: Sequence[SeminarSlot], now: datetime) -> SeminarRow:
-    """Return a seminar as a list row."""
     return SeminarRow(
         slug=seminar.slug,
         title=seminar.title,

@@ -88,18 +88,15 @@ def create_webhook(request: CreateWebhook, work: Work) -> WebhookWithSecret:
 
 
 def list_webhooks(_request: ListWebhooks, work: Work) -> Webhooks:
-    """List the owner's webhooks."""
     found = store.list_of(work.session, work.actor)
     return Webhooks(items=[webhook_view(work.session, webhook) for webhook in found])
 
 
 def get_webhook(request: GetWebhook, work: Work) -> WebhookView:
-    """Return a webhook."""
     return webhook_view(work.session, store.get(work.session, work.actor, request.webhook_id))
 
 
 def delete_webhook(request: DeleteWebhook, work: Work) -> Nothing:
-    """Delete a webhook; the database deletes its deliveries."""
     webhook = _lock(work, request.webhook_id)
     work.record("webhook_deleted", **queue.audit_fields(webhook))
     work.session.delete(webhook)
@@ -130,7 +127,6 @@ def resume_webhook(request: ResumeWebhook, work: Work) -> WebhookView:
 
 
 def rotate_webhook_secret(request: RotateWebhookSecret, work: Work) -> WebhookWithSecret:
-    """Replace the secret, retaining the previous one for the overlap."""
     webhook, secret = _lock(work, request.webhook_id), rules.new_secret()
     webhook.sealed_previous, webhook.sealed_secret = webhook.sealed_secret, seal(secret)
     webhook.rotated_at = work.now

@@ -26,7 +26,6 @@ FOR_STAFF = {
 
 
 def add_changes(work: Work, webhook: Webhook, changes: Sequence[Change]) -> None:
-    """Queue the changes that the webhook subscribes to."""
     rows = []
     for change in changes:
         if not webhook.types or change.type in webhook.types:
@@ -40,7 +39,6 @@ def add_changes(work: Work, webhook: Webhook, changes: Sequence[Change]) -> None
 
 
 def add_test(work: Work, webhook: Webhook) -> WebhookDelivery:
-    """Queue a test message."""
     data = {"webhook_id": webhook.webhook_id}
     payload = {"type": rules.TEST, "timestamp": work.now.isoformat(), "data": data}
     delivery = WebhookDelivery(**_new_delivery(work, webhook, payload), sequence=0)

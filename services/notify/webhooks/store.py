@@ -34,7 +34,6 @@ def _is_approved(utility: Any, firm_id: Any) -> ColumnElement[bool]:
 
 
 def is_firm_approved(session: Session, actor: Actor) -> bool:
-    """Return whether the actor's firm is approved at its utility."""
     return bool(session.scalar(select(_is_approved(actor.utility, actor.firm_id))))
 
 

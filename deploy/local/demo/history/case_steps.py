@@ -163,7 +163,6 @@ class CaseSteps:
         self._move(completion.ApproveDocumentation, self.caseworker)
 
     def close(self) -> None:
-        """Close the case."""
         self._move(endings.CloseCase, self.caseworker)
 
     def question(self) -> None:

@@ -60,7 +60,6 @@ async def register(request: Request, caller: Handler) -> Response:
 
 @router.get("/innsyn/{request_id}/endre")
 async def show_details(request: Request, caller: Handler, request_id: str) -> Response:
-    """Show the form for correcting a request's details."""
     asked = await caller.call(GetAccessRequest(request_id=request_id))
     return await page(
         request,

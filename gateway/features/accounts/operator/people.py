@@ -52,7 +52,6 @@ async def show_users(
 async def show_firm_users(
     request: Request, caller: Registrar, firm_id: str, invitert: Invited = ""
 ) -> Response:
-    """List one firm's users and invitations."""
     firm, found, invitations = await asyncio.gather(
         caller.call(GetFirm(firm_id=firm_id)),
         caller.call(ListUsers(firm_id=firm_id, limit=100)),
@@ -71,7 +70,6 @@ async def show_firm_users(
 
 @router.get("/brukere/{firm_id}/{person_id}")
 async def show_user(request: Request, caller: Reader, firm_id: str, person_id: str) -> Response:
-    """Show one user of a firm."""
     found = (await caller.call(ListUsers(firm_id=firm_id, person_id=person_id))).items
     at = f"/brukere/{firm_id}/{person_id}"
     return await member_page(request, caller, found, at, get_args(FirmRole))
@@ -146,7 +144,6 @@ async def confirm_phone_release(
 
 @router.get("/ansatte/{person_id}")
 async def show_staff_member(request: Request, caller: StaffReader, person_id: str) -> Response:
-    """Show one staff member."""
     found = (await caller.call(ListStaff(person_id=person_id))).items
     return await member_page(request, caller, found, f"/ansatte/{person_id}", get_args(StaffRole))
 

@@ -34,7 +34,6 @@ async def show_contacts(request: Request, caller: Staff) -> Response:
 
 @router.get("/kontaktpunkter/soner/{code}")
 async def show_zone(request: Request, caller: EditorOrZone, code: str) -> Response:
-    """Show the form for a zone's contact details."""
     zones = {zone.code: zone for zone in (await caller.call(ListZones())).items}
     if code not in zones:
         raise PageNotFound
@@ -73,6 +72,5 @@ async def set_contact(request: Request, caller: EditorOrDuty, purpose: ContactPu
 @router.post("/kontaktpunkter/{purpose}/fjern")
 @on_refusal(show_contacts)
 async def remove_contact(request: Request, caller: Editor, purpose: ContactPurpose) -> Response:
-    """Remove a contact point."""
     await submit(request, caller, RemoveContact, purpose=purpose)
     return redirect("/kontaktpunkter")

@@ -32,7 +32,6 @@ Administrator = Annotated[Caller, access_to(SetRules)]
 
 @router.get("/administrasjon")
 async def show_menu(request: Request, caller: Staff) -> Response:
-    """Show the administration menu."""
     entries = administration_for(caller.actor)
     return await page(request, caller, "operator/administration.html", entries=entries)
 

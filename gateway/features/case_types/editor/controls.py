@@ -56,7 +56,6 @@ class Controls:
         return found
 
     def one_of(self, name: str, options: Collection[str]) -> str:
-        """Return the selected option."""
         value = self.form.text(name)
         if value not in options:
             self.refuse(name, "not_a_choice")

@@ -59,7 +59,6 @@ async def show_step(request: Request, caller: Administrator, code: str, steg: st
 @router.post("/katalog/{code}/rediger/steg")
 @on_refusal(show_step)
 async def save_step(request: Request, caller: Administrator, code: str, steg: str = "") -> Response:
-    """Save a step, or append a new one."""
     editing = await begin(request, caller, code)
     steps, controls = editing.content["steps"], editing.controls
     step = find(steps, "key", steg) or {"key": "", "fields": []}

@@ -28,7 +28,6 @@ def answerable(content: Part) -> list[FieldView]:
 
 
 def read_answers(content: Part, form: PostedForm) -> Values:
-    """Return the answers that were posted from the preview."""
     return {field.name: read_field(form, field) for field in answerable(content)}
 
 

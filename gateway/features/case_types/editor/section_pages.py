@@ -48,7 +48,6 @@ async def show_entry(request: Request, caller: Administrator, code: str) -> Resp
 @router.post("/katalog/{code}/rediger/innstilling")
 @on_refusal(show_entry)
 async def save_entry(request: Request, caller: Administrator, code: str) -> Response:
-    """Save, add or remove an entry."""
     editing = await begin(request, caller, code)
     found = _entry(request, await _sections(caller, editing.draft, editing.content))
     if found is None:

@@ -28,7 +28,6 @@ router = contractor_pages()
 @router.post("/saker/{case_id}/melding")
 @on_refusal(case_page, **dialogue.FIELDS)
 async def write_message(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Send a message to the utility."""
     await dialogue.send_message(request, caller, case_id)
     return redirect(f"/saker/{case_id}#meldinger-tittel")
 
@@ -45,7 +44,6 @@ async def remove_file(
 @router.post("/saker/{case_id}/trekk")
 @on_refusal(case_page)
 async def withdraw(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Withdraw the case."""
     reason = (await read_form(request)).text("reason")
     await submit(request, caller, WithdrawCase, case_id=case_id, reason=reason)
     return redirect(f"/saker/{case_id}")
@@ -94,7 +92,6 @@ async def appeal(request: Request, caller: Contractor, case_id: str) -> Response
 @router.post("/saker/{case_id}/trekk-klage")
 @on_refusal(case_page)
 async def withdraw_appeal(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Withdraw the appeal."""
     await submit(request, caller, WithdrawAppeal, case_id=case_id)
     return redirect(f"/saker/{case_id}#status")
 
@@ -111,7 +108,6 @@ async def report_start(request: Request, caller: Contractor, case_id: str) -> Re
 @router.post("/saker/{case_id}/foretak")
 @on_refusal(case_page)
 async def invite_firm(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Invite another firm to the case."""
     form = await read_form(request)
     values = {**form.texts("orgnr", "role"), "right": form.text("right", "read")}
     await submit(request, caller, InviteParty, case_id=case_id, **values)
@@ -139,7 +135,6 @@ async def take_contact(request: Request, caller: Contractor, case_id: str) -> Re
 @router.post("/saker/{case_id}/referanse")
 @on_refusal(case_page)
 async def set_own_reference(request: Request, caller: Contractor, case_id: str) -> Response:
-    """Set the firm's own reference for the case."""
     typed = (await read_form(request)).text("own_reference")
     await submit(request, caller, SetOwnReference, case_id=case_id, own_reference=typed)
     return redirect(f"/saker/{case_id}")

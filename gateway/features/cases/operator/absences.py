@@ -19,7 +19,6 @@ Approver = Annotated[Caller, access_to(ListAbsences)]
 
 @router.get("/fravar")
 async def show_absences(request: Request, caller: Approver) -> Response:
-    """List absences and show the form for a new one."""
     found = await caller.call(ListAbsences())
     today = clock.today().isoformat()
     return await page(request, caller, "operator/absences.html", found=found, today=today)
@@ -38,6 +37,5 @@ async def add_absence(request: Request, caller: Approver) -> Response:
 @router.post("/fravar/{person_id}/avslutt")
 @on_refusal(show_absences)
 async def end_absence(request: Request, caller: Approver, person_id: str) -> Response:
-    """End or cancel an approver's absence."""
     await submit(request, caller, EndAbsence, person_id=person_id)
     return redirect("/fravar")

@@ -19,13 +19,11 @@ router = shared_pages()
 
 @router.get("/tilgjengelighet")
 async def show_accessibility(request: Request, caller: Public) -> Response:
-    """Show the accessibility statement."""
     return await _text(request, caller, "tilgjengelighet", "shared/accessibility.html")
 
 
 @router.get("/personvern")
 async def show_privacy(request: Request, caller: Public) -> Response:
-    """Show the privacy statement."""
     return await _text(request, caller, "personvern", "shared/privacy_statement.html")
 
 

@@ -56,7 +56,6 @@ async def _board(
 
 @router.get("/skjermer")
 async def show_screens(request: Request, caller: ScreenManager) -> Response:
-    """List the wall screens and show the form for a new one."""
     return await _screens(request, caller)
 
 

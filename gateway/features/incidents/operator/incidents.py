@@ -64,7 +64,6 @@ async def _active_notices(caller: Caller, reference: str) -> list[IncidentNotice
 async def show_counts(
     request: Request, caller: Staff, period: Annotated[Period, Query()]
 ) -> Response:
-    """Show incident counts and response times for a period."""
     counted, problem = await period.count(caller, CountIncidents)
     template = "operator/incident_counts.html"
     return await page(request, caller, template, problem=problem, counted=counted)

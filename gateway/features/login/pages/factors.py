@@ -68,7 +68,6 @@ async def remove_app(request: Request, caller: SignedIn) -> Response:
 
 @router.get(PASSKEYS)
 async def show_passkeys(request: Request, caller: SignedIn) -> Response:
-    """List the user's passkeys and show the form for a new one."""
     await require_recent_step_up(caller)
     rows = await caller.call(ListPasskeys())
     return await page(request, caller, "shared/security/passkeys.html", passkeys=rows.items)
@@ -86,7 +85,6 @@ async def add_passkey(request: Request, caller: SignedIn) -> Response:
 @router.post(PASSKEYS + "/{passkey_id}/navn")
 @on_refusal(show_passkeys)
 async def rename_passkey(request: Request, caller: SignedIn, passkey_id: str) -> Response:
-    """Rename a passkey."""
     name = (await read_form(request)).text("new_name")
     await submit(request, caller, RenamePasskey, passkey_id=passkey_id, name=name)
     return redirect(PASSKEYS)
@@ -94,7 +92,6 @@ async def rename_passkey(request: Request, caller: SignedIn, passkey_id: str) ->
 
 @router.post(PASSKEYS + "/{passkey_id}/fjern")
 async def remove_passkey(request: Request, caller: SignedIn, passkey_id: str) -> Response:
-    """Remove a passkey."""
     await submit(request, caller, RemovePasskey, passkey_id=passkey_id)
     return redirect(f"{SECURITY}?gjort=passnokkel_fjernet")
 

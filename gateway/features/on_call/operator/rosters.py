@@ -125,7 +125,6 @@ async def answer_swap(
     swap_id: str,
     answer: Literal["accept", "decline", "withdraw"],
 ) -> Response:
-    """Accept, decline or withdraw a shift swap."""
     await submit(request, caller, AnswerSwap, swap_id=swap_id, answer=answer)
     return redirect(PAGE)
 

@@ -87,7 +87,6 @@ async def answer_opinion(
 async def withdraw_request(
     request: Request, caller: Caseworker, case_id: str, opinion_id: str
 ) -> Response:
-    """Withdraw an unanswered request."""
     await submit(request, caller, WithdrawOpinionRequest, case_id=case_id, opinion_id=opinion_id)
     return _to_case(case_id)
 

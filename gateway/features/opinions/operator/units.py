@@ -20,7 +20,6 @@ Administrator = Annotated[Caller, access_to(AddUnit)]
 
 @router.get("/enheter")
 async def show_units(request: Request, caller: Staff) -> Response:
-    """List the units, and show an administrator the form for a new one."""
     units = await caller.call(ListUnits())
     return await page(request, caller, "operator/units.html", units=units, unit=None)
 
@@ -28,14 +27,12 @@ async def show_units(request: Request, caller: Staff) -> Response:
 @router.post("/enheter")
 @on_refusal(show_units)
 async def add_unit(request: Request, caller: Administrator) -> Response:
-    """Add a unit."""
     await submit(request, caller, AddUnit, **_read_unit(await read_form(request)))
     return redirect("/enheter")
 
 
 @router.get("/enheter/{unit_id}")
 async def show_unit(request: Request, caller: Administrator, unit_id: str) -> Response:
-    """Show the form that edits a unit."""
     units = await caller.call(ListUnits())
     unit = next((each for each in units.items if each.unit_id == unit_id), None)
     if unit is None:
@@ -46,7 +43,6 @@ async def show_unit(request: Request, caller: Administrator, unit_id: str) -> Re
 @router.post("/enheter/{unit_id}")
 @on_refusal(show_unit)
 async def set_unit(request: Request, caller: Administrator, unit_id: str) -> Response:
-    """Update a unit."""
     await submit(request, caller, SetUnit, unit_id=unit_id, **_read_unit(await read_form(request)))
     return redirect("/enheter")
 
@@ -54,7 +50,6 @@ async def set_unit(request: Request, caller: Administrator, unit_id: str) -> Res
 @router.post("/enheter/{unit_id}/slett")
 @on_refusal(show_units)
 async def delete_unit(request: Request, caller: Administrator, unit_id: str) -> Response:
-    """Delete a unit."""
     await submit(request, caller, DeleteUnit, unit_id=unit_id)
     return redirect("/enheter")
 

@@ -52,7 +52,6 @@ async def show_seminars(
 
 @router.get("/fagdager/ny")
 async def show_new(request: Request, caller: Editor) -> Response:
-    """Show the form for a new seminar."""
     return await _show_form(request, caller, None)
 
 
@@ -92,7 +91,6 @@ async def decide(request: Request, caller: Editor, slug: str) -> Response:
 
 @router.get("/fagdager/{slug}/endre")
 async def show_plan(request: Request, caller: Editor, slug: str) -> Response:
-    """Show the form for editing a seminar."""
     return await _show_form(request, caller, await _find(caller, slug))
 
 

@@ -36,9 +36,7 @@ from services.chassis.db.work import Work
 from services.chassis.messages import FieldError
 
 
-def list_type_versions(request: ListTypeVersions, work: Work) -> TypeVersions:
-    """List the built-in and the utility's own case type versions, in catalogue order."""
-    del request
+def list_type_versions(_request: ListTypeVersions, work: Work) -> TypeVersions:
     session, utility = work.session, work.actor.utility
     newest = {
         case_type.definition.code: case_type
@@ -74,7 +72,6 @@ def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
 
 
 def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
-    """Validate case type YAML without publishing; return errors by line, changes and a preview."""
     try:
         case_type = CaseType(read_type(request.source))
     except CatalogueInvalid as invalid:
@@ -94,10 +91,6 @@ def check_type_version(request: CheckTypeVersion, work: Work) -> TypeReport:
 
 
 def publish_type_version(request: PublishTypeVersion, work: Work) -> TypeVersionRow:
-    """Publish case type YAML as a new version, used for new cases from `valid_from`.
-
-    Raises InstantPassed, CaseTypeInvalid.
-    """
     try:
         case_type = CaseType(read_type(request.source))
     except CatalogueInvalid as invalid:
@@ -189,10 +182,6 @@ def _version_row(work: Work, row: CaseTypeVersion, newest: CaseType | None) -> T
 
 
 def renew_draft(request: RenewDraft, work: Work) -> CaseView:
-    """Upgrade a draft to the newest version of its type; the timeline lists dropped answers.
-
-    Raises CaseNotFound, NotYourPart, RoleMissing, ActionNotOpen after submission, StaleVersion.
-    """
     draft = LockedDraft.load_for(work, request.case_id, "renew_draft")
     if request.version is not None:
         draft.ensure_version(request.version)

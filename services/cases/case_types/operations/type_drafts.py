@@ -57,9 +57,7 @@ class _Edited:
         return version_of({**self.current.source, "version": None})
 
 
-def list_type_drafts(request: ListTypeDrafts, work: Work) -> TypeDrafts:
-    """List the utility's stored drafts."""
-    del request
+def list_type_drafts(_request: ListTypeDrafts, work: Work) -> TypeDrafts:
     return TypeDrafts(
         items=[
             TypeDraftRow(
@@ -73,26 +71,21 @@ def list_type_drafts(request: ListTypeDrafts, work: Work) -> TypeDrafts:
     )
 
 
-def get_shared_parts(request: GetSharedParts, work: Work) -> SharedParts:
-    """Return the parts that the editor offers."""
-    del request
+def get_shared_parts(_request: GetSharedParts, work: Work) -> SharedParts:
     areas = map_objects.names_of_areas(work.session, work.actor.utility)
     return shared_parts().model_copy(update={"map_areas": areas})
 
 
 def get_type_draft(request: GetTypeDraft, work: Work) -> TypeDraft:
-    """Return a draft with its errors and changes. Raises NoSuchCaseType."""
     return _view(work, _load(work, request.code))
 
 
 def export_type_draft(request: ExportTypeDraft, work: Work) -> TypeDraftSource:
-    """Return a draft as YAML. Raises NoSuchCaseType."""
     draft = get_type_draft(GetTypeDraft(code=request.code), work)
     return TypeDraftSource(code=draft.code, source=to_yaml(draft.content))
 
 
 def start_type_draft(request: StartTypeDraft, work: Work) -> TypeDraft:
-    """Store the draft of a new case type. Raises CaseTypeInvalid."""
     session, utility = work.session, work.actor.utility
     type_drafts.lock(session, utility)
     title = _well_formed(work, request.content, "NEW").definition.title.get("nb", "")
@@ -102,7 +95,6 @@ def start_type_draft(request: StartTypeDraft, work: Work) -> TypeDraft:
 
 
 def save_type_draft(request: SaveTypeDraft, work: Work) -> Nothing:
-    """Replace a draft. Raises NoSuchCaseType, CaseTypeInvalid, Overtaken."""
     edited = _load(work, request.code, lock=True)
     request.ensure_newest(edited.version)
     row = edited.row or CaseTypeDraft(
@@ -115,7 +107,6 @@ def save_type_draft(request: SaveTypeDraft, work: Work) -> Nothing:
 
 
 def discard_type_draft(request: DiscardTypeDraft, work: Work) -> Nothing:
-    """Delete a draft. Raises NoSuchCaseType, Overtaken."""
     edited = _load(work, request.code, lock=True)
     request.ensure_newest(edited.version)
     if edited.row:
@@ -143,10 +134,6 @@ def try_type_draft(request: TryTypeDraft, work: Work) -> TypeTrial:
 
 
 def publish_type_draft(request: PublishTypeDraft, work: Work) -> TypeVersionRow:
-    """Publish a draft and delete it.
-
-    Raises NoSuchCaseType, CaseTypeInvalid, InstantPassed, Overtaken.
-    """
     edited = _load(work, request.code, lock=True)
     request.ensure_newest(edited.version if edited.row else None)
     if edited.row is None:

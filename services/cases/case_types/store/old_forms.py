@@ -24,7 +24,6 @@ def by_type(forms: list[OldForm]) -> dict[str, list[str]]:
 
 
 def replace(session: Session, utility: str, forms: list[OldForm]) -> None:
-    """Replace the utility's list of old forms."""
     values = {"old_forms": [form.model_dump() for form in forms]}
     session.execute(
         insert(CatalogueSetting)

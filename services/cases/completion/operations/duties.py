@@ -14,7 +14,6 @@ from services.chassis.db.work import Work
 
 
 def list_duties(request: ListDuties, work: Work) -> Duties:
-    """List the open permit obligations on visible cases, soonest due first."""
     found, following = duties.page(work, request)
     own = utility_rules.get(work.session, work.actor.utility)
     return Duties(items=[duty.view(case, own) for duty, case in found], next=following)

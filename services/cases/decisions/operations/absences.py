@@ -16,9 +16,7 @@ from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.norway import end_of_day, start_of_day
 
 
-def list_absences(request: ListAbsences, work: Work) -> Absences:
-    """List current and future absences, and the utility's approvers."""
-    del request
+def list_absences(_request: ListAbsences, work: Work) -> Absences:
     session, utility = work.session, work.actor.utility
     return Absences(
         items=[
@@ -29,7 +27,6 @@ def list_absences(request: ListAbsences, work: Work) -> Absences:
 
 
 def add_absence(request: AddAbsence, work: Work) -> Absences:
-    """Register an approver's absence and stand-in. Raises InvalidRequest."""
     session, utility = work.session, work.actor.utility
     absence = Absence(
         utility=utility,
@@ -48,7 +45,6 @@ def add_absence(request: AddAbsence, work: Work) -> Absences:
 
 
 def end_absence(request: EndAbsence, work: Work) -> Absences:
-    """End an approver's absence."""
     absences.remove(work.session, work.actor.utility, request.person_id)
     work.record("absence_ended", chain=f"absence:{request.person_id}", facts={})
     return list_absences(ListAbsences(), work)

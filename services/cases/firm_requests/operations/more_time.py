@@ -68,9 +68,7 @@ def answer_time_request(request: AnswerTimeRequest, work: Work) -> FirmRequestVi
     return steps.settle(case, asked, "granted" if request.grant else "refused", request.reason)
 
 
-def list_time_requests(request: ListTimeRequests, work: Work) -> FirmRequests:
-    """List the waiting requests for more time."""
-    del request
+def list_time_requests(_request: ListTimeRequests, work: Work) -> FirmRequests:
     return FirmRequests(items=store.list_for_time(work))
 
 

@@ -13,9 +13,7 @@ from services.chassis.db.work import Work, autocommit
 
 
 @autocommit
-def list_firm_requests(request: ListFirmRequests, work: Work) -> FirmRequests:
-    """List the requests by and to the caller's firm."""
-    del request
+def list_firm_requests(_request: ListFirmRequests, work: Work) -> FirmRequests:
     return FirmRequests(items=store.list_of_firm(work))
 
 

@@ -75,7 +75,6 @@ def _resolve_subject(work: Work, request: GrantExemption) -> tuple[FirmRef, Case
 
 
 def revoke_exemption(request: RevokeExemption, work: Work) -> Nothing:
-    """Revoke a freeze exemption immediately. Raises ExemptionNotFound."""
     exemption = exemptions.lock(work, request.exemption_id)
     exemption.revoked_at = work.now
     work.emit(

@@ -75,7 +75,6 @@ def change_freeze(request: ChangeFreeze, work: Work) -> FreezeView:
 
 
 def move_freeze(request: MoveFreeze, work: Work) -> FreezeView:
-    """Deprecated name of `change_freeze`."""
     return change_freeze(request, work)
 
 
@@ -100,9 +99,8 @@ def _publish(work: Work, window: FreezeWindow) -> FreezeView:
     return window.view(work.now)
 
 
-def list_freezes(request: ListFreezes, work: Work) -> FreezeWindows:
+def list_freezes(_request: ListFreezes, work: Work) -> FreezeWindows:
     """List the utility's freeze windows by start time, each with its exemptions."""
-    del request
     windows = freezes.list_windows(work.session, work.actor.utility)
     exempted = exemptions.list_for_freezes(work.session, [window.id for window in windows])
     return FreezeWindows(items=[window.view(work.now, exempted) for window in windows])

@@ -27,9 +27,7 @@ from services.chassis.messages import FieldError, InvalidRequest, Nothing
 TIME_TO_FINISH = timedelta(hours=1)
 
 
-def list_map_layers(request: ListMapLayers, work: Work) -> MapLayers:
-    """Return the utility's layers."""
-    del request
+def list_map_layers(_request: ListMapLayers, work: Work) -> MapLayers:
     return views.listed(store.list_layers(work.session, work.actor.utility))
 
 

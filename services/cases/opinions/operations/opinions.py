@@ -43,10 +43,6 @@ LONGEST_WAIT = timedelta(days=366)
 
 
 def request_opinion(request: RequestOpinion, work: Work) -> OpinionView:
-    """Ask a unit for its opinion, and notify its members.
-
-    Raises CaseNotFound, ActionNotOpen, InvalidRequest.
-    """
     case = cases.lock(work, request.case_id)
     if case.status in ENDED:
         raise ActionNotOpen(action="request_opinion", status=case.status, reason="status")
@@ -102,10 +98,6 @@ def answer_opinion(request: AnswerOpinion, work: Work) -> OpinionView:
 
 
 def withdraw_opinion_request(request: WithdrawOpinionRequest, work: Work) -> OpinionView:
-    """Withdraw an unanswered request, and notify the unit.
-
-    Raises CaseNotFound, OpinionNotFound, OpinionNotOpen.
-    """
     case = cases.lock(work, request.case_id)
     opinion = _get(work, case, request.opinion_id)
     _close(work, opinion, case)
@@ -113,9 +105,7 @@ def withdraw_opinion_request(request: WithdrawOpinionRequest, work: Work) -> Opi
     return opinions.view(work, opinion, case, ())
 
 
-def list_waiting_opinions(request: ListWaitingOpinions, work: Work) -> WaitingOpinions:
-    """List the requests that the caller must answer or is waiting for."""
-    del request
+def list_waiting_opinions(_request: ListWaitingOpinions, work: Work) -> WaitingOpinions:
     session, actor, own_units = work.session, work.actor, _own_units(work)
     return WaitingOpinions(
         to_answer=[_row(work, *each, own_units) for each in store.list_to_answer(session, actor)],
@@ -123,9 +113,7 @@ def list_waiting_opinions(request: ListWaitingOpinions, work: Work) -> WaitingOp
     )
 
 
-def count_waiting_opinions(request: CountWaitingOpinions, work: Work) -> OpinionCount:
-    """Count the requests that the caller must answer."""
-    del request
+def count_waiting_opinions(_request: CountWaitingOpinions, work: Work) -> OpinionCount:
     return OpinionCount(to_answer=store.count_to_answer(work.session, work.actor))
 
 

@@ -15,16 +15,13 @@ from services.chassis.ids import new_id
 from services.chassis.messages import FieldError, InvalidRequest
 
 
-def list_units(request: ListUnits, work: Work) -> Units:
-    """List the utility's units, and the staff who can be members."""
-    del request
+def list_units(_request: ListUnits, work: Work) -> Units:
     staff = store.list_eligible_staff(work.session, work.actor.utility)
     units = store.list_units(work.session, work.actor.utility)
     return Units(items=[_view(unit, staff) for unit in units], staff=staff)
 
 
 def add_unit(request: AddUnit, work: Work) -> UnitView:
-    """Add a unit. Raises InvalidRequest."""
     return _save(work, Unit(id=new_id(), utility=work.actor.utility), request)
 
 
@@ -40,7 +37,6 @@ def set_unit(request: SetUnit, work: Work) -> UnitView:
 
 
 def delete_unit(request: DeleteUnit, work: Work) -> Units:
-    """Delete a unit. Raises UnitNotFound, UnitHasOpenRequests."""
     unit = _lock(work, request.unit_id)
     if store.has_unanswered(work.session, unit):
         raise UnitHasOpenRequests

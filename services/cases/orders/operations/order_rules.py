@@ -12,9 +12,8 @@ from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 
 
-def get_order_rules(request: GetOrderRules, work: Work) -> OrderRules:
+def get_order_rules(_request: GetOrderRules, work: Work) -> OrderRules:
     """Return the utility's order rules, with catalogue defaults for any it has not set."""
-    del request
     return order_rules.get(work.session, work.actor.utility)
 
 

@@ -40,7 +40,6 @@ def replace_contact(request: ReplaceContact, work: Work) -> CaseView:
 
 
 def correct_party(request: CorrectParty, work: Work) -> CaseView:
-    """Change a party's role and access immediately. Raises CaseInvitationNotFound."""
     party, row = parties.lock(work, request.party_id)
     case = LockedCase(work, row)
     if row.submitted_at is None:

@@ -75,9 +75,8 @@ def invite_party(request: InviteParty, work: Work) -> CaseView:
     return case.view()
 
 
-def list_invitations(request: ListInvitations, work: Work) -> Invitations:
+def list_invitations(_request: ListInvitations, work: Work) -> Invitations:
     """List the firm's unanswered case invitations, newest first."""
-    del request
     invitations = parties.list_invitations(work.session, work.actor)
     return Invitations(items=[_invitation_view(party, case) for party, case in invitations])
 
@@ -176,9 +175,8 @@ def set_own_reference(request: SetOwnReference, work: Work) -> CaseView:
     return case.view()
 
 
-def list_former_cases(request: ListFormerCases, work: Work) -> FormerCases:
+def list_former_cases(_request: ListFormerCases, work: Work) -> FormerCases:
     """List the cases transferred from the firm, as they were at the transfer, latest first."""
-    del request
     previous = previous_firms.list_own(work.session, work.actor)
     return FormerCases(items=[_former_case(each) for each in previous])
 

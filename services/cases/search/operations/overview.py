@@ -32,17 +32,15 @@ from services.chassis.messages import Nothing
 
 
 @autocommit
-def get_overview(request: GetOverview, work: Work) -> Overview:
+def get_overview(_request: GetOverview, work: Work) -> Overview:
     """Return the overview counts, capped at 100, and the firm's next deadlines."""
-    del request
     waiting = [case_row(listed) for listed in overview.list_waiting(work)]
     return Overview(**overview.count(work), next=waiting)
 
 
 @autocommit
-def list_usual_types(request: ListUsualTypes, work: Work) -> UsualTypes:
+def list_usual_types(_request: ListUsualTypes, work: Work) -> UsualTypes:
     """List the firm's usual case types. An appeal is never one: it starts from its decision."""
-    del request
     actor, rules = work.actor, utility_rules.get(work.session, work.actor.utility)
     allowed = {
         each.definition.code: each
@@ -59,9 +57,8 @@ def list_usual_types(request: ListUsualTypes, work: Work) -> UsualTypes:
 
 
 @autocommit
-def list_fitters(request: ListFitters, work: Work) -> Fitters:
+def list_fitters(_request: ListFitters, work: Work) -> Fitters:
     """List the names by which the firm can filter its cases."""
-    del request
     return Fitters(items=overview.list_fitters(work))
 
 
@@ -84,14 +81,11 @@ def export_cases(request: ExportCases, work: Work) -> CasePage:
 
 
 @autocommit
-def list_views(request: ListViews, work: Work) -> SavedViews:
-    """List the caller's saved views at this utility and portal."""
-    del request
+def list_views(_request: ListViews, work: Work) -> SavedViews:
     return SavedViews(items=[saved.view() for saved in saved_views.list_own(work)])
 
 
 def save_view(request: SaveView, work: Work) -> SavedViewView:
-    """Save list filters under a name, replacing a view of that name. Raises TooManyViews."""
     return saved_views.save(work, request.name, request.filters).view()
 
 

@@ -17,19 +17,17 @@ from services.chassis.db.work import Work, autocommit
 
 
 @autocommit
-def get_queue_counts(request: GetQueueCounts, work: Work) -> QueueCounts:
+def get_queue_counts(_request: GetQueueCounts, work: Work) -> QueueCounts:
     """Count the cases on each tab and work list in one statement, which reads no ended case."""
-    del request
     return queue_counts.count(work) if side_of(work.actor) == "staff" else QueueCounts()
 
 
 @autocommit
-def get_queue_options(request: GetQueueOptions, work: Work) -> QueueOptions:
+def get_queue_options(_request: GetQueueOptions, work: Work) -> QueueOptions:
     """Return the caller's columns and saved views, and the choices of the filters.
 
     The types include those that are no longer offered, because their cases remain.
     """
-    del request
     session, utility = work.session, work.actor.utility
     types = [each.definition for each in case_types.list_newest(session, utility, work.now)]
     return QueueOptions(

@@ -24,13 +24,11 @@ from services.chassis.db.work import Work, autocommit
 
 @autocommit
 def list_zones(request: ListZones, work: Work) -> Zones:
-    """List the utility's zones by code."""
     setups = zones.list_setups(work.session, work.actor.utility, outlines=request.outlines)
     return Zones(items=setups)
 
 
 def get_service_area(request: GetServiceArea, work: Work) -> ServiceArea:
-    """Return the utility's municipalities, and which of the given properties it does not serve."""
     session, utility = work.session, work.actor.utility or request.utility
     return ServiceArea(
         municipalities=zones.list_municipalities(session, utility),
@@ -105,7 +103,6 @@ def route_case(request: RouteCase, work: Work) -> CaseView:
 
 
 @autocommit
-def list_caseworkers(request: ListCaseworkers, work: Work) -> Caseworkers:
+def list_caseworkers(_request: ListCaseworkers, work: Work) -> Caseworkers:
     """List the caseworkers that a case can be assigned to, sorted by name."""
-    del request
     return Caseworkers(items=identity.list_staff(work.session, work.actor.utility, "caseworker"))

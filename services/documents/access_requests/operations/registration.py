@@ -40,7 +40,6 @@ def register_access_request(request: RegisterAccessRequest, work: Work) -> Acces
 
 
 def update_access_request(request: UpdateAccessRequest, work: Work) -> AccessRequestView:
-    """Replace an open request's details."""
     row = store.lock_open(work.session, work.actor, request.request_id)
     request.ensure_newest(views.version(row, review(work, row)))
     for name, value in _validated(request, work).items():
@@ -50,13 +49,11 @@ def update_access_request(request: UpdateAccessRequest, work: Work) -> AccessReq
 
 
 def list_access_requests(request: ListAccessRequests, work: Work) -> AccessRequestPage:
-    """List the utility's open or answered requests."""
     rows, following = store.page_requests(work.session, work.actor.utility, request)
     return AccessRequestPage(items=[views.row_of(row, work.now) for row in rows], next=following)
 
 
 def get_access_request(request: GetAccessRequest, work: Work) -> AccessRequestView:
-    """Return a request with its documents."""
     row = store.find(work.session, work.actor, request.request_id)
     return views.view_of(row, review(work, row), work.now)
 

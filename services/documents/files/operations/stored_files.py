@@ -13,9 +13,8 @@ from services.documents.settings import documents_settings
 from services.documents.store.files import objects
 
 
-def get_stored_files(request: GetStoredFiles, work: Work) -> StoredFiles:
+def get_stored_files(_request: GetStoredFiles, work: Work) -> StoredFiles:
     """Return the inspector's integrity findings and migration progress."""
-    del request
     check = work.session.get(StoreCheck, 1)
     moving = check if isinstance(objects(), MovingStore) else None
     faulty, unsent = stored_files.faulty_documents(work.session, work.actor)

@@ -56,7 +56,6 @@ def start_upload(request: StartUpload, work: Work) -> UploadView:
 
 
 def start_firm_upload(request: StartFirmUpload, work: Work) -> UploadView:
-    """Start an upload to the firm's folder at the utility. It is inspected like a case's files."""
     folder = cases.lock_folder(work.session, work.actor.firm_id, work.actor.utility)
     return create_upload(work, folder.case_id, request, sha256=request.sha256)
 

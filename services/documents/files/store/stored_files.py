@@ -108,7 +108,6 @@ def replace_fault(
 
 
 def count_faults(session: Session) -> Mapping[StoreFaultKind, int]:
-    """Count the recorded faults by kind."""
     kinds = select(StoreFault.fault, func.count()).group_by(StoreFault.fault)
     return dict(session.execute(kinds).all())
 

@@ -113,10 +113,6 @@ def open_content(request: OpenContent, work: Work) -> OpenDocument:
 
 
 def open_case_files(request: OpenCaseFiles, work: Work) -> CaseFiles:
-    """Return the accepted documents that the caller may read, each with its shielding.
-
-    Raises CaseUnknown.
-    """
     cases.find(work.session, work.actor, request.case_id, or_previous=True)
     bundle = select_bundle(work, request)
     files = []
@@ -135,7 +131,6 @@ def _open(work: Work, row: Document) -> None:
 
 
 def settle_follow_up(request: SettleFollowUp, work: Work) -> DocumentView:
-    """Mark a document as followed up. Raises DocumentNotFound, NothingToFollowUp."""
     document = LockedDocument.load(work, request.document_id)
     document.settle_follow_up()
     return document.view()

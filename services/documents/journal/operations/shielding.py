@@ -55,10 +55,6 @@ def shield_document(request: ShieldDocument, work: Work) -> DocumentView:
 
 
 def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
-    """Lift a document's shielding, and that of the letters shielded because of it.
-
-    Raises DocumentNotFound, NotAccepted, NotShielded.
-    """
     document = LockedDocument.load(work, request.document_id)
     document.ensure_accepted()
     letter_shielding.end(document, "lifted", work.actor, request.reason)

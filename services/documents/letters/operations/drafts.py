@@ -37,7 +37,6 @@ def preview_letter_text(request: PreviewLetterText, work: Work) -> LetterText:
 
 
 def preview_firm_letter(request: PreviewFirmLetter, work: Work) -> LetterPreview:
-    """Render a preview of a decision about a firm, signed by the caller."""
     firm = FirmRef(firm_id=request.firm_id, name=request.name, orgnr=request.orgnr)
     content = firm_decision(
         firm, request.decision, request.words, signed_by=work.actor.name, dated=work.now

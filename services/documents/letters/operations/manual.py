@@ -20,7 +20,6 @@ CHAPTER_LEVEL = 3
 
 
 def print_manual(request: PrintManual, work: Work) -> PrintedManual:
-    """Render the caller's chapters as a PDF with a table of contents."""
     sheet = {
         "layout": MANUAL,
         "timestamp": int(work.now.timestamp()),

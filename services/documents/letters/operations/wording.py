@@ -21,9 +21,8 @@ from services.documents.model import LetterWording, Utility
 WORDINGS = Wordings(LetterWording, editable_texts)
 
 
-def list_letter_wordings(request: ListLetterWordings, work: Work) -> LetterWordings:
+def list_letter_wordings(_request: ListLetterWordings, work: Work) -> LetterWordings:
     """List the kinds of letter and where they are reworded."""
-    del request
     own = current_wordings(work.session, work.actor.utility)
     return LetterWordings(
         items=[LetterSummary(key=kind, reworded=list(own.get(kind, ()))) for kind in CONTENTS]

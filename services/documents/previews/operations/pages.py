@@ -17,10 +17,6 @@ from services.documents.store import documents, pages
 
 
 def open_page(request: OpenPage, work: Work) -> OpenedPage:
-    """Return a page's cached preview, if any, and record the read in the audit log.
-
-    Raises DocumentNotFound, NotAccepted.
-    """
     return _open(request, work, _find(request, work))
 
 

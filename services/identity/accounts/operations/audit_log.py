@@ -10,7 +10,6 @@ from services.identity.people.store.audit_log import chain_names
 
 
 def list_trail(request: ListTrail, work: Work) -> TrailPage:
-    """List the utility's audit log, newest first, and record the search itself in the log."""
     found = TrailPage(items=[], chains=[], next=None)
     if request.service in (None, "identity"):
         found = trail.page(work.session, work.actor.utility, request, chain_names)

@@ -103,10 +103,6 @@ def list_invitations(request: ListInvitations, work: Work) -> InvitationPage:
 
 
 def withdraw_invitation(request: WithdrawInvitation, work: Work) -> InvitationRow:
-    """Withdraw an invitation, invalidating its link.
-
-    Raises InvitationNotFound, InvitationNotOpen.
-    """
     invitation = _lock_invitation(work, request.invitation_id)
     invitation.withdrawn_at = work.now
     work.emit(InvitationWithdrawn(invitation_id=invitation.invitation_id))

@@ -24,9 +24,8 @@ from services.identity.people.rules.acting import Acting
 from services.identity.store import firms, hashing, people, utilities
 
 
-def get_me(request: GetMe, work: Work) -> PersonView:
+def get_me(_request: GetMe, work: Work) -> PersonView:
     """Return the caller's name, email address, masked mobile number, firms and roles."""
-    del request
     return _me(work)
 
 
@@ -47,9 +46,7 @@ def update_me(request: UpdateMe, work: Work) -> PersonView:
     return _me(work)
 
 
-def end_introduction(request: EndIntroduction, work: Work) -> Nothing:
-    """Mark the portal's introductory tour as seen by the caller. Idempotent."""
-    del request
+def end_introduction(_request: EndIntroduction, work: Work) -> Nothing:
     person = Account.lock(work, work.actor.user_id).person
     portal: Portal = "operator" if work.actor.audience == "operator" else "contractor"
     person.introduced = sorted({*person.introduced, portal})

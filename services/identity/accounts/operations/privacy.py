@@ -21,12 +21,11 @@ from services.identity.people.store import personal_data
 from services.identity.store import people
 
 
-def export_me(request: ExportMe, work: Work) -> PersonExport:
+def export_me(_request: ExportMe, work: Work) -> PersonExport:
     """Export the caller's personal data, except hashes and keys, and audit the export.
 
     Raises StepUpNeeded in an SSO session.
     """
-    del request
     ensure_owner(work)
     person = people.get(work.session, work.actor.user_id)
     work.record("data_exported", chain=f"person:{person.person_id}", facts={})
@@ -87,13 +86,12 @@ def export_me(request: ExportMe, work: Work) -> PersonExport:
     )
 
 
-def erase_me(request: EraseMe, work: Work) -> Nothing:
+def erase_me(_request: EraseMe, work: Work) -> Nothing:
     """Permanently erase the caller's account.
 
     Memberships are ended first, so that no firm or utility loses its last administrator. Raises
     OnHold, LastAdministrator.
     """
-    del request
     ensure_owner(work)
     ensure_not_on_hold(work)
     end_all_memberships(work, work.actor.user_id)

@@ -55,7 +55,6 @@ def list_staff(request: ListStaff, work: Work) -> StaffPage:
 
 
 def list_roles_on_day(request: ListRolesOnDay, work: Work) -> RolesOnDay:
-    """List the staff roles that were held at any time of a day."""
     day = request.day or work.now.astimezone(OSLO).date()
     held = [
         each
@@ -136,9 +135,8 @@ def ask_staff_phone_release(request: AskStaffPhoneRelease, work: Work) -> PhoneR
     return _release_row(release, person.name, work.actor.user_id)
 
 
-def list_staff_phone_releases(request: ListStaffPhoneReleases, work: Work) -> PhoneReleases:
+def list_staff_phone_releases(_request: ListStaffPhoneReleases, work: Work) -> PhoneReleases:
     """List lost-phone requests awaiting a second administrator, oldest first."""
-    del request
     waiting = staff.waiting_phone_releases(work.session, work.actor.utility, work.now)
     return PhoneReleases(
         items=[_release_row(release, name, work.actor.user_id) for release, name in waiting]

@@ -72,7 +72,6 @@ def lock_user(request: LockUser, work: Work) -> UserRow:
 
 
 def end_remembered_sessions(request: EndRememberedSessions, work: Work) -> UserRow:
-    """Log a user out of every remembered device. Raises UserNotFound."""
     editor = edit_firm_membership(work, request.person_id, request.firm_id)
     Account(work, editor.person).end_remembered_sessions()
     return user_row(editor.member)
@@ -97,9 +96,7 @@ def remove_user(request: RemoveUser, work: Work) -> Nothing:
     return Nothing()
 
 
-def leave_firm(request: LeaveFirm, work: Work) -> Nothing:
-    """Remove the caller from the current firm and end their sessions. Raises LastAdministrator."""
-    del request
+def leave_firm(_request: LeaveFirm, work: Work) -> Nothing:
     actor = work.actor
     users.lock_administration(work.session, f"{actor.firm_id}@{actor.utility}")
     member = users.lock_member(work.session, actor.user_id, actor.firm_id, actor.utility)

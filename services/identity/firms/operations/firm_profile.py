@@ -51,9 +51,8 @@ COPIED_FIELDS = (
 """Profile fields copied when a firm applies to another utility, which then has its own copy."""
 
 
-def get_firm_profile(request: GetFirmProfile, work: Work) -> FirmProfile:
+def get_firm_profile(_request: GetFirmProfile, work: Work) -> FirmProfile:
     """Return the firm's profile, including pending and bounced addresses. Raises FirmNotFound."""
-    del request
     return _profile(work, FirmRecord.own(work))
 
 
@@ -118,9 +117,8 @@ def confirm_firm(request: ConfirmFirm, work: Work) -> ProvenAddress:
     return ProvenAddress(firm=known.name, utility=known.utility)
 
 
-def list_firm_standings(request: ListFirmStandings, work: Work) -> FirmStandings:
+def list_firm_standings(_request: ListFirmStandings, work: Work) -> FirmStandings:
     """List every utility with the firm's status there. Raises FirmNotFound."""
-    del request
     return _statuses(work, FirmRecord.own(work))
 
 

@@ -77,7 +77,6 @@ def name_firm(request: NameFirm, work: Work) -> FirmHit:
 
 
 def look_up_firm(request: LookUpFirm, work: Work) -> RegistryAnswer:
-    """Look up a firm in Enhetsregisteret, with a one-day cache. An outage returns `unavailable`."""
     recent = enhetsregisteret.recent_answer(work.session, request.orgnr, work.now)
     if recent is not None:
         return recent

@@ -50,9 +50,8 @@ def list_qualifications(request: ListQualifications, work: Work) -> Qualificatio
 
 
 @autocommit
-def get_applicant(request: GetApplicant, work: Work) -> Applicant:
+def get_applicant(_request: GetApplicant, work: Work) -> Applicant:
     """Return the caller's mobile number and the firm's certificates, verified or not yet."""
-    del request
     return qualifications.get_applicant(work.session, work.actor, clock.today())
 
 

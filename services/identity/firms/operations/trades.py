@@ -10,7 +10,6 @@ from services.identity.store import utilities
 
 
 def list_trades(request: ListTrades, work: Work) -> Trades:
-    """List professions and qualification types, marking the professions that the utility offers."""
     utility, every = utilities.find(work.session, request.utility), trades()
     chosen = offered(utility.professions if utility else [])
     professions = [

@@ -84,7 +84,6 @@ def mark_bounced(session: Session, email: str, utility: str, at: datetime) -> in
 
 
 def clear_bounce(session: Session, known: FirmAtUtility, purpose: AddressPurpose) -> None:
-    """Clear the bounce flag on the firm's address for a purpose."""
     session.execute(delete(AddressBounce).filter_by(**_firm_key(known), purpose=purpose))
 
 

@@ -32,7 +32,6 @@ from services.identity.store import enhetsregisteret, people
 
 
 def begin_ansattporten_login(request: BeginAnsattportenLogin, work: Work) -> SentToProvider:
-    """Start a login. Raises NoAnsattporten, AnsattportenUnavailable."""
     return ansattporten_flow.begin(work, request.utility, request.language)
 
 
@@ -57,15 +56,10 @@ def complete_ansattporten_login(request: CompleteAnsattportenLogin, work: Work) 
 
 
 def get_ansattporten_logout(request: GetAnsattportenLogout, work: Work) -> ProviderLogout:
-    """Return Ansattporten's logout URL. Raises NoAnsattporten, AnsattportenUnavailable."""
     return ProviderLogout(address=ansattporten_flow.logout_url(work, request.utility))
 
 
 def begin_ansattporten_link(request: BeginAnsattportenLink, work: Work) -> SentToProvider:
-    """Start linking the caller's account.
-
-    Raises OnHold, NoAnsattporten, AnsattportenUnavailable.
-    """
     ensure_not_on_hold(work)
     actor = work.actor
     return ansattporten_flow.begin(work, request.utility, actor.language, link_to=actor.session_id)
@@ -83,9 +77,7 @@ def complete_ansattporten_link(request: CompleteAnsattportenLink, work: Work) ->
     return Nothing()
 
 
-def unlink_ansattporten(request: UnlinkAnsattporten, work: Work) -> Nothing:
-    """Remove the caller's links at all utilities. Raises FactorNotFound."""
-    del request
+def unlink_ansattporten(_request: UnlinkAnsattporten, work: Work) -> Nothing:
     person = people.get(work.session, work.actor.user_id)
     if not ansattporten_links.remove(work.session, person.person_id):
         raise FactorNotFound

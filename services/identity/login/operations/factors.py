@@ -62,12 +62,11 @@ def get_factors(request: GetFactors, work: Work) -> FactorsView:
     )
 
 
-def begin_totp(request: BeginTotp, work: Work) -> NewTotp:
+def begin_totp(_request: BeginTotp, work: Work) -> NewTotp:
     """Generate a TOTP key, or reuse the pending one so that a reload keeps the QR code valid.
 
     Raises OnHold, and FactorExists if an authenticator app is already active.
     """
-    del request
     ensure_not_on_hold(work)
     person = people.lock(work.session, work.actor.user_id)
     found = totps.of_person(work.session, person.person_id)
@@ -95,12 +94,7 @@ def confirm_totp(request: ConfirmTotp, work: Work) -> Nothing:
     return Nothing()
 
 
-def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
-    """Remove the caller's authenticator app.
-
-    Raises OnHold, FactorNotFound, LastFactor.
-    """
-    del request
+def remove_totp(_request: RemoveTotp, work: Work) -> Nothing:
     ensure_not_on_hold(work)
     totps.remove(work.session, work.actor.user_id)
     _ensure_factor_remains(work)
@@ -108,19 +102,17 @@ def remove_totp(request: RemoveTotp, work: Work) -> Nothing:
     return Nothing()
 
 
-def list_passkeys(request: ListPasskeys, work: Work) -> PasskeyRows:
+def list_passkeys(_request: ListPasskeys, work: Work) -> PasskeyRows:
     """List the caller's passkeys for both portals, newest first."""
-    del request
     keys = passkeys.of_person(work.session, work.actor.user_id)
     return PasskeyRows(items=[_row(key) for key in keys])
 
 
-def begin_passkey(request: BeginPasskey, work: Work) -> PasskeyOptions:
+def begin_passkey(_request: BeginPasskey, work: Work) -> PasskeyOptions:
     """Create a passkey registration challenge bound to this session.
 
     Raises OnHold.
     """
-    del request
     ensure_not_on_hold(work)
     return _new_passkey(work).options_for_adding()
 
@@ -140,17 +132,12 @@ def add_passkey(request: AddPasskey, work: Work) -> PasskeyRow:
 
 
 def rename_passkey(request: RenamePasskey, work: Work) -> PasskeyRow:
-    """Rename one of the caller's passkeys. Raises FactorNotFound."""
     key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
     key.name = request.name
     return _row(key)
 
 
 def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
-    """Remove one of the caller's passkeys.
-
-    Raises OnHold, FactorNotFound, LastFactor.
-    """
     ensure_not_on_hold(work)
     key = passkeys.get(work.session, work.actor.user_id, request.passkey_id)
     passkeys.remove(work.session, key)
@@ -159,12 +146,11 @@ def remove_passkey(request: RemovePasskey, work: Work) -> Nothing:
     return Nothing()
 
 
-def make_recovery_codes(request: MakeRecoveryCodes, work: Work) -> NewRecoveryCodes:
+def make_recovery_codes(_request: MakeRecoveryCodes, work: Work) -> NewRecoveryCodes:
     """Generate ten recovery codes, replacing any earlier ones. They are returned only once.
 
     Raises OnHold.
     """
-    del request
     ensure_not_on_hold(work)
     made = [new_recovery_code() for _ in range(RECOVERY_CODES)]
     factors.replace_recovery_codes(work.session, work.actor.user_id, made, work.now)

@@ -36,7 +36,6 @@ from services.identity.store.guards import password_subject
 
 
 def get_login_options(request: GetLoginOptions, work: Work) -> LoginOptions:
-    """Return the ways of logging in that a utility's portal offers. Raises UnknownUtility."""
     utility, settings = utilities.get(work.session, request.utility), identity_settings()
     for_firms = request.portal == "contractor"
     own_url = utility.contractor_url if for_firms else utility.operator_url

@@ -93,12 +93,11 @@ def end_session(request: EndSession, work: Work) -> Nothing:
     return Nothing()
 
 
-def end_every_session(request: EndEverySession, work: Work) -> Nothing:
+def end_every_session(_request: EndEverySession, work: Work) -> Nothing:
     """End all the caller's sessions on both portals, including the current one and practice.
 
     From an SSO session, ends only sessions opened by the same provider.
     """
-    del request
     account.Account.lock(work, work.actor.user_id).end_practice()
     for session in _visible_sessions(work):
         current = session.session_id == work.actor.session_id
@@ -106,12 +105,11 @@ def end_every_session(request: EndEverySession, work: Work) -> Nothing:
     return Nothing()
 
 
-def list_sessions(request: ListSessions, work: Work) -> SessionRows:
+def list_sessions(_request: ListSessions, work: Work) -> SessionRows:
     """List the caller's active sessions on both portals, newest first.
 
     From an SSO session, lists only sessions opened by the same provider.
     """
-    del request
     return SessionRows(
         items=[
             SessionRow(

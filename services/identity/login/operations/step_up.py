@@ -16,12 +16,11 @@ from services.identity.people.memberships import opened_session
 from services.identity.store import guards
 
 
-def send_step_up_code(request: SendStepUpCode, work: Work) -> Nothing:
+def send_step_up_code(_request: SendStepUpCode, work: Work) -> Nothing:
     """Send a step-up code, bound to this session, to the registered mobile number.
 
     Raises TooManySends, and InvalidRequest if the user has no mobile number.
     """
-    del request
     challenge = FactorChallenge.of_caller(work)
     if challenge.mobile is None:
         raise InvalidRequest(errors=[FieldError(field="method", code="not_set_up")])
@@ -29,12 +28,11 @@ def send_step_up_code(request: SendStepUpCode, work: Work) -> Nothing:
     return Nothing()
 
 
-def ask_step_up_passkey(request: AskStepUpPasskey, work: Work) -> PasskeyOptions:
+def ask_step_up_passkey(_request: AskStepUpPasskey, work: Work) -> PasskeyOptions:
     """Create a step-up passkey challenge.
 
     Raises PasskeyRefused if there is no passkey for this portal.
     """
-    del request
     return FactorChallenge.of_caller(work).passkey.options_for_use()
 
 

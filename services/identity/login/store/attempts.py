@@ -48,7 +48,6 @@ def lock(
 
 
 def invalidate_all(session: Session, person_id: str, at: datetime) -> None:
-    """Invalidate all of a person's login attempts in progress."""
     session.execute(
         update(LoginAttempt)
         .where(LoginAttempt.person_id == person_id, LoginAttempt.done_at.is_(None))
@@ -57,6 +56,5 @@ def invalidate_all(session: Session, person_id: str, at: datetime) -> None:
 
 
 def purge_expired(session: Session, at: datetime) -> int:
-    """Delete expired login attempts."""
     gone = delete(LoginAttempt).where(LoginAttempt.expires_at < at)
     return len(session.execute(gone.returning(LoginAttempt.attempt_id)).all())

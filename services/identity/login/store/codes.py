@@ -66,7 +66,6 @@ def check(session: Session, purpose: CodePurpose, bound_to: str, code: str, at: 
 
 
 def purge_expired(session: Session, at: datetime) -> int:
-    """Delete expired codes."""
     gone = delete(OneTimeCode).where(OneTimeCode.expires_at < at).returning(OneTimeCode.purpose)
     return len(session.execute(gone).all())
 

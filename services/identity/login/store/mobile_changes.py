@@ -43,6 +43,5 @@ def end(session: Session, person_id: str) -> None:
 
 
 def purge_expired(session: Session, at: datetime) -> int:
-    """Delete expired mobile changes."""
     gone = delete(MobileChange).where(MobileChange.expires_at < at)
     return len(session.execute(gone.returning(MobileChange.person_id)).all())

@@ -24,7 +24,6 @@ def of_person(session: Session, person_id: str) -> Sequence[Passkey]:
 
 
 def at_portal(session: Session, person_id: str, portal: Portal) -> list[Passkey]:
-    """Return a person's passkeys for one portal."""
     return [key for key in of_person(session, person_id) if key.portal == portal]
 
 
@@ -69,7 +68,6 @@ def record_use(session: Session, key: Passkey, sign_count: int, at: datetime) ->
 
 
 def remove(session: Session, key: Passkey) -> None:
-    """Delete a passkey."""
     session.execute(delete(Passkey).where(Passkey.passkey_id == key.passkey_id))
 
 

@@ -82,7 +82,6 @@ def use(session: Session, token: str, at: datetime) -> PasswordReset:
 
 
 def invalidate_links(session: Session, person_id: str, at: datetime) -> None:
-    """Invalidate all of a person's reset links."""
     session.execute(
         update(PasswordReset)
         .where(PasswordReset.person_id == person_id, PasswordReset.used_at.is_(None))

@@ -40,14 +40,11 @@ def make_calendar_address(request: MakeCalendarAddress, work: Work) -> NewCalend
     return NewCalendarAddress(**dict(address.view()), secret=secret)
 
 
-def list_calendar_addresses(request: ListCalendarAddresses, work: Work) -> CalendarAddresses:
-    """List the caller's calendar feed URLs for the current firm or utility."""
-    del request
+def list_calendar_addresses(_request: ListCalendarAddresses, work: Work) -> CalendarAddresses:
     return CalendarAddresses(items=[each.view() for each in calendars.list_own(work)])
 
 
 def drop_calendar_address(request: DropCalendarAddress, work: Work) -> Nothing:
-    """Revoke one of the caller's calendar feed URLs. Raises CalendarAddressNotFound."""
     own = (each for each in calendars.list_own(work) if each.address_id == request.address_id)
     address = next(own, None)
     if address is None:

@@ -40,15 +40,12 @@ def make_screen(request: MakeScreen, work: Work) -> NewScreen:
     return NewScreen(**dict(screen.view()), secret=secret)
 
 
-def list_screens(request: ListScreens, work: Work) -> Screens:
-    """List the utility's wall displays."""
-    del request
+def list_screens(_request: ListScreens, work: Work) -> Screens:
     found = store.list_of(work.session, work.actor.utility)
     return Screens(items=[each.view() for each in found])
 
 
 def end_screen(request: EndScreen, work: Work) -> Nothing:
-    """Revoke a wall display. Raises ScreenNotFound."""
     screen = work.session.get(Screen, request.screen_id)
     if screen is None or screen.utility != work.actor.utility:
         raise ScreenNotFound
@@ -58,7 +55,6 @@ def end_screen(request: EndScreen, work: Work) -> Nothing:
 
 
 def check_screen(request: CheckScreen, work: Work) -> ScreenReader:
-    """Authenticate a wall display and return its service token. Raises ScreenNotFound."""
     screen = store.get_by_secret(work.session, request.secret, request.utility)
     if screen.seen_at is None or work.now - screen.seen_at >= LAST_SEEN_INTERVAL:
         screen.seen_at = work.now

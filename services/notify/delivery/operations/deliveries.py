@@ -133,10 +133,6 @@ def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliver
 
 
 def resend_delivery(request: ResendDelivery, work: Work) -> Nothing:
-    """Queue a copy of a failed delivery to the recipient's current address.
-
-    Raises DeliveryNotFound, NotSentAgain.
-    """
     row = deliveries.lock(work.session, request.delivery_id)
     if row is None or row.utility != work.actor.utility:
         raise DeliveryNotFound
@@ -217,9 +213,8 @@ def preview_message(request: PreviewMessage, work: Work) -> MessagePreview:
     )
 
 
-def check_channels(request: CheckChannels, work: Work) -> Channels:
+def check_channels(_request: CheckChannels, work: Work) -> Channels:
     """Return the health of SMS and e-mail, judged by recent deliveries."""
-    del request
     rows = deliveries.list_page(work.session, work.actor.utility, "", HEALTH_SAMPLE_SIZE)
     return Channels(items=[_channel("sms", rows), _channel("email", rows)])
 

@@ -14,9 +14,8 @@ from services.notify.delivery.store import preferences
 from services.notify.directory import store as contacts
 
 
-def get_preferences(request: GetPreferences, work: Work) -> Preferences:
+def get_preferences(_request: GetPreferences, work: Work) -> Preferences:
     """Return the caller's preferences, or the defaults."""
-    del request
     own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
     wishes = (
         Wishes(**{name: getattr(own, name) for name in Wishes.model_fields}) if own else Wishes()
@@ -35,7 +34,6 @@ def set_preferences(request: SetPreferences, work: Work) -> Preferences:
 
 
 def mute_case(request: MuteCase, work: Work) -> Preferences:
-    """Mute or unmute one case for the caller."""
     own = preferences.of(work.session, [work.actor.user_id]).get(work.actor.user_id)
     others = [each for each in (own.muted_cases if own else []) if each != request.case_id]
     muted = [*others, request.case_id] if request.muted else others

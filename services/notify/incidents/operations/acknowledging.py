@@ -225,7 +225,6 @@ def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
 
 
 def hear_incident(request: HearIncident, work: Work) -> Alarm:
-    """Return the report to read out, and who has acknowledged it. Raises IncidentNotFound."""
     incident = work.session.get(Incident, request.reference)
     if incident is None:
         raise IncidentNotFound

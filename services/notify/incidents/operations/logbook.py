@@ -20,7 +20,6 @@ LONGEST_PERIOD = 10 * YEAR
 
 
 def read_logbook(request: ReadLogbook, work: Work) -> Logbook:
-    """Return a page of incidents with their logs."""
     period = start_of_day(request.since), end_of_day(request.until)
     after = cursors.read_time(request.cursor)
     found = logbook.page(work.session, work.actor.utility, *period, after)

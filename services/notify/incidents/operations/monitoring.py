@@ -15,14 +15,13 @@ LATE = timedelta(seconds=60)
 URGENT: tuple[Urgency, ...] = ("emergency", "code")
 
 
-def check_watch(request: CheckWatch, work: Work) -> WatchState:
+def check_watch(_request: CheckWatch, work: Work) -> WatchState:
     """Return the stages of emergency paging that are late; any entry stops the monitoring
     heartbeat.
 
     When both the mail and SMS accounts are rejected, the missing heartbeat is the only way to raise
     an alarm.
     """
-    del request
     before = work.now - LATE
     late = [f"{urgency} messages" for urgency in URGENT if deliveries.is_one_due(urgency, before)]
     if incidents.is_one_late(work.session, before):

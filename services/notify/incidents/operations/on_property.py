@@ -17,7 +17,6 @@ from services.notify.incidents.texts import describe_place
 
 @autocommit
 def list_property_incidents(request: ListPropertyIncidents, work: Work) -> PropertyIncidents:
-    """List the utility's incidents on a property, open or resolved."""
     found = on_property.list_matching(work.session, work.actor.utility, request)
     return PropertyIncidents(items=[_view(incident, match) for incident, match in found])
 

@@ -106,7 +106,6 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
 
 
 def send_status_link(request: SendStatusLink, work: Work) -> Nothing:
-    """Queue the SMS with the status link for a report's reporter. Raises IncidentNotFound."""
     incident = work.session.get(Incident, request.reference)
     if incident is None:
         raise IncidentNotFound

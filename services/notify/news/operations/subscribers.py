@@ -27,7 +27,6 @@ ASKED_AGAIN = timedelta(minutes=10)
 
 
 def ask_for_news(request: AskForNews, work: Work) -> Nothing:
-    """Send a confirmation link. The address is not subscribed until the link is used."""
     reader = news_readers.lock_or_add(
         work.session, request.utility, request.email, request.language
     )
@@ -46,7 +45,6 @@ def ask_for_news(request: AskForNews, work: Work) -> Nothing:
 
 
 def confirm_news(request: ConfirmNews, work: Work) -> Nothing:
-    """Confirm a subscription to all news. Raises NewsReaderNotFound."""
     reader = _lock(work, request.secret)
     if reader.confirmed_at is None or reader.ended_at is not None:
         reader.confirmed_at, reader.ended_at = work.now, None
@@ -64,7 +62,6 @@ def end_news(request: EndNews, work: Work) -> Nothing:
 
 
 def count_news_readers(request: CountNewsReaders, work: Work) -> NewsReaders:
-    """Count the recipients of an article published now."""
     utility, wanted = work.actor.utility, {*request.professions}
     firms = news_readers.professions_of_firms(work.session, utility)
     subscribers = news_readers.subscribers(work.session, utility)

@@ -23,7 +23,6 @@ def lock(session: Session, utility: str, slug: str) -> News | None:
 
 
 def slugs(session: Session, utility: str) -> Collection[str]:
-    """Return the slugs of the utility's articles."""
     return set(session.scalars(select(News.slug).where(News.utility == utility)))
 
 

@@ -19,9 +19,8 @@ from services.notify.on_call.store import escalation, roster
 ONE_MINUTE = timedelta(minutes=1)
 
 
-def list_escalation_plans(request: ListEscalationPlans, work: Work) -> EscalationPlans:
+def list_escalation_plans(_request: ListEscalationPlans, work: Work) -> EscalationPlans:
     """List the utility's plan for each severity, custom or default."""
-    del request
     plans = escalation.plans(work.session, work.actor.utility)
     return EscalationPlans(items=[_view(severity, plan) for severity, plan in plans.items()])
 

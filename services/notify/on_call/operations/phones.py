@@ -37,9 +37,8 @@ def set_on_call(request: SetOnCall, work: Work) -> OnCall:
     return request.on_call
 
 
-def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
+def get_on_call(_request: GetOnCall, work: Work) -> OnCallNow:
     """Return each tier's current and next shift; `next` omits unchanging tiers."""
-    del request
     plan = roster.roster(work.session, work.actor.utility, work.now)
     shifts = {line: plan.shifts(line, work.now, work.now + LOOKED_AHEAD) for line in plan.lines}
     present = {line: found[0] for line, found in shifts.items()}
@@ -58,9 +57,7 @@ def get_on_call(request: GetOnCall, work: Work) -> OnCallNow:
     )
 
 
-def ask_test_call(request: AskTestCall, work: Work) -> Nothing:
-    """Send a test call and SMS to the caller's mobile. Raises NoMobileKnown."""
-    del request
+def ask_test_call(_request: AskTestCall, work: Work) -> Nothing:
     actor = work.actor
     mobile = contacts.mobile_of(work.session, actor.user_id)
     if not mobile:

@@ -100,10 +100,6 @@ def list_own_shifts(request: ListOwnShifts, work: Work) -> Watches:
 
 
 def set_rotation(request: SetRotation, work: Work) -> RotationView:
-    """Set a tier's rotation from the given date, and notify the people affected.
-
-    Raises NotADutyOfficer, Overtaken.
-    """
     if abs(request.begins_on - work.now.date()) > FURTHEST:
         raise InvalidRequest(errors=[FieldError(field="begins_on", code="date_invalid")])
     known = _duty_officers(work, request.people)
@@ -117,10 +113,6 @@ def set_rotation(request: SetRotation, work: Work) -> RotationView:
 
 
 def remove_rotation(request: RemoveRotation, work: Work) -> Nothing:
-    """Remove a rotation, so the previous one continues.
-
-    Raises RosterEntryNotFound, Overtaken.
-    """
     before = _lock(request, work)
     row = roster.get_rotation(work.session, work.actor.utility, request.line, request.begins_on)
     if row is None:

@@ -45,7 +45,6 @@ def plans(session: Session, utility: str) -> dict[int, Plan]:
 
 
 def set_plan(session: Session, utility: str, severity: int, plan: Plan) -> None:
-    """Store the utility's plan for a severity."""
     steps: list[Any] = [
         {"line": step.line, "calls": step.calls, "minutes": step.wait // timedelta(minutes=1)}
         for step in plan.steps

@@ -20,7 +20,6 @@ from services.notify.publishing.pages import lock_page
 
 
 def get_public_file(request: GetPublicFile, work: Work) -> PublicFileView:
-    """Return a file's captions and inspection state. Raises PublicFileNotFound."""
     return _view(work, _find(work, request.document_id))
 
 
@@ -38,10 +37,6 @@ def put_attachment(request: PutAttachment, work: Work) -> PublicFileView:
 
 
 def remove_public_file(request: RemovePublicFile, work: Work) -> Nothing:
-    """Remove a file from its page; the documents service erases it.
-
-    Raises PublicFileNotFound.
-    """
     file = _find(work, request.document_id)
     since = lock_page(work.session, file.utility, file.shown_on)
     work.session.delete(file)

@@ -75,7 +75,6 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
 
 
 def get_order_notice(request: GetOrderNotice, work: Work) -> PublicNotices:
-    """Return a shut-off order's draft or latest notice, if it has one."""
     session, utility = work.session, work.actor.utility
     order = store.shut_off(session, utility, request.order_id)
     notice_id = store.current_id(session, order.matter) if order else None

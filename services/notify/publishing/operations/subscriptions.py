@@ -108,7 +108,6 @@ def confirm_subscription(request: ConfirmSubscription, work: Work) -> Nothing:
 
 
 def end_subscriptions(request: EndSubscriptions, work: Work) -> Nothing:
-    """Delete a recipient's subscriptions and messages; idempotent. Raises SubscriptionNotFound."""
     key = subscribers.key_in(request.secret)
     if key is None:
         raise SubscriptionNotFound

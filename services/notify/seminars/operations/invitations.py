@@ -33,16 +33,14 @@ def invite_to_seminar(request: InviteToSeminar, work: Work) -> SeminarView:
     return seminar.view()
 
 
-def get_seminar_mail(request: GetSeminarMail, work: Work) -> SeminarMail:
+def get_seminar_mail(_request: GetSeminarMail, work: Work) -> SeminarMail:
     """Return whether the caller's firm receives invitations, which is the default."""
-    del request
     actor = work.actor
     said_no = invitations.has_opted_out(work.session, actor.utility, actor.firm_id)
     return SeminarMail(wanted=not said_no)
 
 
 def choose_seminar_mail(request: ChooseSeminarMail, work: Work) -> SeminarMail:
-    """Opt the caller's firm in to or out of this utility's invitations."""
     actor = work.actor
     choose = invitations.opt_in if request.wanted else invitations.opt_out
     choose(work.session, actor.utility, actor.firm_id)

@@ -66,10 +66,6 @@ def list_remarks(request: ListRemarks, work: Work) -> Remarks:
 
 
 def answer_remark(request: AnswerRemark, work: Work) -> RemarkView:
-    """Close a remark, and mail the answer to its author if there is one.
-
-    Raises SeminarNotFound, RemarkNotFound.
-    """
     seminar = LockedSeminar.load(work, request.slug)
     every = remarks.with_questions(work.session, seminar.row.seminar_id, seminar.sign_ups)
     remark = next((each for each in every if each.remark_id == request.remark_id), None)

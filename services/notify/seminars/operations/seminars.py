@@ -54,7 +54,6 @@ def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
 
 
 def get_seminar(request: GetSeminar, work: Work) -> SeminarView:
-    """Return a published seminar, or a draft to the utility's editors. Raises SeminarNotFound."""
     session, reader = work.session, work.actor
     found = seminars.get(session, request.utility, request.slug)
     if found is None or not (found.published_at or is_editor(reader, request.utility)):
@@ -139,10 +138,6 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
 
 
 def call_off_seminar(request: CallOffSeminar, work: Work) -> Nothing:
-    """Cancel a seminar and send the reason to firms that signed up, or delete a draft.
-
-    Raises SeminarNotFound, SeminarOver.
-    """
     seminar = LockedSeminar.load(work, request.slug)
     row, state = seminar.row, seminar.state
     if state == "draft":

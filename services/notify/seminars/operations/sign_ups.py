@@ -43,10 +43,6 @@ def sign_up_for_seminar(request: SignUpForSeminar, work: Work) -> SeminarView:
 
 
 def withdraw_sign_up(request: WithdrawSignUp, work: Work) -> SeminarView:
-    """Withdraw a sign-up and pass its seats on.
-
-    Raises SeminarNotFound, SignUpClosed.
-    """
     seminar = _for_firm(work, request.slug)
     seminar.withdraw(seminar.slot(request.slot))
     return seminar.view()
@@ -96,7 +92,6 @@ def list_sign_ups(request: ListSignUps, work: Work) -> SignUpList:
 
 
 def record_attendance(request: RecordAttendance, work: Work) -> SeminarView:
-    """Record or correct a slot's attendance. Raises SeminarNotFound."""
     seminar = LockedSeminar.load(work, request.slug)
     slot = seminar.slot(request.slot)
     seminar.count(slot, request.sign_up_id, request.came)

@@ -77,7 +77,6 @@ def invited(
 
 
 def has_opted_out(session: Session, utility: str, firm_id: str) -> bool:
-    """Return whether the firm has opted out of the utility's invitations."""
     return session.get(SeminarOptOut, (utility, firm_id)) is not None
 
 

@@ -53,7 +53,7 @@ def prepared_data(shared_portal: Description) -> PreparedData:
 
 
 @pytest.fixture(scope="module")
-def bed(request: pytest.FixtureRequest) -> Iterator[Description]:
+def testbed(request: pytest.FixtureRequest) -> Iterator[Description]:
     """A portal with the small demo and nothing of other test files, or the one in TESTBED."""
     if VARIABLE in os.environ:
         yield Description.read()
@@ -116,7 +116,7 @@ def pytest_runtest_makereport(
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     """Attach the testbed's logged errors to a failure report, since logs are deleted at exit."""
     report = yield
-    system = getattr(item, "funcargs", {}).get("bed")
+    system = getattr(item, "funcargs", {}).get("testbed")
     if report.failed and isinstance(system, Description):
         logs = DataFolder(Path(system.data_dir)).logs
         if trouble := trouble_since(logs, datetime.fromtimestamp(call.start, UTC)):

@@ -21,7 +21,7 @@ READY_TIMEOUT = 90.0
 SEED_TIMEOUT = 300.0
 
 
-class BringUp:
+class Startup:
     """Starts an instance's servers and processes. `only` selects processes; empty means all."""
 
     def __init__(

@@ -27,7 +27,7 @@ class Control:
 
     def status(self) -> list[ChildStatus]:
         """Return the status of every process in start order, including the servers."""
-        return [ChildStatus(**row) for row in self._ask("status")["children"]]
+        return [ChildStatus(**row) for row in self._request("status")["children"]]
 
     def pid(self, name: str) -> int | None:
         """Return the id of the named process, or None while it is down."""
@@ -35,35 +35,35 @@ class Control:
 
     def stop(self, name: str) -> None:
         """Stop a process gracefully and wait for its exit. It stays down until `start`."""
-        self._ask("stop", name=name)
+        self._request("stop", name=name)
 
     def start(self, name: str, environment: dict[str, str] | None = None) -> None:
         """Start a stopped process, without waiting until it is ready.
 
         `environment` holds extra variables, which are dropped at the next restart.
         """
-        self._ask("start", name=name, environment=environment or {})
+        self._request("start", name=name, environment=environment or {})
 
     def kill(self, name: str, *, restart: bool = True) -> None:
         """Send SIGKILL to simulate a crash and wait for the exit.
 
         The supervisor restarts the process; without `restart`, it stays down until `start`.
         """
-        self._ask("kill", name=name, restart=restart)
+        self._request("kill", name=name, restart=restart)
 
     def cut(self, name: str) -> None:
         """Drop all packets between a node of the cluster and the other nodes, until `heal`."""
-        self._ask("cut", name=name)
+        self._request("cut", name=name)
 
     def heal(self, name: str) -> None:
         """End the partition of a node."""
-        self._ask("heal", name=name)
+        self._request("heal", name=name)
 
     def wait_ready(self, name: str, within: float = 30.0) -> None:
         """Wait until the readiness probe succeeds. Raises Refused after `within` seconds."""
-        self._ask("wait_ready", name=name, within=within)
+        self._request("wait_ready", name=name, within=within)
 
-    def _ask(self, command: str, **details: Any) -> dict[str, Any]:
+    def _request(self, command: str, **details: Any) -> dict[str, Any]:
         with open_socket(self._data) as connection:
             connection.settimeout(RESPONSE_TIMEOUT + details.get("within", 0.0))
             connection.sendall(json.dumps({"command": command, **details}).encode() + b"\n")

@@ -10,7 +10,7 @@ import os
 import subprocess
 from pathlib import Path
 
-from deploy.local.bring_up import BringUp, unwrap_exception_groups
+from deploy.local.bring_up import Startup, unwrap_exception_groups
 from deploy.local.failure import CannotStart
 from deploy.local.logs import Console
 from deploy.local.paths import PYTHON, ROOT, DataFolder
@@ -55,7 +55,7 @@ async def _restore(options: Options, name: str, backups: str) -> int:
     supervisor = Supervisor(options.data.logs, console)
     arguments = ("restore", name) if name else ("restore",)
     try:
-        servers = BringUp(open_instance(options), supervisor, console, options.only)
+        servers = Startup(open_instance(options), supervisor, console, options.only)
         await servers.everything(seed=False)
         return await asyncio.to_thread(_run, BACKUP, options.data, *arguments, BACKUPS=backups)
     finally:

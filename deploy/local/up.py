@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from deploy.local import debian
-from deploy.local.bring_up import BringUp, unwrap_exception_groups
+from deploy.local.bring_up import Startup, unwrap_exception_groups
 from deploy.local.control_server import ControlServer
 from deploy.local.description import describe
 from deploy.local.failure import CannotStart
@@ -91,7 +91,7 @@ def up(options: Options) -> None:
 async def _run(options: Options, console: Console) -> None:
     instance = open_instance(options)
     supervisor = Supervisor(options.data.logs, console)
-    bring_up = BringUp(instance, supervisor, console, options.only)
+    bring_up = Startup(instance, supervisor, console, options.only)
     try:
         await supervise(
             options,
@@ -105,7 +105,7 @@ async def _run(options: Options, console: Console) -> None:
 
 
 async def supervise(
-    options: Options, bring_up: BringUp, control: ControlServer, message: Callable[[float], str]
+    options: Options, bring_up: Startup, control: ControlServer, message: Callable[[float], str]
 ) -> None:
     """Start everything, print `message` with the seconds it took, and wait for a signal."""
     began = time.monotonic()

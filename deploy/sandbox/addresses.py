@@ -93,8 +93,8 @@ class Query:
 
     def numbers_fit(self, *names: str) -> bool:
         """Return whether these parameters and the paging parameters are decimal numbers."""
-        asked = [*names, "treffPerSide", "side"]
-        return all(self._given[name].isdecimal() for name in asked if name in self._given)
+        requested = [*names, "treffPerSide", "side"]
+        return all(self._given[name].isdecimal() for name in requested if name in self._given)
 
     def is_empty(self) -> bool:
         """Return whether neither a word nor a field is searched for."""

@@ -100,13 +100,13 @@ async def choose(request: Request, world: TheWorld) -> Response:
 @router.get("/chosen")
 async def chosen(request: Request, world: TheWorld, who: str = "", orgnr: str = "") -> Response:
     """Redirect with an authorization code, or with `access_denied` if the user cancelled."""
-    asked, citizen = _authorization(request, world), _admitted(request).get(who)
+    requested, citizen = _authorization(request, world), _admitted(request).get(who)
     detail = _detail(request)
     lacks_firm = detail.get("representation_is_required") and orgnr not in ORGANISATIONS
     result = {"error": "access_denied"}
     if citizen is not None and not lacks_firm:
         claims = {
-            "sub": hashlib.sha256(f"{asked.client_id}:{citizen.pid}".encode()).hexdigest(),
+            "sub": hashlib.sha256(f"{requested.client_id}:{citizen.pid}".encode()).hexdigest(),
             "pid": citizen.pid,
             "acr": citizen.acr,
             "amr": [citizen.eid],
@@ -114,9 +114,9 @@ async def chosen(request: Request, world: TheWorld, who: str = "", orgnr: str = 
             "locale": request.query_params.get("ui_locales", "nb"),
             **({"authorization_details": [_granted(detail, orgnr)]} if detail else {}),
         }
-        result = {"code": world.ansattporten_tokens.code_for(asked, json.dumps(claims))}
-    query = urlencode({**result, "state": asked.state, "iss": _issuer(request)})
-    return RedirectResponse(f"{asked.redirect_uri}?{query}", 303)
+        result = {"code": world.ansattporten_tokens.code_for(requested, json.dumps(claims))}
+    query = urlencode({**result, "state": requested.state, "iss": _issuer(request)})
+    return RedirectResponse(f"{requested.redirect_uri}?{query}", 303)
 
 
 @router.post("/token")
@@ -175,11 +175,11 @@ def _authorization(request: Request, world: World) -> AuthorizationParameters:
         "code_challenge_method": "S256",
     }
     names = ("client_id", "redirect_uri", "state", "nonce", "code_challenge", "scope")
-    asked = AuthorizationParameters(*(query.get(name, "") for name in names))
-    is_complete = asked.challenge and "openid" in asked.scope.split()
+    requested = AuthorizationParameters(*(query.get(name, "") for name in names))
+    is_complete = requested.challenge and "openid" in requested.scope.split()
     if not is_complete or any(query.get(name) != value for name, value in required.items()):
         raise HTTPException(400, "invalid_request")
-    return asked
+    return requested
 
 
 def _admitted(request: Request) -> dict[str, Citizen]:

@@ -69,8 +69,8 @@ class SetFault(BaseModel):
         return self
 
     def targets(self) -> list[Target]:
-        asked = [target for target in MODES if self.target in {target, "all"}]
-        return [target for target in asked if self.mode == "none" or self.mode in MODES[target]]
+        requested = [target for target in MODES if self.target in {target, "all"}]
+        return [target for target in requested if self.mode == "none" or self.mode in MODES[target]]
 
 
 @router.get("/messages")

@@ -63,7 +63,7 @@ class FolderImport:
         return replies.receipt(parts)
 
 
-async def keep_importing(root: Path, filed: Path) -> None:
+async def continue_importing(root: Path, filed: Path) -> None:
     """Import from the folder until cancelled."""
     archive = await asyncio.to_thread(FolderImport, root, filed)
     while True:

@@ -69,7 +69,7 @@ class Exchange:
 
     async def _put_through(self, caller: Call, verb: twiml.Dial) -> Parameters:
         """Call all numbers in parallel and connect the first that accepts, until it hangs up."""
-        lines = [self._ring(caller, number, verb) for number in verb.numbers]
+        lines = [self._place_call(caller, number, verb) for number in verb.numbers]
         try:
             line = await _first_to_accept(lines)
             for other in lines:
@@ -88,7 +88,7 @@ class Exchange:
             "DialBridged": "true" if line else "false",
         }
 
-    def _ring(self, caller: Call, number: twiml.Number, verb: twiml.Dial) -> PhoneLine:
+    def _place_call(self, caller: Call, number: twiml.Number, verb: twiml.Dial) -> PhoneLine:
         """Start one leg. It fails without a valid caller ID (Twilio error 13214)."""
         call = Call(
             id=new_sid("CA"),

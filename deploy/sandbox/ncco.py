@@ -31,8 +31,8 @@ def _verbs(actions: list[dict[str, Any]]) -> list[twiml.Verb]:
             case "talk" if len(action["text"]) > LONGEST_TALK:
                 raise ValueError("the text of a talk action is too long")
             case "talk":
-                said = twiml.Say(" ".join(action["text"].split()), int(action.get("loop", 1)))
-                (prompts if action.get("bargeIn") else found).append(said)
+                content = twiml.Say(" ".join(action["text"].split()), int(action.get("loop", 1)))
+                (prompts if action.get("bargeIn") else found).append(content)
             case "input":
                 keys = action["dtmf"]
                 found.append(

@@ -121,10 +121,10 @@ class Authorization:
 @router.get("/oidc/authorize", response_class=HTMLResponse)
 async def choose(request: Request, world: TheWorld) -> Any:
     """Show the account picker that replaces the login form."""
-    asked = _authorization(request)
-    asked.ensure_known(world)
-    if not asked.sound:
-        return asked.answer(request, error="invalid_request")
+    requested = _authorization(request)
+    requested.ensure_known(world)
+    if not requested.sound:
+        return requested.answer(request, error="invalid_request")
     return HTMLResponse(
         render(
             "oidc.html",
@@ -138,14 +138,14 @@ async def choose(request: Request, world: TheWorld) -> Any:
 @router.get("/oidc/chosen")
 async def chosen(request: Request, world: TheWorld, sub: str = "") -> RedirectResponse:
     """Redirect with an authorization code, or with `access_denied` for an unknown account."""
-    asked = _authorization(request)
-    asked.ensure_known(world)
-    if not asked.sound:
-        return asked.answer(request, error="invalid_request")
+    requested = _authorization(request)
+    requested.ensure_known(world)
+    if not requested.sound:
+        return requested.answer(request, error="invalid_request")
     person = world.people.find(sub)
     if person is None:
-        return asked.answer(request, error="access_denied")
-    return asked.answer(request, code=world.tokens.code_for(asked.asked, person.sub))
+        return requested.answer(request, error="access_denied")
+    return requested.answer(request, code=world.tokens.code_for(requested.asked, person.sub))
 
 
 @router.post("/oidc/token")
@@ -163,17 +163,17 @@ async def token(request: Request, world: TheWorld) -> JSONResponse:
     if not secrets.compare_digest(":".join(client), ":".join(right)):
         return _error("invalid_client", 7000215, "Invalid client secret.", status=401)
     try:
-        person, asked = _granted(fields, world)
+        person, requested = _granted(fields, world)
     except _GrantError as problem:
         return _error("invalid_grant", *problem.args)
-    nonce = asked.nonce if asked else ""
+    nonce = requested.nonce if requested else ""
     answer = {
         "access_token": secrets.token_urlsafe(24),
         "token_type": "Bearer",
         "expires_in": TOKEN_SECONDS,
         "id_token": world.tokens.id_token(_issuer(request), client[0], person, nonce, mode),
     }
-    if asked is None or "offline_access" in asked.scope.split():
+    if requested is None or "offline_access" in requested.scope.split():
         answer["refresh_token"] = world.tokens.refresh_for(person.sub, client[0])
     return JSONResponse(answer)
 
@@ -201,7 +201,7 @@ def _granted(fields: dict[str, str], world: World) -> tuple[Person, Authorizatio
     """Return the person and, for a code, its authorization request. Raises _GrantError."""
     client = world.settings.oidc_client
     if fields.get("grant_type") == "refresh_token":
-        sub, asked = world.tokens.refreshed(fields.get("refresh_token", ""), client), None
+        sub, requested = world.tokens.refreshed(fields.get("refresh_token", ""), client), None
         if sub is None:
             raise _GrantError(70043, "The refresh token has expired.")
     else:
@@ -213,13 +213,13 @@ def _granted(fields: dict[str, str], world: World) -> tuple[Person, Authorizatio
         )
         if issued is None:
             raise _GrantError(70000, "The authorization code is not valid.")
-        sub, asked = issued.sub, issued.asked
+        sub, requested = issued.sub, issued.asked
     person = world.people.find(sub)
     if person is None:
         raise _GrantError(50057, "The user account is disabled.")
     if not person.consented:
         raise _GrantError(65001, "The application has not been granted consent.")
-    return person, asked
+    return person, requested
 
 
 def basic_credentials(request: Request) -> tuple[str, str]:

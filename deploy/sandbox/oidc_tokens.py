@@ -74,8 +74,8 @@ class Tokens:
         digest = hashlib.sha256(verifier.encode()).digest()
         challenge = base64.urlsafe_b64encode(digest).rstrip(b"=").decode()
         presented = (client_id, redirect_uri, challenge)
-        asked = (issued.asked.client_id, issued.asked.redirect_uri, issued.asked.challenge)
-        return issued if presented == asked else None
+        requested = (issued.asked.client_id, issued.asked.redirect_uri, issued.asked.challenge)
+        return issued if presented == requested else None
 
     def refresh_for(self, sub: str, client_id: str) -> str:
         """Issue a refresh token for an account and client."""

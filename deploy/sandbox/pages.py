@@ -103,7 +103,7 @@ async def answer(number: str, form: Posted, world: TheWorld) -> Response:
 
 
 @router.post("/telefon/{number}/ring")
-async def ring_duty_centre(number: str, world: TheWorld) -> Response:
+async def call_duty_centre(number: str, world: TheWorld) -> Response:
     """Call the portal's number from this phone."""
     await ring(Ring(sender=number), world)
     return RedirectResponse(_phone(canonical(number)), 303)

@@ -15,7 +15,7 @@ from .faults import Fault
 from .ledger import Ledger
 from .message import Call, Hook
 
-RINGS_AFTER = 0.1
+CALL_AFTER = 0.1
 ANSWERED_AFTER = 0.3
 """Seconds from the creation of a call until it is answered."""
 LONGEST_RINGING = 60.0
@@ -98,14 +98,14 @@ class PhoneLine:
     async def _run(self, first: Step | None, inline: str, fallback: Hook | None) -> None:
         try:
             self._reached("initiated")
-            await asyncio.sleep(RINGS_AFTER)
+            await asyncio.sleep(CALL_AFTER)
             self._reached("ringing")
             if self._fault is not None and self._fault.mode in UNANSWERED:
                 if self._fault.mode == "no-answer":
                     await asyncio.sleep(self._ring_for)
                 self._ended_as = self._fault.mode
                 return
-            await asyncio.sleep(ANSWERED_AFTER - RINGS_AFTER)
+            await asyncio.sleep(ANSWERED_AFTER - CALL_AFTER)
             self._ledger.change(self.call, answered_at=clock.now())
             self._reached("answered")
             await self._conversation.follow(first, inline, fallback)

@@ -14,7 +14,7 @@ from fastapi import FastAPI, Response
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
 from .app import build, health
-from .archive_folder import keep_importing
+from .archive_folder import continue_importing
 from .imap import serve_imap
 from .mailbox import Mailbox
 from .settings import Settings
@@ -79,7 +79,7 @@ async def running(settings: Settings) -> AsyncIterator[Running]:
     importer = None
     if settings.archive_folder and settings.folder:
         filed = settings.folder / "archive"
-        importer = asyncio.create_task(keep_importing(settings.archive_folder, filed))
+        importer = asyncio.create_task(continue_importing(settings.archive_folder, filed))
     try:
         while not all(server.started for server, _ in servers):
             await asyncio.sleep(0.01)

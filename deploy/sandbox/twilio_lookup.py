@@ -59,7 +59,7 @@ async def look_up(
 
 
 def _view(
-    asked: str,
+    requested: str,
     request: Request,
     number: phonenumbers.PhoneNumber | None,
     problems: list[str],
@@ -72,7 +72,7 @@ def _view(
         "country_code": phonenumbers.region_code_for_number(known) if known else None,
         "phone_number": phonenumbers.format_number(known, PhoneNumberFormat.E164)
         if known
-        else asked,
+        else requested,
         "national_format": phonenumbers.format_number(known, PhoneNumberFormat.NATIONAL)
         if known
         else None,

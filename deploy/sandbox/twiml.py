@@ -123,13 +123,13 @@ def _verb(element: ET.Element) -> Verb:  # noqa: PLR0911 - one line per verb
         case "Say":
             return _say(element)
         case "Play":
-            return Play(_words(element))
+            return Play(_text_of(element))
         case "Pause":
             return Pause(_number(element, "length", 1))
         case "Gather":
             return _gather(element)
         case "Redirect":
-            return Redirect(_words(element), _method(element))
+            return Redirect(_text_of(element), _method(element))
         case "Dial":
             return _dial(element)
         case "Record":
@@ -137,7 +137,7 @@ def _verb(element: ET.Element) -> Verb:  # noqa: PLR0911 - one line per verb
             callback = element.get("recordingStatusCallback", "")
             return Record(callback, longest, element.get("action", ""), _method(element))
         case "Message":
-            return Text(_words(element), element.get("to"))
+            return Text(_text_of(element), element.get("to"))
         case "Hangup" | "Reject":
             return Hangup()
         case other:
@@ -148,7 +148,7 @@ def _say(element: ET.Element) -> Say:
     """Parse `<Say>`. The default voice lacks Norwegian (twilio.com/docs/voice/twiml/say)."""
     if element.get("language") == "nb-NO" and element.get("voice") not in NORWEGIAN_VOICES:
         return Say("[Feil: stemmen kan ikke norsk.]")
-    return Say(_words(element), int(_number(element, "loop", 1)) or 1)
+    return Say(_text_of(element), int(_number(element, "loop", 1)) or 1)
 
 
 def _gather(element: ET.Element) -> Gather:
@@ -166,11 +166,11 @@ def _gather(element: ET.Element) -> Gather:
 
 def _dial(element: ET.Element) -> Dial:
     inside = tuple(
-        Number(_words(child), child.get("url", ""), _method(child))
+        Number(_text_of(child), child.get("url", ""), _method(child))
         for child in element.findall("Number")
     )
     return Dial(
-        numbers=inside or (Number(_words(element)),),
+        numbers=inside or (Number(_text_of(element)),),
         action=element.get("action", ""),
         method=_method(element),
         timeout=_number(element, "timeout", 30),
@@ -178,7 +178,7 @@ def _dial(element: ET.Element) -> Dial:
     )
 
 
-def _words(element: ET.Element) -> str:
+def _text_of(element: ET.Element) -> str:
     """Return the element's text, including SSML and `<Body>`, with white space collapsed."""
     return " ".join("".join(element.itertext()).split())
 

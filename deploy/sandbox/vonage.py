@@ -156,8 +156,8 @@ async def call(new: NewCall, world: TheWorld) -> Response:
     world.ledger.add(made)
     world.metrics.messages.labels("call").inc()
     if made.arrived:
-        said = json.dumps(new.ncco)
-        world.exchange.dial(made, inline=said, ring_for=new.ringing_timer, fault=fault)
+        content = json.dumps(new.ncco)
+        world.exchange.dial(made, inline=content, ring_for=new.ringing_timer, fault=fault)
     return _answer(fault, 201, {"uuid": made.id, "status": "started", "direction": "outbound"})
 
 

@@ -38,7 +38,7 @@ async def render_error(request: Request, problem: Problem) -> Response:
         if _is_followed_link(request):
             return _from_training(request)
     if problem.code == "StepUpNeeded":
-        return await _ask_to_step_up(request, problem)
+        return await _request_step_up(request, problem)
     if problem.code == MethodNotAllowed.__name__ and request.method in SAFE_METHODS:
         return redirect(_parent_page(request))
     if problem.code == TooManyRequests.__name__:
@@ -64,7 +64,7 @@ def _from_training(request: Request) -> Response:
     return RedirectResponse(f"{home}/oving", SEE_OTHER)
 
 
-async def _ask_to_step_up(request: Request, problem: Problem) -> Response:
+async def _request_step_up(request: Request, problem: Problem) -> Response:
     """Ask for step-up authentication, then resubmit the form or return to the page."""
     afterwards = None if request.method in SAFE_METHODS else await PendingForm.of(request)
     if afterwards is None:

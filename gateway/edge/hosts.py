@@ -58,8 +58,8 @@ class Hosts:
         if self._settings.environment == "production":
             return False
         try:
-            asked = urlsplit(f"//{host}")
-            loopback = ip_address(asked.hostname or "").is_loopback
-            return loopback and asked.port == urlsplit(self._settings.public_url).port
+            requested = urlsplit(f"//{host}")
+            loopback = ip_address(requested.hostname or "").is_loopback
+            return loopback and requested.port == urlsplit(self._settings.public_url).port
         except ValueError:
             return False

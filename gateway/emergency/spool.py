@@ -259,8 +259,8 @@ class Spool:
             os.close(descriptor)
 
 
-def _settled(handed: bool, acked: bool, told: bool) -> bool:
-    return handed and (told or not acked)
+def _settled(handed: bool, acked: bool, reported: bool) -> bool:
+    return handed and (reported or not acked)
 
 
 def instant_of(facts: dict[str, Any] | None) -> datetime | None:

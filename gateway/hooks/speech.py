@@ -51,17 +51,19 @@ class AlarmCall:
         incident.
         """
         if is_test(self.reference):
-            return Prompt(_say("voice.test"), listens=True)
+            return Prompt(_translate("voice.test"), listens=True)
         if self.reference == NOTICE:
-            return Prompt(_say("voice.notice"))
+            return Prompt(_translate("voice.notice"))
         incident = await self._alarm(phone)
         if incident and incident.taken_by:
-            return Prompt(_say("voice.taken_by", name=incident.taken_by))
-        asked = (
-            _say("voice.asked_by", name=incident.asked_by) if incident and incident.asked_by else ""
+            return Prompt(_translate("voice.taken_by", name=incident.taken_by))
+        requested = (
+            _translate("voice.asked_by", name=incident.asked_by)
+            if incident and incident.asked_by
+            else ""
         )
-        said = alarm(incident.report if incident else None, self.more)
-        return Prompt(f"{asked} {said}".strip(), listens=True)
+        content = alarm(incident.report if incident else None, self.more)
+        return Prompt(f"{requested} {content}".strip(), listens=True)
 
     async def answer(self, key: str, phone: str) -> Prompt:
         """Perform the action for a key press and return the next prompt.
@@ -69,7 +71,7 @@ class AlarmCall:
         The result is stored first.
         """
         if key == TAKE and self.reference == TEST:
-            return Prompt(_say("voice.test_heard"))
+            return Prompt(_translate("voice.test_heard"))
         if key == TAKE and is_reference(self.reference):
             return await self._take(phone)
         if key == PASS_ON and is_reference(self.reference) and not is_test(self.reference):
@@ -86,12 +88,12 @@ class AlarmCall:
         except (CallFailed, OSError):
             return await self._again("voice.not_recorded", phone)
         if is_test(self.reference):
-            return Prompt(_say("voice.test_heard"))
+            return Prompt(_translate("voice.test_heard"))
         spool = self.gateway.part(EmergencyLane).spool
         first = (spool.marked(self.reference, "acked") or {}).get("phone", phone)
         if incident is None and first != phone:  # the name is unknown while notify is down
-            return Prompt(_say("voice.taken_by", name=_say("voice.colleague")))
-        return Prompt(_taken_by_another(incident, phone) or _say("voice.acknowledged"))
+            return Prompt(_translate("voice.taken_by", name=_translate("voice.colleague")))
+        return Prompt(_taken_by_another(incident, phone) or _translate("voice.acknowledged"))
 
     async def _pass_on(self, phone: str) -> Prompt:
         request = PassOnIncident(reference=self.reference, phone=phone)
@@ -100,21 +102,21 @@ class AlarmCall:
             incident = await self.gateway.services.call(request, key=key, trace=self.reference)
         except CallFailed:
             return await self._again("voice.not_recorded", phone)
-        return Prompt(_taken_by_another(incident, phone) or _say("voice.passed_on"))
+        return Prompt(_taken_by_another(incident, phone) or _translate("voice.passed_on"))
 
     async def _again(self, problem: str, phone: str) -> Prompt:
         """Return a prompt that explains why the key press failed, then repeats the announcement."""
-        said = await self.announcement(phone)
-        return replace(said, words=f"{_say(problem)} {said.words}")
+        content = await self.announcement(phone)
+        return replace(content, words=f"{_translate(problem)} {content.words}")
 
     async def _alarm(self, phone: str) -> Alarm | None:
         """Fetch the alarm from notify, or from any gateway's spool if notify is unavailable."""
         if not is_reference(self.reference):
             return None
-        asked = HearIncident(reference=self.reference, phone=phone)
+        requested = HearIncident(reference=self.reference, phone=phone)
         with suppress(CallFailed, TimeoutError):
             async with asyncio.timeout(MAX_WAIT):
-                return await self.gateway.services.call(asked, trace=self.reference)
+                return await self.gateway.services.call(requested, trace=self.reference)
         report = await self.gateway.part(EmergencyLane).report(self.reference)
         return Alarm(report=report) if report else None
 
@@ -126,7 +128,7 @@ def alarm(report: EmergencyReport | None, more: int = 0) -> str:
     return f"{_summary(report)} {_keys(more)}"
 
 
-def _say(text: str, **facts: object) -> str:
+def _translate(text: str, **facts: object) -> str:
     return texts().text(text, "nb", **facts)
 
 
@@ -135,16 +137,16 @@ def _taken_by_another(incident: IncidentRow | None, phone: str) -> str:
     if incident is None or incident.acknowledged_by is None or incident.acknowledged_phone == phone:
         return ""
     if incident.state == "resolved":
-        return _say("voice.closed")
-    return _say("voice.taken_by", name=incident.acknowledged_by)
+        return _translate("voice.closed")
+    return _translate("voice.taken_by", name=incident.acknowledged_by)
 
 
 def _summary(report: EmergencyReport | None) -> str:
     """Summarise a report for speech: severity, hazards, water, location, reporter, description."""
     if report is None:
-        return _say("voice.unknown")
+        return _translate("voice.unknown")
     parts = [
-        _say(f"voice.severity.{report.severity}"),
+        _translate(f"voice.severity.{report.severity}"),
         _dangers(report),
         _water(report),
         spoken_location(report.place),
@@ -158,14 +160,14 @@ def _details(report: EmergencyReport) -> str:
     """Return the spoken details: location, full description, and the reporter's name and number."""
     name = report.reporter.name or texts().text("incoming.caller", "nb")
     phone = national_phone(report.reporter.phone)
-    ring = _say("voice.reporter", name=name, phone=phone) if phone else name
+    ring = _translate("voice.reporter", name=name, phone=phone) if phone else name
     return _sentences([spoken_location(report.place), report.description, ring])
 
 
 def _sentences(parts: Iterable[str]) -> str:
     """Join the parts as sentences, each ending in exactly one punctuation mark."""
-    said = filter(None, (part.strip().rstrip(". ") for part in parts))
-    return " ".join(part if part.endswith(("!", "?")) else f"{part}." for part in said)
+    content = filter(None, (part.strip().rstrip(". ") for part in parts))
+    return " ".join(part if part.endswith(("!", "?")) else f"{part}." for part in content)
 
 
 def _dangers(report: EmergencyReport) -> str:
@@ -173,7 +175,7 @@ def _dangers(report: EmergencyReport) -> str:
     if not report.hazards:
         return ""
     named = ", ".join(texts().text(f"hazard.{each}", "nb").lower() for each in report.hazards)
-    return _say("voice.danger", hazards=named)
+    return _translate("voice.danger", hazards=named)
 
 
 def _water(report: EmergencyReport) -> str:
@@ -187,15 +189,15 @@ def _role(report: EmergencyReport) -> str:
     if report.reporter.role == "other":
         return ""
     role = texts().text(f"reporter.{report.reporter.role}", "nb").lower()
-    return _say("voice.reported_by", role=role)
+    return _translate("voice.reported_by", role=role)
 
 
 def _keys(more: int) -> str:
     """Return the spoken key menu. Pressing 1 acknowledges every report that the call covers."""
     if not more:
-        return _say("voice.press")
+        return _translate("voice.press")
     spoken = f"voice.number.{more}" if more <= LARGEST_SPOKEN else "voice.number.many"
-    return _say("voice.press_for_all", count=more, number=_say(spoken))
+    return _translate("voice.press_for_all", count=more, number=_translate(spoken))
 
 
 def spoken_location(place: Place) -> str:
@@ -203,10 +205,10 @@ def spoken_location(place: Place) -> str:
     if place.address or place.text:
         return " ".join(part.strip(". ") for part in (place.address, place.text) if part)
     if place.near:
-        return _say("voice.near", address=place.near)
+        return _translate("voice.near", address=place.near)
     if place.gnr:
-        return _say("voice.property", gnr=place.gnr, bnr=place.bnr or "")
-    return _say("voice.point", lat=place.lat, lon=place.lon)
+        return _translate("voice.property", gnr=place.gnr, bnr=place.bnr or "")
+    return _translate("voice.point", lat=place.lat, lon=place.lon)
 
 
 def is_acknowledgement(text: str) -> bool:

@@ -54,12 +54,12 @@ async def incoming_sms(http: Request, params: Signed) -> Response:
         answer = await gateway_of(http).services.call(
             request, key=params.get("MessageSid", ""), trace=http.scope["trace"]
         )
-        said = answer.said
+        content = answer.said
     except CallFailed:
-        said = texts().text("voice.text_not_recorded", "nb") if is_one else ""
+        content = texts().text("voice.text_not_recorded", "nb") if is_one else ""
     response = MessagingResponse()
-    if said:
-        response.message(said)
+    if content:
+        response.message(content)
     return _twiml(str(response))
 
 
@@ -83,11 +83,11 @@ def _called(params: Parameters) -> str:
     return params.get("To") or params.get("Called") or ""
 
 
-def _speaking(call: AlarmCall, said: Prompt) -> Response:
+def _speaking(call: AlarmCall, prompt: Prompt) -> Response:
     """Return TwiML that speaks a prompt, repeating it if a key press is expected."""
     response = VoiceResponse()
-    if not said.listens:
-        response.say(said.words, **TWILIO_VOICE)
+    if not prompt.listens:
+        response.say(prompt.words, **TWILIO_VOICE)
         return _twiml(str(response))
     home = call.gateway.settings.public_url.rstrip("/")
     about = urlencode({"ref": call.reference, "more": call.more})
@@ -99,7 +99,7 @@ def _speaking(call: AlarmCall, said: Prompt) -> Response:
             timeout=SECONDS_TO_ANSWER,
             input="dtmf",
         )
-        gather.say(said.words, **TWILIO_VOICE)
+        gather.say(prompt.words, **TWILIO_VOICE)
         response.append(gather)
     return _twiml(str(response))
 

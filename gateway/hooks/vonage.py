@@ -109,13 +109,13 @@ async def acknowledge(
     return _speaking(call, await call.answer(key, _e164(payload.get("to"))))
 
 
-def _speaking(call: AlarmCall, said: Prompt) -> Response:
+def _speaking(call: AlarmCall, prompt: Prompt) -> Response:
     """Return an NCCO that speaks a prompt, repeating it if a key press is expected.
 
     https://developer.vonage.com/en/voice/voice-api/ncco-reference
     """
-    talk = talk_actions(said.words)
-    if not said.listens:
+    talk = talk_actions(prompt.words)
+    if not prompt.listens:
         return JSONResponse(talk)
     repeated = [{**talk[0], "loop": REPEATS}] if len(talk) == 1 else talk * REPEATS
     settings = call.gateway.settings

@@ -20,7 +20,7 @@ class LastKnown(Generic[Answer]):
     def __init__(
         self, ask: Callable[[], Awaitable[Answer]], seconds: float, initial: Answer
     ) -> None:
-        self._ask = ask
+        self._request = ask
         self._seconds = seconds
         self._asked_at = float("-inf")
         self._asking = asyncio.Lock()
@@ -37,7 +37,7 @@ class LastKnown(Generic[Answer]):
         async with self._asking:
             if clock.monotonic() - self._asked_at > self._seconds:
                 self._asked_at = clock.monotonic()
-                answer = await or_none(self._ask(), within=MAX_WAIT)
+                answer = await or_none(self._request(), within=MAX_WAIT)
                 self.last = self.last if answer is None else answer
         return self.last
 

@@ -76,12 +76,12 @@ async def _letter_source(caller: Caller, move: Move) -> dict[str, Any]:
 
 
 async def preview_firm_letter(
-    caller: Caller, firm_id: str, decision: FirmDecision, words: str
+    caller: Caller, firm_id: str, decision: FirmDecision, text: str
 ) -> Response:
     """Return an inline PDF of the letter for a decision about a firm, with its reason or note."""
     firm = await caller.call(GetFirm(firm_id=firm_id))
     named = {"firm_id": firm_id, "name": firm.name, "orgnr": firm.orgnr}
-    return _shown(await caller.call(PreviewFirmLetter(**named, decision=decision, words=words)))
+    return _shown(await caller.call(PreviewFirmLetter(**named, decision=decision, words=text)))
 
 
 def _shown(letter: LetterPreview) -> Response:

@@ -83,11 +83,11 @@ def group_rows(form: PostedForm, view: FieldView) -> list[dict[str, str]]:
     return _typed(form, view.name, parts, view.most or MAX_ROWS)
 
 
-def _typed(form: PostedForm, name: str, parts: tuple[str, ...], most: int) -> list[dict[str, str]]:
-    """Read up to `most` + 1 rows, so that excess rows are rejected rather than silently dropped."""
+def _typed(form: PostedForm, name: str, parts: tuple[str, ...], limit: int) -> list[dict[str, str]]:
+    """Read up to `limit` + 1 rows, so that excess rows are rejected rather than dropped."""
     return [
         row
-        for at in range(most + 1)
+        for at in range(limit + 1)
         if (
             row := {
                 part: form.text(f"{name}.{at}.{part}")
@@ -139,8 +139,8 @@ def condition_holds(condition: dict[str, list[str]], values: Values) -> bool:
 def answers_from_other_steps(step: StepView, values: Values) -> dict[str, list[str]]:
     """Return the answers from other steps that this step's conditions need in the browser."""
     conditions = [each for view in step.fields for each in (view.shown_when, view.required_when)]
-    asked = {name for condition in conditions for name in condition}
-    elsewhere = sorted(asked - {view.name for view in step.fields})
+    requested = {name for condition in conditions for name in condition}
+    elsewhere = sorted(requested - {view.name for view in step.fields})
     return {name: _named(values[name]) for name in elsewhere if values.get(name) is not None}
 
 

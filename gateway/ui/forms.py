@@ -212,8 +212,8 @@ def with_idempotency_key(caller: Caller, form: PostedForm) -> Caller:
     if not key:
         return replace(caller, key=new_id())
     items = form.data.multi_items()
-    said = "\0".join(f"{name}={_described(value)}" for name, value in items if name not in _PER_TRY)
-    return replace(caller, key=hashlib.sha256(f"{caller.utility}\0{said}".encode()).hexdigest())
+    text = "\0".join(f"{name}={_described(value)}" for name, value in items if name not in _PER_TRY)
+    return replace(caller, key=hashlib.sha256(f"{caller.utility}\0{text}".encode()).hexdigest())
 
 
 def _described(value: UploadFile | str) -> str:

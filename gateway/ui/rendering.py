@@ -230,13 +230,13 @@ def _phone(number: str) -> str:
         return number
 
 
-def _link_phone_numbers(words: str) -> Markup:
+def _link_phone_numbers(text: str) -> Markup:
     """Escape a text and turn its phone numbers into `tel:` links."""
 
     def link(number: re.Match[str]) -> str:
         return f'<a href="tel:{"".join(number[0].split())}">{number[0]}</a>'
 
-    return Markup(PHONE_NUMBER.sub(link, str(escape(words))))  # noqa: S704 - the input is escaped
+    return Markup(PHONE_NUMBER.sub(link, str(escape(text))))  # noqa: S704 - the input is escaped
 
 
 def _orgnr(number: str) -> str:
@@ -321,7 +321,7 @@ def _is_overtaken(context: Context, name: str, saved: Any) -> bool:
     return _as_lines(typed[name]) != _as_lines(saved)
 
 
-def _as_lines(said: Any) -> list[str]:
+def _as_lines(content: Any) -> list[str]:
     """Split a text, number or list of choices into lines, to compare regardless of line endings."""
-    parts = [said] if isinstance(said, str | int | float) else said or ()
+    parts = [content] if isinstance(content, str | int | float) else content or ()
     return [line for part in parts for line in str(part).strip().splitlines()]

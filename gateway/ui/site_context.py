@@ -65,7 +65,7 @@ class SiteContextCache:
         self._services = services
         self._portals = portals
         self._duty_phone = duty_phone
-        self._utilities = LastKnown(self._ask_utilities, UTILITY_SECONDS, Utilities(items=[]))
+        self._utilities = LastKnown(self._request_utilities, UTILITY_SECONDS, Utilities(items=[]))
         self._notices: dict[str, LastKnown[FreezeWindows]] = {}
         self._contacts: dict[str, LastKnown[ContactPoints]] = {}
         self._preload_due = asyncio.Event()
@@ -79,7 +79,7 @@ class SiteContextCache:
         """
         while await self._preload_due.wait():
             self._preload_due.clear()
-            if found := await or_none(self._ask_utilities(), within=RETRY_SECONDS):
+            if found := await or_none(self._request_utilities(), within=RETRY_SECONDS):
                 self._utilities.last = found
                 await asyncio.to_thread(on_loaded, found)
             else:
@@ -160,7 +160,7 @@ class SiteContextCache:
             utilities.items,
         )
 
-    async def _ask_utilities(self) -> Utilities:
+    async def _request_utilities(self) -> Utilities:
         found = await self._services.call(ListUtilities())
         self._portals.learn(found)
         return found

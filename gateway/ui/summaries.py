@@ -32,8 +32,8 @@ def with_field_labels(page: str) -> str:
     return _NAMELESS.sub(lambda link: _named(link["id"], words.get(link["id"], "")), page)
 
 
-def _named(field: str, words: str) -> str:
-    return f'<a href="#{field}">' + (f"{words}: " if words else "")
+def _named(field: str, text: str) -> str:
+    return f'<a href="#{field}">' + (f"{text}: " if text else "")
 
 
 def _plain(label: str) -> str:

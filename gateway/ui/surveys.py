@@ -44,10 +44,10 @@ async def check_survey(
 
     Errors from the `CheckSurvey` call propagate.
     """
-    asked = CheckSurvey(
+    request = CheckSurvey(
         filename=(filename or "fil")[-200:], content=base64.b64encode(content).decode(), case=case
     )
-    return with_messages(await caller.call(asked), caller.language)
+    return with_messages(await caller.call(request), caller.language)
 
 
 async def survey_case(caller: Caller, case_id: str) -> SurveyCase:

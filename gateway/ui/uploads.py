@@ -86,8 +86,8 @@ async def remove_unsent(
 ) -> dict[str, Any]:
     """Delete an uploaded file that has not been submitted, and return the form's other input."""
     form = await read_form(request)
-    asked = RemoveFile(case_id=case_id, document_id=document_id)
-    await or_none(with_idempotency_key(caller, form).call_with_retry(asked, "DocumentNotReady"))
+    requested = RemoveFile(case_id=case_id, document_id=document_id)
+    await or_none(with_idempotency_key(caller, form).call_with_retry(requested, "DocumentNotReady"))
     return form.typed()
 
 

@@ -109,8 +109,8 @@ class CasesService:
 
     announce_freezes = sweep(freezes_sweeps.announce_freezes, every=5)
     remind_before_freezes = sweep(freezes_sweeps.remind_before_freezes, every=30)
-    tell_of_messages = sweep(messages_sweeps.tell_of_messages, every=5)
-    tell_stand_ins = sweep(decisions_sweeps.tell_stand_ins, every=60)
+    notify_of_messages = sweep(messages_sweeps.notify_of_messages, every=5)
+    notify_stand_ins = sweep(decisions_sweeps.notify_stand_ins, every=60)
     remind_of_letters = sweep(deficiencies_sweeps.remind_of_letters, every=60)
     remind_of_documentation = sweep(completion_sweeps.remind_of_documentation, every=60)
     remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
@@ -118,7 +118,7 @@ class CasesService:
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
     expire_requests = sweep(firm_requests_sweeps.expire_requests, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
-    remove_forgotten_files = sweep(drafts_sweeps.remove_forgotten_files, every=600)
+    remove_abandoned_files = sweep(drafts_sweeps.remove_abandoned_files, every=600)
     request_survey_comparisons = sweep(
         completion_sweeps.request_survey_comparisons, every=30, pace=5
     )
@@ -131,7 +131,7 @@ class CasesService:
     purge_map_imports = sweep(map_layers_sweeps.purge_map_imports, every=60, pace=0.5)
     purge_feeds = sweep(feed_sweeps.purge_feeds, every=3600, pace=1)
     restate_journals = sweep(journal_sweeps.restate_journals, every=60, pace=0.2, yields=2)
-    bring_legacy_cases = sweep(legacy_import_sweeps.bring_legacy_cases, every=5, pace=0.05)
+    import_legacy_batch = sweep(legacy_import_sweeps.import_legacy_batch, every=5, pace=0.05)
     find_firms_of_legacy_cases = sweep(
         legacy_import_sweeps.find_firms_of_legacy_cases, every=60, pace=0.05
     )

@@ -194,7 +194,7 @@ class DocumentsService:
     clear_staging = sweep(files_sweeps.clear_staging, every=30)
     erase_removed = sweep(files_sweeps.erase_removed, every=30)
     remove_unused_public_files = sweep(files_sweeps.remove_unused_public_files, every=3600)
-    forget_virus_checks = sweep(files_sweeps.forget_virus_checks, every=3600)
+    purge_virus_checks = sweep(files_sweeps.purge_virus_checks, every=3600)
     register_entries = sweep(journal_sweeps.register_entries, every=3)
     order_disposals = sweep(retention_sweeps.order_disposals, every=3600, pace=5)
     apply_inherited_shieldings = sweep(journal_sweeps.apply_inherited_shieldings, every=60)

@@ -127,21 +127,21 @@ class NotifyService:
     report_account_faults = sweep(account_alarms.report_account_faults, every=15)
 
     escalate_incidents = sweep(incidents_sweeps.escalate_incidents, every=2)
-    try_the_alarm = sweep(incidents_sweeps.try_the_alarm, every=30)
-    ring_for_notices = sweep(public_notices_sweeps.ring_for_notices, every=30)
+    send_test_alarm = sweep(incidents_sweeps.send_test_alarm, every=30)
+    call_about_notices = sweep(public_notices_sweeps.call_about_notices, every=30)
     alert_subscribers = sweep(public_notices_sweeps.alert_subscribers, every=5)
     purge_unconfirmed_subscriptions = sweep(
         public_notices_sweeps.purge_unconfirmed_subscriptions, every=3600
     )
-    tell_coming_shifts = sweep(on_call_sweeps.tell_coming_shifts, every=3600)
+    announce_coming_shifts = sweep(on_call_sweeps.announce_coming_shifts, every=3600)
     mail_news = sweep(news_sweeps.mail_news, every=10)
     send_digests = sweep(delivery_sweeps.send_digests, every=30)
-    forget_unconfirmed_readers = sweep(news_sweeps.forget_unconfirmed_readers, every=3600)
+    purge_unconfirmed_readers = sweep(news_sweeps.purge_unconfirmed_readers, every=3600)
     remind_of_seminars = sweep(seminars_sweeps.remind_of_seminars, every=600)
     remind_invited_firms = sweep(seminars_sweeps.remind_invited_firms, every=600)
-    forget_seminar_guests = sweep(seminars_sweeps.forget_seminar_guests, every=3600)
-    forget_issues = sweep(problem_reports_sweeps.forget_issues, every=3600)
-    forget_stray_callbacks = sweep(delivery_sweeps.forget_stray_callbacks, every=600)
+    purge_seminar_guests = sweep(seminars_sweeps.purge_seminar_guests, every=3600)
+    purge_issues = sweep(problem_reports_sweeps.purge_issues, every=3600)
+    purge_stray_callbacks = sweep(delivery_sweeps.purge_stray_callbacks, every=600)
 
     on_feed_extended = listen(webhooks_reactions.on_feed_extended)
     deliver_webhooks = pump(webhooks_workers.deliver_webhooks, every=5.0, at_once=12)

@@ -21,14 +21,18 @@ from tests.architecture.checks.sources import SERVICES
 
 def requests_of(service: str) -> dict[str, str]:
     """Map each operation in the service's contract to its request class."""
-    asked = declared_in(f"services.{service}.contract.operations", Request)
-    return {request.operation(): request.__name__ for request in asked}
+    requested = declared_in(f"services.{service}.contract.operations", Request)
+    return {request.operation(): request.__name__ for request in requested}
 
 
 def events_of(service: str) -> list[type[Event]]:
     """Return the events that a service publishes, excluding their base classes."""
-    told = contracts.events_of(service)
-    return [event for event in told if not any(other in event.__subclasses__() for other in told)]
+    reported = contracts.events_of(service)
+    return [
+        event
+        for event in reported
+        if not any(other in event.__subclasses__() for other in reported)
+    ]
 
 
 def every_event() -> list[type[Event]]:
@@ -62,10 +66,10 @@ def subscriptions(service: str) -> list[type[Event]]:
 
 def events_by_reaction(service: str) -> dict[str, set[str]]:
     """Map each handler of several events to the names of those events."""
-    heard: dict[str, set[str]] = {}
+    received: dict[str, set[str]] = {}
     for spec in _declared(service, ListenerSpec):
-        heard.setdefault(spec.run.__name__, set()).add(snake_case(spec.event.__name__))
-    return {reaction: events for reaction, events in heard.items() if len(events) > 1}
+        received.setdefault(spec.run.__name__, set()).add(snake_case(spec.event.__name__))
+    return {reaction: events for reaction, events in received.items() if len(events) > 1}
 
 
 def loops_of(service: str) -> list[str]:

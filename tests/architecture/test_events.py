@@ -42,7 +42,7 @@ def untold(events: list[str], code: list[Source]) -> list[str]:
     return [f"{event}: in the contract, never told" for event in events if event not in made]
 
 
-def gateway_hears(event: type[Event], code: tuple[Source, ...]) -> bool:
+def gateway_receives(event: type[Event], code: tuple[Source, ...]) -> bool:
     """Return whether the gateway references the event. It streams every `CaseEvent`."""
     return issubclass(event, CaseEvent) or any(
         event.__name__ in identifiers(source) for source in code
@@ -55,15 +55,15 @@ def test_every_event_is_published(service: str) -> None:
 
 
 def test_every_event_has_a_consumer() -> None:
-    heard = {event for service in SERVICES for event in subscriptions(service)}
+    received = {event for service in SERVICES for event in subscriptions(service)}
     extra = {(source, kind) for source, kinds in EXTRA_LISTENERS.values() for kind in kinds}
     none_of(
         f"{event.publisher()}: nobody hears {event.__name__}"
         for event in every_event()
         if not event.audit_only
-        and event not in heard
+        and event not in received
         and (event.publisher(), event.type_name()) not in extra
-        and not gateway_hears(event, python("gateway"))
+        and not gateway_receives(event, python("gateway"))
         and event.__name__ not in UNHEARD
     )
 
@@ -82,18 +82,18 @@ def test_every_event_is_routable_without_a_running_gateway() -> None:
 
 
 def test_audit_only_events_have_no_subscribers() -> None:
-    heard = {event for service in SERVICES for event in subscriptions(service)}
-    none_of(f"{event.__name__} is not published" for event in heard if event.audit_only)
+    received = {event for service in SERVICES for event in subscriptions(service)}
+    none_of(f"{event.__name__} is not published" for event in received if event.audit_only)
 
 
 def test_every_subscription_is_to_a_published_event() -> None:
-    told = set(every_event())
-    types = {(event.publisher(), event.type_name()) for event in told}
+    reported = set(every_event())
+    types = {(event.publisher(), event.type_name()) for event in reported}
     none_of(
         f"{service} listens to {event.__name__}, which nobody tells"
         for service in SERVICES
         for event in subscriptions(service)
-        if event not in told
+        if event not in reported
     )
     none_of(
         f"{queue} waits for {kind} of {source}, which nobody tells"
@@ -117,10 +117,10 @@ def test_list_of_unconsumed_events_is_short_and_current() -> None:
 
 
 def test_unpublished_event_is_detected() -> None:
-    told = Source("a.py", "work.emit(CaseReceived(case_id=1))\nof_case(CaseAssigned, case)")
+    reported = Source("a.py", "work.emit(CaseReceived(case_id=1))\nof_case(CaseAssigned, case)")
     seen = Source("b.py", "def f(event: CaseWithdrawn):\n    isinstance(event, CaseDecided)")
     events = ["CaseReceived", "CaseAssigned", "CaseWithdrawn", "CaseDecided"]
-    assert untold(events, [told, seen]) == [
+    assert untold(events, [reported, seen]) == [
         "CaseWithdrawn: in the contract, never told",
         "CaseDecided: in the contract, never told",
     ]
@@ -131,7 +131,7 @@ def test_unconsumed_event_is_detected() -> None:
     class RainFell(Event):
         """Not in any contract."""
 
-    assert not gateway_hears(RainFell, python("gateway"))
-    assert gateway_hears(
+    assert not gateway_receives(RainFell, python("gateway"))
+    assert gateway_receives(
         RainFell, (Source("gateway/platform/live/weather.py", "TOPICS = {RainFell: 1}"),)
     )

@@ -111,9 +111,9 @@ def report(tmp_path_factory: pytest.TempPathFactory) -> str:
     for files in PLANTED.values():
         for path, code in files.items():
             (copy / path).write_text(f"{code}\n")
-    status, said = lint(copy)
-    assert status == 1, said
-    return said
+    status, output = lint(copy)
+    assert status == 1, output
+    return output
 
 
 def section(report: str, contract: str) -> str:
@@ -125,8 +125,8 @@ def section(report: str, contract: str) -> str:
 
 
 def test_repository_satisfies_every_contract() -> None:
-    status, said = lint(ROOT)
-    assert status == 0, said
+    status, output = lint(ROOT)
+    assert status == 0, output
 
 
 def test_every_contract_has_a_planted_violation() -> None:

@@ -12,7 +12,7 @@ from tests.architecture.verdict import none_of
 FOLDERS = ("services/chassis/db/migrations", *(f"services/{each}/migrations" for each in SERVICES))
 
 
-def said(source: Source, name: str) -> str | None:
+def constant_in(source: Source, name: str) -> str | None:
     """Return the value of a module-level constant in the file."""
     line = next(line for line in source.text.splitlines() if line.startswith(f"{name} = "))
     value: str | None = ast.literal_eval(line.partition(" = ")[2])
@@ -23,7 +23,7 @@ def out_of_line(steps: list[Source]) -> list[str]:
     """Report migrations with the wrong parent, or whose file name and revision differ."""
     found, before = [], None
     for step in steps:
-        revision, follows = said(step, "revision"), said(step, "down_revision")
+        revision, follows = constant_in(step, "revision"), constant_in(step, "down_revision")
         if not step.parts[-1].startswith(f"{revision}_"):
             found.append(f"{step.path}: is called otherwise than its revision {revision}")
         if follows != before:

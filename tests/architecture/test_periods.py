@@ -13,6 +13,8 @@ ROW = re.compile(r"\| (\d+) (minute|hour|day)s? \| `([\w.:]+)` \|")
 
 def test_documented_periods_match_the_code() -> None:
     page = (ROOT / "docs/periods.md").read_text("utf-8")
-    said = {name: timedelta(**{f"{unit}s": int(count)}) for count, unit, name in ROW.findall(page)}
-    assert len(said) == page.count("` |\n"), "a row that is not understood"
-    assert {name: resolve_name(name) for name in said} == said
+    fields = {
+        name: timedelta(**{f"{unit}s": int(count)}) for count, unit, name in ROW.findall(page)
+    }
+    assert len(fields) == page.count("` |\n"), "a row that is not understood"
+    assert {name: resolve_name(name) for name in fields} == fields

@@ -8,7 +8,7 @@ from fastapi import APIRouter, FastAPI
 
 from gateway.platform.session.access import Public, SignedIn
 from gateway.routes import add_routes
-from tests.architecture.checks.doors import open_doors, stale
+from tests.architecture.checks.routes import stale, unguarded_routes
 from tests.architecture.checks.sources import ROOT
 from tests.architecture.verdict import none_of
 
@@ -30,7 +30,7 @@ def listed() -> frozenset[str]:
 
 
 def test_every_route_is_guarded_or_listed(gateway: FastAPI, listed: frozenset[str]) -> None:
-    none_of(open_doors(gateway.router.routes, listed))
+    none_of(unguarded_routes(gateway.router.routes, listed))
 
 
 def test_public_route_list_has_no_stale_entries(gateway: FastAPI, listed: frozenset[str]) -> None:
@@ -59,7 +59,7 @@ def planted() -> APIRouter:
 
 
 def test_an_open_route_is_found(planted: APIRouter) -> None:
-    assert open_doors(planted.routes, {"GET /outer/inner/open"}) == [
+    assert unguarded_routes(planted.routes, {"GET /outer/inner/open"}) == [
         "GET /unguarded: open to anybody and not listed",
         "GET /outer/inner/both: names 2 audiences",
     ]

@@ -10,17 +10,17 @@ from gateway.platform.texts import texts
 from gateway.ui.navigation import ADMINISTRATION, ENTRIES
 from services.chassis.i18n import LANGUAGES, Catalogue
 from services.documents.letters.letter import catalogue as letter_texts
-from services.notify.delivery.messages.catalogue import FOLDER, messages, words
+from services.notify.delivery.messages.catalogue import FOLDER, messages, phrases
 from tests.architecture.checks.sources import files, python
 from tests.architecture.checks.wording import idle, literals, missing, unused
-from tests.architecture.put_together import PUT_TOGETHER
+from tests.architecture.dynamic_prefixes import DYNAMIC_PREFIXES
 from tests.architecture.verdict import none_of
 from tests.architecture.vocabularies import CLOSED, SENT_BY_PURPOSE
 
 CATALOGUES: dict[str, Callable[[], Catalogue]] = {
     "gateway": texts,
     "services/documents": letter_texts,
-    "services/notify": words,
+    "services/notify": phrases,
 }
 
 
@@ -31,16 +31,18 @@ def test_translations_are_consistent_across_languages(home: str) -> None:
 
 @pytest.mark.parametrize("home", CATALOGUES)
 def test_no_text_is_unused(home: str) -> None:
-    asked = literals([*python(home), *files(home, ".html", ".js", ".xml", ".typ")])
-    asked |= {x.label for x in ENTRIES} | {key for x in ADMINISTRATION for key in (x.title, x.lead)}
-    spelled = {f"{prefix}{word}" for prefix, words in CLOSED.items() for word in words}
-    known = asked | (spelled if home == "gateway" else frozenset())
-    none_of(unused(CATALOGUES[home]().keys(), known, PUT_TOGETHER[home]))
+    requested = literals([*python(home), *files(home, ".html", ".js", ".xml", ".typ")])
+    requested |= {x.label for x in ENTRIES} | {
+        key for x in ADMINISTRATION for key in (x.title, x.lead)
+    }
+    spelled = {f"{prefix}{word}" for prefix, phrases in CLOSED.items() for word in phrases}
+    known = requested | (spelled if home == "gateway" else frozenset())
+    none_of(unused(CATALOGUES[home]().keys(), known, DYNAMIC_PREFIXES[home]))
 
 
 @pytest.mark.parametrize("home", CATALOGUES)
 def test_no_dynamic_key_prefix_is_stale(home: str) -> None:
-    none_of(idle(CATALOGUES[home]().keys(), PUT_TOGETHER[home]))
+    none_of(idle(CATALOGUES[home]().keys(), DYNAMIC_PREFIXES[home]))
 
 
 @pytest.mark.parametrize("prefix", CLOSED)

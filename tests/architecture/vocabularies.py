@@ -160,16 +160,16 @@ NOTED = frozenset(
 MOVES = [move for moves in LIFECYCLES.values() for move in moves]
 
 
-def words_of(annotation: Any) -> Iterator[str]:
+def literal_values(annotation: Any) -> Iterator[str]:
     """Yield every `Literal` value in an annotation, including inside unions and lists."""
     if get_origin(annotation) is Literal:
         yield from get_args(annotation)
     else:
         for inner in get_args(annotation):
-            yield from words_of(inner)
+            yield from literal_values(inner)
 
 
-def tags_of_the_trail() -> frozenset[str]:
+def audit_log_tags() -> frozenset[str]:
     """Return all audit log tags: event types and directly recorded tags."""
     audited = {event.type_name() for event in every_event() if event.audited}
     return recorded_in(python("services")) | audited
@@ -177,10 +177,10 @@ def tags_of_the_trail() -> frozenset[str]:
 
 def of_field(model: type[BaseModel], field: str) -> frozenset[str]:
     """Return the `Literal` values that a field allows."""
-    return frozenset(words_of(model.model_fields[field].annotation))
+    return frozenset(literal_values(model.model_fields[field].annotation))
 
 
-RECORDED = frozenset(key_of(tag) for tag in tags_of_the_trail())
+RECORDED = frozenset(key_of(tag) for tag in audit_log_tags())
 """The translation keys of audit log tags. A notification about one uses the same name."""
 CLOSED: dict[str, frozenset[str]] = {
     "access.disclosure.": frozenset(get_args(Disclosure)),
@@ -228,7 +228,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "incidents.water_off.": of_field(IncidentRow, "water_off"),
     "language_name.": frozenset(LANGUAGE_NAMES),
     "sent_texts.topic.": of_field(MessageSummary, "topic"),
-    "incident.did.": frozenset(words_of(LogKind)),
+    "incident.did.": frozenset(literal_values(LogKind)),
     "incident.causes.": frozenset(get_args(IncidentCause)),
     "incident.state.": frozenset(get_args(IncidentState)),
     "incident.water.": of_field(ResolveIncident, "water"),
@@ -306,7 +306,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "role.": frozenset({*get_args(FirmRole), *get_args(StaffRole)}),
     "sent_message.": frozenset(messages()) - RECORDED,
     "role_help.": frozenset({*get_args(FirmRole), *get_args(StaffRole)}),
-    "security.method.": frozenset(words_of(Proof)),
+    "security.method.": frozenset(literal_values(Proof)),
     "security.tag.": frozenset(get_args(SecurityTag)),
     "start.count.": frozenset(
         f"{task}.{form}" for task in get_args(FirmTask) for form in ("one", "other")

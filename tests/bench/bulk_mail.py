@@ -22,7 +22,7 @@ from deploy.local.ports import assign
 from tests.bench.report import Result, quantile
 from tests.journeys.conftest import STAFF
 from tests.journeys.visitor import Visitor
-from tests.proofs.test_emergencies import ON_CALL, ring
+from tests.proofs.test_emergencies import ON_CALL, time_call
 from tests.support.waiting import until
 
 READERS = int(os.environ.get("BENCH_READERS", "100000"))
@@ -68,18 +68,18 @@ def _answers(server: MailServer) -> bool:
     return False
 
 
-def _restart(bed: Description, environment: dict[str, str]) -> None:
-    bed.control.stop("notify")
-    bed.control.start("notify", environment)
-    bed.control.wait_ready("notify")
+def _restart(testbed: Description, environment: dict[str, str]) -> None:
+    testbed.control.stop("notify")
+    testbed.control.start("notify", environment)
+    testbed.control.wait_ready("notify")
 
 
-def _rings(bed: Description) -> Iterator[float]:
+def _rings(testbed: Description) -> Iterator[float]:
     """Yield the seconds from report to call for successive reports, alternating utilities."""
-    return (ring(bed, list(ON_CALL)[number % len(ON_CALL)], number) for number in count())
+    return (time_call(testbed, list(ON_CALL)[number % len(ON_CALL)], number) for number in count())
 
 
-def _ring_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[float]:
+def _call_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[float]:
     """Time calls at the permitted rate until `is_over(number of calls)` is true."""
     taken: list[float] = []
     due = time.monotonic()
@@ -91,28 +91,28 @@ def _ring_until(is_over: Callable[[int], bool], rings: Iterator[float]) -> list[
     return taken
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Measure the time from publication until the last mail is accepted."""
-    engine = create_engine(bed.database_urls["notify"])
+    engine = create_engine(testbed.database_urls["notify"])
     with engine.begin() as connection:
         connection.execute(text(ADD), {"readers": READERS})
     engine.dispose()
-    rings = _rings(bed)
-    with _mail_server() as server, Visitor(bed, "operator", compares=False) as editor:
+    rings = _rings(testbed)
+    with _mail_server() as server, Visitor(testbed, "operator", compares=False) as editor:
         editor.log_in_anew(*STAFF["editor"])
-        _restart(bed, {"SMTP_PORT": str(server.port), "LOG_FORMAT": "json"})
+        _restart(testbed, {"SMTP_PORT": str(server.port), "LOG_FORMAT": "json"})
         try:
-            alone = _ring_until(lambda rung: rung == RINGS_ALONE, rings)
+            alone = _call_until(lambda rung: rung == RINGS_ALONE, rings)
             before, _ = server.taken()
             post = {"title": {"nb": "Til alle"}, "lead": {"nb": "Les."}, "body": {"nb": "Vann."}}
             slug = editor.post("/operator/news", post)["slug"]
             started = time.monotonic()
             editor.post(f"/operator/news/{slug}/publish", {})
-            meanwhile = _ring_until(lambda _: server.taken()[0] - before >= READERS, rings)
+            meanwhile = _call_until(lambda _: server.taken()[0] - before >= READERS, rings)
             seconds = time.monotonic() - started
             _, addresses = server.taken()
         finally:
-            _restart(bed, {})
+            _restart(testbed, {})
     return [_result(seconds, addresses, alone, meanwhile)]
 
 

@@ -40,30 +40,32 @@ def _reference() -> Iterator[Description]:
         Path(folder).chmod(TRAVERSABLE_MODE)
         named = os.environ.get("REFERENCE")
         source = Path(named).resolve() if named else runnable(RELEASES[-1], Path(folder, "source"))
-        with Testbed(release=source) as bed:
-            yield bed.here
+        with Testbed(release=source) as testbed:
+            yield testbed.here
 
 
-def _drain(bed: Description) -> None:
-    until(lambda: waiting_work(bed) == 0, within=DRAIN_SECONDS, what="the background work")
+def _drain(testbed: Description) -> None:
+    until(lambda: waiting_work(testbed) == 0, within=DRAIN_SECONDS, what="the background work")
 
 
-def _idle(bed: Description) -> Cost:
+def _idle(testbed: Description) -> Cost:
     """Return each process's CPU milliseconds per idle second."""
-    before = by_process(bed)
+    before = by_process(testbed)
     time.sleep(IDLE_SECONDS)
-    return {name: (used - before[name]) / IDLE_SECONDS for name, used in by_process(bed).items()}
+    return {
+        name: (used - before[name]) / IDLE_SECONDS for name, used in by_process(testbed).items()
+    }
 
 
 def _round(workload: Workload, firm: Firm, idle: Cost) -> Cost:
     """Return the CPU time per unit of work, less the idle consumption."""
-    before, started = by_process(firm.bed), time.perf_counter()
+    before, started = by_process(firm.testbed), time.perf_counter()
     workload.run(firm)
-    _drain(firm.bed)
+    _drain(firm.testbed)
     seconds = time.perf_counter() - started
     return {
         name: (used - before[name] - idle[name] * seconds) / workload.times
-        for name, used in by_process(firm.bed).items()
+        for name, used in by_process(firm.testbed).items()
     }
 
 
@@ -107,11 +109,11 @@ def _idle_result(idle: dict[str, Cost]) -> Result:
     )
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Compare this checkout with the reference."""
     with _reference() as reference:
-        firms = {"ours": Firm(bed), "reference": Firm(reference)}
+        firms = {"ours": Firm(testbed), "reference": Firm(reference)}
         for firm in firms.values():
-            _drain(firm.bed)
-        idle = {name: _idle(firm.bed) for name, firm in firms.items()}
+            _drain(firm.testbed)
+        idle = {name: _idle(firm.testbed) for name, firm in firms.items()}
         return [*(_compare(workload, firms, idle) for workload in WORKLOADS), _idle_result(idle)]

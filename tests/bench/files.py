@@ -51,18 +51,18 @@ class Rates:
     grown: dict[str, list[float]] = field(default_factory=lambda: {name: [] for name in WATCHED})
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Measure with the configured store, then with S3."""
-    with tempfile.TemporaryDirectory(dir=bed.data_dir) as folder, _copier(Path(folder)) as port:
+    with tempfile.TemporaryDirectory(dir=testbed.data_dir) as folder, _copier(Path(folder)) as port:
         with Path(folder, WHOLE).open("wb") as whole:
             whole.truncate(SIZE)
-        results = _results("folder store", _rates(bed, port))
+        results = _results("folder store", _rates(testbed, port))
         with suppress(CannotStart), S3Server(_made(folder, "s3"), room=S3_ROOM) as server:
-            _restart(bed, {"OBJECT_STORE": server.bucket("bench")})
+            _restart(testbed, {"OBJECT_STORE": server.bucket("bench")})
             try:
-                results += _results("S3 (Ceph, in memory)", _rates(bed, port))
+                results += _results("S3 (Ceph, in memory)", _rates(testbed, port))
             finally:
-                _restart(bed, {})
+                _restart(testbed, {})
     return results
 
 
@@ -72,12 +72,12 @@ def _made(folder: str, name: str) -> Path:
     return made
 
 
-def _restart(bed: Description, environment: dict[str, str]) -> None:
+def _restart(testbed: Description, environment: dict[str, str]) -> None:
     for name in STORING:
-        bed.control.stop(name)
-        bed.control.start(name, environment)
+        testbed.control.stop(name)
+        testbed.control.start(name, environment)
     for name in STORING:
-        bed.control.wait_ready(name)
+        testbed.control.wait_ready(name)
 
 
 @contextmanager
@@ -101,23 +101,23 @@ def _listens(port: int) -> bool:
     return False
 
 
-def _rates(bed: Description, port: int) -> Rates:
+def _rates(testbed: Description, port: int) -> Rates:
     rates, block = Rates(), mp4().ljust(PART_SIZE, b"\0")
     copies = [f"http://127.0.0.1:{port}/{number}" for number in range(SIZE // PART_SIZE)]
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         case_id = firm.post("/cases", {"type": "VMAL"})["case_id"]
         for _ in range(ROUNDS):
             rates.copied_up.append(_rate(partial(_put, copies, port, block)))
             rates.copied_down.append(_rate(partial(_get, f"/{WHOLE}", port, {})))
-            with _growth(bed, rates):
-                document = _measured_upload(firm, case_id, bed.port, block, rates)
+            with _growth(testbed, rates):
+                document = _measured_upload(firm, case_id, testbed.port, block, rates)
             inspected = partial(_is_accepted, firm, document)
             until(inspected, within=300, what="inspection")
             content = f"/api/v1/documents/{document}/content"
-            with _growth(bed, rates):
-                rates.down.append(_rate(partial(_get, content, bed.port, firm.headers())))
-            firm.did("DELETE", f"/cases/{case_id}/files/{document}")
+            with _growth(testbed, rates):
+                rates.down.append(_rate(partial(_get, content, testbed.port, firm.headers())))
+            firm.request_json("DELETE", f"/cases/{case_id}/files/{document}")
     return rates
 
 
@@ -164,9 +164,9 @@ def _get(path: str, port: int, headers: dict[str, str]) -> None:
 
 
 @contextmanager
-def _growth(bed: Description, rates: Rates) -> Iterator[None]:
+def _growth(testbed: Description, rates: Rates) -> Iterator[None]:
     """Record each process's peak memory growth during the block, in MB."""
-    pids = {name: bed.control.pid(name) for name in WATCHED}
+    pids = {name: testbed.control.pid(name) for name in WATCHED}
     for pid in pids.values():
         Path(f"/proc/{pid}/clear_refs").write_text("5")  # resets the peak RSS counter
     before = {name: _memory(pid, "VmRSS") for name, pid in pids.items()}

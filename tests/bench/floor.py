@@ -21,16 +21,16 @@ SCRATCH = "CREATE TABLE IF NOT EXISTS bench_floor (id bigserial PRIMARY KEY, sai
 
 
 @contextlib.asynccontextmanager
-async def floor(bed: Description) -> AsyncIterator[Once]:
+async def floor(testbed: Description) -> AsyncIterator[Once]:
     """Yield a function that does one bare echo and then commits one row with fsync."""
     queue = f"bench.echo.{uuid4().hex}"
-    with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as broker:
+    with pika.BlockingConnection(pika.URLParameters(testbed.amqp_admin)) as broker:
         broker.channel().queue_declare(queue, arguments={"x-expires": 600_000})
     server = subprocess.Popen(
-        [sys.executable, "-m", "tests.bench.echo_server", bed.amqp_admin, queue]
+        [sys.executable, "-m", "tests.bench.echo_server", testbed.amqp_admin, queue]
     )
-    connection = await connect(bed.amqp_admin, lambda: None)
-    address = bed.superuser_url.replace("postgresql+psycopg2", "postgresql")
+    connection = await connect(testbed.amqp_admin, lambda: None)
+    address = testbed.superuser_url.replace("postgresql+psycopg2", "postgresql")
     database = psycopg2.connect(address)
     database.autocommit = True
     cursor = database.cursor()

@@ -17,20 +17,20 @@ SIZES = [int(size) for size in os.environ.get("BENCH_SIZES", "10000,100000,10000
 MEASURED: dict[str, Any] = {"lists": lists, "reports": reports, "submit": submit}
 
 
-def measure(bed: Description, wanted: Collection[str]) -> dict[str, list[Result]]:
+def measure(testbed: Description, wanted: Collection[str]) -> dict[str, list[Result]]:
     """Grow the utility to each size, and run the wanted benchmarks at each."""
-    crowd = demo_crowd(bed)
+    crowd = demo_crowd(testbed)
     found: dict[str, dict[int, Any]] = {name: {} for name in MEASURED if name in wanted}
     for before, size in zip((0, *SIZES), SIZES, strict=False):
-        copy_cases(bed.superuser_url, "cases", crowd, before, size)
+        copy_cases(testbed.superuser_url, "cases", crowd, before, size)
         for name, by_size in found.items():
-            by_size[size] = MEASURED[name].at(bed, size)
+            by_size[size] = MEASURED[name].at(testbed, size)
     return {name: MEASURED[name].results(by_size) for name, by_size in found.items()}
 
 
-def demo_crowd(bed: Description) -> Crowd:
+def demo_crowd(testbed: Description) -> Crowd:
     """Return the demo's utility, firm and caseworker, to whom generated cases belong."""
-    firm, worker = logged_in(bed, "contractor").me, logged_in(bed, "operator").me
+    firm, worker = logged_in(testbed, "contractor").me, logged_in(testbed, "operator").me
     acting = next(one for one in firm["firms"] if one["firm_id"] == firm["firm_id"])
     return Crowd(
         utility=firm["utility"],

@@ -63,17 +63,17 @@ class Import:
 
     def bring(self, upload: str) -> tuple[float, dict[str, int], Any]:
         """Run one import; return its duration in seconds, the row counts and the report."""
-        started, told = time.monotonic(), {"new": 0, "changed": 0, "unchanged": 0}
+        started, reported = time.monotonic(), {"new": 0, "changed": 0, "unchanged": 0}
         for first in range(0, CASES, PIECE):
             rows = [row(number) for number in range(first, min(first + PIECE, CASES))]
             body = {"upload": upload, "columns": COLUMNS, "rows": rows, "first_line": first + 2}
             staged = self.administrator.post("/operator/imports/rows", body)
-            told = {name: number + staged[name] for name, number in told.items()}
+            reported = {name: number + staged[name] for name, number in reported.items()}
         self.administrator.post("/operator/imports/run", {"go": True})
         while (found := self.administrator.get("/operator/imports"))["running"]:
             for _ in range(20):
                 self.read()
-        return time.monotonic() - started, told, found
+        return time.monotonic() - started, reported, found
 
     def read(self) -> None:
         """Request the firm's case list once and record the latency."""
@@ -89,17 +89,17 @@ class Import:
     def _own(self) -> Iterator[str]:
         cursor = ""
         while cursor is not None:
-            asked = {"limit": 100, "cursor": cursor}
-            page = self.firm.get("/cases", params=asked)
+            requested = {"limit": 100, "cursor": cursor}
+            page = self.firm.get("/cases", params=requested)
             yield from (each["number"] for each in page["items"] if "/" in (each["number"] or ""))
             cursor = page["next"]
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Import twice, then compare the file's rows with the cases that the firm sees."""
     with ExitStack() as stack:
-        administrator = stack.enter_context(Visitor(bed, "operator", compares=False))
-        firm = stack.enter_context(Visitor(bed, compares=False))
+        administrator = stack.enter_context(Visitor(testbed, "operator", compares=False))
+        firm = stack.enter_context(Visitor(testbed, compares=False))
         administrator.log_in_anew(*STAFF["administrator"])
         firm.log_in_anew(*FIRM_ADMIN)
         work = Import(administrator, firm)

@@ -24,8 +24,8 @@ from tests.bench.town import STREETS
 Found = dict[tuple[str, str], list[float]]
 """Latencies in milliseconds by user and kind of request."""
 ROUNDS, WARM_UP = 300, 15
-MOST_MS, MOST_GROWTH = 50.0, 1.3
-AIM = f"p95 <= {MOST_MS:.0f} ms, growth <= {MOST_GROWTH}x"
+MAX_MS, MOST_GROWTH = 50.0, 1.3
+AIM = f"p95 <= {MAX_MS:.0f} ms, growth <= {MOST_GROWTH}x"
 DICE = Random(3)
 
 LISTS = (
@@ -99,16 +99,16 @@ async def _series(
         ]
         for path in paths:
             started = time.perf_counter()
-            answer = await http.ask("GET", path)
+            answer = await http.request("GET", path)
             took.append((time.perf_counter() - started) * 1000)
             assert answer.status == 200, (path, answer.body[:200])
     return took[WARM_UP:]
 
 
-async def _measured(bed: Description, people: dict[Portal, Person], size: int) -> Found:
+async def _measured(testbed: Description, people: dict[Portal, Person], size: int) -> Found:
     found: Found = {}
     for portal, person in people.items():
-        http = PlainHttp(bed.port, person.headers)
+        http = PlainHttp(testbed.port, person.headers)
         pages = [f"0bench{n:026d}" for n in range(size)] if portal == "operator" else []
         pages = pages or await _own(http)
         for kind in (*KINDS, *(QUEUE_KINDS if portal == "operator" else ())):
@@ -119,17 +119,17 @@ async def _measured(bed: Description, people: dict[Portal, Person], size: int) -
 
 
 async def _own(http: PlainHttp) -> list[str]:
-    answer = await http.ask("GET", "/api/v1/cases?limit=100")
+    answer = await http.request("GET", "/api/v1/cases?limit=100")
     return [row["case_id"] for row in json.loads(answer.body)["items"]]
 
 
-def at(bed: Description, size: int) -> Found:
+def at(testbed: Description, size: int) -> Found:
     """Measure at one size, logging in again because sessions expire while data is copied."""
     people: dict[Portal, Person] = {
-        "contractor": logged_in(bed, "contractor"),
-        "operator": logged_in(bed, "operator"),
+        "contractor": logged_in(testbed, "contractor"),
+        "operator": logged_in(testbed, "operator"),
     }
-    return asyncio.run(_measured(bed, people, size))
+    return asyncio.run(_measured(testbed, people, size))
 
 
 def results(by_size: dict[int, Found]) -> list[Result]:
@@ -141,13 +141,13 @@ def _result(who: str, kind: str, by_size: dict[int, Found]) -> Result:
     series = {f"{size:,}": found[who, kind] for size, found in by_size.items()}
     p95 = [quantile(values, 0.95) for values in series.values()]
     growth = p95[-1] / p95[0]
-    met = max(p95) <= MOST_MS and (growth <= MOST_GROWTH or kind in QUEUE_KINDS)
-    aim = f"p95 <= {MOST_MS:.0f} ms" if kind in QUEUE_KINDS else AIM
-    said = " / ".join(f"{value:.1f}" for value in p95)
+    met = max(p95) <= MAX_MS and (growth <= MOST_GROWTH or kind in QUEUE_KINDS)
+    aim = f"p95 <= {MAX_MS:.0f} ms" if kind in QUEUE_KINDS else AIM
+    text = " / ".join(f"{value:.1f}" for value in p95)
     return Result(
         f"{kind}, {who}",
         aim if kind != "echo" else "none: baseline latency",
-        f"p95 {said} ms at {' / '.join(series)} cases, growth {growth:.2f}x",
+        f"p95 {text} ms at {' / '.join(series)} cases, growth {growth:.2f}x",
         met or kind == "echo",
         series,
     )

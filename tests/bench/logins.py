@@ -20,39 +20,39 @@ WATCHED = ("gateway", "identity")
 ADMIN = ("admin@rorlegger.example", "+4790000001")
 
 
-def resident(bed: Description) -> dict[str, float]:
+def resident(testbed: Description) -> dict[str, float]:
     """Return each watched process's current RSS in MB."""
     found = {}
     for name in WATCHED:
-        status = Path(f"/proc/{bed.control.pid(name)}/status").read_text()
+        status = Path(f"/proc/{testbed.control.pid(name)}/status").read_text()
         line = next(line for line in status.splitlines() if line.startswith("VmRSS"))
         found[name] = int(line.split()[1]) / 1024
     return found
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Alternate between baseline and login bursts, sampling memory after each burst."""
-    emails = newcomers(bed, PEOPLE)
+    emails = newcomers(testbed, PEOPLE)
     alone: list[float] = []
     rushed: list[float] = []
     memory: list[dict[str, float]] = []
-    said: Counter[int] = Counter()
-    with Visitor(bed) as visitor:
+    output: Counter[int] = Counter()
+    with Visitor(testbed) as visitor:
         visitor.log_in_anew(*ADMIN)
-        scene = Scene(bed, visitor)
+        scene = Scene(testbed, visitor)
         for _ in range(ROUNDS):
             alone += [answer.seconds * 1000 for answer in scene.work(SECONDS / 2)]
             logins, work = scene.rush(emails, SECONDS)
-            said.update(answer.status for answer in logins)
+            output.update(answer.status for answer in logins)
             rushed += [answer.seconds * 1000 for answer in work]
-            memory.append(resident(bed))
-    return [_times(alone, rushed, said), _memory(memory)]
+            memory.append(resident(testbed))
+    return [_times(alone, rushed, output), _memory(memory)]
 
 
-def _times(alone: list[float], rushed: list[float], said: Counter[int]) -> Result:
+def _times(alone: list[float], rushed: list[float], output: Counter[int]) -> Result:
     p95 = quantile(rushed, 0.95)
-    honest = set(said) <= {201, 429, 503} and said.total() == PEOPLE * ROUNDS
-    answers = ", ".join(f"{count} x {status}" for status, count in sorted(said.items()))
+    honest = set(output) <= {201, 429, 503} and output.total() == PEOPLE * ROUNDS
+    answers = ", ".join(f"{count} x {status}" for status, count in sorted(output.items()))
     return Result(
         f"other requests during {PEOPLE} parallel logins, {ROUNDS} times",
         f"p95 < {AIM_SECONDS:.0f} s, every login answered 201, 429 or 503",

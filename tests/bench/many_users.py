@@ -99,30 +99,30 @@ class User:
 
 
 @contextmanager
-def _database(bed: Description, name: str) -> Iterator[Any]:
-    server = bed.superuser_url.replace("+psycopg2", "").rpartition("/")[0]
+def _database(testbed: Description, name: str) -> Iterator[Any]:
+    server = testbed.superuser_url.replace("+psycopg2", "").rpartition("/")[0]
     with closing(psycopg2.connect(f"{server}/{name}")) as opened, opened, opened.cursor() as cursor:
         yield cursor
 
 
-def count_generated(bed: Description) -> int:
+def count_generated(testbed: Description) -> int:
     """Return the number of generated cases that the instance already has."""
-    with _database(bed, "cases") as cases:
+    with _database(testbed, "cases") as cases:
         cases.execute("""SELECT max(id) FROM "case" WHERE id BETWEEN '0bench0' AND '0bench9'""")
         (last,) = cases.fetchone()
     return int(last.removeprefix("0bench")) + 1 if last else 0
 
 
-def database_bytes(bed: Description) -> int:
+def database_bytes(testbed: Description) -> int:
     """Return the size of the cases database, with its indexes."""
-    with _database(bed, "cases") as cases:
+    with _database(testbed, "cases") as cases:
         cases.execute("SELECT pg_database_size('cases')")
         return int(cases.fetchone()[0])
 
 
-def sign_in(bed: Description, crowd: Crowd, count: int) -> list[User]:
+def sign_in(testbed: Description, crowd: Crowd, count: int) -> list[User]:
     """Open a session for each of `count` people, who are created unless an earlier run did."""
-    key = json.loads(Path(bed.environment_file).read_text())["identity"]["HASH_KEY"].encode()
+    key = json.loads(Path(testbed.environment_file).read_text())["identity"]["HASH_KEY"].encode()
     firms = [
         {
             "utility": crowd.utility,
@@ -134,9 +134,9 @@ def sign_in(bed: Description, crowd: Crowd, count: int) -> list[User]:
     ]
     users = []
     with (
-        _database(bed, "identity") as identity,
-        _database(bed, "cases") as cases,
-        _database(bed, "documents") as documents,
+        _database(testbed, "identity") as identity,
+        _database(testbed, "cases") as cases,
+        _database(testbed, "documents") as documents,
     ):
         execute_batch(identity, _FIRM, firms)
         execute_batch(cases, _KNOWN_FIRM, firms)
@@ -151,7 +151,7 @@ def sign_in(bed: Description, crowd: Crowd, count: int) -> list[User]:
             own = [KnownCase(*row) for row in cases.fetchall()]
             assert own, f"{person['name']} has no cases; generate more"
             execute_batch(documents, _CASE_ACCESS, [values | each._asdict() for each in own])
-            users.append(User(person["name"], portal, _headers(bed, portal, secret), own))
+            users.append(User(person["name"], portal, _headers(testbed, portal, secret), own))
         identity.execute("ANALYZE")
         cases.execute("ANALYZE known_firm, known_person")
         documents.execute("ANALYZE case_access")
@@ -180,9 +180,9 @@ def _people(crowd: Crowd, count: int) -> Iterator[dict[str, Any]]:
         }
 
 
-def _headers(bed: Description, portal: Portal, secret: str) -> dict[str, str]:
+def _headers(testbed: Description, portal: Portal, secret: str) -> dict[str, str]:
     return {
-        "Host": urlsplit(bed.operator_url if portal == "operator" else bed.base_url).netloc,
+        "Host": urlsplit(testbed.operator_url if portal == "operator" else testbed.base_url).netloc,
         "Cookie": f"__Host-session={secret}",
         "Accept-Encoding": "gzip",
         "Sec-Fetch-Site": "same-origin",

@@ -54,16 +54,16 @@ ON CONFLICT DO NOTHING
 """
 
 
-def add(bed: Description, utility: str) -> None:
+def add(testbed: Description, utility: str) -> None:
     """Add the rows that are missing, and update the planner's statistics."""
     reports = json.dumps([_report(number) for number in range(INCIDENTS)])
     _run(
-        bed,
+        testbed,
         "cases",
         (ADD_ORDERS, ADD_SURVEYS, COMPLETE_SURVEYED, "VACUUM (ANALYZE) work_order, delivered_item"),
     )
     values = {"utility": utility, "reports": reports}
-    _run(bed, "notify", (ADD_INCIDENTS, "VACUUM (ANALYZE) incident"), values)
+    _run(testbed, "notify", (ADD_INCIDENTS, "VACUUM (ANALYZE) incident"), values)
 
 
 def reference(number: int) -> str:
@@ -81,9 +81,9 @@ def _report(number: int) -> dict[str, Any]:
 
 
 def _run(
-    bed: Description, database: str, statements: tuple[str, ...], values: Any | None = None
+    testbed: Description, database: str, statements: tuple[str, ...], values: Any | None = None
 ) -> None:
-    server = bed.superuser_url.replace("postgresql+psycopg2", "postgresql").rpartition("/")[0]
+    server = testbed.superuser_url.replace("postgresql+psycopg2", "postgresql").rpartition("/")[0]
     with closing(psycopg2.connect(f"{server}/{database}")) as connection:
         connection.autocommit = True
         with connection.cursor() as cursor:

@@ -33,10 +33,10 @@ PUBLIC_PAGES = {
 }
 
 
-def own_pages(bed: Description) -> dict[str, str]:
+def own_pages(testbed: Description) -> dict[str, str]:
     """Create a draft and an approved case, and return the paths of the firm's pages by name."""
-    case = approved(bed, "RORM")
-    with Visitor(bed) as firm:
+    case = approved(testbed, "RORM")
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         draft = complete_draft(firm, "RORM")
     return {
@@ -80,24 +80,24 @@ def measure_page(name: str, url: str, port: int) -> Result:
     )
 
 
-def results(bed: Description) -> Iterator[Result]:
-    port, pages = free_port(), own_pages(bed)
+def results(testbed: Description) -> Iterator[Result]:
+    port, pages = free_port(), own_pages(testbed)
     with sync_playwright() as playwright, TemporaryDirectory() as profile:
         browser = playwright.chromium.launch_persistent_context(
             profile, executable_path=CHROMIUM, args=[*ARGUMENTS, f"--remote-debugging-port={port}"]
         )
         for name, path in PUBLIC_PAGES.items():
-            yield measure_page(name, bed.base_url + path, port)
-        window = Window(browser.new_page(), bed.base_url, bed)
+            yield measure_page(name, testbed.base_url + path, port)
+        window = Window(browser.new_page(), testbed.base_url, testbed)
         window.log_in(*FIRM_ADMIN)
         window.page.close()
         for name, path in pages.items():
-            yield measure_page(name, bed.base_url + path, port)
+            yield measure_page(name, testbed.base_url + path, port)
         browser.close()
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Install Lighthouse if necessary, and report the median of three audits for each page."""
     if not (TOOL / "node_modules").exists():
         subprocess.run(INSTALL, cwd=TOOL, check=True)
-    return list(results(bed))
+    return list(results(testbed))

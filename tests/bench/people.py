@@ -22,14 +22,14 @@ class Person:
 
 
 def logged_in(
-    bed: Description,
+    testbed: Description,
     portal: Portal,
     firm_person: tuple[str, str] = FIRM_ADMIN,
     role: str = "caseworker",
 ) -> Person:
     """Log in as a firm user (by default its administrator) or as staff with the role."""
     email, mobile = firm_person if portal == "contractor" else STAFF[role]
-    with Visitor(bed, portal, compares=False) as visitor:
+    with Visitor(testbed, portal, compares=False) as visitor:
         visitor.log_in_anew(email, mobile)
         headers = {n: v for n, v in visitor.headers().items() if n not in IGNORED}
         return Person(headers, visitor.get("/me"))

@@ -24,7 +24,7 @@ class PlainHttp:
         self._reader: asyncio.StreamReader | None = None
         self._writer: asyncio.StreamWriter | None = None
 
-    async def ask(self, method: str, path: str, body: bytes = b"", **more: str) -> Answered:
+    async def request(self, method: str, path: str, body: bytes = b"", **more: str) -> Answered:
         """Send a request. `more` adds headers, with `_` in their names replaced by `-`."""
         if self._writer is None or self._reader is None:
             self._reader, self._writer = await asyncio.open_connection("127.0.0.1", self._port)

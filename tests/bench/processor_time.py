@@ -20,11 +20,11 @@ def descendants(pid: int) -> list[int]:
     return [pid, *(below for child in children for below in descendants(child))]
 
 
-def by_process(bed: Description) -> dict[str, float]:
+def by_process(testbed: Description) -> dict[str, float]:
     """Return each process's total CPU milliseconds, including running and exited children."""
     return {
         child.name: sum(_used(pid) for pid in descendants(child.pid))
-        for child in bed.control.status()
+        for child in testbed.control.status()
         if child.pid
     }
 

@@ -23,7 +23,7 @@ from tests.bench.plain_http import PlainHttp
 from tests.bench.report import Result, quantile
 
 ROUNDS, WARM_UP = 300, 15
-MOST_MS = 100.0
+MAX_MS = 100.0
 
 
 def _key(dice: Random) -> str:
@@ -61,24 +61,26 @@ LOOKUPS = (
 )
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Generate the data that is missing, and measure each of `LOOKUPS`."""
     size = int(os.environ.get("BENCH_CASES", "1000000"))
-    crowd, stored = demo_crowd(bed), many_users.count_generated(bed)
+    crowd, stored = demo_crowd(testbed), many_users.count_generated(testbed)
     if stored < size:
-        copy_cases(bed.superuser_url, "cases", crowd, stored, size)
-    many_works.add(bed, crowd.utility)
-    many_pipes.copy_pipes(bed.superuser_url, "cases", crowd.utility)
-    staff = logged_in(bed, "operator", role="duty").headers
-    firm = logged_in(bed, "contractor").headers
-    cases = asyncio.run(_cases_on_a_large_property(PlainHttp(bed.port, staff)))
-    sites, pipes = asyncio.run(_found_nearby(PlainHttp(bed.port, staff)))
+        copy_cases(testbed.superuser_url, "cases", crowd, stored, size)
+    many_works.add(testbed, crowd.utility)
+    many_pipes.copy_pipes(testbed.superuser_url, "cases", crowd.utility)
+    staff = logged_in(testbed, "operator", role="duty").headers
+    firm = logged_in(testbed, "contractor").headers
+    cases = asyncio.run(_cases_on_a_large_property(PlainHttp(testbed.port, staff)))
+    sites, pipes = asyncio.run(_found_nearby(PlainHttp(testbed.port, staff)))
     scale = (
         f"{max(stored, size):,} cases ({cases} on a large property, {sites} near an incident) "
         f"and {many_pipes.COUNT:,} pipes ({pipes} in a square)"
     )
     return [
-        _result(each, asyncio.run(_series(each, bed.port, firm if each.by_firm else staff)), scale)
+        _result(
+            each, asyncio.run(_series(each, testbed.port, firm if each.by_firm else staff)), scale
+        )
         for each in LOOKUPS
     ]
 
@@ -87,7 +89,9 @@ async def _cases_on_a_large_property(http: PlainHttp) -> int:
     """Check that the lookup finds cases and incidents, or the measurement means nothing."""
     views = []
     for gnr, bnr in town.LARGE[:10]:
-        answer = await http.ask("GET", f"/api/v1/operator/properties/{town.KOMMUNENR}-{gnr}-{bnr}")
+        answer = await http.request(
+            "GET", f"/api/v1/operator/properties/{town.KOMMUNENR}-{gnr}-{bnr}"
+        )
         assert answer.status == 200, answer.body[:200]
         views.append(json.loads(answer.body))
     await http.close()
@@ -99,8 +103,8 @@ async def _cases_on_a_large_property(http: PlainHttp) -> int:
 async def _found_nearby(http: PlainHttp) -> tuple[int, int]:
     """Return the mean number of sites and surveys near an incident, and of pipes in a square."""
     dice = Random(0)
-    near = [json.loads((await http.ask("GET", _nearby(dice))).body) for _ in range(20)]
-    pipes = json.loads((await http.ask("GET", _pipes(dice))).body)["features"]
+    near = [json.loads((await http.request("GET", _nearby(dice))).body) for _ in range(20)]
+    pipes = json.loads((await http.request("GET", _pipes(dice))).body)["features"]
     await http.close()
     assert pipes
     assert all(any(each[part] for each in near) for part in ("sites", "surveys"))
@@ -111,7 +115,7 @@ async def _series(lookup: Lookup, port: int, headers: dict[str, str]) -> list[fl
     http, dice, took = PlainHttp(port, headers), Random(lookup.name), []
     for _ in range(WARM_UP + ROUNDS):
         path, started = lookup.path(dice), time.perf_counter()
-        answer = await http.ask("GET", path)
+        answer = await http.request("GET", path)
         took.append((time.perf_counter() - started) * 1000)
         assert answer.status == 200, (path, answer.body[:200])
         assert b'"state":"unavailable"' not in answer.body, path
@@ -121,5 +125,5 @@ async def _series(lookup: Lookup, port: int, headers: dict[str, str]) -> list[fl
 
 def _result(lookup: Lookup, series: list[float], scale: str) -> Result:
     p95 = quantile(series, 0.95)
-    aim = f"p95 <= {MOST_MS:.0f} ms"
-    return Result(lookup.name, aim, f"p95 {p95:.1f} ms at {scale}", p95 <= MOST_MS, {"all": series})
+    aim = f"p95 <= {MAX_MS:.0f} ms"
+    return Result(lookup.name, aim, f"p95 {p95:.1f} ms at {scale}", p95 <= MAX_MS, {"all": series})

@@ -46,7 +46,7 @@ class Submitting:
         """Submit one draft and return the latency in milliseconds, whatever the status."""
         case_id = next(self.drafts)
         started = time.perf_counter()
-        answer = await self.http.ask(
+        answer = await self.http.request(
             "POST", f"/api/v1/cases/{case_id}/actions/submit", b"{}", Idempotency_Key=case_id
         )
         took = (time.perf_counter() - started) * 1000
@@ -67,7 +67,7 @@ class Submitting:
 class Scene:
     """The firm under test, the firm it merges into, and the registrar who approves changes."""
 
-    bed: Description
+    testbed: Description
     admin: Visitor
     registrar: Visitor
     firm_id: str
@@ -76,9 +76,9 @@ class Scene:
     def rename(self) -> None:
         """Rename the user and the firm `TIMES` times, and wait for the cases to be updated."""
         for number in range(TIMES):
-            self.admin.did("PATCH", "/me", json={"name": f"Nils Nyrør {number}"})
+            self.admin.request_json("PATCH", "/me", json={"name": f"Nils Nyrør {number}"})
             name = {"name": f"Nyrør {number} AS"}
-            self.admin.did("PATCH", "/firm", json=name)
+            self.admin.request_json("PATCH", "/firm", json=name)
             self.registrar.post(f"/operator/firms/{self.firm_id}/name/approve", name)
         self.wait(LAST_NAME_MISSING)
 
@@ -93,7 +93,7 @@ class Scene:
         It polls for a single row, because frequent counting would distort the measurement.
         """
         end = time.monotonic() + SECONDS / 2
-        with database(self.bed, "cases") as cursor:
+        with database(self.testbed, "cases") as cursor:
             while time.monotonic() < end:
                 cursor.execute(f"SELECT 1 {RUNNING} AND {behind} LIMIT 1", (self.firm_id,))
                 if cursor.fetchone() is None:
@@ -102,39 +102,41 @@ class Scene:
 
     def count(self, behind: str) -> int:
         """Count the firm's open cases that match the SQL condition."""
-        with database(self.bed, "cases") as cursor:
+        with database(self.testbed, "cases") as cursor:
             cursor.execute(f"SELECT count(*) {RUNNING} AND {behind}", (self.firm_id,))
             return int(cursor.fetchone()[0])
 
 
-def _enter(bed: Description, stack: ExitStack, registrar: Visitor) -> Visitor:
+def _enter(testbed: Description, stack: ExitStack, registrar: Visitor) -> Visitor:
     """Register and approve a new firm, and return its logged-in administrator."""
-    firm, visitor = NewFirm.made_up(), stack.enter_context(Visitor(bed))
-    register(visitor, firm, Phones(bed.sandbox_url))
+    firm, visitor = NewFirm.made_up(), stack.enter_context(Visitor(testbed))
+    register(visitor, firm, Phones(testbed.sandbox_url))
     approve(registrar, firm)
     visitor.log_in_anew(firm.email, firm.mobile)
     return visitor
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Measure a baseline, then during the renames, then during the merge."""
     with ExitStack() as stack:
-        registrar = stack.enter_context(Visitor(bed, "operator"))
+        registrar = stack.enter_context(Visitor(testbed, "operator"))
         registrar.log_in_anew(*STAFF["registrar"])
-        admin, other = (_enter(bed, stack, registrar) for _ in range(2))
+        admin, other = (_enter(testbed, stack, registrar) for _ in range(2))
         scene = Scene(
-            bed, admin, registrar, admin.get("/me")["firm_id"], other.get("/me")["firm_id"]
+            testbed, admin, registrar, admin.get("/me")["firm_id"], other.get("/me")["firm_id"]
         )
         sent = write_draft(admin)
         admin.act(sent, "submit")
-        copy_case(bed, sent, CASES)
-        drafts = copy_case(bed, write_draft(admin), WARM_UP + ALONE + int(SECONDS / PAUSE_SECONDS))
+        copy_case(testbed, sent, CASES)
+        drafts = copy_case(
+            testbed, write_draft(admin), WARM_UP + ALONE + int(SECONDS / PAUSE_SECONDS)
+        )
         return [asyncio.run(_measured(scene, drafts))]
 
 
 async def _measured(scene: Scene, drafts: list[str]) -> Result:
     headers = {n: v for n, v in scene.admin.headers().items() if n not in IGNORED}
-    http = PlainHttp(scene.bed.port, headers)
+    http = PlainHttp(scene.testbed.port, headers)
     firm = Submitting(http, iter(drafts))
     alone = [await firm.once() for _ in range(WARM_UP + ALONE)][WARM_UP:]
     series, followed = {"before": alone}, []

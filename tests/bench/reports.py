@@ -67,10 +67,12 @@ class Measured:
     received: int
 
 
-def at(bed: Description, size: int) -> Measured:
+def at(testbed: Description, size: int) -> Measured:
     """Add rounds and orders to the generated cases, and request the past year's report."""
-    _add_rounds_and_orders(bed.superuser_url)
-    return asyncio.run(_measure(PlainHttp(bed.port, logged_in(bed, "operator").headers), size))
+    _add_rounds_and_orders(testbed.superuser_url)
+    return asyncio.run(
+        _measure(PlainHttp(testbed.port, logged_in(testbed, "operator").headers), size)
+    )
 
 
 def _add_rounds_and_orders(superuser_url: str) -> None:
@@ -96,7 +98,7 @@ async def _measure(http: PlainHttp, size: int) -> Measured:
     for name, path in PATHS.items():
         for _ in range(ROUNDS):
             started = time.perf_counter()
-            answer = await http.ask("GET", path + year)
+            answer = await http.request("GET", path + year)
             series[name].append((time.perf_counter() - started) * 1000)
             assert answer.status == 200, (path, answer.body[:200])
             bodies[name] = answer.body

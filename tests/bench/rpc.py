@@ -55,9 +55,9 @@ async def _timed(once: Callable[[], Awaitable[object]]) -> float:
     return (time.perf_counter() - started) * 1000
 
 
-async def _measure(bed: Description, queue: str) -> tuple[list[float], list[float]]:
-    connection = await connect(bed.amqp_admin, lambda: None)
-    services = Services(bed.amqp_uris["gateway"])
+async def _measure(testbed: Description, queue: str) -> tuple[list[float], list[float]]:
+    connection = await connect(testbed.amqp_admin, lambda: None)
+    services = Services(testbed.amqp_uris["gateway"])
     await services.start()
     try:
         bare = await bare_echo(await open_channel(connection), queue)
@@ -74,16 +74,16 @@ async def _measure(bed: Description, queue: str) -> tuple[list[float], list[floa
         await asyncio.sleep(0.2)
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Return the ratio of the median latencies, with both raw series."""
     queue = f"bench.echo.{uuid4().hex}"
-    with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as broker:
+    with pika.BlockingConnection(pika.URLParameters(testbed.amqp_admin)) as broker:
         broker.channel().queue_declare(queue, auto_delete=False, arguments={"x-expires": 600_000})
     server = subprocess.Popen(
-        [sys.executable, "-m", "tests.bench.echo_server", bed.amqp_admin, queue]
+        [sys.executable, "-m", "tests.bench.echo_server", testbed.amqp_admin, queue]
     )
     try:
-        ours, floor = asyncio.run(_measure(bed, queue))
+        ours, floor = asyncio.run(_measure(testbed, queue))
     finally:
         server.terminate()
         server.wait()

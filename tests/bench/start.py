@@ -33,11 +33,11 @@ def proportional_set(pid: int) -> float:
     return int(kilobytes) / 1024
 
 
-def memory_by_process(bed: Description) -> dict[str, float]:
+def memory_by_process(testbed: Description) -> dict[str, float]:
     """Return the PSS in MB by process name, including child processes."""
     return {
         child.name: sum(proportional_set(pid) for pid in descendants(child.pid))
-        for child in bed.control.status()
+        for child in testbed.control.status()
         if child.pid
     }
 
@@ -66,14 +66,14 @@ def one_start(data: DataFolder, ports: dict[str, int]) -> float:
         supervisor.wait()
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Time warm starts of a separate instance, and measure the running one's memory."""
     with tempfile.TemporaryDirectory(prefix="entreprenorportalen-bench-") as folder:
         Path(folder).chmod(TRAVERSABLE_MODE)
         data, ports = DataFolder(Path(folder)), assign(("port", "sandbox"), {}, ())
         cold, *starts = [one_start(data, ports) for _ in range(STARTS + 1)]
         remove_moved(data)
-    memory = memory_by_process(bed)
+    memory = memory_by_process(testbed)
     total = sum(memory.values())
     return [
         Result(

@@ -53,8 +53,8 @@ WAITING = {
 
 
 @contextlib.contextmanager
-def database(bed: Description, name: str) -> Iterator[Any]:
-    address = bed.superuser_url.replace("postgresql+psycopg2", "postgresql").rpartition("/")[0]
+def database(testbed: Description, name: str) -> Iterator[Any]:
+    address = testbed.superuser_url.replace("postgresql+psycopg2", "postgresql").rpartition("/")[0]
     connection = psycopg2.connect(f"{address}/{name}")
     connection.autocommit = True
     try:
@@ -68,15 +68,15 @@ def write_draft(firm: Visitor) -> str:
     kind = next(k for k in map(CaseType, read_types()) if k.definition.code == TYPE)
     case = firm.post("/cases", {"type": TYPE})
     form = {"version": case["version"], "values": complete(kind)}
-    firm.did("PATCH", f"/cases/{case['case_id']}/form", json=form)
+    firm.request_json("PATCH", f"/cases/{case['case_id']}/form", json=form)
     assert firm.get(f"/cases/{case['case_id']}/check")["complete"]
     return str(case["case_id"])
 
 
-def copy_case(bed: Description, template: str, count: int) -> list[str]:
+def copy_case(testbed: Description, template: str, count: int) -> list[str]:
     """Clone a case and its history `count` times, renumbering submitted ones; return the ids."""
     ids = [new_id() for _ in range(count)]
-    with database(bed, "cases") as cursor:
+    with database(testbed, "cases") as cursor:
         cursor.execute("SET session_replication_role = replica")
         for table, key in (('"case"', "id"), ("case_history", "case_id")):
             cursor.execute(
@@ -94,9 +94,9 @@ def copy_case(bed: Description, template: str, count: int) -> list[str]:
     return ids
 
 
-def drop_unsent(bed: Description, ids: list[str]) -> None:
+def drop_unsent(testbed: Description, ids: list[str]) -> None:
     """Delete leftover drafts, which in unrealistic numbers would skew later measurements."""
-    with database(bed, "cases") as cursor:
+    with database(testbed, "cases") as cursor:
         cursor.execute("SET session_replication_role = replica")
         cursor.execute(
             "DELETE FROM \"case\" WHERE id = ANY(%s) AND status = 'draft' RETURNING id", (ids,)
@@ -108,7 +108,7 @@ def drop_unsent(bed: Description, ids: list[str]) -> None:
 async def _submit(http: PlainHttp, case_id: str) -> float | None:
     """Return the submission's latency in milliseconds, or None if the portal was too busy."""
     started = time.perf_counter()
-    answer = await http.ask(
+    answer = await http.request(
         "POST", f"/api/v1/cases/{case_id}/actions/submit", b"{}", Idempotency_Key=case_id
     )
     if answer.status in BUSY:
@@ -117,10 +117,12 @@ async def _submit(http: PlainHttp, case_id: str) -> float | None:
     return (time.perf_counter() - started) * 1000
 
 
-async def _pairs(bed: Description, firm: Person, ids: list[str]) -> tuple[list[float], list[float]]:
+async def _pairs(
+    testbed: Description, firm: Person, ids: list[str]
+) -> tuple[list[float], list[float]]:
     ours, under = [], []
-    http = PlainHttp(bed.port, firm.headers)
-    async with floor(bed) as once:
+    http = PlainHttp(testbed.port, firm.headers)
+    async with floor(testbed) as once:
         for number, case_id in enumerate(ids):
             mine = await _submit(http, case_id)
             started = time.perf_counter()
@@ -132,14 +134,16 @@ async def _pairs(bed: Description, firm: Person, ids: list[str]) -> tuple[list[f
     return ours, under
 
 
-async def burst(bed: Description, headers: dict[str, str], ids: list[str]) -> list[float | None]:
+async def burst(
+    testbed: Description, headers: dict[str, str], ids: list[str]
+) -> list[float | None]:
     """Return the milliseconds of each submission finished in the burst; None if rejected."""
     waiting = iter(ids)
     took: list[float | None] = []
     end = time.perf_counter() + BURST_SECONDS
 
     async def one() -> None:
-        http = PlainHttp(bed.port, headers)
+        http = PlainHttp(testbed.port, headers)
         for case_id in waiting:
             milliseconds = await _submit(http, case_id)
             if time.perf_counter() > end:
@@ -153,11 +157,11 @@ async def burst(bed: Description, headers: dict[str, str], ids: list[str]) -> li
     return took
 
 
-def waiting_work(bed: Description) -> int:
+def waiting_work(testbed: Description) -> int:
     """Count the events, letters and deliveries that are still pending."""
     left = 0
     for name, questions in WAITING.items():
-        with database(bed, name) as cursor:
+        with database(testbed, name) as cursor:
             for question in questions:
                 cursor.execute(question)
                 left += cursor.fetchone()[0]
@@ -187,27 +191,27 @@ class Submitted:
         return len(self.burst) / BURST_SECONDS
 
 
-def at(bed: Description, size: int) -> Submitted:
+def at(testbed: Description, size: int) -> Submitted:
     """Measure single submissions interleaved with the baseline, then a burst and its drain."""
     del size  # the database already has this size
-    with Visitor(bed) as visitor:
+    with Visitor(testbed) as visitor:
         visitor.log_in_anew(*FIRM_ADMIN)
         template = write_draft(visitor)
-    firm = logged_in(bed, "contractor")
-    ids = copy_case(bed, template, WARM_UP + PAIRS + DRAFTS)
-    ours, under = asyncio.run(_pairs(bed, firm, ids[: WARM_UP + PAIRS]))
-    answers = asyncio.run(burst(bed, firm.headers, ids[WARM_UP + PAIRS :]))
+    firm = logged_in(testbed, "contractor")
+    ids = copy_case(testbed, template, WARM_UP + PAIRS + DRAFTS)
+    ours, under = asyncio.run(_pairs(testbed, firm, ids[: WARM_UP + PAIRS]))
+    answers = asyncio.run(burst(testbed, firm.headers, ids[WARM_UP + PAIRS :]))
     took = [milliseconds for milliseconds in answers if milliseconds is not None]
     started = time.perf_counter()
-    drop_unsent(bed, ids)
-    return Submitted(ours, under, took, len(answers) - len(took), _drained(bed, started))
+    drop_unsent(testbed, ids)
+    return Submitted(ours, under, took, len(answers) - len(took), _drained(testbed, started))
 
 
 def results(by_size: dict[int, Submitted]) -> list[Result]:
     """Compare the worst latency ratio, throughput and queue drain time with their targets."""
     sizes = [f"{size:,}" for size in by_size]
     found = list(by_size.values())
-    said = f"at {' / '.join(sizes)} cases"
+    text = f"at {' / '.join(sizes)} cases"
     medians = " / ".join(
         f"{statistics.median(one.alone):.1f} ms over {statistics.median(one.floor):.1f}"
         for one in found
@@ -216,7 +220,7 @@ def results(by_size: dict[int, Submitted]) -> list[Result]:
         Result(
             "submit a case over HTTP, over one echo and one durable commit",
             f"p50 <= {RATIO:.0f}x",
-            f"{' / '.join(f'{one.ratio:.2f}x' for one in found)} ({medians}) {said}",
+            f"{' / '.join(f'{one.ratio:.2f}x' for one in found)} ({medians}) {text}",
             max(one.ratio for one in found) <= RATIO,
             {
                 name: series
@@ -227,7 +231,7 @@ def results(by_size: dict[int, Submitted]) -> list[Result]:
         Result(
             f"submissions over {BURST_SECONDS:.0f} s, {AT_ONCE} at once",
             f">= {RATE:.0f}/s",
-            f"{' / '.join(f'{one.rate:.0f}/s' for one in found)} {said}, answered 503: "
+            f"{' / '.join(f'{one.rate:.0f}/s' for one in found)} {text}, answered 503: "
             + " / ".join(str(one.turned_away) for one in found),
             min(one.rate for one in found) >= RATE,
             {size: one.burst for size, one in zip(sizes, found, strict=True)},
@@ -235,7 +239,7 @@ def results(by_size: dict[int, Submitted]) -> list[Result]:
         Result(
             "followers have done what the burst asked for (events, receipts, mails)",
             f"<= {DRAIN_SECONDS:.0f} s",
-            f"{' / '.join(f'{one.drained:.0f} s' for one in found)} {said}",
+            f"{' / '.join(f'{one.drained:.0f} s' for one in found)} {text}",
             max(one.drained for one in found) <= DRAIN_SECONDS,
             {size: [one.drained] for size, one in zip(sizes, found, strict=True)},
             unit="s",
@@ -243,8 +247,8 @@ def results(by_size: dict[int, Submitted]) -> list[Result]:
     ]
 
 
-def _drained(bed: Description, started: float) -> float:
+def _drained(testbed: Description, started: float) -> float:
     with contextlib.suppress(NeverHappened):
-        until(lambda: waiting_work(bed) == 0, within=DRAIN_SECONDS, what="followers")
+        until(lambda: waiting_work(testbed) == 0, within=DRAIN_SECONDS, what="followers")
         return time.perf_counter() - started
     return DRAIN_SECONDS + 1

@@ -18,7 +18,7 @@ from tests.support.surveys import EAST, NORTH, PIPE, WRITERS
 
 SMALL, LARGE = 5_000, 50_000
 ROUNDS = 5
-MOST_RATIO = 15.0
+MAX_RATIO = 15.0
 EXPECTED = Expected(25832, [[EAST, NORTH]], metres=1000, objects=["kum", "ledning"])
 
 
@@ -57,9 +57,9 @@ def _result(what: str, series: dict[int, list[float]], unit: str) -> Result:
     small, large = (statistics.median(series[size]) for size in (SMALL, LARGE))
     return Result(
         f"{what}, {LARGE:,} objects against {SMALL:,}",
-        f"<= {MOST_RATIO:.0f}x",
+        f"<= {MAX_RATIO:.0f}x",
         f"{large / small:.1f}x ({large:.1f} {unit} against {small:.1f} {unit})",
-        large / small <= MOST_RATIO,
+        large / small <= MAX_RATIO,
         {f"{size:,}": values for size, values in series.items()},
         unit,
     )

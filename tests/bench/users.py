@@ -37,7 +37,7 @@ from tests.bench.start import memory_by_process
 PERIOD, WARM_UP_SECONDS, TIMEOUT_SECONDS = 10.0, 30.0, 30.0
 SAMPLE_SECONDS = 20.0
 """Reading the PSS of all processes takes about 0.1 s of processor time."""
-MOST_MS = 150.0
+MAX_MS = 150.0
 GROWTH_MB, GROWTH_SHARE = 5.0, 0.03
 """Memory is flat if no process grows by more than both of these, from the run's second third to its
 last. The first third is left out, because caches and connection pools fill during it.
@@ -88,9 +88,9 @@ FAILURES = (WrongAnswer, OSError, EOFError)
 class Browser:
     """A user's connections. Its methods raise one of `FAILURES`."""
 
-    def __init__(self, bed: Description, user: User) -> None:
+    def __init__(self, testbed: Description, user: User) -> None:
         self._user = user
-        self._http, self._events = (PlainHttp(bed.port, user.headers) for _ in range(2))
+        self._http, self._events = (PlainHttp(testbed.port, user.headers) for _ in range(2))
 
     async def load(self, page: Page, case: KnownCase) -> str:
         """Return a page's HTML, after checking that it is whole, and this user's."""
@@ -118,7 +118,7 @@ class Browser:
 
     async def _get(self, path: str, **headers: str) -> Answered:
         answer = await asyncio.wait_for(
-            self._http.ask("GET", path, b"", **headers), TIMEOUT_SECONDS
+            self._http.request("GET", path, b"", **headers), TIMEOUT_SECONDS
         )
         if answer.status != 200:
             raise WrongAnswer(f"status {answer.status}")
@@ -142,16 +142,16 @@ class Run:
         return [took for series in self.latencies.values() for took in series]
 
 
-def measure(bed: Description) -> list[Result]:
+def measure(testbed: Description) -> list[Result]:
     """Generate the cases that are missing, sign the users in, and run the load."""
     size = int(os.environ.get("BENCH_CASES", "1000000"))
-    crowd, stored = demo_crowd(bed), many_users.count_generated(bed)
+    crowd, stored = demo_crowd(testbed), many_users.count_generated(testbed)
     if stored < size:
-        copy_cases(bed.superuser_url, "cases", crowd, stored, size)
-    users = many_users.sign_in(bed, crowd, int(os.environ.get("BENCH_USERS", "300")))
-    run = asyncio.run(_load(bed, users, float(os.environ.get("BENCH_SECONDS", "900"))))
+        copy_cases(testbed.superuser_url, "cases", crowd, stored, size)
+    users = many_users.sign_in(testbed, crowd, int(os.environ.get("BENCH_USERS", "300")))
+    run = asyncio.run(_load(testbed, users, float(os.environ.get("BENCH_SECONDS", "900"))))
     cases = max(stored, size)
-    per_case = many_users.database_bytes(bed) / cases / 1000
+    per_case = many_users.database_bytes(testbed) / cases / 1000
     return [
         _latency(run, f"{len(users)} users, {cases:,} cases of {per_case:.1f} kB"),
         _memory(run),
@@ -159,21 +159,21 @@ def measure(bed: Description) -> list[Result]:
     ]
 
 
-async def _load(bed: Description, users: list[User], seconds: float) -> Run:
+async def _load(testbed: Description, users: list[User], seconds: float) -> Run:
     for user in (users[0], users[-1]):  # compiles the templates of both portals
-        browser = Browser(bed, user)
+        browser = Browser(testbed, user)
         for page in MIX[user.portal]:
             await browser.load(page, user.cases[0])
         await browser.close()
     starts = time.monotonic() + WARM_UP_SECONDS
     run = Run(starts, starts + seconds)
-    browsing = (_browse(bed, user, Random(seed), run) for seed, user in enumerate(users))
-    await asyncio.gather(_watch(bed, run), *browsing)
+    browsing = (_browse(testbed, user, Random(seed), run) for seed, user in enumerate(users))
+    await asyncio.gather(_watch(testbed, run), *browsing)
     return run
 
 
-async def _browse(bed: Description, user: User, dice: Random, run: Run) -> None:
-    browser, pages = Browser(bed, user), MIX[user.portal]
+async def _browse(testbed: Description, user: User, dice: Random, run: Run) -> None:
+    browser, pages = Browser(testbed, user), MIX[user.portal]
     due = run.starts - WARM_UP_SECONDS + dice.uniform(0, PERIOD)
     while due < run.ends:
         await asyncio.sleep(due - time.monotonic())
@@ -195,22 +195,22 @@ async def _browse(bed: Description, user: User, dice: Random, run: Run) -> None:
     await browser.close()
 
 
-async def _watch(bed: Description, run: Run) -> None:
+async def _watch(testbed: Description, run: Run) -> None:
     """Sample the memory of every process through the run, and its processor time at both ends."""
     await asyncio.sleep(run.starts - time.monotonic())
-    before = await asyncio.to_thread(_used, bed)
+    before = await asyncio.to_thread(_used, testbed)
     samples = max(3, round((run.ends - run.starts) / SAMPLE_SECONDS))
     for sample in range(1, samples + 1):
         due = run.starts + (run.ends - run.starts) * sample / samples
         await asyncio.sleep(due - time.monotonic())
-        for name, megabytes in (await asyncio.to_thread(memory_by_process, bed)).items():
+        for name, megabytes in (await asyncio.to_thread(memory_by_process, testbed)).items():
             run.memory[name].append(megabytes)
-    after = await asyncio.to_thread(_used, bed)
+    after = await asyncio.to_thread(_used, testbed)
     run.processor_ms = {name: used - before[name] for name, used in after.items()}
 
 
-def _used(bed: Description) -> dict[str, float]:
-    return {**by_process(bed), "load generator": time.process_time() * 1000}
+def _used(testbed: Description) -> dict[str, float]:
+    return {**by_process(testbed), "load generator": time.process_time() * 1000}
 
 
 def _latency(run: Run, sizes: str) -> Result:
@@ -219,10 +219,10 @@ def _latency(run: Run, sizes: str) -> Result:
     failures = "".join(f"; {count} x {what}" for what, count in run.failures.most_common())
     return Result(
         f"{'live ' * LIVE}pages for {run.ends - run.starts:.0f} s, {sizes}",
-        f"p95 <= {MOST_MS:.0f} ms, none failed",
+        f"p95 <= {MAX_MS:.0f} ms, none failed",
         f"p50 {p50:.0f} ms, p95 {p95:.0f} ms, p99 {p99:.0f} ms;"
         f" {run.failures.total()} of {len(took)} failed{failures}",
-        p95 <= MOST_MS and not run.failures,
+        p95 <= MAX_MS and not run.failures,
         dict(sorted(run.latencies.items())),
     )
 

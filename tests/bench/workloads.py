@@ -27,10 +27,10 @@ PAGE_SIZE = 20
 class Firm:
     """A firm's administrator, logged in to one instance, and the cases that they have submitted."""
 
-    def __init__(self, bed: Description) -> None:
-        self.bed = bed
+    def __init__(self, testbed: Description) -> None:
+        self.testbed = testbed
         self.submitted: list[str] = []
-        with Visitor(bed, compares=False) as visitor:
+        with Visitor(testbed, compares=False) as visitor:
             visitor.log_in_anew(*FIRM_ADMIN)
             self.headers = {n: v for n, v in visitor.headers().items() if n not in IGNORED}
 
@@ -48,7 +48,7 @@ class Workload:
         left = iter(range(self.times))
 
         async def client() -> None:
-            http = PlainHttp(firm.bed.port, firm.headers)
+            http = PlainHttp(firm.testbed.port, firm.headers)
             for _ in left:
                 await self.once(firm, http)
             await http.close()
@@ -61,7 +61,7 @@ class Workload:
 
 async def _call(http: PlainHttp, method: str, path: str, body: object = None) -> Any:
     sent = b"" if body is None else json.dumps(body).encode()
-    answer = await http.ask(method, API + path, sent, Idempotency_Key=seeded.identifier())
+    answer = await http.request(method, API + path, sent, Idempotency_Key=seeded.identifier())
     assert answer.status < 300, (path, answer.status, answer.body[:300])
     return json.loads(answer.body)
 

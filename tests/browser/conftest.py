@@ -48,11 +48,11 @@ class Window:
 
     page: Page
     url: str
-    bed: Description
+    testbed: Description
 
     @property
     def phones(self) -> Phones:
-        return Phones(self.bed.sandbox_url)
+        return Phones(self.testbed.sandbox_url)
 
     def open(self, path: str) -> None:
         """Wait for pending form submissions, then navigate to a path."""
@@ -66,7 +66,7 @@ class Window:
     def log_in(self, email: str, mobile: str) -> None:
         """Log in through the API, which is quicker than the pages, and open the first page."""
         portal: Portal = "operator" if "//operator." in self.url else "contractor"
-        with Visitor(self.bed, portal, compares=False, url=self.url) as visitor:
+        with Visitor(self.testbed, portal, compares=False, url=self.url) as visitor:
             visitor.log_in(email, mobile)
         about: Any = {"domain": urlsplit(self.url).hostname, "path": "/", "secure": True}
         self.page.context.add_cookies(
@@ -92,10 +92,10 @@ class Window:
         opened = {each["name"]: each["value"] for each in self.page.context.cookies()}
         sessions.share(self.url, email, opened)
 
-    def press(self, words: str) -> None:
+    def press(self, text: str) -> None:
         """Click the button or link with these words in the main part of the page."""
         self.page.click(
-            f'main :is(button, a.ds-button, summary):has-text("{words}") >> visible=true'
+            f'main :is(button, a.ds-button, summary):has-text("{text}") >> visible=true'
         )
         self.settle()
         self.page.wait_for_load_state()
@@ -106,10 +106,10 @@ class Window:
         if fold.get_attribute("open") is None:
             fold.locator("> summary").click()
 
-    def finish(self, words: str) -> None:
+    def finish(self, text: str) -> None:
         """Press the case page's main action, then return to the case from where it led."""
         case = urlsplit(self.page.url).path
-        self.page.click(f'[data-main-action]:has-text("{words}")')
+        self.page.click(f'[data-main-action]:has-text("{text}")')
         self.page.wait_for_selector(".finished")
         self.open(case)
 
@@ -129,7 +129,7 @@ class Window:
         self.page.wait_for_load_state()
 
 
-Enter = Callable[..., Window]
+NewWindow = Callable[..., Window]
 
 
 @pytest.fixture(scope="package")
@@ -147,12 +147,12 @@ def browser(playwright: Playwright) -> Iterator[Browser]:
 
 
 @pytest.fixture
-def phones(bed: Description) -> Phones:
-    return Phones(bed.sandbox_url)
+def phones(testbed: Description) -> Phones:
+    return Phones(testbed.sandbox_url)
 
 
 @pytest.fixture
-def enter(bed: Description, browser: Browser) -> Iterator[Enter]:
+def new_client(testbed: Description, browser: Browser) -> Iterator[NewWindow]:
     """Yield a factory for browser windows. Any CSP violation fails the test.
 
     Only offline tests allow service workers, because their requests cannot be intercepted.
@@ -160,7 +160,7 @@ def enter(bed: Description, browser: Browser) -> Iterator[Enter]:
     contexts: list[BrowserContext] = []
     stopped: list[str] = []
 
-    def come(portal: Portal = "contractor", **options: Any) -> Window:
+    def create_client(portal: Portal = "contractor", **options: Any) -> Window:
         context = browser.new_context(**{"locale": "nb-NO", **options})
         contexts.append(context)
         context.add_init_script(WATCH)
@@ -169,10 +169,10 @@ def enter(bed: Description, browser: Browser) -> Iterator[Enter]:
         page = context.new_page()
         page.on("console", lambda said: stopped.append(said.text) if "CSP" in said.text else None)
         page.on("pageerror", lambda error: stopped.append(str(error)))
-        url = bed.base_url if portal == "contractor" else bed.operator_url
-        return Window(page, url, bed)
+        url = testbed.base_url if portal == "contractor" else testbed.operator_url
+        return Window(page, url, testbed)
 
-    yield come
+    yield create_client
     for context in contexts:
         context.close()
     assert stopped == []
@@ -189,6 +189,6 @@ def inputs(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
 
 
 @pytest.fixture
-def approved_case(bed: Description) -> str:
+def approved_case(testbed: Description) -> str:
     """Return the id of an approved plumbing notice of the demo firm."""
-    return approved(bed, "RORM")
+    return approved(testbed, "RORM")

@@ -49,10 +49,10 @@ class Town:
         """Reopen the case as the approver."""
         self.approver.act(self.case, "reopen", reason="Lukket ved en feil")
 
-    def heard(self, part: str, words: str) -> int:
+    def heard(self, part: str, text: str) -> int:
         """Count the exact occurrences of the text in one of the case's API resources."""
-        told = self.firm.get(f"/cases/{self.case}{part}")
-        return json.dumps(told, ensure_ascii=False).count(json.dumps(words, ensure_ascii=False))
+        reported = self.firm.get(f"/cases/{self.case}{part}")
+        return json.dumps(reported, ensure_ascii=False).count(json.dumps(text, ensure_ascii=False))
 
 
 @dataclass(frozen=True)
@@ -93,7 +93,7 @@ FORMS = (
 
 
 @dataclass
-class Desk:
+class Driver:
     """A user's window, its current path, and the cookies of two sessions."""
 
     window: Window
@@ -111,7 +111,7 @@ class Desk:
         dropped.close()
         self.window.open(self.path)
 
-    def lose_line(self) -> None:
+    def reload_offline(self) -> None:
         """Reload the page while offline, then open it again online."""
         context = self.window.page.context
         context.set_offline(True)
@@ -131,27 +131,27 @@ class Desk:
         self.window.page.reload()
 
 
-INTERRUPTIONS: tuple[Callable[[Desk], None], ...] = (
-    Desk.reload,
-    Desk.drop_tab,
-    Desk.lose_line,
-    Desk.end_session,
+INTERRUPTIONS: tuple[Callable[[Driver], None], ...] = (
+    Driver.reload,
+    Driver.drop_tab,
+    Driver.reload_offline,
+    Driver.end_session,
 )
 
 
-def press(desk: Desk, form: Form) -> None:
+def press(desk: Driver, form: Form) -> None:
     """Submit the form normally."""
     desk.window.page.click(form.button)
     desk.window.settle()
 
 
-def press_twice(desk: Desk, form: Form) -> None:
+def press_twice(desk: Driver, form: Form) -> None:
     """Submit the form with a double click."""
     desk.window.page.dblclick(form.button)
     desk.window.settle()
 
 
-def press_without_line(desk: Desk, form: Form) -> None:
+def press_without_line(desk: Driver, form: Form) -> None:
     """Submit while offline; the form is sent automatically after reconnecting."""
     page = desk.window.page
     page.context.set_offline(True)
@@ -174,7 +174,7 @@ def lose_answer(route: Route) -> None:
     route.abort("connectionreset")
 
 
-def press_and_hear_nothing(desk: Desk, form: Form) -> None:
+def press_and_hear_nothing(desk: Driver, form: Form) -> None:
     """Submit and lose the response, then return and resend if the form is still there."""
     page = desk.window.page
     page.route(f"**/{form.action}", lose_answer)
@@ -190,7 +190,7 @@ def press_and_hear_nothing(desk: Desk, form: Form) -> None:
         page.locator(".typed [data-discard]").click()
 
 
-SENDING: tuple[Callable[[Desk, Form], None], ...] = (
+SENDING: tuple[Callable[[Driver, Form], None], ...] = (
     press,
     press_twice,
     press_without_line,

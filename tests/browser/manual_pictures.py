@@ -13,7 +13,7 @@ from PIL import Image
 
 from gateway.settings import Portal
 from gateway.ui.manual.shipped import FOLDER
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.test_axe import things  # noqa: F401 - a fixture
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 
@@ -49,9 +49,9 @@ SHOTS = (
 )
 
 
-def test_capture_each_screenshot(enter: Enter, things: dict[str, str]) -> None:  # noqa: F811 - that fixture
+def test_capture_each_screenshot(new_client: NewWindow, things: dict[str, str]) -> None:  # noqa: F811 - that fixture
     for shot in SHOTS:
-        somebody = enter(shot.portal, viewport={"width": shot.width, "height": 900})
+        somebody = new_client(shot.portal, viewport={"width": shot.width, "height": 900})
         somebody.log_in(*shot.who)
         somebody.open(shot.path.format(**things))
         somebody.page.wait_for_timeout(SETTLES)

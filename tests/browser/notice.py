@@ -80,7 +80,7 @@ def attach(page: Page, kind: str, files: list[Path]) -> None:
     box.locator("[data-kept] .file").nth(before + len(files) - 1).wait_for()
 
 
-def ask_for_two_things(caseworker: Window) -> None:
+def request_two_items(caseworker: Window) -> None:
     """Send a deficiency letter with two items from the open case page."""
     caseworker.press("Send mangelbrev")
     caseworker.press("Legg til punkt")

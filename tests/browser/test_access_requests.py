@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import look
 from tests.browser.test_internal_documents import PHONE, put_in
 from tests.journeys.cases import received
@@ -33,10 +33,10 @@ def card(page: Page, title: str) -> Locator:
 
 
 def test_archivist_releases_redacts_and_withholds(
-    enter: Enter, bed: Description, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
-    case_id = received(bed, "RORM")
-    desk = enter("operator", viewport=DESK)
+    case_id = received(testbed, "RORM")
+    desk = new_client("operator", viewport=DESK)
     desk.log_in(*STAFF["archivist"])
     page = desk.page
     for journal_type, title in (("U", OPEN), ("I", TO_REDACT), ("X", INTERNAL)):

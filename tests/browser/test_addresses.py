@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
 
@@ -24,8 +24,8 @@ def _point(page: Page, row: int = 0) -> str:
     return page.input_value(f'[name="properties.{row}.point"]')
 
 
-def test_the_address_fills_in_the_numbers_of_each_property(enter: Enter) -> None:
-    firm = enter()
+def test_the_address_fills_in_the_numbers_of_each_property(new_client: NewWindow) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     notice.begin(firm)
@@ -64,8 +64,8 @@ def test_the_address_fills_in_the_numbers_of_each_property(enter: Enter) -> None
     assert _plot(page, 1) == ["", "", "", "", "Storgata 5"], "the numbers were those of another"
 
 
-def test_address_lookup_works_without_scripts(enter: Enter) -> None:
-    firm = enter(java_script_enabled=False)
+def test_address_lookup_works_without_scripts(new_client: NewWindow) -> None:
+    firm = new_client(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     notice.begin(firm)
@@ -87,9 +87,9 @@ def test_address_lookup_works_without_scripts(enter: Enter) -> None:
     assert _point(page) == "", "another number is another place"
 
 
-def test_property_is_entered_manually_when_the_search_is_unavailable(enter: Enter) -> None:
+def test_property_is_entered_manually_when_the_search_is_unavailable(new_client: NewWindow) -> None:
     """The outage is limited to this browser: a real one pauses every lookup for ten seconds."""
-    firm = enter()
+    firm = new_client()
     firm.page.route("**/api/v1/addresses?*", lambda route: route.abort())
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)

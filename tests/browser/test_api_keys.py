@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.conftest import FIRM_ADMIN
 
@@ -16,17 +16,17 @@ pytestmark = pytest.mark.proof
 PATH = "/foretak/api-nokler"
 
 
-def asked_with(bed: Description, secret: str) -> int:
+def requested_with(testbed: Description, secret: str) -> int:
     """Return the status of an API request made with the key."""
-    headers = {"Host": f"localhost:{bed.port}", "Authorization": f"Bearer {secret}"}
-    return httpx.get(f"http://127.0.0.1:{bed.port}/api/v1/cases", headers=headers).status_code
+    headers = {"Host": f"localhost:{testbed.port}", "Authorization": f"Bearer {secret}"}
+    return httpx.get(f"http://127.0.0.1:{testbed.port}/api/v1/cases", headers=headers).status_code
 
 
 @pytest.mark.parametrize("scripts", [True, False], ids=["scripts", "no-scripts"])
 def test_key_is_created_shown_once_and_revoked(
-    bed: Description, enter: Enter, *, scripts: bool
+    testbed: Description, new_client: NewWindow, *, scripts: bool
 ) -> None:
-    window = enter(java_script_enabled=scripts, viewport={"width": 390, "height": 800})
+    window = new_client(java_script_enabled=scripts, viewport={"width": 390, "height": 800})
     window.log_in(*FIRM_ADMIN)
     window.open("/foretaket")
     window.page.get_by_role("link", name="API-nøkler").click()
@@ -42,7 +42,7 @@ def test_key_is_created_shown_once_and_revoked(
     window.press("Lag nøkkel")
     secret = window.page.get_by_label("Nøkkelen", exact=True).input_value()
     assert secret.startswith("epk_")
-    assert asked_with(bed, secret) == 200
+    assert requested_with(testbed, secret) == 200
 
     window.open(PATH)
     assert secret not in window.page.content()

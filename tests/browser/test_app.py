@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import complete_draft, submitted
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.visitor import Visitor
@@ -56,8 +56,8 @@ def take_photo(phone: Window, case_id: str, photo: Path) -> None:
     expect(job.locator(".file")).to_contain_text("Ligger på telefonen")
 
 
-def test_first_load_is_small_and_the_portal_is_installable(enter: Enter) -> None:
-    visitor = enter(viewport=PHONE, service_workers="allow")
+def test_first_load_is_small_and_the_portal_is_installable(new_client: NewWindow) -> None:
+    visitor = new_client(viewport=PHONE, service_workers="allow")
     visitor.open("/")
     until(lambda: visitor.page.evaluate(HAS_PUBLIC_PAGES), what="the offline pages")
     assert 50_000 < visitor.page.evaluate(RECEIVED) <= FIRST_LOAD_BYTES
@@ -72,13 +72,13 @@ def test_first_load_is_small_and_the_portal_is_installable(enter: Enter) -> None
 
 
 def test_photos_taken_offline_reach_the_draft_the_checklist_or_a_message(
-    enter: Enter, bed: Description, approved_case: str, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, approved_case: str, inputs: dict[str, Path]
 ) -> None:
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         moved_on = complete_draft(firm, "RORM")
         draft = firm.post("/cases", {"type": "RORM"})["case_id"]
-        phone = enter(viewport=PHONE, service_workers="allow")
+        phone = new_client(viewport=PHONE, service_workers="allow")
         phone.log_in(*FIRM_ADMIN)
         go_offline_with(phone, draft)
         expect(phone.page.locator("#saved-at")).to_contain_text("lagret på telefonen for 1 minutt")
@@ -98,20 +98,20 @@ def test_photos_taken_offline_reach_the_draft_the_checklist_or_a_message(
 
 
 def test_logging_out_asks_about_unsent_photos_and_clears_the_phone(
-    enter: Enter, bed: Description, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         draft = firm.post("/cases", {"type": "RORM"})["case_id"]
-    phone = enter(service_workers="allow")
+    phone = new_client(service_workers="allow")
     phone.log_in_anew(*FIRM_ADMIN)
     go_offline_with(phone, draft)
     take_photo(phone, draft, inputs[PHOTO])
 
-    with phone.page.expect_event("dialog") as asked:
+    with phone.page.expect_event("dialog") as requested:
         phone.page.once("dialog", lambda dialog: dialog.dismiss())
         phone.log_out()
-    assert "ikke sendt" in asked.value.message
+    assert "ikke sendt" in requested.value.message
     assert phone.page.evaluate(STORED) == {"photos": 1, "pages": 1}
 
     phone.page.once("dialog", lambda dialog: dialog.accept())

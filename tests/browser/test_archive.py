@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import look
 from tests.journeys.cases import received
 from tests.support.archive import handing_over
@@ -30,18 +30,20 @@ def case_number(archivist: Window, case_id: str) -> list[str]:
     return archivist.page.locator('dt:text-is("Saksnummer i arkivet") + dd').all_inner_texts()
 
 
-def test_an_archivist_resolves_refused_hand_overs(enter: Enter, bed: Description) -> None:
-    archivist = enter("operator", java_script_enabled=False)
+def test_an_archivist_resolves_refused_hand_overs(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    archivist = new_client("operator", java_script_enabled=False)
     archivist.log_in(*ARCHIVIST)
     page = archivist.page
-    with handing_over(bed, archive_part="VANN"):
-        first, second = received(bed, "VMAL"), received(bed, "VMAL")
+    with handing_over(testbed, archive_part="VANN"):
+        first, second = received(testbed, "VMAL"), received(testbed, "VMAL")
         until(lambda: listed(archivist, second).count(), what="the archive's refusal")
         item = listed(archivist, first).first
         expect(item).to_contain_text("Arkivet godtar ikke innholdet i meldingen.")
         expect(item).to_contain_text("Arkivdelen VANN finnes ikke.")
         manual = item.get_by_role("link", name="Arkivert manuelt").get_attribute("href") or ""
-        look_at(enter, "/arkiv", manual)
+        look_at(new_client, "/arkiv", manual)
 
         page.get_by_role("link", name="Oppsett av arkivering").click()
         page.get_by_label("Arkivdel").fill("VA")
@@ -65,9 +67,9 @@ def test_an_archivist_resolves_refused_hand_overs(enter: Enter, bed: Description
         assert case_number(archivist, second) == ["2026/12"]
 
 
-def look_at(enter: Enter, *paths: str) -> None:
+def look_at(new_client: NewWindow, *paths: str) -> None:
     """Check the pages' accessibility and width on a phone."""
-    window = enter("operator", viewport={"width": 390, "height": 844})
+    window = new_client("operator", viewport={"width": 390, "height": 844})
     window.log_in(*ARCHIVIST)
     for number, path in enumerate(paths):
         window.open(path)

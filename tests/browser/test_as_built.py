@@ -14,7 +14,7 @@ from playwright.sync_api import expect
 from deploy.local.description import Description
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.test_main_job_api import accepted, in_status
@@ -44,7 +44,7 @@ def permitted(firm: Visitor, caseworker: Visitor, approver: Visitor) -> str:
         plan = INPUTS["situasjonsplan.pdf"]()
         values[field.name] = [upload(firm, case_id, "plan.pdf", plan, field.kind)]
     body = {"version": firm.get(f"/cases/{case_id}")["version"], "values": values}
-    firm.did("PATCH", f"/cases/{case_id}/form", json=body)
+    firm.request_json("PATCH", f"/cases/{case_id}/form", json=body)
     firm.act(case_id, "submit")
     until(partial(in_status, firm, case_id, "received"), what="received")
     caseworker.act(case_id, "assign")
@@ -74,7 +74,7 @@ def fetch_as_pipe_register(administrator: Visitor, case_id: str, cursor: str) ->
     scopes = ["cases:read", "documents:read"]
     key = administrator.post("/operator/api-keys", {"name": "Ledningskart", "scopes": scopes})
     headers = {"Authorization": f"Bearer {key['secret']}"}
-    with Visitor(administrator.bed, "operator", compares=False) as program:
+    with Visitor(administrator.testbed, "operator", compares=False) as program:
 
         def links() -> list[str]:
             page = program.get("/feed", params={"cursor": cursor, "limit": 500}, headers=headers)
@@ -82,8 +82,8 @@ def fetch_as_pipe_register(administrator: Visitor, case_id: str, cursor: str) ->
             return [each["as_built_url"] for each in own if each["as_built_url"]]
 
         (link,) = until(links, what="the package in the feed")
-        answer = program.ask("GET", link.removeprefix("/api/v1"), headers=headers)
-    administrator.did("DELETE", f"/operator/api-keys/{key['key_id']}")
+        answer = program.request("GET", link.removeprefix("/api/v1"), headers=headers)
+    administrator.request_json("DELETE", f"/operator/api-keys/{key['key_id']}")
     assert (answer.status_code, answer.headers["content-type"]) == (200, "application/zip")
     return answer.content
 
@@ -109,13 +109,13 @@ def assert_gdal_reads(package: Path) -> None:
 
 
 def test_a_wrong_survey_is_flagged_corrected_and_exported(
-    bed: Description, enter: Enter, tmp_path: Path
+    testbed: Description, new_client: NewWindow, tmp_path: Path
 ) -> None:
     with (
-        Visitor(bed) as firm,
-        Visitor(bed, "operator") as caseworker,
-        Visitor(bed, "operator") as approver,
-        Visitor(bed, "operator") as administrator,
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as caseworker,
+        Visitor(testbed, "operator") as approver,
+        Visitor(testbed, "operator") as administrator,
     ):
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
@@ -125,7 +125,7 @@ def test_a_wrong_survey_is_flagged_corrected_and_exported(
         comparison = f"/cases/{case_id}/survey-comparison"
         deliver_all(firm, case_id)
 
-        phone = enter(viewport={"width": 390, "height": 844})
+        phone = new_client(viewport={"width": 390, "height": 844})
         phone.log_in(*FIRM_ADMIN)
         phone.open(f"/saker/{case_id}")
         expect(phone.page.locator("main")).to_contain_text(
@@ -137,7 +137,7 @@ def test_a_wrong_survey_is_flagged_corrected_and_exported(
         phone.page.locator("#send-alt button").click()  # a warning does not block
 
         until(lambda: caseworker.get(comparison)["outcome"] == "difference", what="the survey")
-        desk = enter("operator")
+        desk = new_client("operator")
         desk.log_in(*STAFF["caseworker"])
         desk.open(f"/saker/{case_id}")
         expect(desk.page.locator("#samsvar")).to_contain_text("ligger 6,0 m fra")

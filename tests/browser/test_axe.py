@@ -20,7 +20,7 @@ from playwright.sync_api import Page, ViewportSize
 from deploy.local.description import Description
 from services.chassis import clock
 from tests.browser import walk
-from tests.browser.conftest import PASSWORD, Enter, Window
+from tests.browser.conftest import PASSWORD, NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.test_security import AXE
 from tests.journeys.cases import decided, sent_in
@@ -66,14 +66,14 @@ FOUND = (
 class Walk:
     """Visits pages and collects their violations, so that one run reports them all."""
 
-    enter: Enter
+    new_client: NewWindow
     language: str
     things: dict[str, str]
     wrong: list[str] = field(default_factory=list)
 
     def begin(self, portal: str = "contractor") -> Window:
         """Open a window in the selected language."""
-        window = self.enter(portal, viewport=SIZES[-1])
+        window = self.new_client(portal, viewport=SIZES[-1])
         window.page.context.add_init_script(path=AXE)
         window.open("/logg-inn")
         with window.page.expect_navigation():
@@ -86,10 +86,10 @@ class Walk:
         page.locator("main").wait_for()
         for size in SIZES:
             page.set_viewport_size(size)
-            said = [
+            output = [
                 f"{page.url} at {size['width']}: {each}" for each in page.evaluate(FOUND, RULES)
             ]
-            self.wrong += said
+            self.wrong += output
         if beyond_the_edge(page):
             self.wrong.append(f"{page.url} scrolls sideways at 320")
         if page.get_attribute("html", "lang") != self.language:
@@ -128,32 +128,32 @@ def reported(visitor: Visitor) -> dict[str, str]:
     return told
 
 
-def published(bed: Description, firm: Visitor) -> dict[str, str]:
+def published(testbed: Description, firm: Visitor) -> dict[str, str]:
     """Publish a news article with a picture, and a seminar with a question from the firm."""
     words = {"nb": "Til gjennomsyn"}
-    with Visitor(bed, "operator") as editor:
+    with Visitor(testbed, "operator") as editor:
         editor.log_in(*STAFF["editor"])
         post = editor.post("/operator/news", {"title": words, "lead": words, "body": words})["slug"]
         picture = f"bilde-{post}"
         seen = {"shown_on": f"news:{post}", "alt": words, "caption": words, "credit": "Ola"}
-        editor.did("PUT", f"/operator/public-files/{picture}/picture", json=seen)
-        asked = editor.post("/operator/seminars", seminar_plan())["slug"]
-        editor.post(f"/operator/seminars/{asked}/publish")
+        editor.request_json("PUT", f"/operator/public-files/{picture}/picture", json=seen)
+        requested = editor.post("/operator/seminars", seminar_plan())["slug"]
+        editor.post(f"/operator/seminars/{requested}/publish")
         coming = {"slot": 1, "headcount": 1, "questions": "Hvor parkerer vi?"}
-        firm.post(f"/seminars/{asked}/registrations", coming)
-        [remark] = editor.get(f"/operator/seminars/{asked}/remarks")["items"]
-    return {"post": post, "picture": picture, "asked": asked, "remark": remark["remark_id"]}
+        firm.post(f"/seminars/{requested}/registrations", coming)
+        [remark] = editor.get(f"/operator/seminars/{requested}/remarks")["items"]
+    return {"post": post, "picture": picture, "asked": requested, "remark": remark["remark_id"]}
 
 
 @pytest.fixture
-def things(bed: Description) -> Iterator[dict[str, str]]:
+def things(testbed: Description) -> Iterator[dict[str, str]]:
     """Create the objects that the pages need: cases, news, notices, users and a firm."""
-    with Visitor(bed) as firm, Visitor(bed, "operator") as staff:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as staff:
         firm.log_in(*FIRM_ADMIN)
         staff.log_in(*STAFF["caseworker"])
         draft = firm.post("/cases", {"type": "RORM", "title": "Utkast"})
         values = {"version": draft["version"], "values": plumbing_notice()}
-        firm.did("PATCH", f"/cases/{draft['case_id']}/form", json=values)
+        firm.request_json("PATCH", f"/cases/{draft['case_id']}/form", json=values)
         case = firm.post("/cases", {"type": "RORM", "title": "Med brev"})["case_id"]
         attach_and_submit(firm, case)
         until(lambda: in_status(firm, case, "received"), what="received")
@@ -163,10 +163,10 @@ def things(bed: Description) -> Iterator[dict[str, str]]:
         staff.act(case, "request_information", missing=missing, due_on=due_on)
         firm.post(f"/cases/{case}/messages", {"text": "Vi kommer tilbake til det."})
         built = sent_in(firm, "RORM", is_urgent=True, urgent_reason="Lekkasje")["case_id"]
-        with Visitor(bed, "operator") as approver:
+        with Visitor(testbed, "operator") as approver:
             approver.log_in(*STAFF["approver"])
             decided(staff, approver, built, "approved")
-        with Visitor(bed, "operator") as administrator:
+        with Visitor(testbed, "operator") as administrator:
             administrator.log_in(*STAFF["administrator"])
             [who] = administrator.get("/operator/users", params={"q": FIRM_ADMIN[0]})["items"]
             colleague = administrator.get("/operator/staff")["items"][0]
@@ -182,7 +182,7 @@ def things(bed: Description) -> Iterator[dict[str, str]]:
         issue = firm.post("/issues", {"text": "Knappen virker ikke"})
         yield {
             **emergency,
-            **published(bed, firm),
+            **published(testbed, firm),
             "issue": issue["reference"],
             "issue_secret": issue["secret"],
             "notice": notice,
@@ -207,23 +207,25 @@ def things(bed: Description) -> Iterator[dict[str, str]]:
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_axe_finds_nothing_on_any_page(
-    enter: Enter, things: dict[str, str], phones: Phones, language: str
+    new_client: NewWindow, things: dict[str, str], phones: Phones, language: str
 ) -> None:
-    walking = Walk(enter, language, things)
-    walk_as_a_stranger(walking, phones)
+    walking = Walk(new_client, language, things)
+    walk_anonymously(walking, phones)
     walk_as_a_firm(walking, phones)
     walk_as_staff(walking)
     assert not walking.wrong, "\n".join(["", *walking.wrong])
 
 
-def test_every_page_renders(bed: Description, things: dict[str, str]) -> None:
+def test_every_page_renders(testbed: Description, things: dict[str, str]) -> None:
     """The same pages without a browser, which is quick enough for CI."""
     users = [("contractor", None, walk.STRANGER), ("contractor", FIRM_ADMIN, walk.FIRM)]
     users += [("operator", STAFF[task], paths) for task, paths in STAFF_PAGES.items()]
     failed = []
-    with httpx.Client(base_url=f"http://127.0.0.1:{bed.port}", timeout=TIMEOUT_SECONDS) as client:
+    with httpx.Client(
+        base_url=f"http://127.0.0.1:{testbed.port}", timeout=TIMEOUT_SECONDS
+    ) as client:
         for portal, account, paths in users:
-            with Visitor(bed, portal) as visitor:
+            with Visitor(testbed, portal) as visitor:
                 if account:
                     visitor.log_in(*account)
                 for path in paths:
@@ -234,19 +236,19 @@ def test_every_page_renders(bed: Description, things: dict[str, str]) -> None:
     assert failed == []
 
 
-def walk_as_a_stranger(walking: Walk, phones: Phones) -> None:
-    stranger = walking.begin()
-    page = stranger.page
-    walking.all_of(stranger, walk.STRANGER)
+def walk_anonymously(walking: Walk, phones: Phones) -> None:
+    outsider = walking.begin()
+    page = outsider.page
+    walking.all_of(outsider, walk.STRANGER)
     for path in ("/registrer", "/akutt", "/logg-inn", "/glemt-passord"):
-        walking.wrongly_sent(stranger, path, "main form:not(.language-form) [type=submit]")
+        walking.wrongly_sent(outsider, path, "main form:not(.language-form) [type=submit]")
     firm = NewFirm.made_up()
     seen = phones.ids(firm.email)
-    register(stranger, firm)
+    register(outsider, firm)
     walking.look(page)
     page.goto(phones.link_to(firm.email, seen))
     walking.look(page)
-    stranger.open("/logg-inn")
+    outsider.open("/logg-inn")
     page.fill("[name=email]", NO_MOBILE)
     page.fill("[name=password]", PASSWORD)
     page.click("main form:has([name=password]) [type=submit]")
@@ -254,10 +256,10 @@ def walk_as_a_stranger(walking: Walk, phones: Phones) -> None:
     walking.look(page)
 
 
-def register(stranger: Window, firm: NewFirm) -> None:
+def register(outsider: Window, firm: NewFirm) -> None:
     """Register a firm up to the page that awaits phone and email verification."""
-    stranger.open("/registrer")
-    page = stranger.page
+    outsider.open("/registrer")
+    page = outsider.page
     for name, value in {
         "orgnr": firm.orgnr,
         "firm.name": "Nytt Rør AS",

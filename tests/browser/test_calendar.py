@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.test_work import PHONE
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -18,13 +18,13 @@ pytestmark = pytest.mark.proof
 
 
 def test_week_view_links_to_the_order_and_offers_a_calendar_feed(
-    enter: Enter, bed: Description, approved_case: str
+    new_client: NewWindow, testbed: Description, approved_case: str
 ) -> None:
-    with Visitor(bed) as visitor:
+    with Visitor(testbed) as visitor:
         visitor.log_in(*FIRM_ADMIN)
         order = ordered(visitor, approved_case, "shut_off")
     day = order["window"]["date"]
-    firm = enter(viewport=PHONE)
+    firm = new_client(viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/kalender?uke={day}")
     what = f"{order['window']['from']}–{order['window']['to']} Stenge vann"
@@ -35,14 +35,14 @@ def test_week_view_links_to_the_order_and_offers_a_calendar_feed(
     firm.page.get_by_role("link", name="Få kalenderen").click()
     firm.press("Lag adresse")
     address = firm.page.get_by_label("Kalenderadresse").input_value()
-    with Visitor(bed) as program:
-        assert order["order_id"] in program.ask("GET", address).text
+    with Visitor(testbed) as program:
+        assert order["order_id"] in program.request("GET", address).text
         firm.open("/min-side/kalender")
         expect(firm.page.get_by_label("Kalenderadresse")).to_have_count(0)
         firm.press("Avslutt")
-        assert program.ask("GET", address).status_code == 404
+        assert program.request("GET", address).status_code == 404
 
-    zone = enter("operator", viewport=PHONE)
+    zone = new_client("operator", viewport=PHONE)
     zone.log_in(*STAFF["zone"])
     zone.open(f"/bestillinger?uke={COMPLETE['RORM']['planned_start']}")
     starts = zone.page.locator("section[aria-labelledby=oppstart]")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import ViewportSize, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, canvas, has_mark, look
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -21,12 +21,12 @@ PLACES = ({"lat": 60.4512, "lon": 5.4613}, {"lat": 60.4515, "lon": 5.4613})
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
 def test_a_case_is_on_the_map_with_its_neighbours(
-    enter: Enter, bed: Description, size: ViewportSize
+    new_client: NewWindow, testbed: Description, size: ViewportSize
 ) -> None:
-    firm = enter(viewport=size)
+    firm = new_client(viewport=size)
     firm.log_in(*FIRM_ADMIN)
-    here, near = (received(bed, "RORM", properties=[PROPERTY | place]) for place in PLACES)
-    caseworker = enter("operator", viewport=size)
+    here, near = (received(testbed, "RORM", properties=[PROPERTY | place]) for place in PLACES)
+    caseworker = new_client("operator", viewport=size)
     caseworker.log_in(*STAFF["caseworker"])
     for name, reader in (("firm", firm), ("staff", caseworker)):
         page = reader.page

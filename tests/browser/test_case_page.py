@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import PHOTO, decided, sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.test_work_api import ordered
@@ -26,11 +26,11 @@ Clients = tuple[Visitor, Visitor, Visitor]
 
 
 @pytest.fixture
-def clients(bed: Description) -> Iterator[Clients]:
+def clients(testbed: Description) -> Iterator[Clients]:
     with (
-        Visitor(bed) as firm,
-        Visitor(bed, "operator") as caseworker,
-        Visitor(bed, "operator") as approver,
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as caseworker,
+        Visitor(testbed, "operator") as approver,
     ):
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
@@ -47,15 +47,15 @@ def expect_on_first_screen(phone: Window, case_id: str, label: str) -> None:
 
 def deliver(firm: Visitor, case_id: str, item: str, **body: Any) -> None:
     path = f"/cases/{case_id}/checklist/{item}"
-    until(lambda: firm.ask("POST", path, json=body).is_success, what=f"{item} delivered")
+    until(lambda: firm.request("POST", path, json=body).is_success, what=f"{item} delivered")
 
 
 def test_main_action_is_on_the_first_screen_and_a_closed_case_is_short(
-    enter: Enter, clients: Clients
+    new_client: NewWindow, clients: Clients
 ) -> None:
     firm, caseworker, approver = clients
     case = sent_in(firm, "SAN", own_reference="Ordre 4711")
-    case_id, phone = case["case_id"], enter(viewport=PHONE)
+    case_id, phone = case["case_id"], new_client(viewport=PHONE)
     page = phone.page
     phone.log_in(*FIRM_ADMIN)
     expect_on_first_screen(phone, case_id, "Ring oss")
@@ -122,19 +122,19 @@ def ask_for_more_time(phone: Window, caseworker: Visitor, case_id: str) -> None:
 
 def is_rejected(firm: Visitor, path: str, document_id: str) -> bool:
     """Return whether cases knows of the rejection. The unknown id prevents a delivery."""
-    answer = firm.ask("POST", path, json={"document_ids": [document_id, "unknown"]})
+    answer = firm.request("POST", path, json={"document_ids": [document_id, "unknown"]})
     return "document_rejected" in answer.text
 
 
 def test_documentation_page_names_a_refused_file_and_lists_a_delivered_photo_offline(
-    enter: Enter, clients: Clients, approved_case: str, inputs: dict[str, Path]
+    new_client: NewWindow, clients: Clients, approved_case: str, inputs: dict[str, Path]
 ) -> None:
     firm, case_id = clients[0], approved_case
     case = firm.act(case_id, "deliver_completion")
     for item in case["checklist"]["items"]:
         if item["required"]:
             deliver(firm, case_id, item["item"], text="Levert på papir.")
-    phone = enter(viewport=PHONE, service_workers="allow")
+    phone = new_client(viewport=PHONE, service_workers="allow")
     page, path = phone.page, f"/saker/{case_id}/dokumentasjon"
     phone.log_in(*FIRM_ADMIN)
     phone.open(path)
@@ -149,8 +149,8 @@ def test_documentation_page_names_a_refused_file_and_lists_a_delivered_photo_off
     plan.locator("input[type=file]").set_input_files(broken)
     expect(plan.locator(".file[data-state=rejected]")).to_be_visible()
     document_id = plan.locator(".file input").input_value()
-    asked = f"/cases/{case_id}/checklist/as_built_plan"
-    until(lambda: is_rejected(firm, asked, document_id), what="the rejection in cases")
+    requested = f"/cases/{case_id}/checklist/as_built_plan"
+    until(lambda: is_rejected(firm, requested, document_id), what="the rejection in cases")
     plan.locator("form.stack > .actions [type=submit]").click()
 
     link = page.get_by_role("alert").get_by_role("link")

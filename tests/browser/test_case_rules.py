@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import received, sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
@@ -25,22 +25,22 @@ RARE_ANSWERS = {"meter_use": ["garden"], "has_sprinkler": True}
 
 
 @pytest.fixture
-def name(bed: Description) -> Iterator[str]:
+def name(testbed: Description) -> Iterator[str]:
     """A unique name. Rules and units that have it are deleted after the test."""
     unique = f"Prøve {seeded.word()}"
     yield unique
-    with Visitor(bed, "operator") as administrator:
+    with Visitor(testbed, "operator") as administrator:
         administrator.log_in(*STAFF["administrator"])
         for rule in administrator.get("/operator/case-rules")["items"]:
             if rule["terms"]["name"] == unique:
-                administrator.did("DELETE", f"/operator/case-rules/{rule['rule_id']}")
+                administrator.request_json("DELETE", f"/operator/case-rules/{rule['rule_id']}")
         for unit in administrator.get("/operator/units")["items"]:
             if unit["name"] == unique:
-                administrator.did("DELETE", f"/operator/units/{unit['unit_id']}")
+                administrator.request_json("DELETE", f"/operator/units/{unit['unit_id']}")
 
 
-def staff(enter: Enter, role: str) -> Window:
-    window = enter("operator", java_script_enabled=False)
+def staff(new_client: NewWindow, role: str) -> Window:
+    window = new_client("operator", java_script_enabled=False)
     window.log_in(*STAFF[role])
     return window
 
@@ -57,9 +57,9 @@ def begin_rule(administrator: Window, kind: str, button: str, name: str) -> None
 
 
 def test_rules_made_in_the_form_route_and_accept_a_notice(
-    enter: Enter, bed: Description, phones: Phones, name: str
+    new_client: NewWindow, testbed: Description, phones: Phones, name: str
 ) -> None:
-    administrator = staff(enter, "administrator")
+    administrator = staff(new_client, "administrator")
     page = administrator.page
     begin_rule(administrator, "routing", "Ny regel for fordeling", name)
     administrator.press("Lagre regelen")
@@ -72,7 +72,7 @@ def test_rules_made_in_the_form_route_and_accept_a_notice(
     page.get_by_role("button", name=f"Slå på : {name}").click()
     expect(page.get_by_role("button", name=f"Slå av : {name}")).to_have_count(2)
 
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         case = sent_in(firm, "VMAL", **RARE_ANSWERS, photos=["måler.jpg"])
         until(lambda: the_letter(firm, case["case_id"], "acceptance"), what="the letter")
@@ -86,11 +86,11 @@ def test_rules_made_in_the_form_route_and_accept_a_notice(
 
 
 def test_unit_is_asked_for_an_opinion_and_answers(
-    enter: Enter, bed: Description, phones: Phones, name: str
+    new_client: NewWindow, testbed: Description, phones: Phones, name: str
 ) -> None:
-    case_id = received(bed, "VMAL")
+    case_id = received(testbed, "VMAL")
     administrator, caseworker, zone = (
-        staff(enter, role) for role in ("administrator", "caseworker", "zone")
+        staff(new_client, role) for role in ("administrator", "caseworker", "zone")
     )
     administrator.open("/enheter")
     administrator.page.get_by_label("Navn").fill(name)

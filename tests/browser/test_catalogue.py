@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from services.chassis import clock
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 
@@ -19,8 +19,8 @@ pytestmark = pytest.mark.proof
 PHONE = {"width": 390, "height": 844}
 
 
-def test_anonymous_user_finds_a_form_by_its_old_name_and_prints_it(enter: Enter) -> None:
-    visitor = enter(java_script_enabled=False, viewport=PHONE)
+def test_anonymous_user_finds_a_form_by_its_old_name_and_prints_it(new_client: NewWindow) -> None:
+    visitor = new_client(java_script_enabled=False, viewport=PHONE)
     page = visitor.page
     visitor.open("/katalog")
     expect(page.locator("main h2")).to_contain_text(["Avklare før du søker"])
@@ -43,8 +43,8 @@ def test_anonymous_user_finds_a_form_by_its_old_name_and_prints_it(enter: Enter)
 
 
 @pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
-def test_a_form_with_rows_is_filled_in(enter: Enter, scripts: bool) -> None:
-    firm = enter(java_script_enabled=scripts, viewport=PHONE)
+def test_a_form_with_rows_is_filled_in(new_client: NewWindow, scripts: bool) -> None:
+    firm = new_client(java_script_enabled=scripts, viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
     firm.open("/katalog/PLUG")
     firm.press("Start utfylling")
@@ -68,7 +68,7 @@ def test_a_form_with_rows_is_filled_in(enter: Enter, scripts: bool) -> None:
     page.fill("[name=planned_start]", start.isoformat())
     page.fill("[name=planned_end]", (start - day).isoformat())
     firm.press("Lagre og gå videre")
-    _says_what_is_wrong(firm)
+    _names_the_error(firm)
     page.fill('[name="plugs.1.point"]', "3 m fra stolpe")
     page.fill("[name=planned_end]", (start + day).isoformat())
     notice.go_on(firm, "parties")
@@ -87,7 +87,7 @@ def _fill_plug(page: Page, at: int, service: str, point: str) -> None:
     page.fill(f'[name="plugs.{at}.point"]', point)
 
 
-def _says_what_is_wrong(firm: Window) -> None:
+def _names_the_error(firm: Window) -> None:
     page = firm.page
     summary = page.locator(".summary")
     expect(summary).to_contain_text("Arbeidet kan ikke være ferdig før det har startet.")
@@ -95,8 +95,8 @@ def _says_what_is_wrong(firm: Window) -> None:
     expect(page.locator('[name="plugs.0.point"]')).to_have_value("Kum 12")
 
 
-def test_administrator_validates_a_version_and_sees_its_errors(enter: Enter) -> None:
-    desk = enter("operator", java_script_enabled=False)
+def test_administrator_validates_a_version_and_sees_its_errors(new_client: NewWindow) -> None:
+    desk = new_client("operator", java_script_enabled=False)
     desk.log_in(*STAFF["administrator"])
     page = desk.page
     desk.open("/katalog")
@@ -117,9 +117,12 @@ def test_administrator_validates_a_version_and_sees_its_errors(enter: Enter) -> 
     )
 
 
-def test_outdated_draft_is_upgraded_before_submission(enter: Enter) -> None:
+def test_outdated_draft_is_upgraded_before_submission(new_client: NewWindow) -> None:
     """The test's own case type gets a new version while a firm fills in its form."""
-    desk, firm = enter("operator", java_script_enabled=False), enter(java_script_enabled=False)
+    desk, firm = (
+        new_client("operator", java_script_enabled=False),
+        new_client(java_script_enabled=False),
+    )
     code = f"UTGAVE-{seeded.word().upper()}"
     desk.log_in(*STAFF["administrator"])
     desk.open("/katalog/DISP/ny")
@@ -138,11 +141,11 @@ def test_outdated_draft_is_upgraded_before_submission(enter: Enter) -> None:
     earlier.click("main button:has-text('Send inn')")
     expect(earlier.get_by_role("alert")).to_contain_text("ny utgave siden dere begynte")
     firm.open(f"{draft}/oppsummering")
-    told = firm.page.locator("main .note:has-text('ny utgave')")
-    expect(told).to_contain_text("Ta den nye utgaven i bruk før dere sender inn")
+    reported = firm.page.locator("main .note:has-text('ny utgave')")
+    expect(reported).to_contain_text("Ta den nye utgaven i bruk før dere sender inn")
     expect(firm.page.locator("main button:has-text('Send inn')")).to_have_count(0)
     firm.press("Ta den nye utgaven i bruk")
-    expect(told).to_have_count(0)
+    expect(reported).to_have_count(0)
     firm.open(f"{draft}/oppsummering")
     expect(firm.page.locator("main button:has-text('Send inn')")).to_be_visible()
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 from tests.support.waiting import until
@@ -15,29 +15,31 @@ pytestmark = pytest.mark.proof
 FORM = "form[action='/kontaktpunkter/invoice']"
 
 
-def write(editor: Window, **said: str) -> None:
+def write(editor: Window, **fields: str) -> None:
     """Fill in the form of the invoice desk and send it."""
     form = editor.page.locator(FORM)
-    for name, text in said.items():
+    for name, text in fields.items():
         form.locator(f"[name={name}]").fill(text)
     form.locator("[type=submit]").click()
 
 
-def reads(page: Page, words: str, *, shown: bool = True) -> None:
+def reads(page: Page, text: str, *, shown: bool = True) -> None:
     """Reload until the text is shown, or gone, since changes propagate asynchronously."""
 
     def looked() -> bool:
         page.reload()
-        return (words in page.locator("main").inner_text()) is shown
+        return (text in page.locator("main").inner_text()) is shown
 
-    until(looked, what=f"{words!r} {'on' if shown else 'gone from'} {page.url}")
+    until(looked, what=f"{text!r} {'on' if shown else 'gone from'} {page.url}")
 
 
-def test_an_editor_changes_a_number_and_everybody_reads_it(enter: Enter) -> None:
-    editor = enter("operator", java_script_enabled=False, viewport={"width": 390, "height": 844})
+def test_an_editor_changes_a_number_and_everybody_reads_it(new_client: NewWindow) -> None:
+    editor = new_client(
+        "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
+    )
     editor.log_in(*STAFF["editor"])
-    stranger, firm = enter(), enter()
-    stranger.open("/kontakt")
+    outsider, firm = new_client(), new_client()
+    outsider.open("/kontakt")
     firm.log_in(*FIRM_ADMIN)
     firm.open("/foretaket")
     name = f"Gebyrkontoret {seeded.word(6)}"
@@ -50,14 +52,14 @@ def test_an_editor_changes_a_number_and_everybody_reads_it(enter: Enter) -> None
     expect(editor.page.locator(f"{FORM} [name=name]")).to_have_value(name)
     write(editor, phone="", email="")
     expect(editor.page.locator(".summary")).to_contain_text("telefonnummer eller en e-postadresse")
-    reads(stranger.page, name, shown=False)
+    reads(outsider.page, name, shown=False)
 
     write(editor, phone="55 50 00 24", hours="10-14")
     item = editor.page.locator("li.item", has_text="Faktura og gebyr")
     expect(item).to_contain_text(name)
-    reads(stranger.page, name)
-    expect(stranger.page.locator("#invoice a[href='tel:+4755500024']")).to_have_text("55 50 00 24")
-    expect(stranger.page.locator("#emergency a")).to_have_count(1)
+    reads(outsider.page, name)
+    expect(outsider.page.locator("#invoice a[href='tel:+4755500024']")).to_have_text("55 50 00 24")
+    expect(outsider.page.locator("#emergency a")).to_have_count(1)
     reads(firm.page, name)
     expect(firm.page.locator("[data-contact=invoice]")).to_contain_text("10-14")
     expect(firm.page.locator("footer")).to_contain_text(name)
@@ -74,11 +76,11 @@ def test_an_editor_changes_a_number_and_everybody_reads_it(enter: Enter) -> None
     editor.press("Fjern kontaktpunktet")
     editor.page.click("form[action$='/fjern'] [type=submit]")
     expect(item).to_contain_text("Ikke satt")
-    reads(stranger.page, name, shown=False)
+    reads(outsider.page, name, shown=False)
 
 
-def test_concurrent_edits_of_different_fields_are_both_saved(enter: Enter) -> None:
-    one, other = enter("operator"), enter("operator")
+def test_concurrent_edits_of_different_fields_are_both_saved(new_client: NewWindow) -> None:
+    one, other = new_client("operator"), new_client("operator")
     for editor in (one, other):
         editor.log_in(*STAFF["editor"])
     one.open("/kontaktpunkter/invoice")
@@ -98,8 +100,8 @@ def test_concurrent_edits_of_different_fields_are_both_saved(enter: Enter) -> No
     expect(item).to_contain_text("10-14")
 
 
-def test_zone_and_duty_centre_numbers_can_be_changed(enter: Enter) -> None:
-    editor = enter("operator", java_script_enabled=False)
+def test_zone_and_duty_centre_numbers_can_be_changed(new_client: NewWindow) -> None:
+    editor = new_client("operator", java_script_enabled=False)
     editor.log_in(*STAFF["editor"])
     editor.open("/kontaktpunkter/soner/nord")
     zone = editor.page.locator("form[action='/kontaktpunkter/soner/nord']")
@@ -110,7 +112,7 @@ def test_zone_and_duty_centre_numbers_can_be_changed(enter: Enter) -> None:
     zone.locator("[type=submit]").click()
     expect(editor.page.locator("main")).to_contain_text("55 50 00 11")
 
-    duty = enter("operator", java_script_enabled=False)
+    duty = new_client("operator", java_script_enabled=False)
     duty.log_in(*STAFF["duty"])
     duty.open("/kontaktpunkter")
     duty.page.click("a[href='/kontaktpunkter/emergency']")

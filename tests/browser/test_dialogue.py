@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
@@ -19,13 +19,13 @@ pytestmark = pytest.mark.proof
 
 
 def test_a_message_appears_on_the_other_side_and_is_answered(
-    enter: Enter, bed: Description, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
+    case_id = received(testbed, "RORM")
     firm.open(f"/saker/{case_id}")
-    caseworker = enter(
+    caseworker = new_client(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
     caseworker.log_in(*STAFF["caseworker"])
@@ -59,9 +59,11 @@ def test_a_message_appears_on_the_other_side_and_is_answered(
     expect(firm.page.locator("#meldinger")).to_contain_text("Lest av")
 
 
-def test_file_that_arrives_with_a_refresh_stays_on_the_page(enter: Enter, bed: Description) -> None:
-    case_id, photo = received(bed, "RORM"), "grøft med posisjon.jpg"
-    caseworker = enter("operator")
+def test_file_that_arrives_with_a_refresh_stays_on_the_page(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    case_id, photo = received(testbed, "RORM"), "grøft med posisjon.jpg"
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     page = caseworker.page
     page.route("**/api/v1/events*", lambda route: route.abort())  # the test refreshes instead
@@ -70,13 +72,13 @@ def test_file_that_arrives_with_a_refresh_stays_on_the_page(enter: Enter, bed: D
     page.evaluate(refresh)
     expect(page.locator("#synlige[data-shown]")).to_have_count(1)
 
-    with Visitor(bed) as firm, Visitor(bed, "operator") as colleague:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as colleague:
         firm.log_in(*FIRM_ADMIN)
         colleague.log_in(*STAFF["caseworker"])
         file = firm.upload(case_id, photo, INPUTS[photo](), "ANNET")
         message = {"text": "Her er grøfta.", "document_ids": [file]}
-        until(lambda: firm.ask("POST", f"/cases/{case_id}/messages", json=message).is_success)
-        until(lambda: file in colleague.ask("GET", f"/cases/{case_id}/documents").text)
+        until(lambda: firm.request("POST", f"/cases/{case_id}/messages", json=message).is_success)
+        until(lambda: file in colleague.request("GET", f"/cases/{case_id}/documents").text)
     page.evaluate(refresh)
 
     expect(page.locator("#meldinger")).to_contain_text(photo)

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Locator, Page, ViewportSize, expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
@@ -28,9 +28,9 @@ def draw(page: Page, canvas: Locator) -> None:
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
 def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
-    enter: Enter, size: ViewportSize
+    new_client: NewWindow, size: ViewportSize
 ) -> None:
-    administrator = enter("operator", viewport=size)
+    administrator = new_client("operator", viewport=size)
     administrator.log_in(*STAFF["administrator"])
     administrator.open("/soner")
     page, form = administrator.page, administrator.page.locator("form.card")
@@ -64,8 +64,8 @@ def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
 
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
-def test_a_pipe_map_is_ordered_for_a_drawn_area(enter: Enter, size: ViewportSize) -> None:
-    firm = enter(viewport=size)
+def test_a_pipe_map_is_ordered_for_a_drawn_area(new_client: NewWindow, size: ViewportSize) -> None:
+    firm = new_client(viewport=size)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     firm.open("/katalog?q=ledningskart")
@@ -89,8 +89,8 @@ def test_a_pipe_map_is_ordered_for_a_drawn_area(enter: Enter, size: ViewportSize
     page.wait_for_url("**/kvittering")
 
 
-def test_coordinates_can_be_typed_without_scripts(enter: Enter) -> None:
-    firm = enter(java_script_enabled=False)
+def test_coordinates_can_be_typed_without_scripts(new_client: NewWindow) -> None:
+    firm = new_client(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     firm.open("/katalog/VAKART")

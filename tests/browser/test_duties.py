@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.test_security import AXE
 from tests.journeys.cases import approved
@@ -22,10 +22,10 @@ REPORT = "Årsrapport for utskilleren"
 
 
 @pytest.fixture
-def closed(bed: Description) -> str:
+def closed(testbed: Description) -> str:
     """Return the id of a closed case with a grease separator permit."""
-    case_id = approved(bed, "PASL-FETT")
-    with Visitor(bed, "operator") as caseworker:
+    case_id = approved(testbed, "PASL-FETT")
+    with Visitor(testbed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])
         caseworker.act(case_id, "close", sure=True)
     return case_id
@@ -33,9 +33,9 @@ def closed(bed: Description) -> str:
 
 @pytest.mark.parametrize("scripts", [True, False])
 def test_yearly_report_is_filed_after_the_case_is_closed(
-    enter: Enter, closed: str, inputs: dict[str, Path], scripts: bool
+    new_client: NewWindow, closed: str, inputs: dict[str, Path], scripts: bool
 ) -> None:
-    firm = enter(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
+    firm = new_client(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
     page = firm.page
     if scripts:
         page.context.add_init_script(path=AXE)
@@ -67,8 +67,10 @@ def test_yearly_report_is_filed_after_the_case_is_closed(
         assert beyond_the_edge(page) == 0
 
 
-def test_staff_read_the_report_and_find_overdue_obligations(enter: Enter, closed: str) -> None:
-    staff = enter("operator", viewport={"width": 390, "height": 844})
+def test_staff_read_the_report_and_find_overdue_obligations(
+    new_client: NewWindow, closed: str
+) -> None:
+    staff = new_client("operator", viewport={"width": 390, "height": 844})
     staff.page.context.add_init_script(path=AXE)
     staff.log_in(*STAFF["caseworker"])
     staff.open(f"/saker/{closed}")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import Route, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import PLACE, SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
@@ -16,9 +16,9 @@ TALLEST = 1975
 
 
 def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
-    enter: Enter, bed: Description, phones: Phones
+    new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
-    firm = enter(viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
+    firm = new_client(viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     firm.open("/akutt")
@@ -44,7 +44,7 @@ def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
     look(page, "emergency-receipt")
     page.reload()
     reference = page.url.split("/akutt/")[1].split("/")[0]
-    with Visitor(bed, "operator") as duty:
+    with Visitor(testbed, "operator") as duty:
         duty.log_in(*STAFF["duty"])
         duty.post(f"/operator/incidents/{reference}/actions/ack")
     taken = page.get_by_role("heading", level=1, name="Vakten har tatt meldingen")

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import complete_draft, submitted
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -22,9 +22,9 @@ PRICE = "1 250,63 kr med mva."
 
 
 @pytest.fixture
-def administrator(bed: Description) -> Iterator[Visitor]:
+def administrator(testbed: Description) -> Iterator[Visitor]:
     """Log in as the administrator, and end the tests' fees afterwards."""
-    with Visitor(bed, "operator") as visitor:
+    with Visitor(testbed, "operator") as visitor:
         visitor.log_in(*STAFF["administrator"])
         yield visitor
         for item in ("case:SLAM", "order:inspection"):
@@ -37,8 +37,8 @@ def set_price(administrator: Visitor, item: str, ore: int) -> None:
 
 
 @pytest.mark.usefixtures("administrator")
-def test_a_case_is_priced_charged_and_waived(enter: Enter, bed: Description) -> None:
-    staff = enter("operator", viewport=SIZES[1])
+def test_a_case_is_priced_charged_and_waived(new_client: NewWindow, testbed: Description) -> None:
+    staff = new_client("operator", viewport=SIZES[1])
     staff.log_in(*STAFF["administrator"])
     staff.open("/priser")
     page = staff.page
@@ -51,9 +51,9 @@ def test_a_case_is_priced_charged_and_waived(enter: Enter, bed: Description) -> 
     staff.press("Lagre prisen")
     expect(page.locator("main")).to_contain_text(PRICE)
 
-    person = enter(viewport=SIZES[0])
+    person = new_client(viewport=SIZES[0])
     person.log_in(*FIRM_ADMIN)
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         case_id = complete_draft(firm, "SLAM")
@@ -76,10 +76,10 @@ def test_a_case_is_priced_charged_and_waived(enter: Enter, bed: Description) -> 
 
 
 def test_the_order_form_shows_its_price(
-    enter: Enter, administrator: Visitor, approved_case: str
+    new_client: NewWindow, administrator: Visitor, approved_case: str
 ) -> None:
     set_price(administrator, "order:inspection", 100_050)
-    person = enter(viewport=SIZES[0])
+    person = new_client(viewport=SIZES[0])
     person.log_in(*FIRM_ADMIN)
     person.open(f"/saker/{approved_case}/bestill?type=inspection")
     expect(person.page.locator("[data-fee]")).to_contain_text(PRICE)

@@ -13,7 +13,7 @@ from pypdf import PdfReader
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
@@ -28,10 +28,10 @@ PRIVATE_PERSON = "010170 12345"
 
 
 @pytest.fixture
-def firm(bed: Description, phones: Phones) -> NewFirm:
+def firm(testbed: Description, phones: Phones) -> NewFirm:
     """Register and approve a new firm."""
     made = NewFirm.made_up()
-    with Visitor(bed) as visitor, Visitor(bed, "operator") as registrar:
+    with Visitor(testbed) as visitor, Visitor(testbed, "operator") as registrar:
         register(visitor, made, phones)
         registrar.log_in(*STAFF["registrar"])
         approve(registrar, made)
@@ -44,9 +44,9 @@ def ensure_fits(page: Page) -> None:
     assert page.locator("h1").count() == 1, page.url
 
 
-def test_search_result_links_to_the_firms_login(enter: Enter, phones: Phones) -> None:
+def test_search_result_links_to_the_firms_login(new_client: NewWindow, phones: Phones) -> None:
     email, mobile = FIRM_ADMIN
-    visitor = enter(viewport=PHONE)
+    visitor = new_client(viewport=PHONE)
     page = visitor.page
     visitor.open("/")
     page.fill("[name=q]", "fjorby rør")
@@ -66,8 +66,8 @@ def test_search_result_links_to_the_firms_login(enter: Enter, phones: Phones) ->
     page.wait_for_url("**/saker")
 
 
-def test_empty_search_offers_a_prefilled_registration(enter: Enter) -> None:
-    visitor = enter(viewport=PHONE)
+def test_empty_search_offers_a_prefilled_registration(new_client: NewWindow) -> None:
+    visitor = new_client(viewport=PHONE)
     page = visitor.page
     visitor.open("/finn-firma?q=Qvxzt+Qwxk")
     expect(page.locator("#treff")).to_have_text("0 treff")
@@ -78,8 +78,8 @@ def test_empty_search_offers_a_prefilled_registration(enter: Enter) -> None:
     ensure_fits(page)
 
 
-def test_changing_the_organisation_number_updates_the_name(enter: Enter) -> None:
-    visitor = enter()
+def test_changing_the_organisation_number_updates_the_name(new_client: NewWindow) -> None:
+    visitor = new_client()
     visitor.open("/registrer")
     name = visitor.page.locator("#f-firm-name")
     for orgnr, found in (("316611443", "Trykksone AS"), ("318414866", "Sandfang Service DA")):
@@ -94,8 +94,8 @@ def test_changing_the_organisation_number_updates_the_name(enter: Enter) -> None
     expect(name).to_have_value("Trykksone AS")
 
 
-def test_private_person_is_referred_to_the_right_forms(enter: Enter) -> None:
-    visitor = enter()
+def test_private_person_is_referred_to_the_right_forms(new_client: NewWindow) -> None:
+    visitor = new_client()
     page = visitor.page
     visitor.open("/registrer")
     page.fill("[name=orgnr]", PRIVATE_PERSON)
@@ -109,15 +109,15 @@ def test_private_person_is_referred_to_the_right_forms(enter: Enter) -> None:
 
 
 def test_each_utility_has_its_own_host_branding_and_phone_numbers(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    visitor = enter()
+    visitor = new_client()
     page = visitor.page
     for host, name, theme, phone in (
         ("localhost", "Fjordby Vann", "theme-fjord", "+4712345678"),
         ("vestvik.localhost", "Vestvik VA", "theme-furu", "+4712345680"),
     ):
-        page.goto(f"http://{host}:{bed.port}/")
+        page.goto(f"http://{host}:{testbed.port}/")
         expect(page.locator("header .brand b")).to_have_text(name)
         expect(page.locator("html")).to_have_class(re.compile(rf"\b{theme}\b"))
         expect(page.locator(f".emergency a[href='tel:{phone}']")).to_be_visible()
@@ -125,9 +125,9 @@ def test_each_utility_has_its_own_host_branding_and_phone_numbers(
 
 
 def test_firm_edits_its_profile_applies_elsewhere_and_adds_qualifications(
-    enter: Enter, firm: NewFirm, phones: Phones, inputs: dict[str, Path]
+    new_client: NewWindow, firm: NewFirm, phones: Phones, inputs: dict[str, Path]
 ) -> None:
-    administrator = enter(viewport=PHONE)
+    administrator = new_client(viewport=PHONE)
     page = administrator.page
     administrator.log_in(firm.email, firm.mobile)
     administrator.open("/foretaket")
@@ -144,7 +144,7 @@ def test_firm_edits_its_profile_applies_elsewhere_and_adds_qualifications(
     expect(page.get_by_label("Landmåler")).to_be_checked()
 
     link = urlsplit(phones.link_to(new, seen))
-    anybody = enter()
+    anybody = new_client()
     anybody.open(f"{link.path}?{link.query}")
     anybody.press("Ja, adressen er vår")
     expect(anybody.page.locator("h1")).to_have_text("Bekreftet")
@@ -170,7 +170,7 @@ def test_firm_edits_its_profile_applies_elsewhere_and_adds_qualifications(
     expect(page.locator("li h2")).to_have_text("ADK1-sertifikat")
     expect(page.get_by_text("Venter på kontroll")).to_be_visible()
     ensure_fits(page)
-    ensure_verified(enter("operator"), firm)
+    ensure_verified(new_client("operator"), firm)
     page.reload()
     expect(page.locator("li").get_by_text("Bekreftet", exact=True)).to_be_visible()
 
@@ -189,8 +189,8 @@ def ensure_verified(registrar: Window, firm: NewFirm) -> None:
     expect(row).to_have_count(0)
 
 
-def test_registrar_suspends_and_reinstates_a_firm(enter: Enter, firm: NewFirm) -> None:
-    registrar = enter("operator", viewport=PHONE)
+def test_registrar_suspends_and_reinstates_a_firm(new_client: NewWindow, firm: NewFirm) -> None:
+    registrar = new_client("operator", viewport=PHONE)
     page = registrar.page
     registrar.log_in(*STAFF["registrar"])
     registrar.open(f"/foretak?q={firm.orgnr}")
@@ -202,7 +202,7 @@ def test_registrar_suspends_and_reinstates_a_firm(enter: Enter, firm: NewFirm) -
     expect(page.get_by_text("Ubetalte gebyr")).to_be_visible()
     ensure_fits(page)
 
-    stopped = enter()
+    stopped = new_client()
     stopped.log_in(firm.email, firm.mobile)
     stopped.open("/foretaket")
     expect(stopped.page.locator(".note").first).to_contain_text("har sperret foretaket")

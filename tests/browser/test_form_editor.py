@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
@@ -26,9 +26,9 @@ LABEL = '[name="q.label.nb"]'
 
 
 def test_a_new_type_in_bokmal_goes_from_the_editor_to_a_decision(
-    enter: Enter, inputs: dict[str, Path], bed: Description
+    new_client: NewWindow, inputs: dict[str, Path], testbed: Description
 ) -> None:
-    admin = enter("operator")
+    admin = new_client("operator")
     admin.log_in(*STAFF["administrator"])
     code = start_type(admin)
     add_questions(admin)
@@ -39,13 +39,13 @@ def test_a_new_type_in_bokmal_goes_from_the_editor_to_a_decision(
     admin.page.get_by_role("button", name="Publiser").click()
     expect(admin.page.locator("main [role=status]")).to_contain_text("er publisert")
 
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id = submit(firm, code, inputs)
-    with Visitor(bed, "operator") as administrator:
+    with Visitor(testbed, "operator") as administrator:
         administrator.log_in(*STAFF["administrator"])
         with reworded_decision(administrator, "Dere kan bygge, jamfør sak {number}."):
-            decide(enter, case_id)
+            decide(new_client, case_id)
             firm.open(f"/saker/{case_id}")
             expect(firm.page.locator("#status")).to_contain_text("godkjent")
             letter = firm.page.locator("#dokumenter li", has_text="Vedtak").locator("a[download]")
@@ -57,9 +57,9 @@ def test_a_new_type_in_bokmal_goes_from_the_editor_to_a_decision(
 
 @pytest.mark.parametrize("scripts", [True, False])
 def test_the_focus_follows_a_question_that_is_moved_by_keyboard(
-    enter: Enter, scripts: bool
+    new_client: NewWindow, scripts: bool
 ) -> None:
-    admin = enter("operator", java_script_enabled=scripts, viewport=PHONE)
+    admin = new_client("operator", java_script_enabled=scripts, viewport=PHONE)
     admin.log_in(*STAFF["administrator"])
     outline, page = f"/katalog/{start_type(admin)}/rediger", admin.page
     admin.press("Legg til fellesdel: Om saken")
@@ -95,8 +95,8 @@ def test_the_focus_follows_a_question_that_is_moved_by_keyboard(
 
 
 @pytest.mark.parametrize("width", [390, 1280])
-def test_an_obligation_is_added_without_yaml(enter: Enter, width: int) -> None:
-    admin = enter("operator", viewport={"width": width, "height": 900})
+def test_an_obligation_is_added_without_yaml(new_client: NewWindow, width: int) -> None:
+    admin = new_client("operator", viewport={"width": width, "height": 900})
     admin.log_in(*STAFF["administrator"])
     page = admin.page
     admin.open("/katalog/VMAL/rediger/innstilling?avsnitt=quick")
@@ -196,9 +196,9 @@ def submit(firm: Window, code: str, inputs: dict[str, Path]) -> str:
     return urlsplit(firm.page.url).path.split("/")[2]
 
 
-def decide(enter: Enter, case_id: str) -> None:
+def decide(new_client: NewWindow, case_id: str) -> None:
     """Propose an approval as the caseworker, and issue it as the approver."""
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     expect(caseworker.page.locator("main")).to_contain_text("Til terreng")
@@ -209,7 +209,7 @@ def decide(enter: Enter, case_id: str) -> None:
     form.locator("[name=text]").fill("Regnbedet er i samsvar med overvannsnormen.")
     form.get_by_role("button", name="Foreslå vedtak").click()
     expect(caseworker.page.locator("#status")).to_contain_text("godkjenner")
-    approver = enter("operator")
+    approver = new_client("operator")
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")
     approver.finish("Fatt vedtak")

@@ -11,7 +11,7 @@ from deploy.local.description import Description
 from services.chassis import clock
 from services.chassis.clock import OSLO
 from services.chassis.i18n import show_datetime
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import look
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -23,61 +23,63 @@ pytestmark = pytest.mark.proof
 ZONE = ("sone@vann.example", "+4790000014")
 
 
-def test_freeze_is_shown_consistently_on_every_page(enter: Enter, bed: Description) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+def test_freeze_is_shown_consistently_on_every_page(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
+    case_id = received(testbed, "RORM")
     reason = f"Flytting {seeded.word()}"
-    administrator = enter("operator", java_script_enabled=False)
+    administrator = new_client("operator", java_script_enabled=False)
     administrator.log_in(*STAFF["administrator"])
-    stranger = enter()
-    slug = published(enter)
+    anonymous = new_client()
+    slug = published(new_client)
     start = clock.now().astimezone(OSLO).replace(hour=0, minute=0, second=0, microsecond=0)
     first, second = start + timedelta(days=20), start + timedelta(days=27)
     try:
         plan(administrator, reason, start + timedelta(days=10), first)
-        for page in places(stranger, slug):
+        for page in places(anonymous, slug):
             expect(page.locator("body")).to_contain_text(show_datetime(first, "nb"))
-        stranger.open("/")
-        expect(stranger.page.locator("#varsler .countdown").first).to_contain_text("Stenger om")
+        anonymous.open("/")
+        expect(anonymous.page.locator("#varsler .countdown").first).to_contain_text("Stenger om")
 
         open_to_change(administrator, reason)
-        look_at(enter, administrator.page.url)
+        look_at(new_client, administrator.page.url)
         administrator.page.fill("[name=ends_at]", f"{second:%Y-%m-%dT%H:%M}")
         administrator.press("Lagre endringen")
-        for page in places(stranger, slug):
+        for page in places(anonymous, slug):
             expect(page.locator("body")).to_contain_text(show_datetime(second, "nb"))
             expect(page.locator("body")).not_to_contain_text(show_datetime(first, "nb"))
 
-        exempt(enter, reason, firm, case_id)
+        exempt(new_client, reason, firm, case_id)
     finally:
         open_to_change(administrator, reason)
         administrator.press("Avlys")
     expect(item(administrator, reason)).to_contain_text("Avlyst")
-    until(lambda: gone(stranger, reason), what="the banner to go from public pages")
+    until(lambda: gone(anonymous, reason), what="the banner to go from public pages")
 
 
-def gone(stranger: Window, reason: str) -> bool:
+def gone(outsider: Window, reason: str) -> bool:
     """Reload the front page, which gets no live updates, and check that the freeze is gone."""
-    stranger.open("/")
-    return reason not in stranger.page.locator("#varsler").inner_text()
+    outsider.open("/")
+    return reason not in outsider.page.locator("#varsler").inner_text()
 
 
-def places(stranger: Window, slug: str) -> list[Page]:
+def places(outsider: Window, slug: str) -> list[Page]:
     """Open the front page, the catalogue and the news article as an anonymous user."""
     pages = []
     for path in ("/", "/katalog", f"/nyheter/{slug}"):
-        page = stranger.page.context.new_page()
-        page.goto(stranger.url + path)
+        page = outsider.page.context.new_page()
+        page.goto(outsider.url + path)
         pages.append(page)
     post = pages[-1].locator("article")
     expect(post).to_contain_text("Her står datoene:")
     return [*pages[:-1], pages[-1]]
 
 
-def published(enter: Enter) -> str:
+def published(new_client: NewWindow) -> str:
     """Publish a news article that embeds the current freezes."""
-    editor = enter("operator", java_script_enabled=False)
+    editor = new_client("operator", java_script_enabled=False)
     editor.log_in(*STAFF["editor"])
     editor.open("/nyheter/ny")
     words = {"title": "Nedetid", "lead": "Planlagt.", "body": "Her står datoene:\n\n{{freeze}}"}
@@ -106,9 +108,9 @@ def item(window: Window, reason: str) -> Locator:
     return window.page.locator("li.item", has_text=reason)
 
 
-def look_at(enter: Enter, address: str) -> None:
+def look_at(new_client: NewWindow, address: str) -> None:
     """Check the form as an administrator, with JavaScript and at phone width."""
-    window = enter("operator", viewport={"width": 390, "height": 844})
+    window = new_client("operator", viewport={"width": 390, "height": 844})
     window.log_in(*STAFF["administrator"])
     window.page.goto(address)
     look(window.page, "freeze")
@@ -119,9 +121,9 @@ def open_to_change(window: Window, reason: str) -> None:
     item(window, reason).get_by_role("link", name="Endre eller avlys").click()
 
 
-def exempt(enter: Enter, reason: str, firm: Window, case_id: str) -> None:
+def exempt(new_client: NewWindow, reason: str, firm: Window, case_id: str) -> None:
     """As zone staff, exempt the case from the freeze window; check that the firm sees it."""
-    zone = enter("operator")
+    zone = new_client("operator")
     zone.log_in(*ZONE)
     firm.open(f"/saker/{case_id}")
     number = firm.page.locator(".case-head .number").inner_text()

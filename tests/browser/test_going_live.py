@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.proof
 HEADER = "Saksnummer;Sakstype;Status;Tittel;Mottatt;Orgnr;Foretak;Gnr;Bnr"
 
 
-def test_imported_cases_are_found_by_their_old_number(enter: Enter) -> None:
+def test_imported_cases_are_found_by_their_old_number(new_client: NewWindow) -> None:
     number = f"2019/{seeded.generator().randrange(10**7, 10**8)}"
     rest = "12.03.2019;311 153 056;Fjordby Rør AS"
     lines = [
@@ -26,7 +26,7 @@ def test_imported_cases_are_found_by_their_old_number(enter: Enter) -> None:
         f"{number}1;Rørleggermelding;I arkivet {number};Ny stikkledning;{rest};164;123",
         f"{number}2;Rørleggermelding;Under behandling;Bytte av rør;{rest};0;0",
     ]
-    administrator = enter("operator", viewport=SIZES[0])
+    administrator = new_client("operator", viewport=SIZES[0])
     administrator.log_in(*STAFF["administrator"])
     page = administrator.page
     administrator.open("/import")
@@ -49,7 +49,7 @@ def test_imported_cases_are_found_by_their_old_number(enter: Enter) -> None:
     reloaded(administrator, lambda: go.count() == 1 and not word.count())
     go.click()
 
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     shown = firm.page.locator("main li", has_text="Ny stikkledning")
 
@@ -73,9 +73,9 @@ def reloaded(window: Window, is_there: Callable[[], bool]) -> None:
     until(look_again, what="the rows read")
 
 
-def test_administrator_sees_readiness_and_the_utilitys_name(enter: Enter) -> None:
+def test_administrator_sees_readiness_and_the_utilitys_name(new_client: NewWindow) -> None:
     for size in SIZES:
-        administrator = enter("operator", viewport=size)
+        administrator = new_client("operator", viewport=size)
         administrator.log_in(*STAFF["administrator"])
         administrator.open("/oppsett/klart")
         points = administrator.page.locator("li.item")
@@ -89,8 +89,8 @@ def test_administrator_sees_readiness_and_the_utilitys_name(enter: Enter) -> Non
         expect(administrator.page.locator(".summary")).to_be_visible()
 
 
-def test_the_public_pages_name_what_the_administrator_entered(enter: Enter) -> None:
-    administrator = enter("operator")
+def test_the_public_pages_name_what_the_administrator_entered(new_client: NewWindow) -> None:
+    administrator = new_client("operator")
     administrator.log_in(*STAFF["administrator"])
     page, declaration = administrator.page, "https://uustatus.example/nb/erklaringer/1"
     administrator.open("/oppsett/personvern")
@@ -105,7 +105,7 @@ def test_the_public_pages_name_what_the_administrator_entered(enter: Enter) -> N
     page.fill("[name='processors.2.purpose']", "Drift av portalen")
     administrator.press("Lagre")
 
-    visitor = enter()
+    visitor = new_client()
     visitor.open("/personvern")
     for text in ("Fjordby kommune <VA>", "personvern@vann.example", "Drift AS: Drift av portalen"):
         expect(visitor.page.locator("main")).to_contain_text(text)

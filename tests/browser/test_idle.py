@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
 
 pytestmark = pytest.mark.proof
@@ -21,12 +21,12 @@ COUNT_EXTENSIONS = """() => {
 }"""
 
 
-def open_start_page(enter):
+def open_start_page(new_client):
     """Open the start page; return it and the session's remaining milliseconds.
 
     The remaining time varies, because earlier tests may have used the same session.
     """
-    window = enter("operator")
+    window = new_client("operator")
     window.log_in(*STAFF["caseworker"])
     window.page.clock.install()
     window.open("/")
@@ -35,8 +35,8 @@ def open_start_page(enter):
     return window.page, left
 
 
-def test_the_user_is_warned_a_minute_ahead_and_extends_the_session(enter: Enter) -> None:
-    page, left = open_start_page(enter)
+def test_the_user_is_warned_a_minute_ahead_and_extends_the_session(new_client: NewWindow) -> None:
+    page, left = open_start_page(new_client)
     warning = page.locator("#idle")
     page.clock.run_for(left - 2 * MINUTE)
     expect(warning).to_be_hidden()
@@ -49,8 +49,8 @@ def test_the_user_is_warned_a_minute_ahead_and_extends_the_session(enter: Enter)
     expect(warning).to_be_hidden()
 
 
-def test_timeout_counts_from_the_last_key_press(enter: Enter) -> None:
-    page, _ = open_start_page(enter)
+def test_timeout_counts_from_the_last_key_press(new_client: NewWindow) -> None:
+    page, _ = open_start_page(new_client)
     page.evaluate(COUNT_EXTENSIONS)
     page.clock.run_for(2 * MINUTE)
     page.keyboard.press("Shift")

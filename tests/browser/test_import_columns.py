@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 from tests.support.workbooks import workbook
@@ -16,8 +16,8 @@ from tests.support.workbooks import workbook
 pytestmark = pytest.mark.proof
 
 
-def upload(enter: Enter, address: str, rows: list[list[Any]], button: str) -> Window:
-    window = enter("operator", java_script_enabled=False)
+def upload(new_client: NewWindow, address: str, rows: list[list[Any]], button: str) -> Window:
+    window = new_client("operator", java_script_enabled=False)
     window.log_in(*STAFF["administrator"])
     window.open(address)
     content = workbook({"Les meg": [["Se neste ark"]], "Liste": [["Eksport 2026"], [], *rows]})
@@ -27,13 +27,13 @@ def upload(enter: Enter, address: str, rows: list[list[Any]], button: str) -> Wi
     return window
 
 
-def test_a_missing_column_is_named_and_chosen(enter: Enter) -> None:
+def test_a_missing_column_is_named_and_chosen(new_client: NewWindow) -> None:
     email = f"{seeded.word(12)}@firma.example"
     rows: list[list[Any]] = [
         ["E-post", "Ansatt", "Orgnr", "Rolle"],
         [email, "Pål Grøft", 311153056, "leser"],
     ]
-    window = upload(enter, "/brukere/import", rows, "Prøv uten å lagre")
+    window = upload(new_client, "/brukere/import", rows, "Prøv uten å lagre")
     page = window.page
     expect(page.locator(".summary")).to_contain_text("ingen kolonne for: Navn.")
     page.get_by_label("Navn").select_option(label="2. Ansatt (Pål Grøft)")
@@ -44,13 +44,13 @@ def test_a_missing_column_is_named_and_chosen(enter: Enter) -> None:
     expect(page.locator("tbody")).to_contain_text(email)
 
 
-def test_another_column_for_the_case_number_replaces_the_staged_rows(enter: Enter) -> None:
+def test_another_column_for_the_case_number_replaces_the_staged_rows(new_client: NewWindow) -> None:
     wrong, right = seeded.word(12), seeded.word(12)
     rows: list[list[Any]] = [
         ["Saksnr", "Journalnr", "Sakstype", "Status", "Mottatt", "Orgnr"],
         [wrong, right, "RORM", "Avsluttet", date(2024, 3, 1), 311153056],
     ]
-    window = upload(enter, "/import", rows, "Les filen")
+    window = upload(new_client, "/import", rows, "Les filen")
     page = window.page
     expect(page.locator("main")).to_contain_text("Leses ikke: Journalnr")
     page.get_by_label("Saksnummer").select_option("2")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
 
 pytestmark = pytest.mark.proof
@@ -14,8 +14,10 @@ FORM = "form[action='/oppsett/ubrukte-kontoer']"
 FIELDS = ("warn_days", "rest_days", "erase_days")
 
 
-def test_too_short_periods_are_rejected_and_valid_ones_saved(enter: Enter) -> None:
-    window = enter("operator", java_script_enabled=False, viewport={"width": 390, "height": 844})
+def test_too_short_periods_are_rejected_and_valid_ones_saved(new_client: NewWindow) -> None:
+    window = new_client(
+        "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
+    )
     window.log_in(*STAFF["administrator"])
     window.open("/oppsett")
     page = window.page

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import PLACE, SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support.waiting import until
@@ -29,9 +29,9 @@ def fill_report(page: Page) -> None:
 
 
 def test_photos_are_uploaded_when_the_connection_allows(
-    enter: Enter, inputs: dict[str, Path]
+    new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
-    visitor = enter(viewport=SIZES[0])
+    visitor = new_client(viewport=SIZES[0])
     page = visitor.page
     visitor.open("/akutt")
     page.locator("[data-photos] input[type=file]").last.set_input_files(inputs[PHOTO])
@@ -48,7 +48,7 @@ def test_photos_are_uploaded_when_the_connection_allows(
     look(page, "bilder-2-venter")
     reference = page.url.split("/akutt/")[1].split("/")[0]
 
-    duty = enter("operator", viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
+    duty = new_client("operator", viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
     duty.log_in(*STAFF["duty"])
     duty.open(f"/hendelser/{reference}")
     expect(duty.page.locator("html[data-live=on]")).to_be_attached()
@@ -79,9 +79,9 @@ def test_photos_are_uploaded_when_the_connection_allows(
 
 
 def test_without_scripts_a_photo_is_added_on_the_receipt(
-    enter: Enter, inputs: dict[str, Path]
+    new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
-    visitor = enter(java_script_enabled=False)
+    visitor = new_client(java_script_enabled=False)
     visitor.open("/akutt")
     fill_report(visitor.page)
     visitor.press("Send og varsle vakten")
@@ -91,8 +91,8 @@ def test_without_scripts_a_photo_is_added_on_the_receipt(
     expect(visitor.page.locator(".receipt .big")).to_contain_text("A-")
 
 
-def test_a_photo_that_the_phone_cannot_store_is_still_sent(enter, inputs):
-    visitor = enter(viewport=SIZES[0])
+def test_a_photo_that_the_phone_cannot_store_is_still_sent(new_client, inputs):
+    visitor = new_client(viewport=SIZES[0])
     page = visitor.page
     page.add_init_script("IDBObjectStore.prototype.put = () => { throw new Error('full'); };")
     visitor.open("/akutt")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Response, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
@@ -17,14 +17,14 @@ from tests.support import seeded
 pytestmark = pytest.mark.proof
 
 
-def report(bed: Description, address: str, words: str) -> str:
+def report(testbed: Description, address: str, text: str) -> str:
     """Report an emergency from the IP address and return its reference."""
-    with Visitor(bed, address=address) as visitor:
+    with Visitor(testbed, address=address) as visitor:
         taken = visitor.post(
             "/emergencies",
             {
                 "place": {"address": "Eksempelveien 3"},
-                "description": words,
+                "description": text,
                 "severity": 2,
                 "reporter": {"name": "Ola Forbi", "phone": "+4790000055"},
             },
@@ -38,11 +38,11 @@ def is_the_list(response: Response) -> bool:
 
 
 def test_note_survives_new_reports_and_bulk_closes_the_flood(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
     words = f"Falsk {seeded.word(12)}"
-    flood = [report(bed, "127.0.44.1", f"{words} {number}") for number in range(2)]
-    duty = enter("operator")
+    flood = [report(testbed, "127.0.44.1", f"{words} {number}") for number in range(2)]
+    duty = new_client("operator")
     duty.log_in(*STAFF["duty"])
     duty.open("/hendelser")
     expect(duty.page.locator("html")).to_have_attribute("data-live", "on")
@@ -55,7 +55,7 @@ def test_note_survives_new_reports_and_bulk_closes_the_flood(
         item.get_by_label(f"{words} {number}").check()
 
     with duty.page.expect_response(is_the_list):
-        other = report(bed, "127.0.44.2", "Vannet river med seg broen")
+        other = report(testbed, "127.0.44.2", "Vannet river med seg broen")
     expect(note).to_have_value("Falske meldinger")
 
     item.get_by_role("button", name="Lukk de valgte").click()
@@ -65,9 +65,9 @@ def test_note_survives_new_reports_and_bulk_closes_the_flood(
 
 @pytest.mark.parametrize("size", [0, 1])
 def test_report_taken_by_phone_is_recorded_without_paging_anyone(
-    enter: Enter, phones: Phones, size: int
+    new_client: NewWindow, phones: Phones, size: int
 ) -> None:
-    duty = enter("operator", viewport=SIZES[size])
+    duty = new_client("operator", viewport=SIZES[size])
     duty.log_in(*STAFF["duty"])
     page = duty.page
     duty.open("/hendelser")

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.maps import look
 from tests.journeys.cases import received
@@ -42,18 +42,18 @@ def about(desk: Window, case_id: str, title: str) -> None:
 
 
 def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
-    enter: Enter, bed: Description, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
     plan = inputs["situasjonsplan.pdf"]
-    firm = enter(viewport=PHONE)
+    firm = new_client(viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM", sketch=[SKETCH])
+    case_id = received(testbed, "RORM", sketch=[SKETCH])
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     firm.unfold("Meldinger")
     firm.page.fill("[name=message_text]", "Et svar som ikke er sendt")
-    desk = enter("operator", viewport={"width": 1280, "height": 900})
+    desk = new_client("operator", viewport={"width": 1280, "height": 900})
     desk.log_in(*STAFF["caseworker"])
     desk.open(f"/saker/{case_id}")
 
@@ -99,12 +99,12 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
 
 
 def test_caseworker_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM", sketch=[SKETCH])
-    desk = enter("operator", viewport={"width": 1280, "height": 900})
+    case_id = received(testbed, "RORM", sketch=[SKETCH])
+    desk = new_client("operator", viewport={"width": 1280, "height": 900})
     desk.log_in(*STAFF["caseworker"])
     page = desk.page
     desk.open(f"/saker/{case_id}")
@@ -152,12 +152,12 @@ def shield(desk: Window, basis: str) -> None:
 
 
 def test_documents_are_added_and_shielded_without_scripts_on_a_phone(
-    enter: Enter, bed: Description, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM", sketch=[SKETCH])
-    desk = enter("operator", java_script_enabled=False, viewport=PHONE)
+    case_id = received(testbed, "RORM", sketch=[SKETCH])
+    desk = new_client("operator", java_script_enabled=False, viewport=PHONE)
     desk.log_in(*STAFF["caseworker"])
     put_in(desk, case_id, "N", "Spør sonen", inputs["situasjonsplan.pdf"])
     row = desk.page.locator("#dokumenter li", has_text="Spør sonen")

@@ -13,8 +13,8 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
-from tests.browser.interruptions import FORMS, INTERRUPTIONS, SENDING, Desk, Form, Town
+from tests.browser.conftest import NewWindow
+from tests.browser.interruptions import FORMS, INTERRUPTIONS, SENDING, Driver, Form, Town
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
@@ -27,27 +27,31 @@ pytestmark = [pytest.mark.proof, pytest.mark.timeout(120 + 90 * INTERRUPTED)]
 
 
 @pytest.fixture
-def town(bed: Description) -> Iterator[Town]:
-    with Visitor(bed) as firm, Visitor(bed, "operator") as one, Visitor(bed, "operator") as other:
+def town(testbed: Description) -> Iterator[Town]:
+    with (
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as one,
+        Visitor(testbed, "operator") as other,
+    ):
         firm.log_in(*FIRM_ADMIN)
         one.log_in(*STAFF["caseworker"])
         other.log_in(*STAFF["approver"])
         yield Town(firm, one, other)
 
 
-def sit_down(enter: Enter, portal: str) -> Desk:
+def sit_down(new_client: NewWindow, portal: str) -> Driver:
     """Log in twice and return a window that uses the second session."""
-    window = enter(portal)
+    window = new_client(portal)
     logins = []
     for _ in range(2):
         window.page.context.clear_cookies()
         window.log_in_anew(*WHO[portal])
         logins.insert(0, window.page.context.cookies())
-    return Desk(window, logins)
+    return Driver(window, logins)
 
 
-def test_nothing_typed_is_lost_and_nothing_is_sent_twice(enter: Enter, town: Town) -> None:
-    desks = {portal: sit_down(enter, portal) for portal in WHO}
+def test_nothing_typed_is_lost_and_nothing_is_sent_twice(new_client: NewWindow, town: Town) -> None:
+    desks = {portal: sit_down(new_client, portal) for portal in WHO}
     chance = Random(SEED)
     for number in range(INTERRUPTED):
         form = FORMS[number % len(FORMS)]
@@ -55,11 +59,11 @@ def test_nothing_typed_is_lost_and_nothing_is_sent_twice(enter: Enter, town: Tow
 
 
 def test_new_tab_shows_an_autosave_that_arrived_after_it_was_rendered(
-    enter: Enter, town: Town
+    new_client: NewWindow, town: Town
 ) -> None:
     form = next(each for each in FORMS if each.action == "work")
     town.begin(draft=True, asked=False)
-    window, path = enter(), form.page.format(case=town.case)
+    window, path = new_client(), form.page.format(case=town.case)
     window.log_in(*FIRM_ADMIN)
     window.open(path)
     old, context = window.page, window.page.context
@@ -76,7 +80,7 @@ def test_new_tab_shows_an_autosave_that_arrived_after_it_was_rendered(
     expect(window.page.locator(form.field)).to_have_value("Ny stikkledning")
 
 
-def fill_in(desk: Desk, form: Form, town: Town, chance: Random) -> None:
+def fill_in(desk: Driver, form: Form, town: Town, chance: Random) -> None:
     """Fill in one form, interrupt it twice, and submit it in a randomly chosen way."""
     town.begin(draft=form.action == "work", asked=form.action == "svar")
     desk.path = form.page.format(case=town.case)
@@ -100,13 +104,13 @@ def fill_in(desk: Desk, form: Form, town: Town, chance: Random) -> None:
         expect(desk.window.page.locator(".typed")).to_have_count(0)
 
 
-def be_late(desk: Desk, form: Form, town: Town, words: str) -> None:
+def be_late(desk: Driver, form: Form, town: Town, text: str) -> None:
     """Submit after a colleague closed the case; the text survives until it is reopened."""
     town.close()
     desk.window.page.click(form.button)
     desk.window.settle()
     expect(desk.window.page.get_by_role("alert")).to_contain_text("Noen andre kan ha vært først")
-    expect(desk.window.page.locator("main")).to_contain_text(words)
+    expect(desk.window.page.locator("main")).to_contain_text(text)
     town.reopen()
     desk.window.open(desk.path)
-    expect(desk.window.page.locator(form.field)).to_have_value(words)
+    expect(desk.window.page.locator(form.field)).to_have_value(text)

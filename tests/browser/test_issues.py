@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
@@ -18,11 +18,11 @@ pytestmark = pytest.mark.proof
 
 
 def test_problem_is_reported_anonymously_and_resolved(
-    enter: Enter, inputs: dict[str, Path], phones: Phones
+    new_client: NewWindow, inputs: dict[str, Path], phones: Phones
 ) -> None:
     mark = seeded.word()
     email, seen = f"ola-{mark}@hage.example", phones.ids(f"ola-{mark}@hage.example")
-    visitor = enter(viewport=SIZES[0], java_script_enabled=False)
+    visitor = new_client(viewport=SIZES[0], java_script_enabled=False)
     page = visitor.page
     visitor.open("/katalog/RORM")
     page.get_by_role("contentinfo").get_by_role("link", name="Meld en feil").click()
@@ -35,7 +35,7 @@ def test_problem_is_reported_anonymously_and_resolved(
     page.click("text=Send bildet")
     expect(page.get_by_text("Bildet er mottatt.")).to_be_visible()
 
-    administrator = enter("operator", viewport=SIZES[1])
+    administrator = new_client("operator", viewport=SIZES[1])
     administrator.log_in(*STAFF["administrator"])
     desk = administrator.page
     administrator.open("/feilmeldinger")
@@ -54,7 +54,7 @@ def test_problem_is_reported_anonymously_and_resolved(
 
     page.reload()
     expect(page.get_by_text("Skjemaet er tilbake.")).to_be_visible()
-    reader = enter(viewport=SIZES[0])
+    reader = new_client(viewport=SIZES[0])
     reader.open("/status")
     expect(reader.page.get_by_text(f"Skjemaet er borte {mark}")).to_be_visible()
     look(reader.page, "status-390")

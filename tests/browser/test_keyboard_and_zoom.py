@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.keyboard import press_by_keyboard
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support import seeded
@@ -90,9 +90,9 @@ class Keyboard:
 
 
 @pytest.fixture
-def firm(enter: Enter) -> Iterator[Window]:
+def firm(new_client: NewWindow) -> Iterator[Window]:
     """Yield a zoomed window. Any use of a pointer fails the test."""
-    window, clicks = enter(viewport=ZOOMED), []
+    window, clicks = new_client(viewport=ZOOMED), []
     window.log_in(*FIRM_ADMIN)
     window.page.expose_function("clicked", lambda: clicks.append(None))
     window.page.add_init_script("addEventListener('pointerdown', () => window.clicked(), true)")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.keyboard import press_by_keyboard
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -45,15 +45,15 @@ def propose_with_a_standard_condition(page: Page) -> str:
     return condition
 
 
-def test_a_day_is_done_by_keyboard_alone(bed: Description, enter: Enter) -> None:
+def test_a_day_is_done_by_keyboard_alone(testbed: Description, new_client: NewWindow) -> None:
     streets = {code: f"{seeded.word(10)}veien" for code in ("VMAL", "MIDL")}
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         notice, application = (
             sent_in(firm, code, properties=[{**PROPERTY, "address": f"{street} 1"}])["case_id"]
             for code, street in streets.items()
         )
-        siri, geir = enter("operator"), enter("operator")
+        siri, geir = new_client("operator"), new_client("operator")
         siri.log_in(*STAFF["caseworker"])
         geir.log_in(*STAFF["approver"])
         page, keys = siri.page, siri.page.keyboard

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
@@ -21,10 +21,10 @@ pytestmark = pytest.mark.proof
 
 
 def test_finished_swap_closes_and_its_copy_questions_the_same_meter(
-    enter: Enter, bed: Description, phones: Phones
+    new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
     old, new = f"1{seeded.digits(9)}", f"2{seeded.digits(9)}"
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         case = sent_in(firm, "VMAL", **swap(old, new, photos=["måler.jpg"]))
@@ -37,7 +37,7 @@ def test_finished_swap_closes_and_its_copy_questions_the_same_meter(
     assert "Dette gjenstår: Måleren leveres tilbake" in mail["body"]
     assert "før dere starter" not in mail["body"]
 
-    window = enter()
+    window = new_client()
     window.log_in(*FIRM_ADMIN)
     page = window.page
     window.open(f"/saker/{case_id}")

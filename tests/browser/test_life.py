@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
@@ -22,18 +22,18 @@ COLLEAGUE = ("montor@rorlegger.example", "+4790000002")
 
 
 def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
-    bed: Description, enter: Enter, inputs: dict[str, Path]
+    testbed: Description, new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         case_id = sent_in(by_api, "RORM")["case_id"]
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     caseworker.page.click(f'form[action="/saker/{case_id}/ta"] [type=submit]')
     prepare_and_send(caseworker, case_id)
 
-    firm = enter(viewport={"width": 390, "height": 844})
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}")
     answer(firm)
@@ -42,7 +42,7 @@ def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
     expect(changed).to_contain_text("32")
     expect(changed).to_contain_text("40")
 
-    decide(enter, caseworker, case_id)
+    decide(new_client, caseworker, case_id)
     firm.open(f"/saker/{case_id}")
     firm.press("Klag på vedtaket")
     firm.page.click('form[action$="/klage"] [type=submit]')
@@ -74,13 +74,13 @@ def send_to_the_appeal_body(caseworker: Window, case_id: str) -> None:
 
 
 def test_two_colleagues_answering_one_letter_lose_nothing(
-    bed: Description, enter: Enter, inputs: dict[str, Path]
+    testbed: Description, new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
     """A rejected answer retains its text and files.
 
     Overwriting a colleague's answer requires confirmation.
     """
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         case_id = sent_in(firm, "RORM")["case_id"]
@@ -91,7 +91,7 @@ def test_two_colleagues_answering_one_letter_lose_nothing(
         ]
         due_on = (clock.today() + timedelta(days=14)).isoformat()
         caseworker.act(case_id, "request_information", missing=missing, due_on=due_on)
-    ada, mons = enter(), enter(viewport={"width": 390, "height": 844})
+    ada, mons = new_client(), new_client(viewport={"width": 390, "height": 844})
     ada.log_in(*FIRM_ADMIN)
     mons.log_in(*COLLEAGUE)
     for window in (ada, mons):
@@ -161,7 +161,7 @@ def answer(firm: Window) -> None:
     expect(page.locator("#hode")).to_contain_text("Ettersendt")
 
 
-def decide(enter: Enter, caseworker: Window, case_id: str) -> None:
+def decide(new_client: NewWindow, caseworker: Window, case_id: str) -> None:
     """Accept the answers, propose a refusal, and have the approver decide it."""
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Godta svarene")
@@ -169,7 +169,7 @@ def decide(enter: Enter, caseworker: Window, case_id: str) -> None:
     caseworker.page.check('form[action$="/foresla"] [value=refused]')
     caseworker.page.fill('form[action$="/foresla"] [name=text]', "Ikke etter normen.")
     caseworker.page.click('form[action$="/foresla"] [type=submit]')
-    approver = enter("operator")
+    approver = new_client("operator")
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
@@ -183,8 +183,8 @@ def decide(enter: Enter, caseworker: Window, case_id: str) -> None:
     expect(letters).to_contain_text("Vedtak: avslag (rettet)")
 
 
-def test_the_overdue_list_and_the_counts_can_be_read(enter: Enter) -> None:
-    leader = enter("operator")
+def test_the_overdue_list_and_the_counts_can_be_read(new_client: NewWindow) -> None:
+    leader = new_client("operator")
     leader.log_in(*STAFF["approver"])
     for path, heading in (
         ("/ubesvarte", "Ubesvarte mangelbrev"),

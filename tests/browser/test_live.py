@@ -7,44 +7,46 @@ from playwright.sync_api import Request, Route, expect
 
 from deploy.local.description import Description
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support.waiting import until
 
 
 def test_open_case_page_makes_no_requests_until_something_changes(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
-    caseworker = enter("operator")
+    case_id = received(testbed, "RORM")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
 
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
-    asked: list[str] = []
-    firm.page.on("request", lambda request: note(request, asked))
+    requested: list[str] = []
+    firm.page.on("request", lambda request: note(request, requested))
     caseworker.page.goto(caseworker.url)  # allow time for any polling
     caseworker.open(f"/saker/{case_id}")
-    assert asked == []
+    assert requested == []
 
     caseworker.press("Ta saken")
     expect(firm.page.locator("#status")).to_contain_text("under behandling")
-    assert asked
+    assert requested
     parts = (f"/saker/{case_id}/del", f"/saker/{case_id}/filer/")
-    assert [url for url in asked if not any(part in url for part in parts)] == []
+    assert [url for url in requested if not any(part in url for part in parts)] == []
 
 
 @pytest.mark.proof
-def test_change_before_the_stream_opens_is_replayed(enter: Enter, bed: Description) -> None:
-    firm = enter()
+def test_change_before_the_stream_opens_is_replayed(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
-    caseworker = enter("operator")
+    case_id = received(testbed, "RORM")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     held: list[Route] = []
@@ -61,10 +63,12 @@ def test_change_before_the_stream_opens_is_replayed(enter: Enter, bed: Descripti
 
 
 @pytest.mark.proof
-def test_change_during_an_ongoing_refresh_is_not_lost(enter: Enter, bed: Description) -> None:
-    firm = enter()
+def test_change_during_an_ongoing_refresh_is_not_lost(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
+    case_id = received(testbed, "RORM")
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
@@ -78,23 +82,23 @@ def test_change_during_an_ongoing_refresh_is_not_lost(enter: Enter, bed: Descrip
 
     firm.page.route(f"**/saker/{case_id}/del**", hold)
 
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Ta saken")
     until(lambda: firm.page.evaluate("1") and held, what="the first fetch")
     old = held[0].fetch()
-    notice.ask_for_two_things(caseworker)
+    notice.request_two_items(caseworker)
     expect(caseworker.page.locator("#mangler")).to_contain_text("Punkt 1")
     held[0].fulfill(response=old)
     expect(firm.page.locator("#mangler .item")).to_have_count(2)
 
 
 @pytest.mark.proof
-def test_failed_refresh_is_retried(enter: Enter, bed: Description) -> None:
-    firm = enter()
+def test_failed_refresh_is_retried(new_client: NewWindow, testbed: Description) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
+    case_id = received(testbed, "RORM")
     firm.open(f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
@@ -105,7 +109,7 @@ def test_failed_refresh_is_retried(enter: Enter, bed: Description) -> None:
         route.fulfill(status=503) if len(failed) < 3 else route.continue_()
 
     firm.page.route(f"**/saker/{case_id}/del**", fail_twice)
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Ta saken")
@@ -114,8 +118,8 @@ def test_failed_refresh_is_retried(enter: Enter, bed: Description) -> None:
 
 
 @pytest.mark.proof
-def test_a_new_version_is_offered_and_not_forced(enter: Enter) -> None:
-    firm = enter()
+def test_a_new_version_is_offered_and_not_forced(new_client: NewWindow) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     firm.open("/saker")
     expect(firm.page.locator("#newer")).to_be_hidden()
@@ -126,8 +130,8 @@ def test_a_new_version_is_offered_and_not_forced(enter: Enter) -> None:
 
 
 @pytest.mark.proof
-def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Enter) -> None:
-    caseworker = enter("operator")
+def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(new_client: NewWindow) -> None:
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     page = caseworker.page
     cut_short = "retry: 100\n\n"
@@ -147,20 +151,20 @@ def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(enter: Ente
     expect(page.locator("body")).to_have_attribute("data-resynced", "yes")
 
 
-def note(request: Request, asked: list[str]) -> None:
+def note(request: Request, requested: list[str]) -> None:
     """Record a request, except the event stream and thumbnails, which load lazily."""
     if request.resource_type != "image" and "/api/v1/events" not in request.url:
-        asked.append(request.url)
+        requested.append(request.url)
 
 
 @pytest.mark.proof
-def test_a_page_from_before_a_deploy_offers_the_new_version(enter: Enter) -> None:
-    caseworker = enter("operator")
+def test_a_page_from_before_a_deploy_offers_the_new_version(new_client: NewWindow) -> None:
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
-    told = 'event: version\ndata: {"build": "newer"}\n\n'
+    reported = 'event: version\ndata: {"build": "newer"}\n\n'
     caseworker.page.route(
         "**/api/v1/events*",
-        lambda route: route.fulfill(body=told, content_type="text/event-stream"),
+        lambda route: route.fulfill(body=reported, content_type="text/event-stream"),
     )
     caseworker.open("/")
     expect(caseworker.page.locator("#newer")).to_contain_text("Last på nytt")

@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from services.chassis.text import clean_line, clean_text
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.browser.test_nothing_lost import describe_leak
 from tests.journeys.conftest import FIRM_ADMIN
@@ -30,8 +30,8 @@ def paste(page: Page, field: str, text: str) -> None:
 
 
 @pytest.mark.parametrize("width", [0, 1])
-def test_long_answer_is_counted_and_not_truncated(enter: Enter, width: int) -> None:
-    firm = enter(viewport=SIZES[width])
+def test_long_answer_is_counted_and_not_truncated(new_client: NewWindow, width: int) -> None:
+    firm = new_client(viewport=SIZES[width])
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     firm.open(f"/saker/{notice.begin(firm)}/skjema/work")
@@ -52,8 +52,8 @@ def test_long_answer_is_counted_and_not_truncated(enter: Enter, width: int) -> N
     look(page, f"too-long-{width}")
 
 
-def test_the_counter_counts_as_the_server_does(enter: Enter) -> None:
-    visitor = enter()
+def test_the_counter_counts_as_the_server_does(new_client: NewWindow) -> None:
+    visitor = new_client()
     visitor.open("/akutt")
     page = visitor.page
     for field, limit, clean in (
@@ -67,8 +67,8 @@ def test_the_counter_counts_as_the_server_does(enter: Enter) -> None:
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_a_form_with_too_long_a_text_keeps_it(enter: Enter, scripts: bool) -> None:
-    visitor = enter(java_script_enabled=scripts, viewport=SIZES[0])
+def test_a_form_with_too_long_a_text_keeps_it(new_client: NewWindow, scripts: bool) -> None:
+    visitor = new_client(java_script_enabled=scripts, viewport=SIZES[0])
     visitor.open("/akutt")
     page, text = visitor.page, "Vann i veien." * 160
     describe_leak(page, "")

@@ -7,25 +7,25 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
 
 
-def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
-    firm = enter()
+def test_from_draft_to_decision(new_client: NewWindow, inputs: dict[str, Path]) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id = fill_in_and_leave_half_way(firm)
     number = come_back_and_submit(firm, case_id, inputs)
     firm.open(f"/saker/{case_id}")
 
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     send_deficiency_letter(caseworker, number)
     answer(firm, inputs)
     propose(caseworker)
 
-    approver = enter("operator")
+    approver = new_client("operator")
     approver.log_in(*STAFF["approver"])
     approver.open(f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
@@ -39,17 +39,17 @@ def test_from_draft_to_decision(enter: Enter, inputs: dict[str, Path]) -> None:
     assert Path(download.value.path()).read_bytes().startswith(b"%PDF-")
 
 
-def test_page_loads_only_a_few_files(enter: Enter) -> None:
-    visitor = enter()
+def test_page_loads_only_a_few_files(new_client: NewWindow) -> None:
+    visitor = new_client()
     visitor.open("/personvern")
     fetched = visitor.page.evaluate("performance.getEntriesByType('resource').map(f => f.name)")
     scripts = {url for url in fetched if url.endswith(".js")}
     assert 0 < len(scripts) <= 4, scripts
 
 
-def test_firm_registers_and_is_approved(enter: Enter, phones: Phones) -> None:
+def test_firm_registers_and_is_approved(new_client: NewWindow, phones: Phones) -> None:
     made_up = NewFirm.made_up()
-    visitor = enter()
+    visitor = new_client()
     page = visitor.page
     visitor.open("/registrer")
     texts = {
@@ -77,7 +77,7 @@ def test_firm_registers_and_is_approved(enter: Enter, phones: Phones) -> None:
     visitor.press("Ja, dette er min adresse")
     expect(page.locator("h1")).to_contain_text("Mobil og e-post er bekreftet")
 
-    registrar = enter("operator")
+    registrar = new_client("operator")
     registrar.log_in(*STAFF["registrar"])
     registrar.open("/foretak")
     registrar.page.click("a:has-text('Nytt Rør AS')")
@@ -121,7 +121,7 @@ def send_deficiency_letter(caseworker: Window, number: str) -> None:
     caseworker.open(f"/?vis=alle&q={number}")
     caseworker.page.click("main a.cover")
     caseworker.press("Ta saken")
-    notice.ask_for_two_things(caseworker)
+    notice.request_two_items(caseworker)
 
 
 def answer(firm: Window, inputs: dict[str, Path]) -> None:

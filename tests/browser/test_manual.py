@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.accounts import new_account
 from tests.journeys.conftest import STAFF
@@ -21,10 +21,10 @@ FIRST_HIT = "#treff + ul a >> nth=0"
 
 
 def test_new_user_completes_the_introduction_once_by_keyboard(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    account = new_account(bed)
-    somebody = enter(viewport=SIZES[0])
+    account = new_account(testbed)
+    somebody = new_client(viewport=SIZES[0])
     page = somebody.page
     somebody.log_in_anew(account.email, account.mobile)
     step = page.locator("#introduksjon")
@@ -46,8 +46,8 @@ def test_new_user_completes_the_introduction_once_by_keyboard(
     expect(step).to_contain_text("Steg 1 av 3")
 
 
-def test_manual_search_finds_an_answer_or_an_editor_adds_one(enter: Enter) -> None:
-    reader, editor = enter(viewport=SIZES[0]), enter("operator", viewport=SIZES[1])
+def test_manual_search_finds_an_answer_or_an_editor_adds_one(new_client: NewWindow) -> None:
+    reader, editor = new_client(viewport=SIZES[0]), new_client("operator", viewport=SIZES[1])
     page, word = reader.page, f"gebyr{seeded.word(6)}"
     reader.open("/hjelp")
     page.fill("[name=q]", "hvordan bestiller jeg vannstenging")

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import ViewportSize, expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import PLACE, SIZES, canvas, has_mark, look
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
@@ -19,7 +19,7 @@ POSITION = '[name="properties.0.position"]'
 LIBRARY = re.compile(r"/static/(openlayers|map-\w+)\.\w+\.js")
 
 
-def kept_point(firm: Window) -> list[float]:
+def stored_point(firm: Window) -> list[float]:
     """Return the property's coordinates as stored in the draft."""
     case_id = firm.page.url.split("/saker/")[1].split("/")[0]
     draft = firm.page.request.get(f"{firm.url}/api/v1/cases/{case_id}").json()
@@ -33,9 +33,9 @@ def kept_point(firm: Window) -> list[float]:
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
 def test_a_property_that_is_looked_up_is_shown_on_the_map_and_can_be_moved(
-    enter: Enter, size: ViewportSize
+    new_client: NewWindow, size: ViewportSize
 ) -> None:
-    firm = enter(viewport=size)
+    firm = new_client(viewport=size)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     notice.begin(firm)
@@ -51,7 +51,7 @@ def test_a_property_that_is_looked_up_is_shown_on_the_map_and_can_be_moved(
     moved = page.input_value(POSITION)
     assert moved != found
     point = [float(part) for part in moved.split(", ")]
-    until(lambda: kept_point(firm) == point, what="the moved point saved")
+    until(lambda: stored_point(firm) == point, what="the moved point saved")
     page.reload()
     notice.open_numbers(page)
     firm.press("Vis kart")
@@ -60,11 +60,11 @@ def test_a_property_that_is_looked_up_is_shown_on_the_map_and_can_be_moved(
     page.fill('[name="properties.0.bnr"]', "500")
     page.press('[name="properties.0.bnr"]', "Tab")
     expect(page.locator(POSITION)).to_have_value(""), "another number is another place"
-    until(lambda: kept_point(firm) == [], what="no point kept")
+    until(lambda: stored_point(firm) == [], what="no point kept")
 
 
-def test_geolocation_finds_the_property(enter: Enter) -> None:
-    firm = enter(geolocation=PLACE, permissions=["geolocation"])
+def test_geolocation_finds_the_property(new_client: NewWindow) -> None:
+    firm = new_client(geolocation=PLACE, permissions=["geolocation"])
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)
     firm.press("Bruk min posisjon")
@@ -76,8 +76,8 @@ def test_geolocation_finds_the_property(enter: Enter) -> None:
     notice.go_on(firm, "work")
 
 
-def test_position_can_be_typed_without_scripts(enter: Enter) -> None:
-    firm = enter(java_script_enabled=False)
+def test_position_can_be_typed_without_scripts(new_client: NewWindow) -> None:
+    firm = new_client(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     notice.begin(firm)
@@ -88,14 +88,14 @@ def test_position_can_be_typed_without_scripts(enter: Enter) -> None:
     assert page.input_value(POSITION) == "ved brua"
     page.fill(POSITION, "60,39292 5,3221")
     notice.go_on(firm, "work")
-    assert kept_point(firm) == [60.39292, 5.3221]
+    assert stored_point(firm) == [60.39292, 5.3221]
 
 
 @pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
 def test_emergency_is_placed_by_keyboard_on_a_lazily_loaded_map(
-    enter: Enter, size: ViewportSize
+    new_client: NewWindow, size: ViewportSize
 ) -> None:
-    caller = enter(viewport=size)
+    caller = new_client(viewport=size)
     page = caller.page
     fetched: list[str] = []
     page.on("request", lambda request: fetched.append(request.url))
@@ -117,8 +117,8 @@ def test_emergency_is_placed_by_keyboard_on_a_lazily_loaded_map(
     expect(page.locator("h1")).to_have_text("Meldingen er mottatt")
 
 
-def test_map_without_tiles_still_accepts_a_position(enter: Enter) -> None:
-    caller = enter()
+def test_map_without_tiles_still_accepts_a_position(new_client: NewWindow) -> None:
+    caller = new_client()
     caller.page.route("**/kart/**", lambda route: route.abort())
     caller.open("/akutt")
     caller.press("Vis kart")
@@ -129,12 +129,12 @@ def test_map_without_tiles_still_accepts_a_position(enter: Enter) -> None:
     assert caller.page.input_value('[name="place.position"]')
 
 
-def test_pages_without_a_map_load_no_map_code(enter: Enter) -> None:
+def test_pages_without_a_map_load_no_map_code(new_client: NewWindow) -> None:
     """Assets for offline use are prefetched later and do not block any page."""
-    stranger = enter()
+    anonymous = new_client()
     for path in ("/", "/katalog", "/logg-inn"):
-        stranger.open(path)
-        own = stranger.page.locator("link[rel=stylesheet], script[src]")
-        asked = own.evaluate_all("all => all.map((each) => each.href || each.src)")
-        assert asked
-        assert not [url for url in asked if re.search("openlayers|map|place|addresses", url)]
+        anonymous.open(path)
+        own = anonymous.page.locator("link[rel=stylesheet], script[src]")
+        requested = own.evaluate_all("all => all.map((each) => each.href || each.src)")
+        assert requested
+        assert not [url for url in requested if re.search("openlayers|map|place|addresses", url)]

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, canvas, look, pixels
 from tests.browser.test_form_editor import LABEL, group, save, start_type
 from tests.journeys.cases import received
@@ -39,13 +39,13 @@ ZONE = collection(feature("Polygon", [square(200, 0, 50)], navn="Brønn"))
 
 
 @pytest.fixture
-def administrator(bed: Description) -> Iterator[Visitor]:
+def administrator(testbed: Description) -> Iterator[Visitor]:
     """Log in as the administrator, and remove the tests' layers afterwards."""
-    with Visitor(bed, "operator", compares=False) as visitor:
+    with Visitor(testbed, "operator", compares=False) as visitor:
         visitor.log_in(*STAFF["administrator"])
         yield visitor
         for layer in visitor.get("/operator/map-layers")["items"]:
-            visitor.did("DELETE", f"/operator/map-layers/{layer['layer_id']}")
+            visitor.request_json("DELETE", f"/operator/map-layers/{layer['layer_id']}")
 
 
 def upload(window: Window, content: bytes) -> None:
@@ -55,9 +55,9 @@ def upload(window: Window, content: bytes) -> None:
 
 
 def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
-    enter: Enter, bed: Description, administrator: Visitor
+    new_client: NewWindow, testbed: Description, administrator: Visitor
 ) -> None:
-    staff = enter("operator", viewport=SIZES[1])
+    staff = new_client("operator", viewport=SIZES[1])
     staff.log_in(*STAFF["administrator"])
     staff.open("/kartlag/fil")
     page = staff.page
@@ -84,11 +84,11 @@ def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
         page.get_by_role("checkbox", name="Ledningsnett").uncheck()
         until(lambda: not pixels(page, WATER), what="the layer turned off")
 
-        case_id = received(bed, "RORM", properties=[PROPERTY | corner(0, 0)])
-        with Visitor(bed, "operator") as caseworker:
+        case_id = received(testbed, "RORM", properties=[PROPERTY | corner(0, 0)])
+        with Visitor(testbed, "operator") as caseworker:
             caseworker.log_in(*STAFF["caseworker"])
             caseworker.act(case_id, "accept_notice")
-        firm = enter(viewport=SIZES[0])
+        firm = new_client(viewport=SIZES[0])
         firm.log_in(*FIRM_ADMIN)
         firm.open(f"/saker/{case_id}")
         firm.press("Kart over arbeidsstedet")
@@ -107,22 +107,24 @@ def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
 
 
 def test_a_route_across_an_area_triggers_a_question(
-    enter: Enter, bed: Description, administrator: Visitor
+    new_client: NewWindow, testbed: Description, administrator: Visitor
 ) -> None:
     terms = {"name": "Sikringssoner", "kind": "areas"}
-    administrator.did("POST", "/operator/map-layers/file", data=terms, files={"file": ZONE})
-    code = publish_type(enter("operator"))
+    administrator.request_json(
+        "POST", "/operator/map-layers/file", data=terms, files={"file": ZONE}
+    )
+    code = publish_type(new_client("operator"))
     route = "\n".join(f"{lat:.6f}, {lon:.6f}" for lon, lat in (at(0, 0), at(300, 0)))
     for scripts in (True, False):
-        with Visitor(bed) as client:
+        with Visitor(testbed) as client:
             client.log_in(*FIRM_ADMIN)
             case = client.post("/cases", {"type": code})
             saved = {
                 "version": case["version"],
                 "values": {"properties": [PROPERTY | corner(0, 0)]},
             }
-            client.did("PATCH", f"/cases/{case['case_id']}/form", json=saved)
-        firm = enter(java_script_enabled=scripts, viewport=SIZES[0])
+            client.request_json("PATCH", f"/cases/{case['case_id']}/form", json=saved)
+        firm = new_client(java_script_enabled=scripts, viewport=SIZES[0])
         firm.log_in(*FIRM_ADMIN)
         firm.open(f"/saker/{case['case_id']}/skjema/details")
         page, question = firm.page, firm.page.get_by_label("Tiltak mot søl")

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
@@ -79,7 +79,7 @@ def add_files(editor: Window, inputs: dict[str, Path]) -> None:
     expect(page.locator("#filer img")).to_have_count(1)
 
 
-def leave_words(editor: Window) -> None:
+def leave_texts(editor: Window) -> None:
     """Leave unsent text in another picture's form; it must not appear in other forms."""
     desk = editor.page.url
     editor.press("Legg til bilde")
@@ -100,8 +100,10 @@ def place_picture(editor: Window) -> None:
     expect(text.get_by_alt_text("To rør i en grøft")).to_be_visible()
 
 
-def test_picture_is_dropped_into_an_unsaved_article(enter: Enter, inputs: dict[str, Path]) -> None:
-    editor = enter("operator", viewport=SIZES[1])
+def test_picture_is_dropped_into_an_unsaved_article(
+    new_client: NewWindow, inputs: dict[str, Path]
+) -> None:
+    editor = new_client("operator", viewport=SIZES[1])
     editor.log_in(*STAFF["editor"])
     editor.open("/nyheter/ny")
     page = editor.page
@@ -124,14 +126,14 @@ def test_picture_is_dropped_into_an_unsaved_article(enter: Enter, inputs: dict[s
 
 
 def test_news_article_is_written_in_the_rich_text_editor(
-    enter: Enter, inputs: dict[str, Path]
+    new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
-    editor, reader = enter("operator", viewport=SIZES[1]), enter(viewport=SIZES[0])
+    editor, reader = new_client("operator", viewport=SIZES[1]), new_client(viewport=SIZES[0])
     editor.log_in(*STAFF["editor"])
     page, title = editor.page, f"📢 Fagdag {seeded.word(6)}"
     write(editor, title)
     add_files(editor, inputs)
-    leave_words(editor)
+    leave_texts(editor)
     place_picture(editor)
     editor.press("Forhåndsvis")
     expect(page.locator("#forhandsvisning figcaption")).to_have_text("Grøfta vi så på. Foto: Ravn")

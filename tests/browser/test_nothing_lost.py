@@ -9,7 +9,7 @@ from playwright.sync_api import Page, Route, expect
 
 from deploy.local.description import Description
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.browser.test_incidents import report
 from tests.browser.test_provider import choose
@@ -42,9 +42,9 @@ OWN_EMERGENCY_FORM = """caches.match(
 ).then(Boolean)"""
 
 
-def describe_leak(page: Page, words: str) -> None:
+def describe_leak(page: Page, text: str) -> None:
     """Fill in an emergency report as a passer-by."""
-    page.fill("[name=description]", words)
+    page.fill("[name=description]", text)
     page.fill('[name="place.address"]', "Eksempelveien 3")
     notice.choose(page, "severity", "1")
     page.fill('[name="reporter.name"]', "Ola Forbi")
@@ -52,9 +52,9 @@ def describe_leak(page: Page, words: str) -> None:
 
 
 def test_offline_emergency_shows_a_number_and_is_sent_on_reconnect(
-    enter: Enter,
+    new_client: NewWindow,
 ) -> None:
-    visitor = enter(viewport=SIZES[0])
+    visitor = new_client(viewport=SIZES[0])
     page = visitor.page
     visitor.open("/akutt")
     describe_leak(page, "Vannet spruter opp av veien")
@@ -70,9 +70,9 @@ def test_offline_emergency_shows_a_number_and_is_sent_on_reconnect(
 
 
 def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    visitor = enter(viewport=SIZES[0], service_workers="allow")
+    visitor = new_client(viewport=SIZES[0], service_workers="allow")
     visitor.open("/katalog")
     until(lambda: visitor.page.evaluate(ON_THE_DEVICE), what="the pages on the device")
     context = visitor.page.context
@@ -96,20 +96,20 @@ def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
     visitor.page.get_by_role("link", name="Se om vakten har tatt den").click()
     expect(visitor.page.get_by_role("heading", level=1)).to_have_text("Meldingen er mottatt")
     expect(unsent).to_be_hidden()
-    with Visitor(bed, "operator") as duty:
+    with Visitor(testbed, "operator") as duty:
         duty.log_in(*STAFF["duty"])
-        told = [each["description"] for each in duty.get("/operator/incidents")["items"]]
-        assert told.count(words) == 1
+        reported = [each["description"] for each in duty.get("/operator/incidents")["items"]]
+        assert reported.count(words) == 1
 
 
 @pytest.mark.proof
 def test_cached_pages_are_not_shown_to_another_user(
-    enter: Enter, bed: Description, approved_case: str
+    new_client: NewWindow, testbed: Description, approved_case: str
 ) -> None:
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         by_api.act(approved_case, "report_start")
-    device = enter(service_workers="allow")
+    device = new_client(service_workers="allow")
     device.log_in(*FIRM_ADMIN)
     path = f"/saker/{approved_case}/dokumentasjon"
     device.open(path)
@@ -128,8 +128,8 @@ def test_cached_pages_are_not_shown_to_another_user(
 
 
 @pytest.mark.proof
-def test_board_reloaded_offline_recovers_on_reconnect(enter: Enter) -> None:
-    wall = enter("operator", viewport=SIZES[1], service_workers="allow")
+def test_board_reloaded_offline_recovers_on_reconnect(new_client: NewWindow) -> None:
+    wall = new_client("operator", viewport=SIZES[1], service_workers="allow")
     wall.log_in(*STAFF["duty"])
     wall.open("/tavle")
     until(lambda: wall.page.evaluate(ON_THE_DEVICE), what="the page on the device")
@@ -142,9 +142,9 @@ def test_board_reloaded_offline_recovers_on_reconnect(enter: Enter) -> None:
 
 @pytest.mark.proof
 def test_offline_urgent_order_shows_a_number_and_later_its_errors(
-    enter: Enter, approved_case: str
+    new_client: NewWindow, approved_case: str
 ) -> None:
-    firm = enter(viewport=SIZES[0])
+    firm = new_client(viewport=SIZES[0])
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{approved_case}/bestill?type=shut_off")
     page = firm.page
@@ -169,9 +169,9 @@ def test_offline_urgent_order_shows_a_number_and_later_its_errors(
 
 @pytest.mark.proof
 def test_file_chosen_offline_is_uploaded_on_reconnect(
-    enter: Enter, inputs: dict[str, Path]
+    new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     draft = notice.begin(firm)
     firm.open(f"/saker/{draft}/skjema/attachments")
@@ -185,9 +185,9 @@ def test_file_chosen_offline_is_uploaded_on_reconnect(
 
 @pytest.mark.proof
 def test_photo_over_the_file_limit_is_not_shown_as_received(
-    enter: Enter, inputs: dict[str, Path], tmp_path: Path
+    new_client: NewWindow, inputs: dict[str, Path], tmp_path: Path
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
     firm.open(f"/saker/{case_id}/skjema/attachments")
@@ -214,10 +214,12 @@ def test_photo_over_the_file_limit_is_not_shown_as_received(
 
 
 @pytest.mark.proof
-def test_incident_closed_by_mistake_is_reopened(enter: Enter, bed: Description) -> None:
+def test_incident_closed_by_mistake_is_reopened(
+    new_client: NewWindow, testbed: Description
+) -> None:
     words = f"Vannet river med seg veien {seeded.word(12)}"
-    reference = report(bed, "127.0.45.1", words)
-    duty = enter("operator")
+    reference = report(testbed, "127.0.45.1", words)
+    duty = new_client("operator")
     duty.log_in(*STAFF["duty"])
     duty.open("/hendelser")
     item = duty.page.locator("li.item", has_text=reference)
@@ -232,8 +234,8 @@ def test_incident_closed_by_mistake_is_reopened(enter: Enter, bed: Description) 
 
 
 @pytest.mark.proof
-def test_sso_user_can_open_the_security_page(enter: Enter) -> None:
-    staff = enter("operator")
+def test_sso_user_can_open_the_security_page(new_client: NewWindow) -> None:
+    staff = new_client("operator")
     choose(staff, "Siri Saksbehandler")
     for path in ("", "/hendelser"):
         staff.open(f"/min-side/sikkerhet{path}")
@@ -246,9 +248,9 @@ def test_sso_user_can_open_the_security_page(enter: Enter) -> None:
 
 
 def test_stored_pages_replace_a_proxys_error_but_not_the_gateways(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    visitor = enter(viewport=SIZES[0], service_workers="allow")
+    visitor = new_client(viewport=SIZES[0], service_workers="allow")
     visitor.open("/katalog")
     page, answer = visitor.page, {"body": "Feil", "content_type": "text/html"}
     until(lambda: page.evaluate(ON_THE_DEVICE), what="the pages on the device")
@@ -258,5 +260,5 @@ def test_stored_pages_replace_a_proxys_error_but_not_the_gateways(
         expect(page.get_by_role("button", name="Send og varsle vakten")).to_be_visible()
     answer["headers"] = {"X-Request-Id": "1"}
     assert page.goto(f"{visitor.url}/akutt").status == 504
-    written = Path(bed.data_dir, "lifeline", "outage", "localhost.html").read_text()
+    written = Path(testbed.data_dir, "lifeline", "outage", "localhost.html").read_text()
     assert 'href="tel:+4712345678"' in written

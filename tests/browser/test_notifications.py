@@ -5,15 +5,15 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 
 pytestmark = pytest.mark.proof
 
 
-def test_user_sets_notification_preferences(enter: Enter) -> None:
-    person = enter(viewport=SIZES[0])
+def test_user_sets_notification_preferences(new_client: NewWindow) -> None:
+    person = new_client(viewport=SIZES[0])
     person.log_in(*FIRM_ADMIN)
     person.open("/min-side/varsler")
     page = person.page
@@ -28,8 +28,8 @@ def test_user_sets_notification_preferences(enter: Enter) -> None:
     person.press("Lagre")
 
 
-def test_staff_preview_messages_in_each_language(enter: Enter) -> None:
-    staff = enter("operator", viewport=SIZES[1])
+def test_staff_preview_messages_in_each_language(new_client: NewWindow) -> None:
+    staff = new_client("operator", viewport=SIZES[1])
     staff.log_in(*STAFF["caseworker"])
     staff.open("/meldinger")
     look(staff.page, "messages-1280")

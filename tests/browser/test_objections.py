@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import look
 from tests.browser.test_as_built import deliver_all, permitted
 from tests.browser.test_axe import WIDE
@@ -19,16 +19,18 @@ pytestmark = pytest.mark.proof
 STOP = "NB: feil adresse. Ikke behandle denne meldingen."
 
 
-def opposed(bed: Description) -> str:
-    case_id = received(bed, "VMAL")
-    with Visitor(bed) as firm:
+def opposed(testbed: Description) -> str:
+    case_id = received(testbed, "VMAL")
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         firm.post(f"/cases/{case_id}/messages", {"kind": "notice", "text": STOP})
     return case_id
 
 
-def test_preview_accepts_only_with_a_confirmation(bed: Description, enter: Enter) -> None:
-    case_id, desk = opposed(bed), enter("operator", viewport=WIDE)
+def test_preview_accepts_only_with_a_confirmation(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    case_id, desk = opposed(testbed), new_client("operator", viewport=WIDE)
     desk.log_in(*STAFF["caseworker"])
     preview = desk.page.locator("#forhandsvisning")
     for confirmed, result in ((False, "har sendt en melding"), (True, "tatt til etterretning")):
@@ -41,9 +43,9 @@ def test_preview_accepts_only_with_a_confirmation(bed: Description, enter: Enter
 
 
 def test_message_is_confirmed_and_the_acceptance_undone_without_scripts(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    case_id, desk = opposed(bed), enter("operator", java_script_enabled=False)
+    case_id, desk = opposed(testbed), new_client("operator", java_script_enabled=False)
     desk.log_in(*STAFF["caseworker"])
     desk.open(f"/saker/{case_id}")
     page = desk.page
@@ -59,15 +61,21 @@ def test_message_is_confirmed_and_the_acceptance_undone_without_scripts(
     expect(page.locator("#tidslinje")).to_contain_text("ikke lenger tatt til etterretning")
 
 
-def test_survey_that_differs_is_approved_with_a_reason(bed: Description, enter: Enter) -> None:
-    with Visitor(bed) as firm, Visitor(bed, "operator") as siri, Visitor(bed, "operator") as geir:
+def test_survey_that_differs_is_approved_with_a_reason(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    with (
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as siri,
+        Visitor(testbed, "operator") as geir,
+    ):
         firm.log_in(*FIRM_ADMIN)
         siri.log_in(*STAFF["caseworker"])
         geir.log_in(*STAFF["approver"])
         case_id = permitted(firm, siri, geir)
         deliver_all(firm, case_id)
         firm.act(case_id, "deliver_final_documentation")
-    desk = enter("operator", viewport=WIDE)
+    desk = new_client("operator", viewport=WIDE)
     desk.log_in(*STAFF["caseworker"])
     desk.open_compared(case_id)
     page = desk.page

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
@@ -16,8 +16,10 @@ pytestmark = pytest.mark.proof
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_firm_filters_its_list_saves_the_view_and_exports_it(enter: Enter, scripts: bool) -> None:
-    firm = enter(java_script_enabled=scripts)
+def test_firm_filters_its_list_saves_the_view_and_exports_it(
+    new_client: NewWindow, scripts: bool
+) -> None:
+    firm = new_client(java_script_enabled=scripts)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     notice.begin(firm)
@@ -45,8 +47,8 @@ def test_firm_filters_its_list_saves_the_view_and_exports_it(enter: Enter, scrip
     expect(page.locator(f'.chips a:has-text("{name}")')).to_have_count(0)
 
 
-def test_staff_queue_can_be_filtered(enter: Enter) -> None:
-    staff = enter("operator")
+def test_staff_queue_can_be_filtered(new_client: NewWindow) -> None:
+    staff = new_client("operator")
     staff.log_in(*STAFF["caseworker"])
     page = staff.page
     staff.open("/?vis=alle")
@@ -58,10 +60,12 @@ def test_staff_queue_can_be_filtered(enter: Enter) -> None:
     assert "zone" not in page.url
 
 
-def test_case_links_to_the_next_one_in_the_list(enter: Enter, bed: Description) -> None:
+def test_case_links_to_the_next_one_in_the_list(
+    new_client: NewWindow, testbed: Description
+) -> None:
     for _ in range(2):
-        received(bed, "RORM")
-    staff = enter("operator")
+        received(testbed, "RORM")
+    staff = new_client("operator")
     staff.log_in(*STAFF["caseworker"])
     staff.open("/?vis=alle")
     cases = staff.page.locator("#ko a.cover")

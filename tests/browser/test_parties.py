@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
@@ -16,24 +16,24 @@ from tests.journeys.visitor import Visitor
 pytestmark = pytest.mark.proof
 
 
-def approved_rival(bed: Description, phones: Phones) -> NewFirm:
+def approved_rival(testbed: Description, phones: Phones) -> NewFirm:
     """Register and approve another plumbing firm."""
     firm = NewFirm.made_up()
-    with Visitor(bed) as stranger, Visitor(bed, "operator") as registrar:
-        register(stranger, firm, phones)
+    with Visitor(testbed) as outsider, Visitor(testbed, "operator") as registrar:
+        register(outsider, firm, phones)
         registrar.log_in(*STAFF["registrar"])
         approve(registrar, firm)
     return firm
 
 
 def test_a_firm_is_invited_joins_and_takes_the_case_over(
-    enter: Enter, bed: Description, phones: Phones
+    new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
-    rival = approved_rival(bed, phones)
-    firm = enter(viewport={"width": 390, "height": 844})
+    rival = approved_rival(testbed, phones)
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
-    other = enter(java_script_enabled=False)
+    case_id = received(testbed, "RORM")
+    other = new_client(java_script_enabled=False)
     other.log_in(rival.email, rival.mobile)
     firm.open(f"/saker/{case_id}")
     firm.unfold("Foretak på saken")
@@ -56,7 +56,7 @@ def test_a_firm_is_invited_joins_and_takes_the_case_over(
     other.open(f"/saker/{case_id}")
     expect(other.page.locator("main")).to_contain_text("Utførende (UTF)")
 
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Bytt foretak")

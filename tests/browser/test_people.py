@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PASSWORD, Enter
+from tests.browser.conftest import PASSWORD, NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
@@ -52,8 +52,8 @@ def ensure_whole(page: Page, language: str) -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_public_pages_fit_320_pixels(enter: Enter, language: str) -> None:
-    visitor = enter(viewport={"width": 320, "height": 640})
+def test_public_pages_fit_320_pixels(new_client: NewWindow, language: str) -> None:
+    visitor = new_client(viewport={"width": 320, "height": 640})
     visitor.open("/")
     visitor.page.click(f".language-form button[value={language}]")
     for path in PUBLIC:
@@ -61,17 +61,17 @@ def test_public_pages_fit_320_pixels(enter: Enter, language: str) -> None:
         ensure_whole(visitor.page, language)
 
 
-def test_firm_pages_fit_320_pixels(enter: Enter) -> None:
-    firm = enter(viewport={"width": 320, "height": 640})
+def test_firm_pages_fit_320_pixels(new_client: NewWindow) -> None:
+    firm = new_client(viewport={"width": 320, "height": 640})
     firm.log_in(*FIRM_ADMIN)
     for path in FIRM:
         firm.open(path)
         ensure_whole(firm.page, "nb")
 
 
-def test_staff_pages_fit_320_pixels(enter: Enter) -> None:
+def test_staff_pages_fit_320_pixels(new_client: NewWindow) -> None:
     for task, paths in (("editor", STAFF_PAGES), ("administrator", ("/nedetid", "/drift"))):
-        staff = enter("operator", viewport={"width": 320, "height": 640})
+        staff = new_client("operator", viewport={"width": 320, "height": 640})
         staff.log_in(*STAFF[task])
         for path in paths:
             if task == "editor" or path != "/nyheter/ny":
@@ -79,9 +79,9 @@ def test_staff_pages_fit_320_pixels(enter: Enter) -> None:
                 ensure_whole(staff.page, "nb")
 
 
-def test_login_works_by_keyboard_alone(enter: Enter, phones: Phones) -> None:
+def test_login_works_by_keyboard_alone(new_client: NewWindow, phones: Phones) -> None:
     email, mobile = FIRM_ADMIN
-    firm = enter()
+    firm = new_client()
     page = firm.page
     firm.open("/")
     page.keyboard.press("Tab")
@@ -103,9 +103,9 @@ def test_login_works_by_keyboard_alone(enter: Enter, phones: Phones) -> None:
     assert page.evaluate("getComputedStyle(document.activeElement).outlineStyle") is not None
 
 
-def tab_to(page: Page, selector: str, most: int = 60) -> None:
+def tab_to(page: Page, selector: str, limit: int = 60) -> None:
     """Press Tab until the element has focus, checking the focus indicator at each stop."""
-    for _ in range(most):
+    for _ in range(limit):
         if page.evaluate("s => document.activeElement.matches(s)", selector):
             return
         page.keyboard.press("Tab")

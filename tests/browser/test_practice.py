@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
@@ -23,13 +23,13 @@ LEAK_IN_PRACTICE = "Eksempelveien 20"
 
 
 def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
-    enter: Enter, bed: Description, phones: Phones
+    new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
-    ada = enter(viewport=PHONE)
+    ada = new_client(viewport=PHONE)
     page = ada.page
     ada.log_in(*FIRM_ADMIN)
     page.locator("main").get_by_role("link", name="Øv deg i Øvingsvann").click()
-    firm = Window(page, f"http://ovingsvann.localhost:{bed.port}", bed)
+    firm = Window(page, f"http://ovingsvann.localhost:{testbed.port}", testbed)
     expect(page).to_have_url(f"{firm.url}/oving")
     expect(page.locator(".practice")).to_contain_text("ØVELSE")
     expect(page.get_by_text("Nå er du Ada Rørvik i foretaket Fjordby Rør AS")).to_be_visible()
@@ -38,12 +38,12 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
     page.get_by_role("link", name="Åpne saken").click()
     submit_sample_draft(firm)
     to_other_side(page, "Bytt til vannverket")
-    staff = Window(page, f"http://operator.ovingsvann.localhost:{bed.port}", bed)
+    staff = Window(page, f"http://operator.ovingsvann.localhost:{testbed.port}", testbed)
     expect(page).to_have_url(f"{staff.url}/oving")
     look(page, "practice-staff")
     page.get_by_role("link", name="Åpne saken").click()
     staff.press("Ta saken")
-    ask(staff)
+    send_deficiency_letter(staff)
     staff.open("/oving")
     page.locator("main").get_by_role("link", name="Bytt til foretaket").click()
     answer(firm)
@@ -69,34 +69,34 @@ def test_a_newcomer_is_led_through_a_whole_case_on_both_sides(
     expect(page.locator("main")).to_contain_text("Dette ville blitt sendt")
     assert page.locator("#sendt ~ details").count() == 6, "five, and those before them"
     look(page, "practice-firm")
-    heard = [each["body"] for each in phones.messages(ON_CALL)]
-    assert not [body for body in heard if LEAK_IN_PRACTICE in body], "nobody on call is rung"
+    received = [each["body"] for each in phones.messages(ON_CALL)]
+    assert not [body for body in received if LEAK_IN_PRACTICE in body], "nobody on call is rung"
     firm.press("Begynn på nytt")
     expect(page.locator("#oppgaver .done")).to_have_count(0)
     firm.press("Tilbake til portalen")
     expect(page.locator(".practice")).to_have_count(0)
 
 
-def test_practice_is_isolated_from_real_data(enter: Enter, bed: Description) -> None:
-    stranger = enter()
-    stranger.page.goto(f"http://ovingsvann.localhost:{bed.port}/saker")
-    expect(stranger.page).to_have_url(f"{bed.base_url}/logg-inn?til=/oving")
-    with Visitor(bed, compares=False) as ada:
+def test_practice_is_isolated_from_real_data(new_client: NewWindow, testbed: Description) -> None:
+    anonymous = new_client()
+    anonymous.page.goto(f"http://ovingsvann.localhost:{testbed.port}/saker")
+    expect(anonymous.page).to_have_url(f"{testbed.base_url}/logg-inn?til=/oving")
+    with Visitor(testbed, compares=False) as ada:
         ada.log_in(*FIRM_ADMIN)
-        there = {"Host": f"ovingsvann.localhost:{bed.port}"}
-        assert ada.ask("GET", "/me", headers=there).status_code == 401, "a real session"
+        there = {"Host": f"ovingsvann.localhost:{testbed.port}"}
+        assert ada.request("GET", "/me", headers=there).status_code == 401, "a real session"
         leak = {"place": {"address": "Gata 1"}, "description": "Vann i gata", "severity": 1}
-        assert ada.ask("POST", "/emergencies", headers=there, json=leak).status_code == 401
+        assert ada.request("POST", "/emergencies", headers=there, json=leak).status_code == 401
         meant = ada.post("/emergencies", {**leak, "utility": "ovingsvann"})
         assert meant["duty_phone"] == "+4712345678", "it is told where it is meant"
 
 
-def to_other_side(page: Any, words: str) -> None:
+def to_other_side(page: Any, text: str) -> None:
     """Switch between the firm and staff roles with the practice bar."""
-    page.locator(".practice").get_by_role("link", name=words).click()
+    page.locator(".practice").get_by_role("link", name=text).click()
 
 
-def ask(staff: Window) -> None:
+def send_deficiency_letter(staff: Window) -> None:
     """Send a deficiency letter with one question."""
     staff.press("Send mangelbrev")
     staff.page.fill("[name='missing.0.text']", "Hvor skal måleren sitte?")

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN
 
 pytestmark = pytest.mark.proof
@@ -22,8 +22,10 @@ def choose(window: Window, name: str) -> None:
 
 
 @pytest.mark.parametrize("scripts", [True, False], ids=["scripts", "no-scripts"])
-def test_caseworker_logs_in_and_out_through_sso(enter: Enter, *, scripts: bool) -> None:
-    window = enter("operator", java_script_enabled=scripts, viewport={"width": 390, "height": 800})
+def test_caseworker_logs_in_and_out_through_sso(new_client: NewWindow, *, scripts: bool) -> None:
+    window = new_client(
+        "operator", java_script_enabled=scripts, viewport={"width": 390, "height": 800}
+    )
     window.open("/logg-inn?til=/nedetid")
     window.page.get_by_role("link", name="Logg inn med Fjordby ID").click()
     window.page.get_by_role("link", name="Siri Saksbehandler").click()
@@ -34,8 +36,8 @@ def test_caseworker_logs_in_and_out_through_sso(enter: Enter, *, scripts: bool) 
     expect(window.page.locator("main")).to_contain_text("siri@fjordby.example")
 
 
-def test_sso_user_without_a_role_is_denied_and_can_use_a_password(enter: Enter) -> None:
-    window = enter("operator")
+def test_sso_user_without_a_role_is_denied_and_can_use_a_password(new_client: NewWindow) -> None:
+    window = new_client("operator")
     choose(window, "Nils Nabo")
     expect(window.page.get_by_role("alert")).to_contain_text("Du får ikke tilgang hit")
     expect(window.page.get_by_label("Passord")).to_be_visible()
@@ -43,24 +45,24 @@ def test_sso_user_without_a_role_is_denied_and_can_use_a_password(enter: Enter) 
     expect(window.page.get_by_role("alert")).to_contain_text("Du får ikke tilgang hit")
 
 
-def test_single_factor_sso_login_requires_mobile_enrolment(enter: Enter) -> None:
-    window = enter("operator")
+def test_single_factor_sso_login_requires_mobile_enrolment(new_client: NewWindow) -> None:
+    window = new_client("operator")
     choose(window, "Egil Enkel")
     window.page.wait_for_url("**/logg-inn/mobil")
     expect(window.page.get_by_role("heading", level=1)).to_contain_text("Registrer mobil")
 
 
 def test_staff_and_contractor_sessions_of_one_person_are_separate(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    staff, firm = enter("operator"), enter()
+    staff, firm = new_client("operator"), new_client()
     with staff.phones.code_to(FIRM_ADMIN[1]) as code:
         choose(staff, "Ada Rørvik")
         staff.page.fill("[name=code]", code())
     staff.page.click("main form:has([name=code]) [type=submit]")
     staff.page.wait_for_url(lambda url: "/logg-inn" not in url)
     firm.log_in(*FIRM_ADMIN)
-    for window, other in ((staff, bed.base_url), (firm, bed.operator_url)):
+    for window, other in ((staff, testbed.base_url), (firm, testbed.operator_url)):
         window.open("/min-side")
         expect(window.page.locator("main")).to_contain_text("admin@rorlegger.example")
         secret = next(
@@ -69,7 +71,7 @@ def test_staff_and_contractor_sessions_of_one_person_are_separate(
             if cookie["name"] == "__Host-session"
         )
         answer = httpx.get(
-            f"http://127.0.0.1:{bed.port}/api/v1/me",
+            f"http://127.0.0.1:{testbed.port}/api/v1/me",
             headers={
                 "Host": other.removeprefix("http://"),
                 "Cookie": f"__Host-session={secret}",
@@ -78,12 +80,14 @@ def test_staff_and_contractor_sessions_of_one_person_are_separate(
         assert answer.status_code == 401
 
 
-def test_provider_outage_is_reported_on_the_page(bed: Description, enter: Enter) -> None:
-    window = enter("operator")
+def test_provider_outage_is_reported_on_the_page(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    window = new_client("operator")
     fault = {"target": "oidc", "mode": "500", "seconds": 60}
-    httpx.post(f"{bed.sandbox_url}/api/faults", json=fault).raise_for_status()
+    httpx.post(f"{testbed.sandbox_url}/api/faults", json=fault).raise_for_status()
     try:
         choose(window, "Siri Saksbehandler")
         expect(window.page.get_by_role("alert")).to_contain_text("svarer ikke akkurat nå")
     finally:
-        httpx.post(f"{bed.sandbox_url}/api/faults", json={"target": "oidc", "mode": "none"})
+        httpx.post(f"{testbed.sandbox_url}/api/faults", json={"target": "oidc", "mode": "none"})

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import look
 from tests.browser.test_archive import ARCHIVIST
 from tests.journeys.cases import received
@@ -22,15 +22,15 @@ MARKER = "Kvikksølvsen"
 
 
 def test_a_corrected_and_shielded_entry_in_the_public_journal(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    case_id = received(bed, "RORM")
-    archivist = enter("operator", java_script_enabled=False)
+    case_id = received(testbed, "RORM")
+    archivist = new_client("operator", java_script_enabled=False)
     archivist.log_in(*ARCHIVIST)
     page = archivist.page
     archivist.open(f"/saker/{case_id}")
     number = re.findall(r"VA-\d{4}-\d{6}", page.title() + page.inner_text("main"))[0]
-    public = enter("contractor", viewport={"width": 390, "height": 844})
+    public = new_client("contractor", viewport={"width": 390, "height": 844})
 
     def published(words: str) -> str:
         public.open(f"/offentlig-journal?q={words}")
@@ -58,15 +58,15 @@ def test_a_corrected_and_shielded_entry_in_the_public_journal(
     assert "Avskjermet" in published(number)
     assert MARKER not in public.page.content()
     look(public.page, "public-journal-390")
-    xml = httpx.get(f"{bed.base_url}/public-journal.xml?q={number}").text
+    xml = httpx.get(f"{testbed.base_url}/public-journal.xml?q={number}").text
     assert (f"{number}-1<" in xml, MARKER in xml) == (True, False)
 
     public.open("/offentlig-journal?since=2026-02-30")
     expect(public.page.locator(".wrong")).to_contain_text("dato")
 
 
-def test_two_people_put_a_retention_rule_in_force(enter: Enter) -> None:
-    archivist = enter("operator", java_script_enabled=False)
+def test_two_people_put_a_retention_rule_in_force(new_client: NewWindow) -> None:
+    archivist = new_client("operator", java_script_enabled=False)
     archivist.log_in(*ARCHIVIST)
     archivist.open("/kassasjon")
     archivist.page.get_by_label("Sakstype").select_option("VMAL")
@@ -76,7 +76,7 @@ def test_two_people_put_a_retention_rule_in_force(enter: Enter) -> None:
     own = archivist.page.locator(".item", has_text="Kassasjonsplan 4.2")
     expect(own).to_contain_text("En annen må godkjenne")
 
-    administrator = enter("operator", viewport={"width": 390, "height": 844})
+    administrator = new_client("operator", viewport={"width": 390, "height": 844})
     administrator.log_in(*STAFF["administrator"])
     administrator.open("/kassasjon")
     look(administrator.page, "retention-390")
@@ -87,12 +87,14 @@ def test_two_people_put_a_retention_rule_in_force(enter: Enter) -> None:
     expect(rule).to_have_count(0)
 
 
-def test_a_case_type_is_left_out_of_the_public_journal(enter: Enter, bed: Description) -> None:
-    received(bed, "SAN")
-    journal = f"{bed.base_url}/public-journal.xml"
-    title = httpx.get(f"{bed.base_url}/api/v1/catalogue/SAN").json()["title"]["nb"]
+def test_a_case_type_is_left_out_of_the_public_journal(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    received(testbed, "SAN")
+    journal = f"{testbed.base_url}/public-journal.xml"
+    title = httpx.get(f"{testbed.base_url}/api/v1/catalogue/SAN").json()["title"]["nb"]
     until(lambda: title in httpx.get(journal).text, what="the published entries")
-    archivist = enter("operator")
+    archivist = new_client("operator")
     archivist.log_in(*ARCHIVIST)
     archivist.open("/journal/offentlig")
     archivist.page.get_by_text("Sakstyper som ikke publiseres (0)").click()
@@ -103,9 +105,11 @@ def test_a_case_type_is_left_out_of_the_public_journal(enter: Enter, bed: Descri
     assert title not in httpx.get(journal).text
 
 
-def test_a_shielded_application_leaves_the_firms_page(enter: Enter, bed: Description) -> None:
-    case_id = received(bed, "SAN", owner_name=f"Ola {MARKER}")
-    firm = enter("contractor", viewport={"width": 390, "height": 844})
+def test_a_shielded_application_leaves_the_firms_page(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    case_id = received(testbed, "SAN", owner_name=f"Ola {MARKER}")
+    firm = new_client("contractor", viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
 
     def shown() -> str:
@@ -114,7 +118,7 @@ def test_a_shielded_application_leaves_the_firms_page(enter: Enter, bed: Descrip
 
     assert MARKER in shown()
     number = re.findall(r"VA-\d{4}-\d{6}", firm.page.inner_text("main"))[0]
-    archivist = enter("operator")
+    archivist = new_client("operator")
     archivist.log_in(*ARCHIVIST)
     page = archivist.page
     entry = page.get_by_role("link", name="Innsendt skjema")

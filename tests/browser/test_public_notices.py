@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
@@ -13,9 +13,9 @@ from tests.support import seeded
 pytestmark = pytest.mark.proof
 
 
-def test_a_boil_water_notice_from_its_template_to_its_lifting(enter: Enter) -> None:
+def test_a_boil_water_notice_from_its_template_to_its_lifting(new_client: NewWindow) -> None:
     street = f"Prøvegata {seeded.word(6)}"
-    duty = enter("operator", viewport=SIZES[0])
+    duty = new_client("operator", viewport=SIZES[0])
     duty.log_in(*STAFF["duty"])
     duty.open("/driftsmeldinger/ny")
     look(duty.page, "notice-form")
@@ -27,28 +27,28 @@ def test_a_boil_water_notice_from_its_template_to_its_lifting(enter: Enter) -> N
     expect(duty.page.get_by_role("button", name="Publiser nå")).to_have_count(0)
     look(duty.page, "notice-preview")
 
-    stranger = enter(viewport=SIZES[1])
-    stranger.open("/")
-    bar = stranger.page.locator(".banner", has_text=street)
+    outsider = new_client(viewport=SIZES[1])
+    outsider.open("/")
+    bar = outsider.page.locator(".banner", has_text=street)
     expect(bar).to_have_count(0)
 
-    zone = enter("operator", viewport=SIZES[1])
+    zone = new_client("operator", viewport=SIZES[1])
     zone.log_in(*STAFF["zone"])
     zone.open("/driftsmeldinger")
     zone.page.get_by_role("link", name=f"Kok vannet: {street}").click()
     zone.press("Publiser nå")
-    stranger.open("/")
+    outsider.open("/")
     expect(bar).to_contain_text("Drikkevannet kan være forurenset")
-    look(stranger.page, "front-with-notice")
+    look(outsider.page, "front-with-notice")
     bar.get_by_role("link").click()
-    expect(stranger.page.locator("main li").first).to_contain_text("La vannet fosskoke")
-    look(stranger.page, "notice")
+    expect(outsider.page.locator("main li").first).to_contain_text("La vannet fosskoke")
+    look(outsider.page, "notice")
 
     zone.press("Opphev kokevarselet")
     zone.press("Se hvordan den blir")
     duty.page.goto(zone.page.url)
     duty.press("Publiser nå")
-    stranger.page.reload()
-    expect(stranger.page.get_by_role("heading", level=1)).to_contain_text("Vannet er trygt igjen")
-    expect(stranger.page.locator("main .item")).to_contain_text(f"Kok vannet: {street}")
-    look(stranger.page, "notice-over")
+    outsider.page.reload()
+    expect(outsider.page.get_by_role("heading", level=1)).to_contain_text("Vannet er trygt igjen")
+    expect(outsider.page.locator("main .item")).to_contain_text(f"Kok vannet: {street}")
+    look(outsider.page, "notice-over")

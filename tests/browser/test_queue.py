@@ -7,7 +7,7 @@ from typing import Any
 from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.test_security import violations
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -23,17 +23,17 @@ ROWS_IN_VIEW = """() => {
 """Counts the whole rows on the screen, without the announcements that other tests have left."""
 
 
-def meter_notices(bed: Description, count: int) -> tuple[str, list[str]]:
+def meter_notices(testbed: Description, count: int) -> tuple[str, list[str]]:
     """Submit meter notices in a street of their own, and return its name and their ids."""
     street = f"{seeded.word(10)}veien"
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         places = [{**PROPERTY, "address": f"{street} {house + 1}"} for house in range(count)]
         return street, [sent_in(firm, "VMAL", properties=[each])["case_id"] for each in places]
 
 
-def caseworker(enter: Enter, **options: Any) -> Window:
-    window = enter("operator", viewport={"width": 1280, "height": 900}, **options)
+def caseworker(new_client: NewWindow, **options: Any) -> Window:
+    window = new_client("operator", viewport={"width": 1280, "height": 900}, **options)
     window.log_in(*STAFF["caseworker"])
     return window
 
@@ -43,10 +43,10 @@ def row(page: Page, case_id: str) -> Locator:
 
 
 def test_twenty_notices_fit_on_the_screen_and_are_accepted_in_four_presses(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    street, case_ids = meter_notices(bed, 20)
-    page = caseworker(enter).page
+    street, case_ids = meter_notices(testbed, 20)
+    page = caseworker(new_client).page
     expect(page.locator("#faner [aria-current]")).to_contain_text("Venter på meg")
     assert page.evaluate(ROWS_IN_VIEW) >= 20
 
@@ -58,17 +58,17 @@ def test_twenty_notices_fit_on_the_screen_and_are_accepted_in_four_presses(
     page.get_by_role("button", name="Ta til etterretning").click()
 
     expect(page.locator("#resultat")).to_have_text("20 meldinger er tatt til etterretning.")
-    with Visitor(bed, "operator") as staff:
+    with Visitor(testbed, "operator") as staff:
         staff.log_in(*STAFF["caseworker"])
         accepted = staff.get("/cases", params={"q": street, "status": "approved"})["items"]
     assert {case["case_id"] for case in accepted} == {*case_ids}
 
 
 def test_refresh_retains_selection_and_focus_but_does_not_hide_a_change(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    street, (changed, unchanged, other) = meter_notices(bed, 3)
-    window = caseworker(enter)
+    street, (changed, unchanged, other) = meter_notices(testbed, 3)
+    window = caseworker(new_client)
     page, keys = window.page, window.page.keyboard
     window.open(f"/?vis=min-tur&q={street}&sort=submitted")
     for key in "jxjjkx":
@@ -76,7 +76,7 @@ def test_refresh_retains_selection_and_focus_but_does_not_hide_a_change(
     expect(page.locator(f'[data-previewed="{unchanged}"] .answers').first).to_contain_text(street)
     assert violations(page) == []
 
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         message = {"kind": "notice", "text": "Vi bytter til en annen måler."}
         firm.post(f"/cases/{changed}/messages", message)
@@ -104,10 +104,10 @@ def test_refresh_retains_selection_and_focus_but_does_not_hide_a_change(
 
 
 def test_sorting_preview_and_bulk_actions_work_without_scripts(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    street, (first, second) = meter_notices(bed, 2)
-    window = caseworker(enter, java_script_enabled=False)
+    street, (first, second) = meter_notices(testbed, 2)
+    window = caseworker(new_client, java_script_enabled=False)
     page = window.page
     window.open(f"/?vis=min-tur&q={street}&sort=place")
     page.get_by_role("link", name="Sted", exact=True).click()

@@ -11,7 +11,7 @@ from playwright.sync_api import FilePayload, Locator, Page, Playwright, expect
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.test_work import PHONE, kill, started
 from tests.journeys.conftest import STAFF, NewFirm
 from tests.journeys.phones import Phones
@@ -49,19 +49,19 @@ COUNT_TAPS = "addEventListener('pointerdown', () => window.tapped(), true)"
 
 
 @pytest.fixture(scope="module")
-def new_firm(bed: Description) -> NewFirm:
+def new_firm(testbed: Description) -> NewFirm:
     """Return a plumbing firm that has just been approved."""
     firm = NewFirm.made_up()
-    with Visitor(bed) as founder, Visitor(bed, "operator") as registrar:
-        register(founder, firm, Phones(bed.sandbox_url))
+    with Visitor(testbed) as founder, Visitor(testbed, "operator") as registrar:
+        register(founder, firm, Phones(testbed.sandbox_url))
         registrar.log_in(*STAFF["registrar"])
         approve(registrar, firm)
     return firm
 
 
 @pytest.fixture
-def by_api(bed: Description, new_firm: NewFirm) -> Iterator[Visitor]:
-    with Visitor(bed) as visitor:
+def by_api(testbed: Description, new_firm: NewFirm) -> Iterator[Visitor]:
+    with Visitor(testbed) as visitor:
         visitor.log_in(new_firm.email, new_firm.mobile)
         yield visitor
 
@@ -91,9 +91,9 @@ def _opened(window: Window) -> Page:
 
 def _name_the_fitter(page: Page) -> None:
     """Type who is responsible, if the page asks because the portal does not know."""
-    asked = page.locator("[data-asked] [name=responsible_name]")
-    if asked.count():
-        asked.click()
+    requested = page.locator("[data-asked] [name=responsible_name]")
+    if requested.count():
+        requested.click()
         page.keyboard.type("Nils Nyrør")
 
 
@@ -112,9 +112,9 @@ def _photo_names(by_api: Visitor, case: Any) -> list[str]:
 
 
 def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
-    enter: Enter, new_firm: NewFirm, by_api: Visitor
+    new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
 ) -> None:
-    window = enter(viewport=PHONE, geolocation=AT_NUMBER_14, permissions=["geolocation"])
+    window = new_client(viewport=PHONE, geolocation=AT_NUMBER_14, permissions=["geolocation"])
     page, old, new = window.page, seeded.digits(8), seeded.digits(8)
     window.log_in(new_firm.email, new_firm.mobile)
     taps: list[None] = []
@@ -151,13 +151,13 @@ def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
 
 
 def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
-    bed: Description, playwright: Playwright, new_firm: NewFirm, by_api: Visitor, tmp_path: Path
+    testbed: Description, playwright: Playwright, new_firm: NewFirm, by_api: Visitor, tmp_path: Path
 ) -> None:
     def restart(*, script: str = "") -> Window:
         kill(tmp_path)
         context = started(playwright, tmp_path)
         context.add_init_script(script or ";")
-        return Window(context.new_page(), bed.base_url, bed)
+        return Window(context.new_page(), testbed.base_url, testbed)
 
     old, new = seeded.digits(8), seeded.digits(8)
     window = restart()
@@ -204,9 +204,9 @@ def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
 
 @pytest.mark.proof
 def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
-    enter: Enter, new_firm: NewFirm, by_api: Visitor
+    new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
 ) -> None:
-    window = enter(viewport=PHONE, geolocation=BETWEEN_12_AND_14, permissions=["geolocation"])
+    window = new_client(viewport=PHONE, geolocation=BETWEEN_12_AND_14, permissions=["geolocation"])
     window.log_in(new_firm.email, new_firm.mobile)
     page, number = _opened(window), seeded.digits(8)
     other_tab = page.context.new_page()
@@ -246,9 +246,9 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
 
 @pytest.mark.proof
 def test_without_javascript_a_refusal_loses_no_answer_or_photo(
-    enter: Enter, new_firm: NewFirm, by_api: Visitor
+    new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
 ) -> None:
-    window = enter(viewport=PHONE, java_script_enabled=False)
+    window = new_client(viewport=PHONE, java_script_enabled=False)
     window.log_in(new_firm.email, new_firm.mobile)
     window.open(PATH)
     page = window.page
@@ -270,8 +270,10 @@ def test_without_javascript_a_refusal_loses_no_answer_or_photo(
 
 
 @pytest.mark.proof
-def test_each_kind_of_barcode_is_read_from_a_tilted_photo(enter: Enter, new_firm: NewFirm) -> None:
-    window = enter(viewport=PHONE)
+def test_each_kind_of_barcode_is_read_from_a_tilted_photo(
+    new_client: NewWindow, new_firm: NewFirm
+) -> None:
+    window = new_client(viewport=PHONE)
     window.log_in(new_firm.email, new_firm.mobile)
     page = _opened(window)
     _camera(page, NEW).set_input_files(_photo(barcodes.qr_code("https://meters.example/68123")))
@@ -291,8 +293,8 @@ def test_each_kind_of_barcode_is_read_from_a_tilted_photo(enter: Enter, new_firm
 
 
 @pytest.mark.proof
-def test_a_label_gives_its_serial_number_or_none(enter: Enter, new_firm: NewFirm) -> None:
-    window = enter(viewport=PHONE)
+def test_a_label_gives_its_serial_number_or_none(new_client: NewWindow, new_firm: NewFirm) -> None:
+    window = new_client(viewport=PHONE)
     window.log_in(new_firm.email, new_firm.mobile)
     page = _opened(window)
     labels = [

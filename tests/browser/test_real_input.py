@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 
 from services.chassis import clock
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import look
 from tests.journeys.conftest import APPLICANT, STAFF
 from tests.journeys.phones import Phones
@@ -33,8 +33,10 @@ def files(tmp_path: Path) -> dict[str, Path]:
     return {name: tmp_path / name for name in contents}
 
 
-def test_from_draft_to_closed(enter: Enter, phones: Phones, files: dict[str, Path]) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+def test_from_draft_to_closed(
+    new_client: NewWindow, phones: Phones, files: dict[str, Path]
+) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*APPLICANT)
     earlier_mail = phones.ids(APPLICANT[0])
     case_id = apply(firm, files["plan.pdf"])
@@ -42,14 +44,14 @@ def test_from_draft_to_closed(enter: Enter, phones: Phones, files: dict[str, Pat
     receipt = phones.next_to(APPLICANT[0], earlier_mail, holding=case_id)
     photo = ("IMG_0001.HEIC", heic_phone_photo())
     phones.reply_to(receipt, apple_mail_reply(receipt["body"], "Her er tomta.", photo, "Ring meg."))
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     dialogue = caseworker.page.locator("#meldinger")
     for part in ("Her er tomta.", "Ring meg.", "IMG_0001.HEIC", ".eml"):
         expect(dialogue).to_contain_text(part)
     view(caseworker, "plan.pdf")
-    approve(caseworker, enter("operator"), case_id)
+    approve(caseworker, new_client("operator"), case_id)
 
     firm.open(f"/saker/{case_id}")
     firm.press("Meld oppstart")

@@ -5,14 +5,14 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
 
 pytestmark = pytest.mark.proof
 
 
-def test_approver_reads_downloads_and_prints_the_report(enter: Enter) -> None:
-    window = enter("operator")
+def test_approver_reads_downloads_and_prints_the_report(new_client: NewWindow) -> None:
+    window = new_client("operator")
     window.log_in(*STAFF["approver"])
     page = window.page
     page.get_by_role("navigation").get_by_role("link", name="Rapporter").click()

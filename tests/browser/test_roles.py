@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.test_incidents import report
 from tests.journeys.accounts import new_account
 from tests.journeys.cases import sent_in
@@ -25,9 +25,9 @@ SIRI, GEIR = STAFF["caseworker"][0], STAFF["approver"][0]
 PROPOSAL = {"outcome": "approved", "conditions": [], "text": "Arbeidet er i orden."}
 
 
-def proposed(bed: Description) -> str:
+def proposed(testbed: Description) -> str:
     """Return the id of a case in which the caseworker has proposed a decision."""
-    with Visitor(bed) as firm, Visitor(bed, "operator") as siri:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as siri:
         firm.log_in(*FIRM_ADMIN)
         siri.log_in(*STAFF["caseworker"])
         case_id: str = sent_in(firm, "RORM")["case_id"]
@@ -53,12 +53,15 @@ def status_of(window: Window, address: str) -> int:
 
 
 def test_colleagues_are_notified_of_each_others_actions(
-    bed: Description, enter: Enter, phones: Phones
+    testbed: Description, new_client: NewWindow, phones: Phones
 ) -> None:
     seen = phones.ids(GEIR)
-    case_id = proposed(bed)
+    case_id = proposed(testbed)
     assert "venter på godkjenning" in str(phones.next_to(GEIR, seen, holding=case_id))
-    geir, siri = enter("operator"), enter("operator", viewport={"width": 390, "height": 844})
+    geir, siri = (
+        new_client("operator"),
+        new_client("operator", viewport={"width": 390, "height": 844}),
+    )
     geir.log_in(*STAFF["approver"])
     expect(geir.page.locator("#faner [aria-current]")).to_contain_text("Til godkjenning")
     geir.open(f"/saker/{case_id}")
@@ -87,14 +90,14 @@ def test_colleagues_are_notified_of_each_others_actions(
 
 
 def test_open_question_is_visible_and_a_decision_must_confirm_it(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    case_id = proposed(bed)
-    with Visitor(bed) as firm:
+    case_id = proposed(testbed)
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
-        asked: dict[str, Any] = {"kind": "question", "text": "Kan vi begynne på fredag?"}
-        firm.post(f"/cases/{case_id}/messages", asked)
-    window = enter("operator")
+        requested: dict[str, Any] = {"kind": "question", "text": "Kan vi begynne på fredag?"}
+        firm.post(f"/cases/{case_id}/messages", requested)
+    window = new_client("operator")
     window.log_in(*STAFF["approver"])
     row = window.page.locator("#ko tr", has=window.page.locator(f'a[href="/saker/{case_id}"]'))
     expect(row).to_contain_text("Ubesvart spørsmål")
@@ -119,9 +122,9 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(
     ],
 )
 def test_each_role_has_its_start_page_and_no_forbidden_menu_links(
-    enter: Enter, role: str, start: str
+    new_client: NewWindow, role: str, start: str
 ) -> None:
-    window = enter("operator")
+    window = new_client("operator")
     window.open("/")
     window.log_in_anew(*STAFF[role])
     assert urlsplit(window.page.url).path == start
@@ -131,8 +134,8 @@ def test_each_role_has_its_start_page_and_no_forbidden_menu_links(
     assert set(answers.values()) == {200}, answers
 
 
-def test_staff_header_is_one_slim_line_with_counts(enter: Enter) -> None:
-    window = enter("operator", viewport={"width": 1280, "height": 900})
+def test_staff_header_is_one_slim_line_with_counts(new_client: NewWindow) -> None:
+    window = new_client("operator", viewport={"width": 1280, "height": 900})
     window.log_in(*STAFF["administrator"])
     page = window.page
     expect(page.locator("[data-menu-count=incidents]")).to_have_text(re.compile(r"\d\+? venter"))
@@ -141,18 +144,20 @@ def test_staff_header_is_one_slim_line_with_counts(enter: Enter) -> None:
     assert page.locator("header.top, .watch").evaluate_all(heights) <= 90
 
 
-def test_sms_link_leads_the_duty_officer_to_the_incident(enter: Enter, bed: Description) -> None:
-    reference = report(bed, "127.0.46.1", "Vann i kjelleren")
-    duty = enter("operator")
+def test_sms_link_leads_the_duty_officer_to_the_incident(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    reference = report(testbed, "127.0.46.1", "Vann i kjelleren")
+    duty = new_client("operator")
     duty.log_in(*STAFF["duty"])
     duty.open(f"/hendelser/{reference}")
     assert duty.page.url.endswith(f"/hendelser/{reference}")
     expect(duty.page.locator("#hendelse")).to_contain_text("Vann i kjelleren")
 
 
-def test_field_worker_is_shown_whom_to_ask(enter: Enter, bed: Description) -> None:
-    account = new_account(bed, role="field_worker")
-    window = enter(viewport={"width": 390, "height": 844})
+def test_field_worker_is_shown_whom_to_ask(new_client: NewWindow, testbed: Description) -> None:
+    account = new_account(testbed, role="field_worker")
+    window = new_client(viewport={"width": 390, "height": 844})
     window.log_in(account.email, account.mobile)
     for path in ("/saker", "/katalog/RORM"):
         window.open(path)
@@ -162,10 +167,10 @@ def test_field_worker_is_shown_whom_to_ask(enter: Enter, bed: Description) -> No
         ).to_have_count(0)
 
 
-def published(bed: Description, title: str) -> str:
+def published(testbed: Description, title: str) -> str:
     """Publish a news article for this test and return its path."""
     words = {"nb": title}
-    with Visitor(bed, "operator") as editor:
+    with Visitor(testbed, "operator") as editor:
         editor.log_in(*STAFF["editor"])
         post = {"title": words, "lead": words, "body": words}
         slug: str = editor.post("/operator/news", post)["slug"]
@@ -173,10 +178,10 @@ def published(bed: Description, title: str) -> str:
     return f"/nyheter/{slug}"
 
 
-def test_editor_unpublishes_a_news_article(enter: Enter, bed: Description) -> None:
+def test_editor_unpublishes_a_news_article(new_client: NewWindow, testbed: Description) -> None:
     title = f"Spyling av nettet {seeded.word(6)}"
-    address = published(bed, title)
-    editor, public = enter("operator"), enter()
+    address = published(testbed, title)
+    editor, public = new_client("operator"), new_client()
     editor.log_in(*STAFF["editor"])
     assert status_of(editor, f"{editor.url}/kontaktpunkter/emergency") == 403
     editor.open(address)

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from services.chassis import clock
 from services.chassis.clock import OSLO
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 
@@ -18,13 +18,13 @@ pytestmark = pytest.mark.proof
 BACKUP = ("bakvakt@vann.example", "+4799900002")
 
 
-def open_form(window: Window, words: str) -> None:
+def open_form(window: Window, text: str) -> None:
     """Expand one of the page's collapsed forms."""
-    window.page.locator("summary", has_text=words).click()
+    window.page.locator("summary", has_text=text).click()
 
 
-def test_colleague_accepts_a_shift_swap(enter: Enter) -> None:
-    officer = enter("operator", java_script_enabled=False, viewport=SIZES[0])
+def test_colleague_accepts_a_shift_swap(new_client: NewWindow) -> None:
+    officer = new_client("operator", java_script_enabled=False, viewport=SIZES[0])
     officer.log_in(*STAFF["duty"])
     officer.open("/hendelser")
     expect(officer.page.locator("dl[aria-label='Vakt nå']")).to_contain_text("Dagfinn Døgnvakt")
@@ -36,7 +36,7 @@ def test_colleague_accepts_a_shift_swap(enter: Enter) -> None:
     officer.page.click("form[action='/vaktplan/bytte'] [type=submit]")
     expect(officer.page.locator(".note", has_text="Du har spurt Birgit Bakvakt")).to_be_visible()
 
-    colleague = enter("operator", viewport=SIZES[1])
+    colleague = new_client("operator", viewport=SIZES[1])
     colleague.log_in(*BACKUP)
     colleague.open("/vaktplan")
     colleague.press("Ja, jeg tar den")
@@ -47,8 +47,8 @@ def test_colleague_accepts_a_shift_swap(enter: Enter) -> None:
     )
 
 
-def test_substitute_is_added_and_an_invalid_time_is_rejected(enter: Enter) -> None:
-    officer = enter("operator", viewport=SIZES[0])
+def test_substitute_is_added_and_an_invalid_time_is_rejected(new_client: NewWindow) -> None:
+    officer = new_client("operator", viewport=SIZES[0])
     officer.log_in(*STAFF["duty"])
     officer.open("/vaktplan")
     open_form(officer, "Sett inn vikar")
@@ -69,9 +69,9 @@ def test_substitute_is_added_and_an_invalid_time_is_rejected(enter: Enter) -> No
     expect(substitute).to_have_count(0)
 
 
-def test_roster_pages_fit_and_pass_axe(enter: Enter) -> None:
+def test_roster_pages_fit_and_pass_axe(new_client: NewWindow) -> None:
     for size in SIZES:
-        officer = enter("operator", viewport=size)
+        officer = new_client("operator", viewport=size)
         officer.log_in(*STAFF["duty"])
         for path in ("/vaktplan", "/vaktplan/varsling", "/hendelser"):
             officer.open(path)

@@ -14,7 +14,7 @@ from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import PASSWORD, Enter, Window
+from tests.browser.conftest import PASSWORD, NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.accounts import Account, new_account
 from tests.journeys.conftest import FIRM_ADMIN
@@ -29,15 +29,15 @@ NEW_PASSWORD = "kumlokk-og-rist-88"
 
 
 @pytest.fixture
-def nora(bed: Description) -> Account:
+def nora(testbed: Description) -> Account:
     """Create a user of an approved firm whose only second factor is SMS."""
-    return new_account(bed)
+    return new_account(testbed)
 
 
 @pytest.fixture
-def vera(bed: Description) -> Account:
+def vera(testbed: Description) -> Account:
     """Create a staff member."""
-    return new_account(bed, portal="operator")
+    return new_account(testbed, portal="operator")
 
 
 def authenticator(page: Page) -> tuple[Any, str]:
@@ -82,8 +82,8 @@ def give_password(window: Window, account: Account, password: str = PASSWORD) ->
     window.page.wait_for_url("**/logg-inn/kode")
 
 
-def test_totp_and_recovery_codes_replace_sms(enter: Enter, nora: Account) -> None:
-    window = enter()
+def test_totp_and_recovery_codes_replace_sms(new_client: NewWindow, nora: Account) -> None:
+    window = new_client()
     page = window.page
     window.log_in(nora.email, nora.mobile)
     window.open(SECURITY)
@@ -119,8 +119,8 @@ def test_totp_and_recovery_codes_replace_sms(enter: Enter, nora: Account) -> Non
     expect(page.locator("main")).to_contain_text("Gjenopprettingskode brukt")
 
 
-def test_staff_make_a_passkey_and_log_in_with_it(enter: Enter, vera: Account) -> None:
-    window = enter("operator")
+def test_staff_make_a_passkey_and_log_in_with_it(new_client: NewWindow, vera: Account) -> None:
+    window = new_client("operator")
     page = window.page
     window.log_in(vera.email, vera.mobile)
     authenticator(page)
@@ -151,9 +151,9 @@ def test_staff_make_a_passkey_and_log_in_with_it(enter: Enter, vera: Account) ->
 
 
 def test_bad_passkey_signature_is_rejected_and_a_code_still_works(
-    enter: Enter, vera: Account
+    new_client: NewWindow, vera: Account
 ) -> None:
-    window = enter("operator")
+    window = new_client("operator")
     page = window.page
     window.log_in(vera.email, vera.mobile)
     chrome, authenticator_id = authenticator(page)
@@ -175,8 +175,10 @@ def test_bad_passkey_signature_is_rejected_and_a_code_still_works(
     page.wait_for_url(lambda url: "/logg-inn" not in url)
 
 
-def test_a_forgotten_password_without_scripts(enter: Enter, nora: Account, phones: Phones) -> None:
-    window = enter(java_script_enabled=False)
+def test_a_forgotten_password_without_scripts(
+    new_client: NewWindow, nora: Account, phones: Phones
+) -> None:
+    window = new_client(java_script_enabled=False)
     page = window.page
     window.open("/logg-inn")
     page.click("a[href='/glemt-passord']")
@@ -199,15 +201,15 @@ def test_a_forgotten_password_without_scripts(enter: Enter, nora: Account, phone
 
 
 def test_user_without_a_mobile_enrols_one_through_a_mailed_link(
-    bed: Description, enter: Enter, nora: Account, phones: Phones
+    testbed: Description, new_client: NewWindow, nora: Account, phones: Phones
 ) -> None:
     """The firm's administrator has removed the lost phone, and the page explains this."""
-    with Visitor(bed) as admin:
+    with Visitor(testbed) as admin:
         admin.log_in(*FIRM_ADMIN)
         [row] = admin.get("/firm/users", params={"q": nora.email})["items"]
         checked = {"checked": "Møtte opp på kontoret og ble gjenkjent"}
         admin.post(f"/firm/users/{row['person_id']}/lost-phone", checked)
-    window = enter(java_script_enabled=False)
+    window = new_client(java_script_enabled=False)
     page = window.page
     seen = phones.ids(nora.email)
     window.open("/logg-inn")
@@ -227,9 +229,9 @@ def test_user_without_a_mobile_enrols_one_through_a_mailed_link(
 
 
 def test_a_new_number_and_password_without_scripts(
-    enter: Enter, nora: Account, phones: Phones
+    new_client: NewWindow, nora: Account, phones: Phones
 ) -> None:
-    window = enter(java_script_enabled=False)
+    window = new_client(java_script_enabled=False)
     page = window.page
     window.log_in(nora.email, nora.mobile)
     window.open(f"{SECURITY}/mobil")
@@ -261,9 +263,9 @@ def test_a_new_number_and_password_without_scripts(
 
 
 def test_stale_login_goes_through_step_up_and_returns(
-    enter: Enter, nora: Account, phones: Phones
+    new_client: NewWindow, nora: Account, phones: Phones
 ) -> None:
-    window = enter(java_script_enabled=False)
+    window = new_client(java_script_enabled=False)
     page = window.page
     window.log_in(nora.email, nora.mobile)
     window.open(f"{SECURITY}/bekreft?til={SECURITY}/koder")
@@ -279,9 +281,9 @@ def test_stale_login_goes_through_step_up_and_returns(
 
 
 def test_pages_fit_and_pass_axe_in_three_languages_on_a_narrow_screen(
-    enter: Enter, nora: Account
+    new_client: NewWindow, nora: Account
 ) -> None:
-    window = enter(viewport={"width": 320, "height": 640})
+    window = new_client(viewport={"width": 320, "height": 640})
     page = window.page
     window.log_in(nora.email, nora.mobile)
     pages = ("", "/app", "/passnokler", "/koder", "/mobil", "/passord", "/hendelser", "/bekreft")

@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import expect
 
 from services.chassis import clock
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
@@ -23,14 +23,16 @@ pytestmark = pytest.mark.proof
 PROGRAMME = "08:00; Velkommen; Geir Godkjenner\n08:30; Portalen i teori og praksis"
 
 
-def test_a_seminar_from_its_invitation_to_its_last_answer(enter: Enter, phones: Phones) -> None:
+def test_a_seminar_from_its_invitation_to_its_last_answer(
+    new_client: NewWindow, phones: Phones
+) -> None:
     title = f"Fagdag {seeded.word(6)}"
-    editor = enter("operator", viewport=SIZES[1])
+    editor = new_client("operator", viewport=SIZES[1])
     editor.log_in(*STAFF["editor"])
     slug = plan(editor, title)
     invite(editor, phones, title)
 
-    plumber, contractor = enter(viewport=SIZES[0]), enter(viewport=SIZES[1])
+    plumber, contractor = new_client(viewport=SIZES[0]), new_client(viewport=SIZES[1])
     plumber.log_in(*FIRM_ADMIN)
     plumber.open("/fagdager")
     look(plumber.page, "seminars")
@@ -52,7 +54,7 @@ def test_a_seminar_from_its_invitation_to_its_last_answer(enter: Enter, phones: 
     contractor.page.reload()
     expect(contractor.page.locator("main")).to_contain_text("påmeldt med 4 personer")
 
-    count_at_the_door(enter("operator", viewport=SIZES[0]), slug)
+    count_attendance(new_client("operator", viewport=SIZES[0]), slug)
     set_day(editor, slug, clock.today() - timedelta(days=1))
     editor.page.get_by_label("Noen ord til dem som kom").fill("Takk for en fin dag.")
     look(editor.page, "seminar-held")
@@ -63,10 +65,10 @@ def test_a_seminar_from_its_invitation_to_its_last_answer(enter: Enter, phones: 
     look(plumber.page, "seminar-feedback")
     plumber.press("Send")
     answer(editor, "De bestilles i portalen.")
-    stranger = enter(viewport=SIZES[0])
-    stranger.open(f"/fagdager/{slug}")
-    stranger.page.get_by_text("Hva med vannmålere?").click()
-    expect(stranger.page.get_by_text("De bestilles i portalen.")).to_be_visible()
+    outsider = new_client(viewport=SIZES[0])
+    outsider.open(f"/fagdager/{slug}")
+    outsider.page.get_by_text("Hva med vannmålere?").click()
+    expect(outsider.page.get_by_text("De bestilles i portalen.")).to_be_visible()
 
 
 def invite(editor: Window, phones: Phones, title: str) -> None:
@@ -89,7 +91,7 @@ def sign_up(firm: Window, headcount: int, question: str = "") -> None:
     firm.press("Meld på")
 
 
-def count_at_the_door(phone: Window, slug: str) -> None:
+def count_attendance(phone: Window, slug: str) -> None:
     """Record with one click that a firm attended with its registered headcount."""
     phone.log_in(*STAFF["editor"])
     phone.open(f"/fagdager/{slug}/oppmote")
@@ -98,11 +100,11 @@ def count_at_the_door(phone: Window, slug: str) -> None:
     look(phone.page, "seminar-attendance")
 
 
-def answer(editor: Window, words: str) -> None:
+def answer(editor: Window, text: str) -> None:
     """Publish an answer to the question asked at sign-up."""
     editor.press("Innspill")
     editor.page.get_by_role("link", name="Svar Fjordby Rør AS").first.click()
-    editor.page.get_by_role("textbox", name="Svar").fill(words)
+    editor.page.get_by_role("textbox", name="Svar").fill(text)
     editor.page.get_by_label("Vis spørsmålet og svaret").check()
     editor.press("Send svaret")
     look(editor.page, "seminar-remarks")

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
@@ -36,9 +36,9 @@ def photos(inputs: dict[str, Path], tmp_path: Path) -> dict[str, Path]:
 
 
 @pytest.fixture
-def asked(bed: Description) -> str:
+def asked(testbed: Description) -> str:
     """Return the id of a case with a one-item deficiency letter."""
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         case_id = str(sent_in(firm, "RORM")["case_id"])
@@ -49,10 +49,10 @@ def asked(bed: Description) -> str:
 
 
 def test_removed_photo_is_never_shown_and_the_right_one_is_sent_once(
-    enter: Enter, photos: dict[str, Path], asked: str
+    new_client: NewWindow, photos: dict[str, Path], asked: str
 ) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
-    caseworker = enter("operator")
+    firm = new_client(viewport={"width": 390, "height": 844})
+    caseworker = new_client("operator")
     firm.log_in(*FIRM_ADMIN)
     caseworker.log_in(*STAFF["caseworker"])
     firm.open(f"/saker/{asked}")
@@ -77,9 +77,9 @@ def test_removed_photo_is_never_shown_and_the_right_one_is_sent_once(
 
 
 def test_message_with_a_rejected_file_is_sent_only_on_retry(
-    enter: Enter, photos: dict[str, Path], asked: str, tmp_path: Path
+    new_client: NewWindow, photos: dict[str, Path], asked: str, tmp_path: Path
 ) -> None:
-    firm, caseworker = enter(), enter("operator")
+    firm, caseworker = new_client(), new_client("operator")
     firm.log_in(*FIRM_ADMIN)
     caseworker.log_in(*STAFF["caseworker"])
     program = tmp_path / "program.exe"
@@ -97,9 +97,9 @@ def test_message_with_a_rejected_file_is_sent_only_on_retry(
 
 
 def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
-    enter: Enter, tmp_path: Path
+    new_client: NewWindow, tmp_path: Path
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
     firm.open(f"/saker/{case_id}/skjema/attachments")
@@ -122,8 +122,10 @@ def test_draft_names_its_rejected_file_and_deletion_needs_confirming(
     expect(firm.page.locator(f'a[href="/saker/{case_id}"]')).to_have_count(0)
 
 
-def test_a_verdict_that_precedes_the_upload_response_is_shown(enter: Enter, tmp_path: Path) -> None:
-    firm = enter()
+def test_a_verdict_that_precedes_the_upload_response_is_shown(
+    new_client: NewWindow, tmp_path: Path
+) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id, page, held = notice.begin(firm), firm.page, []
     page.route("**/api/v1/events*", lambda route: route.abort())  # no later event refreshes the row

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -19,16 +19,16 @@ pytestmark = pytest.mark.proof
 
 
 def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         case_id = sent_in(firm, "RORM")["case_id"]
         caseworker.act(case_id, "assign")
-        asked = [{"code": "clarify", "text": text} for text in ("Hvor dypt?", "Hvem graver?")]
-        caseworker.act(case_id, "request_information", missing=asked)
-    desk = enter("operator", viewport=SIZES[1])
+        requested = [{"code": "clarify", "text": text} for text in ("Hvor dypt?", "Hvem graver?")]
+        caseworker.act(case_id, "request_information", missing=requested)
+    desk = new_client("operator", viewport=SIZES[1])
     desk.log_in(*STAFF["caseworker"])
     desk.open(f"/saker/{case_id}")
     expect(desk.page.locator("main")).to_contain_text("Kontakt i foretaket")
@@ -51,7 +51,7 @@ def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
     look(desk.page, "frafall")
     waiving.locator("[type=submit]").click()
     expect(desk.page.locator("#mangler")).to_contain_text("Frafalt")
-    phone = enter(viewport=SIZES[0])
+    phone = new_client(viewport=SIZES[0])
     phone.log_in(*FIRM_ADMIN)
     phone.open(f"/saker/{case_id}")
     expect(phone.page.locator("#mangler .item").first).to_contain_text("Frafalt")

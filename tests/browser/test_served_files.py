@@ -111,10 +111,12 @@ def visited(browser: Browser, address: str, paths: list[str]) -> None:
 
 
 def test_html_svg_and_scripted_pdf_run_nothing(browser: Browser, tmp_path: Path) -> None:
-    with served(tmp_path) as (address, asked):
+    with served(tmp_path) as (address, requested):
         visited(browser, address, ["/free/side.html", "/around/free/tegning.svg"])
-        assert [path for path in asked if path.startswith("/ran")], "they would, if they were let"
-        asked.clear()
+        assert [path for path in requested if path.startswith("/ran")], (
+            "they would, if they were let"
+        )
+        requested.clear()
         ways = [
             f"{around}/{way}/{name}"
             for around in ("", "/around")
@@ -122,5 +124,5 @@ def test_html_svg_and_scripted_pdf_run_nothing(browser: Browser, tmp_path: Path)
             for name in FILES
         ]
         visited(browser, address, ways)
-        assert set(ways) <= set(asked)
-        assert [path for path in asked if path.startswith("/ran")] == []
+        assert set(ways) <= set(requested)
+        assert [path for path in requested if path.startswith("/ran")] == []

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from services.chassis import clock
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN
 
 pytestmark = pytest.mark.proof
@@ -28,8 +28,10 @@ def _saved(window: Window) -> None:
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_colleagues_resolve_conflicting_edits_field_by_field(enter: Enter, scripts: bool) -> None:
-    ada, mons = enter(java_script_enabled=scripts), enter(java_script_enabled=False)
+def test_colleagues_resolve_conflicting_edits_field_by_field(
+    new_client: NewWindow, scripts: bool
+) -> None:
+    ada, mons = new_client(java_script_enabled=scripts), new_client(java_script_enabled=False)
     ada.log_in(*FIRM_ADMIN)
     case_id = notice.begin(ada)
     _at(ada, case_id)
@@ -60,11 +62,11 @@ def test_colleagues_resolve_conflicting_edits_field_by_field(enter: Enter, scrip
     expect(ada.page.locator(FIELD)).to_have_value("Montørens beskrivelse")
 
 
-def test_two_tabs_in_different_steps_do_not_disturb_each_other(enter: Enter) -> None:
-    firm = enter()
+def test_two_tabs_in_different_steps_do_not_disturb_each_other(new_client: NewWindow) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
-    other = Window(firm.page.context.new_page(), firm.url, firm.bed)
+    other = Window(firm.page.context.new_page(), firm.url, firm.testbed)
     _at(firm, case_id, "work")
     _at(other, case_id, "parties")
     firm.page.fill(FIELD, "Fra den ene fanen")
@@ -79,8 +81,8 @@ def test_two_tabs_in_different_steps_do_not_disturb_each_other(enter: Enter) -> 
     expect(firm.page.locator(FIELD)).to_have_value("Fra den ene fanen igjen")
 
 
-def test_a_reload_and_an_ended_session_lose_nothing(enter: Enter) -> None:
-    firm = enter()
+def test_a_reload_and_an_ended_session_lose_nothing(new_client: NewWindow) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
     _at(firm, case_id)
@@ -97,13 +99,13 @@ def test_a_reload_and_an_ended_session_lose_nothing(enter: Enter) -> None:
     _at(firm, case_id)
     expect(firm.page.locator(FIELD)).to_have_value("Skrevet etter at økten tok slutt")
     _saved(firm)
-    elsewhere = Window(firm.page.context.new_page(), firm.url, firm.bed)
+    elsewhere = Window(firm.page.context.new_page(), firm.url, firm.testbed)
     _at(elsewhere, case_id)
     expect(elsewhere.page.locator(FIELD)).to_have_value("Skrevet etter at økten tok slutt")
 
 
-def test_copied_draft_has_the_answers_and_lists_what_was_omitted(enter: Enter) -> None:
-    firm = enter()
+def test_copied_draft_has_the_answers_and_lists_what_was_omitted(new_client: NewWindow) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)
     firm.page.fill("[name=place_description]", "Bak garasjen")

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from services.chassis.i18n import show_date
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import decided, sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -38,12 +38,12 @@ class Trench:
 
 
 def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman(
-    bed: Description, enter: Enter, phones: Phones
+    testbed: Description, new_client: NewWindow, phones: Phones
 ) -> None:
-    trench = approved_trench(bed)
-    mobile = subscribe(enter(viewport=PHONE, java_script_enabled=False), phones)
-    order, day = order_shut_off(enter(viewport=PHONE), trench)
-    zone = enter("operator", viewport=PHONE)
+    trench = approved_trench(testbed)
+    mobile = subscribe(new_client(viewport=PHONE, java_script_enabled=False), phones)
+    order, day = order_shut_off(new_client(viewport=PHONE), trench)
+    zone = new_client("operator", viewport=PHONE)
     zone.log_in(*STAFF["zone"])
 
     seen = phones.ids(mobile)
@@ -56,9 +56,9 @@ def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman
     moved = phones.next_to(mobile, seen, holding="Ny tid for stengingen: Grøftebråtet")["body"]
     assert "fra kl. 14:40" in moved
 
-    duty = enter("operator", viewport={"width": 390, "height": 664})  # less the browser's bars
+    duty = new_client("operator", viewport={"width": 390, "height": 664})  # less the browser's bars
     duty.log_in(*STAFF["duty"])
-    duty.open(f"/hendelser/{leak_beside(bed, trench)}")
+    duty.open(f"/hendelser/{leak_beside(testbed, trench)}")
     call = duty.page.locator("#naermeste").get_by_role("link", name=f"Ring {FOREMAN}")
     look(duty.page, "incident-beside-trench")
     expect(call).to_be_in_viewport(ratio=1)
@@ -74,9 +74,9 @@ def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman
     expect(acknowledge).to_have_count(0)
 
 
-def leak_beside(bed: Description, trench: Trench) -> str:
+def leak_beside(testbed: Description, trench: Trench) -> str:
     """Start the work, report a leak beside it, and return the incident's reference."""
-    with Visitor(bed) as firm, Visitor(bed, address="127.0.44.9") as passer_by:
+    with Visitor(testbed) as firm, Visitor(testbed, address="127.0.44.9") as passer_by:
         firm.log_in(*FIRM_ADMIN)
         firm.act(trench.case_id, "report_start")
         report = {
@@ -86,20 +86,20 @@ def leak_beside(bed: Description, trench: Trench) -> str:
             "reporter": {"name": "Ola Forbi", "phone": "+4790000055"},
         }
         reference = str(passer_by.post("/emergencies", report)["reference"])
-    with Visitor(bed, "operator") as duty:
+    with Visitor(testbed, "operator") as duty:
         duty.log_in(*STAFF["duty"])
-        until(lambda: duty.ask("GET", f"/operator/incidents/{reference}").is_success, what="it")
+        until(lambda: duty.request("GET", f"/operator/incidents/{reference}").is_success, what="it")
     return reference
 
 
-def approved_trench(bed: Description) -> Trench:
+def approved_trench(testbed: Description) -> Trench:
     """Create an approved plumbing notice on the property next to the neighbour's."""
     numbers = {"kommunenr": "4601", "gnr": 301, "bnr": 11}
     site = {**numbers, "address": "Grøftebråtet 1", "lat": Trench.lat, "lon": Trench.lon}
     with (
-        Visitor(bed) as firm,
-        Visitor(bed, "operator") as caseworker,
-        Visitor(bed, "operator") as approver,
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as caseworker,
+        Visitor(testbed, "operator") as approver,
     ):
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.keyboard import press_by_keyboard
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import sent_in
@@ -23,56 +23,56 @@ from tests.support.waiting import until
 
 pytestmark = pytest.mark.proof
 
-MOST_PRESSES = 8
+MAX_PRESSES = 8
 POINTS = ("Eiendom (gnr/bnr)", "Ledningskart", "Målsatt skisse")
 
 
 @pytest.fixture
-def firm(bed: Description) -> Iterator[Visitor]:
-    with Visitor(bed) as visitor:
+def firm(testbed: Description) -> Iterator[Visitor]:
+    with Visitor(testbed) as visitor:
         visitor.log_in(*FIRM_ADMIN)
         yield visitor
 
 
 @pytest.fixture
-def case_id(bed: Description, firm: Visitor) -> str:
+def case_id(testbed: Description, firm: Visitor) -> str:
     """Return the id of a new plumbing notice that the caseworker has taken."""
-    with Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])
         case_id = str(sent_in(firm, "RORM")["case_id"])
         caseworker.act(case_id, "assign")
     return case_id
 
 
-def opened(enter: Enter, case_id: str, **options: Any) -> Window:
-    desk = enter("operator", viewport=SIZES[1], **options)
+def opened(new_client: NewWindow, case_id: str, **options: Any) -> Window:
+    desk = new_client("operator", viewport=SIZES[1], **options)
     desk.log_in(*STAFF["caseworker"])
     desk.open(f"/saker/{case_id}")
     return desk
 
 
-def letter_with(firm: Visitor, case_id: str, words: str) -> str:
+def letter_with(firm: Visitor, case_id: str, label: str) -> str:
     """Return the text of the issued deficiency letter that has these words, or an empty string."""
     for document in firm.get(f"/cases/{case_id}/documents")["items"]:
         if document["letter"] == "deficiency" and document["state"] == "accepted":
             pages = PdfReader(BytesIO(read(firm, document))).pages
             text = " ".join(" ".join(page.extract_text() for page in pages).split())
-            if words in text:
+            if label in text:
                 return text
     return ""
 
 
 def test_three_item_letter_takes_few_presses_by_keyboard_and_can_be_extended(
-    enter: Enter, firm: Visitor, case_id: str, inputs: dict[str, Path]
+    new_client: NewWindow, firm: Visitor, case_id: str, inputs: dict[str, Path]
 ) -> None:
-    desk = opened(enter, case_id)
+    desk = opened(new_client, case_id)
     page, form = desk.page, desk.page.locator("form[action$='/mangelbrev']")
     presses = [
         (page.locator("summary", has_text="Send mangelbrev"), "Enter"),
         *((form.get_by_role("checkbox", name=point), "Space") for point in POINTS),
         (form.get_by_role("button", name="Send mangelbrev"), "Enter"),
     ]
-    assert len(presses) <= MOST_PRESSES
+    assert len(presses) <= MAX_PRESSES
     for control, key in presses[:-1]:
         press_by_keyboard(control, key)
     look(page, "mangelbrev-fra-sjekkliste")
@@ -95,7 +95,7 @@ def test_three_item_letter_takes_few_presses_by_keyboard_and_can_be_extended(
     text = until(lambda: letter_with(firm, case_id, "med punkt 4"), what="the extended letter")
     assert f"Vedlegg {enclosure.name}" in text
     [file_id] = firm.get(f"/cases/{case_id}")["deficiencies"][0]["document_ids"]
-    phone = enter(viewport=SIZES[0])
+    phone = new_client(viewport=SIZES[0])
     phone.log_in(*FIRM_ADMIN)
     phone.open(f"/saker/{case_id}")
     expect(phone.page.locator(f"#mangler [data-document='{file_id}']")).to_contain_text(
@@ -104,9 +104,9 @@ def test_three_item_letter_takes_few_presses_by_keyboard_and_can_be_extended(
 
 
 def test_refusal_needs_a_legal_basis_and_texts_are_picked_without_scripts(
-    enter: Enter, case_id: str
+    new_client: NewWindow, case_id: str
 ) -> None:
-    desk = opened(enter, case_id, java_script_enabled=False)
+    desk = opened(new_client, case_id, java_script_enabled=False)
     page, form = desk.page, desk.page.locator("form[action$='/foresla']")
     page.locator("a.ask-about[href*='mangel=planned_start']").click()
     expect(page.locator("[name='missing.0.target']")).to_have_value("planned_start")

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.test_parties import approved_rival
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import STAFF, NewFirm
@@ -24,16 +24,18 @@ JOB = {
 }
 
 
-def with_forty_cases(bed: Description, firm: NewFirm) -> None:
+def with_forty_cases(testbed: Description, firm: NewFirm) -> None:
     """Give the firm 38 drafts and two submitted cases, one with a question from the caseworker."""
-    with Visitor(bed) as own, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as own, Visitor(testbed, "operator") as caseworker:
         own.log_in(firm.email, firm.mobile)
-        asked = sent_in(own, "RORM", **JOB)["case_id"]
+        requested = sent_in(own, "RORM", **JOB)["case_id"]
         sent_in(own, "RORM", responsible_name="Ada Anboring")
         for _draft in range(38):
             own.post("/cases", {"type": "SAN"})
         caseworker.log_in(*STAFF["caseworker"])
-        caseworker.post(f"/cases/{asked}/messages", {"kind": "question", "text": "Hvilken dag?"})
+        caseworker.post(
+            f"/cases/{requested}/messages", {"kind": "question", "text": "Hvilken dag?"}
+        )
 
 
 def on_first_screen(element: Locator) -> None:
@@ -42,11 +44,11 @@ def on_first_screen(element: Locator) -> None:
 
 
 def test_start_list_and_search_show_their_first_result_without_scrolling(
-    enter: Enter, bed: Description, phones: Phones
+    new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
-    firm = approved_rival(bed, phones)
-    with_forty_cases(bed, firm)
-    phone = enter(viewport={"width": 390, "height": 844})
+    firm = approved_rival(testbed, phones)
+    with_forty_cases(testbed, firm)
+    phone = new_client(viewport={"width": 390, "height": 844})
     phone.log_in(firm.email, firm.mobile)
     page, first = phone.page, phone.page.locator("main a.cover").first
     expect(page.locator("h1")).to_have_text("I dag")

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import FilePayload, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.maps import has_mark, look
 from tests.browser.test_security import AXE
@@ -31,8 +31,10 @@ def file(content: str) -> FilePayload:
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_survey_errors_are_listed_by_line_and_corrected(enter: Enter, scripts: bool) -> None:
-    firm = enter(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
+def test_survey_errors_are_listed_by_line_and_corrected(
+    new_client: NewWindow, scripts: bool
+) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
     page = firm.page
     firm.log_in(*FIRM_ADMIN)
     firm.open("/katalog")
@@ -46,8 +48,8 @@ def test_survey_errors_are_listed_by_line_and_corrected(enter: Enter, scripts: b
     page.set_input_files("[name=file]", file(faulty))
     firm.press("Sjekk filen")
     expect(page.locator("[role=status] h2")).to_have_text("Innmålingen har feil")
-    told = page.locator("main .list li").all_inner_texts()
-    assert [each.split("\n")[-1] for each in told] == ["Linje 3", "Linje 4"]
+    reported = page.locator("main .list li").all_inner_texts()
+    assert [each.split("\n")[-1] for each in reported] == ["Linje 3", "Linje 4"]
     expect(page.locator("main [role=status]")).to_contain_text("regnet om til EUREF89 UTM sone 32")
 
     page.set_input_files("[name=file]", file(kof()))
@@ -57,12 +59,12 @@ def test_survey_errors_are_listed_by_line_and_corrected(enter: Enter, scripts: b
 
 
 def test_survey_in_a_form_shows_its_errors_before_submission(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         case_id = by_api.post("/cases", {"type": "PALEGG", "title": "Separering"})["case_id"]
-    firm = enter(viewport={"width": 390, "height": 844})
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}/skjema/attachments")
     survey = firm.page.locator("[data-kind=INNMALING]")
@@ -74,8 +76,10 @@ def test_survey_in_a_form_shows_its_errors_before_submission(
     expect(firm.page.locator("h1")).to_have_text("Sjekk innmålingsfilen")
 
 
-def test_submitted_survey_is_shown_on_the_case_map(bed: Description, enter: Enter) -> None:
-    with Visitor(bed) as by_api:
+def test_submitted_survey_is_shown_on_the_case_map(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         case_id = draft(by_api)
         (known, *_) = plumbing_notice()["properties"]
@@ -89,7 +93,7 @@ def test_submitted_survey_is_shown_on_the_case_map(bed: Description, enter: Ente
             lambda: by_api.get(f"/documents/{survey}")["journal_number"],
             what="its number",
         )
-    firm = enter(viewport={"width": 390, "height": 844})
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     with firm.page.expect_response(f"**/documents/{survey}/geojson") as drawn:
         firm.open(f"/saker/{case_id}/kart")
@@ -100,8 +104,8 @@ def test_submitted_survey_is_shown_on_the_case_map(bed: Description, enter: Ente
     look(firm.page, "survey")
 
 
-def test_survey_check_result_is_accessible(enter: Enter) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+def test_survey_check_result_is_accessible(new_client: NewWindow) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.page.context.add_init_script(path=AXE)
     firm.log_in(*FIRM_ADMIN)
     firm.open("/sjekk-innmaling")

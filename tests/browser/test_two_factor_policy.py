@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from services.chassis import clock
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 from tests.support.waiting import until
@@ -19,25 +19,25 @@ FORM = "form[action='/oppsett/to-trinn']"
 FIELDS = ("since", "why.nb", "why.nn", "why.en")
 
 
-def fill(page: Page, **said: str) -> None:
+def fill(page: Page, **fields: str) -> None:
     """Fill in the form and submit it."""
-    for name, text in said.items():
+    for name, text in fields.items():
         page.fill(f"{FORM} [name='{name}']", text)
     page.click(f"{FORM} [type=submit]")
 
 
-def reads(page: Page, words: str, *, shown: bool = True) -> None:
+def reads(page: Page, text: str, *, shown: bool = True) -> None:
     """Reload until the text is shown, or gone, since changes propagate asynchronously."""
 
     def looked() -> bool:
         page.reload()
-        return (words in page.locator("main").inner_text()) is shown
+        return (text in page.locator("main").inner_text()) is shown
 
-    until(looked, what=f"{words!r} {'on' if shown else 'gone from'} {page.url}")
+    until(looked, what=f"{text!r} {'on' if shown else 'gone from'} {page.url}")
 
 
-def test_policy_is_announced_and_grants_no_exemption(enter: Enter) -> None:
-    administrator = enter(
+def test_policy_is_announced_and_grants_no_exemption(new_client: NewWindow) -> None:
+    administrator = new_client(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
     administrator.log_in(*STAFF["administrator"])
@@ -47,8 +47,8 @@ def test_policy_is_announced_and_grants_no_exemption(enter: Enter) -> None:
     before = {name: page.input_value(f"{FORM} [name='{name}']") for name in FIELDS}
     ahead = (clock.today() + timedelta(days=400)).isoformat()
     words = f"Vannet er alles {seeded.word(6)}."
-    stranger, visitor = enter(), enter("operator")
-    stranger.open("/logg-inn")
+    outsider, visitor = new_client(), new_client("operator")
+    outsider.open("/logg-inn")
     visitor.open("/logg-inn")
     visitor.page.locator("footer").get_by_text("English", exact=True).click()
     expect(visitor.page.locator("html")).to_have_attribute("lang", "en")
@@ -60,19 +60,19 @@ def test_policy_is_announced_and_grants_no_exemption(enter: Enter) -> None:
     try:
         fill(page, **{"why.nb": words, "why.nn": "", "why.en": f"In English: {words}"})
         expect(page.locator(f"{FORM} [name=since]")).to_have_value(ahead)
-        reads(stranger.page, words)
-        expect(stranger.page.locator(".note")).to_contain_text("logger alle inn i to trinn")
+        reads(outsider.page, words)
+        expect(outsider.page.locator(".note")).to_contain_text("logger alle inn i to trinn")
         reads(visitor.page, f"In English: {words}")
-        stranger.open("/logg-inn/mobil")
-        expect(stranger.page.locator("main")).to_contain_text(words)
-        expect(stranger.page.locator("main")).to_contain_text("logger alle inn i to trinn")
+        outsider.open("/logg-inn/mobil")
+        expect(outsider.page.locator("main")).to_contain_text(words)
+        expect(outsider.page.locator("main")).to_contain_text("logger alle inn i to trinn")
 
-        colleague = enter("operator")
+        colleague = new_client("operator")
         colleague.log_in(*STAFF["caseworker"])  # SMS code still required
         colleague.open("/oppsett")
         expect(colleague.page.locator("main")).to_contain_text("Innføres fra")
         expect(colleague.page.locator("a[href='/oppsett/to-trinn']")).to_have_count(0)
     finally:
         fill(page, **before)
-    stranger.open("/logg-inn")
-    reads(stranger.page, words, shown=False)
+    outsider.open("/logg-inn")
+    reads(outsider.page, words, shown=False)

@@ -12,7 +12,7 @@ from playwright.sync_api import Locator, expect
 from deploy.local.description import Description
 from services.chassis import clock
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.browser.interruptions import lose_answer
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -32,23 +32,23 @@ def begin_handling(caseworker: Visitor, firm: Visitor) -> str:
 
 
 @pytest.fixture
-def case(bed: Description) -> str:
+def case(testbed: Description) -> str:
     """Return the id of an assigned case."""
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         return begin_handling(caseworker, firm)
 
 
-def write_reason(staff: Window, words: str = WORDS) -> Locator:
+def write_reason(staff: Window, text: str = WORDS) -> Locator:
     """Type a reason in the open case's closing form, without submitting it."""
     staff.page.click('details:has(form[action$="/avslutt"]) > summary')
-    staff.page.fill(REASON, words)
+    staff.page.fill(REASON, text)
     return staff.page.locator(REASON)
 
 
-def test_a_reload_keeps_what_staff_and_firm_write(enter: Enter, case: str) -> None:
-    staff, firm = enter("operator"), enter()
+def test_a_reload_keeps_what_staff_and_firm_write(new_client: NewWindow, case: str) -> None:
+    staff, firm = new_client("operator"), new_client()
     staff.log_in(*STAFF["caseworker"])
     firm.log_in(*FIRM_ADMIN)
     for window in (staff, firm):
@@ -66,11 +66,11 @@ def test_a_reload_keeps_what_staff_and_firm_write(enter: Enter, case: str) -> No
 
 @pytest.mark.proof
 def test_tabs_have_separate_text_and_a_new_tab_restores_a_closed_ones(
-    enter: Enter, case: str
+    new_client: NewWindow, case: str
 ) -> None:
-    one = enter("operator")
+    one = new_client("operator")
     one.log_in(*STAFF["caseworker"])
-    other = Window(one.page.context.new_page(), one.url, one.bed)
+    other = Window(one.page.context.new_page(), one.url, one.testbed)
     for window, words in ((one, "Ring kunden."), (other, WORDS)):
         window.open(f"/saker/{case}")
         window.page.fill(MESSAGE, words)
@@ -85,13 +85,13 @@ def test_tabs_have_separate_text_and_a_new_tab_restores_a_closed_ones(
 
 
 def test_message_with_a_lost_response_is_sent_once_with_its_file(
-    enter: Enter, case: str, inputs: dict[str, Path]
+    new_client: NewWindow, case: str, inputs: dict[str, Path]
 ) -> None:
     for portal, who, button in (
         ("contractor", FIRM_ADMIN, "Send melding"),
         ("operator", STAFF["caseworker"], "Send til foretaket"),
     ):
-        window = enter(portal)
+        window = new_client(portal)
         window.log_in_anew(*who)
         window.open(f"/saker/{case}")
         window.page.fill(MESSAGE, f"Se kartet, {portal}.")
@@ -112,9 +112,9 @@ def test_message_with_a_lost_response_is_sent_once_with_its_file(
 
 @pytest.mark.proof
 def test_staff_keep_the_files_of_a_message_that_was_refused(
-    enter: Enter, case: str, inputs: dict[str, Path]
+    new_client: NewWindow, case: str, inputs: dict[str, Path]
 ) -> None:
-    staff = enter("operator")
+    staff = new_client("operator")
     staff.log_in(*STAFF["caseworker"])
     staff.open(f"/saker/{case}")
     staff.page.set_input_files("[name=message_files]", [inputs["situasjonsplan.pdf"]])
@@ -128,8 +128,8 @@ def test_staff_keep_the_files_of_a_message_that_was_refused(
 
 
 @pytest.mark.proof
-def test_text_is_restored_after_the_session_ends(enter: Enter, case: str) -> None:
-    staff = enter("operator")
+def test_text_is_restored_after_the_session_ends(new_client: NewWindow, case: str) -> None:
+    staff = new_client("operator")
     staff.log_in(*STAFF["caseworker"])
     staff.open(f"/saker/{case}")
     write_reason(staff)
@@ -144,13 +144,13 @@ def test_text_is_restored_after_the_session_ends(enter: Enter, case: str) -> Non
 
 @pytest.mark.proof
 def test_colleagues_earlier_change_does_not_discard_typed_text(
-    enter: Enter, case: str, bed: Description
+    new_client: NewWindow, case: str, testbed: Description
 ) -> None:
-    staff = enter("operator")
+    staff = new_client("operator")
     staff.log_in(*STAFF["caseworker"])
     staff.open(f"/saker/{case}")
     write_reason(staff)
-    with Visitor(bed, "operator") as colleague:
+    with Visitor(testbed, "operator") as colleague:
         colleague.log_in(*STAFF["approver"])
         colleague.act(case, "close", reason="Ferdig")
     staff.page.click('form[action$="/avslutt"] [type=submit]')
@@ -162,8 +162,8 @@ def test_colleagues_earlier_change_does_not_discard_typed_text(
 
 
 @pytest.mark.proof
-def test_form_submitted_offline_is_sent_once_on_reconnect(enter: Enter, case: str) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+def test_form_submitted_offline_is_sent_once_on_reconnect(new_client: NewWindow, case: str) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case}")
     firm.unfold("Meldinger")
@@ -180,8 +180,8 @@ def test_form_submitted_offline_is_sent_once_on_reconnect(enter: Enter, case: st
 
 
 @pytest.mark.proof
-def test_form_step_submitted_offline_continues_on_reconnect(enter: Enter) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+def test_form_step_submitted_offline_continues_on_reconnect(new_client: NewWindow) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     case_id = notice.begin(firm)
     firm.open(f"/saker/{case_id}/skjema/work")
@@ -198,17 +198,17 @@ def test_form_step_submitted_offline_continues_on_reconnect(enter: Enter) -> Non
 
 @pytest.mark.proof
 def test_answer_to_a_letter_is_restored_with_its_date_and_files(
-    enter: Enter, bed: Description, case: str, inputs: dict[str, Path]
+    new_client: NewWindow, testbed: Description, case: str, inputs: dict[str, Path]
 ) -> None:
     missing = [
         {"code": "correct_field", "text": "Når begynner dere?", "target": "planned_start"},
         {"code": "missing_document", "text": "Legg ved et kart."},
     ]
-    with Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])
         due_on = (clock.today() + timedelta(days=14)).isoformat()
         caseworker.act(case, "request_information", missing=missing, due_on=due_on)
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case}")
     item = firm.page.locator("#mangler .item")
@@ -227,8 +227,8 @@ def test_answer_to_a_letter_is_restored_with_its_date_and_files(
 
 
 @pytest.mark.proof
-def test_saved_text_is_private_and_cleared_on_logout(enter: Enter, case: str) -> None:
-    shared = enter("operator")
+def test_saved_text_is_private_and_cleared_on_logout(new_client: NewWindow, case: str) -> None:
+    shared = new_client("operator")
     shared.log_in(*STAFF["caseworker"])
     shared.open(f"/saker/{case}")
     shared.page.fill(MESSAGE, WORDS)
@@ -245,8 +245,10 @@ def test_saved_text_is_private_and_cleared_on_logout(enter: Enter, case: str) ->
 
 
 @pytest.mark.proof
-def test_rejected_order_is_restored_in_its_own_form(enter: Enter, approved_case: str) -> None:
-    firm = enter()
+def test_rejected_order_is_restored_in_its_own_form(
+    new_client: NewWindow, approved_case: str
+) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{approved_case}/bestill?type=shut_off")
     firm.page.fill("[name=description]", WORDS)
@@ -260,8 +262,8 @@ def test_rejected_order_is_restored_in_its_own_form(enter: Enter, approved_case:
 
 
 @pytest.mark.proof
-def test_rejected_form_leaves_a_url_that_can_be_reloaded(enter: Enter, case: str) -> None:
-    firm = enter()
+def test_rejected_form_leaves_a_url_that_can_be_reloaded(new_client: NewWindow, case: str) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     draft = notice.begin(firm)
     firm.open(f"/saker/{draft}/oppsummering")
@@ -277,13 +279,13 @@ def test_rejected_form_leaves_a_url_that_can_be_reloaded(enter: Enter, case: str
 
 @pytest.mark.proof
 def test_tab_takes_over_live_updates_from_a_logged_out_tab(
-    enter: Enter, bed: Description, case: str
+    new_client: NewWindow, testbed: Description, case: str
 ) -> None:
-    old = enter()
+    old = new_client()
     old.log_in(*FIRM_ADMIN)
     old.open(f"/saker/{case}")
     expect(old.page.locator("html")).to_have_attribute("data-live", "on")
-    new = Window(old.page.context.new_page(), old.url, old.bed)
+    new = Window(old.page.context.new_page(), old.url, old.testbed)
     new.open(f"/saker/{case}")
     new.log_out()
     expect(old.page.locator("#signed-out")).to_contain_text("Du er logget ut")
@@ -291,7 +293,7 @@ def test_tab_takes_over_live_updates_from_a_logged_out_tab(
     new.log_in(*FIRM_ADMIN)
     new.open(f"/saker/{case}")
     expect(new.page.locator("html")).to_have_attribute("data-live", "on")
-    with Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])
         caseworker.post(f"/cases/{case}/messages", {"text": "Vi ringer i morgen."})
     expect(new.page.locator("#meldinger")).to_contain_text("Vi ringer i morgen.")

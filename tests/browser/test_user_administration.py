@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PASSWORD, Enter, Window
+from tests.browser.conftest import PASSWORD, NewWindow, Window
 from tests.browser.test_people import ensure_whole
 from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
@@ -24,10 +24,10 @@ def made_up() -> tuple[str, str]:
 
 
 def test_a_user_is_invited_joins_without_scripts_and_is_locked(
-    enter: Enter, phones: Phones
+    new_client: NewWindow, phones: Phones
 ) -> None:
     email, mobile = made_up()
-    admin = enter()
+    admin = new_client()
     admin.log_in(*FIRM_ADMIN)
     admin.open("/brukere")
     admin.press("Inviter en bruker")
@@ -39,7 +39,7 @@ def test_a_user_is_invited_joins_without_scripts_and_is_locked(
     admin.press("Send invitasjonen")
     expect(admin.page.locator("#invitasjoner ~ .list")).to_contain_text(email)
 
-    tone = enter(java_script_enabled=False, viewport={"width": 390, "height": 800})
+    tone = new_client(java_script_enabled=False, viewport={"width": 390, "height": 800})
     tone.page.goto(phones.link_to(email, seen))
     ensure_whole(tone.page, "nb")
     tone.page.fill("[name=name]", "Tone Trykk")
@@ -77,9 +77,9 @@ def is_out(person: Window) -> bool:
 
 
 def test_utility_sees_users_staff_and_audit_log_and_previews_an_import(
-    enter: Enter, tmp_path: Path
+    new_client: NewWindow, tmp_path: Path
 ) -> None:
-    staff = enter("operator", viewport={"width": 390, "height": 800})
+    staff = new_client("operator", viewport={"width": 390, "height": 800})
     staff.log_in(*STAFF["administrator"])
     for path in ("/brukere", "/ansatte", "/sporing", "/brukere/import", "/min-side/personvern"):
         staff.open(path)
@@ -99,8 +99,8 @@ def test_utility_sees_users_staff_and_audit_log_and_previews_an_import(
     assert staff.page.locator("button[value=run]").count() == 0
 
 
-def test_erasure_is_guarded_against_mistakes(enter: Enter) -> None:
-    person = enter()
+def test_erasure_is_guarded_against_mistakes(new_client: NewWindow) -> None:
+    person = new_client()
     person.log_in(*FIRM_ADMIN)
     person.open("/min-side/personvern")
     with person.page.expect_download() as download:
@@ -113,12 +113,14 @@ def test_erasure_is_guarded_against_mistakes(enter: Enter) -> None:
     expect(person.page.locator(".summary")).to_contain_text("siste administratoren")
 
 
-def test_user_in_two_firms_switches_firm_without_scripts(enter: Enter, phones: Phones) -> None:
+def test_user_in_two_firms_switches_firm_without_scripts(
+    new_client: NewWindow, phones: Phones
+) -> None:
     email, mobile = made_up()
-    admin, other = enter(), enter()
+    admin, other = new_client(), new_client()
     admin.log_in(*FIRM_ADMIN)
     other.log_in(*OTHER_FIRM)
-    both = enter(java_script_enabled=False)
+    both = new_client(java_script_enabled=False)
     for inviter in (admin, other):
         inviter.open("/brukere")
         inviter.press("Inviter en bruker")
@@ -138,7 +140,7 @@ def test_user_in_two_firms_switches_firm_without_scripts(enter: Enter, phones: P
             both.log_in(email, mobile)
         else:
             both.press("Ta imot invitasjonen")
-    second = enter(java_script_enabled=False)
+    second = new_client(java_script_enabled=False)
     second.log_in_anew(email, mobile)
     expect(second.page.locator("#velg-foretak")).to_be_visible()
     firms = second.page.locator("section:has(#velg-foretak) button")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.test_security import SECURITY, authenticator, violations
 from tests.journeys.accounts import new_account
 
@@ -16,9 +16,9 @@ SIGNED_IN = "body[data-signed-in]"
 
 
 def test_passkey_alone_logs_in_and_the_phone_is_remembered_after_a_restart(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    account, window = new_account(bed), enter()
+    account, window = new_account(testbed), new_client()
     page = window.page
     window.log_in_anew(account.email, account.mobile)
     expect(page.locator("#idle")).to_have_count(1)
@@ -36,7 +36,7 @@ def test_passkey_alone_logs_in_and_the_phone_is_remembered_after_a_restart(
 
     state = page.context.storage_state()
     state["cookies"] = [each for each in state["cookies"] if each["expires"] > 0]
-    restarted = enter(storage_state=state)
+    restarted = new_client(storage_state=state)
     restarted.open(SECURITY)
     expect(restarted.page.locator("main")).to_contain_text("Husket til")
     expect(restarted.page.locator("#idle")).to_have_count(0)
@@ -52,9 +52,9 @@ def test_passkey_alone_logs_in_and_the_phone_is_remembered_after_a_restart(
 
 
 def test_ansattporten_is_linked_after_a_password_login_and_then_logs_in(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    account, window = new_account(bed), enter()
+    account, window = new_account(testbed), new_client()
     page = window.page
 
     def use_ansattporten() -> None:

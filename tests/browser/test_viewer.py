@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -23,9 +23,9 @@ WRITTEN = "Mål mangler ved kummen."
 
 
 @pytest.fixture
-def case_id(bed: Description) -> str:
+def case_id(testbed: Description) -> str:
     """Create a case with a plan, plus a long report and a text document sent in a message."""
-    with Visitor(bed) as firm, Visitor(bed, "operator") as caseworker:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as caseworker:
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])
         case_id = str(sent_in(firm, "RORM")["case_id"])
@@ -58,9 +58,9 @@ def has_loaded(page: Page) -> None:
 
 
 def test_a_caseworker_reads_a_drawing_and_writes_the_deficiency_beside_it(
-    enter: Enter, case_id: str
+    new_client: NewWindow, case_id: str
 ) -> None:
-    caseworker = enter("operator", viewport=SIZES[1])
+    caseworker = new_client("operator", viewport=SIZES[1])
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     page = caseworker.page
@@ -95,8 +95,10 @@ def test_a_caseworker_reads_a_drawing_and_writes_the_deficiency_beside_it(
     assert page.input_value('[name="missing.0.text"]') == WRITTEN
 
 
-def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(enter: Enter, case_id: str) -> None:
-    caseworker = enter("operator", viewport=SIZES[1])
+def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(
+    new_client: NewWindow, case_id: str
+) -> None:
+    caseworker = new_client("operator", viewport=SIZES[1])
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     page = caseworker.page
@@ -116,7 +118,7 @@ def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(enter: Enter, case_id: 
     page.locator("form[action$='/mangelbrev'] [type=submit]:has-text('Send mangelbrev')").click()
     expect(page.locator("#mangler")).to_contain_text(WRITTEN)
 
-    firm = enter(viewport=SIZES[0], java_script_enabled=False)
+    firm = new_client(viewport=SIZES[0], java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}")
     firm.page.locator("#mangler").get_by_role("link", name="Se stedet på tegningen").click()
@@ -126,8 +128,8 @@ def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(enter: Enter, case_id: 
     expect(firm.page.locator(".sheet p")).to_contain_text("Målestokk")
 
 
-def test_lengths_are_measured_against_a_known_length(enter: Enter, case_id: str) -> None:
-    caseworker = enter("operator", viewport=SIZES[1])
+def test_lengths_are_measured_against_a_known_length(new_client: NewWindow, case_id: str) -> None:
+    caseworker = new_client("operator", viewport=SIZES[1])
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     page = caseworker.page
@@ -153,8 +155,10 @@ def test_lengths_are_measured_against_a_known_length(enter: Enter, case_id: str)
     expect(page.locator("[data-lines] text")).to_have_count(3)
 
 
-def test_on_a_phone_without_scripts_each_page_is_a_link(enter: Enter, case_id: str) -> None:
-    firm = enter(viewport=SIZES[0], java_script_enabled=False)
+def test_on_a_phone_without_scripts_each_page_is_a_link(
+    new_client: NewWindow, case_id: str
+) -> None:
+    firm = new_client(viewport=SIZES[0], java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}")
     page = firm.page
@@ -175,8 +179,8 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(enter: Enter, case_id: s
     expect(page.locator(".sheet p")).to_contain_text("Ledningen legges frostfritt")
 
 
-def test_viewer_fits_a_phone_and_lists_show_thumbnails(enter: Enter, case_id: str) -> None:
-    firm = enter(viewport=SIZES[0])
+def test_viewer_fits_a_phone_and_lists_show_thumbnails(new_client: NewWindow, case_id: str) -> None:
+    firm = new_client(viewport=SIZES[0])
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case_id}?dokument=")
     page = firm.page

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.test_internal_documents import put_in
 from tests.journeys.conftest import STAFF
 from tests.support.infected import INFECTED
@@ -17,20 +17,24 @@ pytestmark = [pytest.mark.proof, pytest.mark.own_portal]
 
 
 def test_staff_see_that_a_file_waits_and_what_was_found(
-    bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path], tmp_path: Path
+    testbed: Description,
+    new_client: NewWindow,
+    approved_case: str,
+    inputs: dict[str, Path],
+    tmp_path: Path,
 ) -> None:
     infected = tmp_path / "tegning.pdf"
     infected.write_bytes(INFECTED["a ZIP"])
-    desk = enter("operator", viewport={"width": 390, "height": 844})
+    desk = new_client("operator", viewport={"width": 390, "height": 844})
     desk.log_in(*STAFF["caseworker"])
-    bed.control.stop("clamav")
+    testbed.control.stop("clamav")
     try:
         put_in(desk, approved_case, "U", "Kart over ledninger", inputs["situasjonsplan.pdf"])
         put_in(desk, approved_case, "X", "Tegning på e-post", infected)
         documents = desk.page.locator("#dokumenter")
         expect(documents.locator("li", has_text="Venter på kontroll")).to_have_count(2)
     finally:
-        bed.control.start("clamav")
+        testbed.control.start("clamav")
 
     map_row = documents.locator("li", has_text="Kart over ledninger")
     expect(map_row.locator("a[download]")).to_be_visible()

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, canvas, has_mark, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
@@ -55,10 +55,10 @@ LOUDNESS = """() => {
 }"""
 
 
-def burst(bed: Description, where: str, address: str) -> str:
+def burst(testbed: Description, where: str, address: str) -> str:
     """Report a burst main with a live cable in the water; return the reference."""
-    with Visitor(bed, address=address) as passer_by:
-        told = passer_by.post(
+    with Visitor(testbed, address=address) as passer_by:
+        reported = passer_by.post(
             "/emergencies",
             {
                 "place": {"address": where, "lat": 60.39292, "lon": 5.3221},
@@ -68,18 +68,18 @@ def burst(bed: Description, where: str, address: str) -> str:
                 "reporter": {"name": "Kari Forbi", "phone": "+4790000077"},
             },
         )
-    return str(told["reference"])
+    return str(reported["reference"])
 
 
 def test_incident_is_handled_from_the_sms_to_the_handover_note(
-    enter: Enter, bed: Description, phones: Phones
+    new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
     where, seen = f"Nattveien {seeded.word(6)}", phones.ids(ON_CALL)
-    reference = burst(bed, where, "127.0.47.1")
+    reference = burst(testbed, where, "127.0.47.1")
     text = str(phones.next_to(ON_CALL, seen, holding=f"/hendelser/{reference}")["body"])
     link = next(word for word in text.split() if word.endswith(reference))
 
-    duty = enter("operator", **PHONE)
+    duty = new_client("operator", **PHONE)
     page = duty.page
     page.goto(link)
     duty.log_in_here(*STAFF["duty"])
@@ -118,9 +118,11 @@ def test_incident_is_handled_from_the_sms_to_the_handover_note(
 
 
 @pytest.mark.proof
-def test_steps_recorded_offline_arrive_in_order(enter: Enter, bed: Description) -> None:
-    reference = burst(bed, f"Grøfteveien {seeded.word(6)}", "127.0.47.2")
-    duty = enter("operator", **PHONE)
+def test_steps_recorded_offline_arrive_in_order(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    reference = burst(testbed, f"Grøfteveien {seeded.word(6)}", "127.0.47.2")
+    duty = new_client("operator", **PHONE)
     duty.log_in(*STAFF["duty"])
     page = duty.page
     until(lambda: page.goto(f"{duty.url}/hendelser/{reference}").ok, what="the incident")
@@ -128,7 +130,7 @@ def test_steps_recorded_offline_arrive_in_order(enter: Enter, bed: Description) 
     expect(page.locator("#hendelse")).to_contain_text("Du har hendelsen")
     duty.press("Andre steg")
     unfolded = page.query_selector("#hendelse")
-    with Visitor(bed, "operator") as colleague:
+    with Visitor(testbed, "operator") as colleague:
         colleague.log_in(*STAFF["duty"])
         colleague.post(f"/operator/incidents/{reference}/log", {"text": "Naboen har ringt"})
     until(lambda: page.evaluate("part => !part.isConnected", unfolded), what="a refresh")
@@ -150,10 +152,10 @@ def test_steps_recorded_offline_arrive_in_order(enter: Enter, bed: Description) 
 
 @pytest.mark.proof
 def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
     caller = seeded.mobile()
-    with httpx.Client(base_url=bed.sandbox_url, timeout=20) as outside:
+    with httpx.Client(base_url=testbed.sandbox_url, timeout=20) as outside:
 
         def is_recorded() -> bool:
             """Hang up each forwarded call, and then the caller's after the voicemail tone."""
@@ -166,14 +168,14 @@ def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
 
         own = outside.post("/api/ring", json={"from": caller}).json()["id"]
         until(is_recorded, what="the recording")
-    with Visitor(bed, "operator") as staff:
+    with Visitor(testbed, "operator") as staff:
         staff.log_in(*STAFF["duty"])
         open_ones = partial(staff.get, "/operator/incidents", params={"open_only": True})
         [incident] = until(
             lambda: [i for i in open_ones()["items"] if i["reporter_phone"] == caller]
         )
         staff.post(f"/operator/incidents/{incident['reference']}/actions/ack")
-    duty = enter("operator", **PHONE)
+    duty = new_client("operator", **PHONE)
     duty.log_in(*STAFF["duty"])
     with duty.page.expect_response(lambda answer: answer.url.endswith("del=logg")):
         duty.open(f"/hendelser/{incident['reference']}")
@@ -200,9 +202,9 @@ def is_stale_in_a_while(board: Page) -> bool:
 @pytest.mark.proof
 @pytest.mark.parametrize("size", [0, 1])
 def test_board_sorts_by_severity_and_shows_its_age_when_offline(
-    enter: Enter, bed: Description, size: int
+    new_client: NewWindow, testbed: Description, size: int
 ) -> None:
-    window = enter("operator", viewport=SIZES[size])
+    window = new_client("operator", viewport=SIZES[size])
     window.log_in(*STAFF["duty"])
     page = window.page
     page.clock.install()
@@ -213,7 +215,7 @@ def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     page.keyboard.press("a")
     expect(page.get_by_role("button", name="Lyden er på")).to_be_visible()
     where = f"Tavleveien {seeded.word(6)}"
-    burst(bed, where, f"127.0.48.{size + 1}")
+    burst(testbed, where, f"127.0.48.{size + 1}")
     first = page.locator("#tavle li").first
     expect(first).to_contain_text(where)
     expect(first).to_contain_text("Ingen har tatt hendelsen ennå")
@@ -229,12 +231,14 @@ def test_board_sorts_by_severity_and_shows_its_age_when_offline(
 
 
 @pytest.mark.proof
-def test_board_retains_its_content_after_the_session_ends(enter: Enter, bed: Description) -> None:
-    window = enter("operator", viewport=SIZES[1])
+def test_board_retains_its_content_after_the_session_ends(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    window = new_client("operator", viewport=SIZES[1])
     window.log_in(*STAFF["duty"])
     page = window.page
     where = f"Tavleveien {seeded.word(6)}"
-    burst(bed, where, "127.0.48.3")
+    burst(testbed, where, "127.0.48.3")
     page.clock.install()
     window.open("/tavle")
     expect(page.locator("#tavle")).to_contain_text(where)
@@ -247,13 +251,13 @@ def test_board_retains_its_content_after_the_session_ends(enter: Enter, bed: Des
 
 @pytest.mark.proof
 def test_board_alarm_repeats_until_the_incident_is_acknowledged(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    window = enter("operator", viewport=SIZES[1])
+    window = new_client("operator", viewport=SIZES[1])
     window.log_in(*STAFF["duty"])
     page = window.page
     page.add_init_script(EAR)
-    reference = burst(bed, f"Tavleveien {seeded.word(6)}", "127.0.48.4")
+    reference = burst(testbed, f"Tavleveien {seeded.word(6)}", "127.0.48.4")
     page.clock.install()
     window.open("/tavle")
     page.get_by_role("button", name="Slå på lyd").click()
@@ -265,7 +269,7 @@ def test_board_alarm_repeats_until_the_incident_is_acknowledged(
 
     until(lambda: tones_in_half_a_minute() and page.evaluate(LOUDNESS) > 0.1, what="the alarm")
     assert all(tones_in_half_a_minute() for _ in range(3))
-    with Visitor(bed, "operator") as duty:
+    with Visitor(testbed, "operator") as duty:
         duty.log_in(*STAFF["duty"])
         for each in duty.get("/operator/incidents", params={"open_only": True})["items"]:
             if each["state"] == "reported":
@@ -283,9 +287,9 @@ def shows_in_a_while(board: Page, where: str) -> bool:
 
 @pytest.mark.proof
 def test_screen_without_a_login_shows_the_board_until_revoked(
-    enter: Enter, bed: Description
+    new_client: NewWindow, testbed: Description
 ) -> None:
-    desk = enter("operator", viewport=SIZES[1])
+    desk = new_client("operator", viewport=SIZES[1])
     desk.log_in(*STAFF["duty"])
     desk.open("/skjermer")
     name = f"Vaktrommet {seeded.word(6)}"
@@ -293,12 +297,12 @@ def test_screen_without_a_login_shows_the_board_until_revoked(
     desk.press("Lag adresse til en skjerm")
     address = desk.page.get_by_label("Adressen til tavlen").input_value()
     look(desk.page, "skjermer")
-    wall = enter("operator", viewport=SIZES[1]).page
+    wall = new_client("operator", viewport=SIZES[1]).page
     wall.clock.install()
     wall.goto(address)
     for _ in range(2):
         where = f"Veggveien {seeded.word(6)}"
-        burst(bed, where, "127.0.48.5")
+        burst(testbed, where, "127.0.48.5")
         until(partial(shows_in_a_while, wall, where), what=f"{where} on the wall")
     expect(wall.locator(".board a")).to_have_count(0)
     expect(wall.locator("#tavle")).to_contain_text("Vakt nå")

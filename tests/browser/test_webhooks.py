@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from deploy.local.description import Description
 from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -34,9 +34,9 @@ def receiver() -> Iterator[Receiver]:
 
 
 def test_firm_sets_up_a_webhook_and_receives_a_change(
-    bed: Description, enter: Enter, receiver: Receiver
+    testbed: Description, new_client: NewWindow, receiver: Receiver
 ) -> None:
-    window = enter(viewport=PHONE)
+    window = new_client(viewport=PHONE)
     page = window.page
     window.log_in(*FIRM_ADMIN)
     window.open("/foretaket")
@@ -51,14 +51,14 @@ def test_firm_sets_up_a_webhook_and_receives_a_change(
     page.get_by_role("link", name="Gå til webhooken").click()
     window.press("Send en test")
     until(lambda: receiver.received, what="the test message")
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         case_id = firm.post("/cases", {"type": "VMAL"})["case_id"]
         until(
             lambda: receiver.received[-1].payload["data"].get("case_id") == case_id,
             what="the change",
         )
-        firm.did("DELETE", f"/cases/{case_id}/form")
+        firm.request_json("DELETE", f"/cases/{case_id}/form")
     assert receiver.received[0].verify(secret)["type"] == "webhook.test"
     assert "case.created" in [each.verify(secret)["type"] for each in receiver.received]
 
@@ -73,9 +73,9 @@ def test_firm_sets_up_a_webhook_and_receives_a_change(
 
 
 def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    window = enter("operator", viewport=PHONE)
+    window = new_client("operator", viewport=PHONE)
     page = window.page
     window.log_in(*STAFF["administrator"])
     window.open("/api-nokler")
@@ -86,7 +86,7 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
     key = {"Authorization": f"Bearer {page.get_by_label('Nøkkelen', exact=True).input_value()}"}
     look(page, "utility-keys-390")
     kind = next(kind for kind in map(CaseType, read_types()) if kind.definition.code == "VMAL")
-    with Visitor(bed) as firm, Visitor(bed, "operator") as system:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as system:
         firm.log_in(*FIRM_ADMIN)
         cursor = system.get("/feed?limit=1", headers=key)["latest"]
         case_id, _ = send_in(firm, complete(kind))
@@ -98,7 +98,7 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
         system.get("/orders", headers=key)
         document = _until_listed(system, f"{case}/documents", key)[0]["document_id"]
         content = f"/documents/{document}/content"
-        until(lambda: system.ask("GET", content, headers=key).is_success, what="the PDF")
+        until(lambda: system.request("GET", content, headers=key).is_success, what="the PDF")
         assert system.refused("GET", f"{case}/messages", headers=key) == (403, "ScopeMissing")
         paused = {"name": "GIS", "url": "https://gis.example/", "paused": True}
         webhook_id = system.post("/webhooks", paused, headers=key)["webhook_id"]
@@ -106,15 +106,17 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
         expect(page.get_by_role("link", name="Ledningsregister").first).to_be_visible()
         window.open(f"/webhooks/{webhook_id}")
         look(page, "utility-webhook-390")
-        system.did("DELETE", f"/webhooks/{webhook_id}", headers=key)
+        system.request_json("DELETE", f"/webhooks/{webhook_id}", headers=key)
         window.open("/api-nokler")
         page.get_by_role("button", name="Fjern Ledningsregister").first.click()
-        until(lambda: system.ask("GET", "/cases", headers=key).status_code == 401, what="its end")
+        until(
+            lambda: system.request("GET", "/cases", headers=key).status_code == 401, what="its end"
+        )
 
 
 def _until_listed(system: Visitor, path: str, key: dict[str, str]) -> Any:
     def items() -> Any:
-        answer = system.ask("GET", path, headers=key)
+        answer = system.request("GET", path, headers=key)
         return answer.status_code == 200 and answer.json()["items"]
 
     return until(items, what=path)

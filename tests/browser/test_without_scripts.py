@@ -7,12 +7,12 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import FIRM_ADMIN
 
 
-def test_notice_is_submitted_with_its_files(enter: Enter, inputs: dict[str, Path]) -> None:
-    firm = enter(java_script_enabled=False)
+def test_notice_is_submitted_with_its_files(new_client: NewWindow, inputs: dict[str, Path]) -> None:
+    firm = new_client(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     notice.begin(firm)
@@ -37,8 +37,8 @@ def test_notice_is_submitted_with_its_files(enter: Enter, inputs: dict[str, Path
     expect(page.locator(".receipt .big")).to_contain_text("VA-")
 
 
-def test_step_lists_missing_fields_and_retains_the_input(enter: Enter) -> None:
-    firm = enter(java_script_enabled=False)
+def test_step_lists_missing_fields_and_retains_the_input(new_client: NewWindow) -> None:
+    firm = new_client(java_script_enabled=False)
     firm.log_in(*FIRM_ADMIN)
     notice.begin(firm)
     notice.fill_property(firm.page)
@@ -49,8 +49,8 @@ def test_step_lists_missing_fields_and_retains_the_input(enter: Enter) -> None:
     expect(firm.page.locator('[name="properties.0.address"]')).to_have_value("Eksempelveien 14")
 
 
-def test_emergency_is_reported_without_a_login(enter: Enter) -> None:
-    visitor = enter(java_script_enabled=False)
+def test_emergency_is_reported_without_a_login(new_client: NewWindow) -> None:
+    visitor = new_client(java_script_enabled=False)
     visitor.open("/akutt")
     page = visitor.page
     expect(page.locator("a.call").first).to_have_attribute("href", "tel:+4712345678")
@@ -64,8 +64,8 @@ def test_emergency_is_reported_without_a_login(enter: Enter) -> None:
     expect(page.locator("main a.call")).to_have_attribute("href", "tel:+4712345678")
 
 
-def test_only_an_outdated_browser_shows_a_warning(enter: Enter) -> None:
-    new, old = enter(), enter()
+def test_only_an_outdated_browser_shows_a_warning(new_client: NewWindow) -> None:
+    new, old = new_client(), new_client()
     old.page.add_init_script("CSS.supports = () => false")
     for window, shown in ((new, False), (old, True)):
         window.open("/hjelp")

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import FilePayload, expect
 
 from tests.browser import notice
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
 
@@ -20,8 +20,8 @@ IS_COVERED = """() => {
 }"""
 
 
-def test_main_button_is_on_screen_and_covers_no_focused_field(enter: Enter) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+def test_main_button_is_on_screen_and_covers_no_focused_field(new_client: NewWindow) -> None:
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     firm.open(f"/saker/{notice.begin(firm)}/skjema/work")
@@ -40,9 +40,9 @@ def test_main_button_is_on_screen_and_covers_no_focused_field(enter: Enter) -> N
 
 
 def test_many_files_are_sorted_and_those_left_out_are_named(
-    enter: Enter, inputs: dict[str, Path]
+    new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
-    firm = enter(viewport={"width": 390, "height": 844})
+    firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
     page = firm.page
     case_id = notice.begin(firm)

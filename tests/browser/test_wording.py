@@ -5,15 +5,15 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 
 pytestmark = pytest.mark.proof
 
 
-def test_administrator_rewords_an_sms_and_restores_the_default(enter: Enter) -> None:
-    staff = enter("operator", viewport=SIZES[1])
+def test_administrator_rewords_an_sms_and_restores_the_default(new_client: NewWindow) -> None:
+    staff = new_client("operator", viewport=SIZES[1])
     staff.log_in(*STAFF["administrator"])
     staff.open("/meldinger/lapse_warning")
     page = staff.page
@@ -35,8 +35,8 @@ def test_administrator_rewords_an_sms_and_restores_the_default(enter: Enter) -> 
     expect(sms).to_have_value(default)
 
 
-def test_a_letter_is_previewed_without_javascript(enter: Enter) -> None:
-    staff = enter("operator", viewport=SIZES[0], java_script_enabled=False)
+def test_a_letter_is_previewed_without_javascript(new_client: NewWindow) -> None:
+    staff = new_client("operator", viewport=SIZES[0], java_script_enabled=False)
     staff.log_in(*STAFF["administrator"])
     staff.open("/ordlyd/letters/decision/nb")
     page = staff.page

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import BrowserContext, Page, Playwright, Route, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import ARGUMENTS, CHROMIUM, Enter, Window
+from tests.browser.conftest import ARGUMENTS, CHROMIUM, NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
@@ -35,9 +35,9 @@ LOCATED_LATER = """Geolocation.prototype.getCurrentPosition = (done) => {
 
 
 def test_a_plumber_orders_documents_and_is_done(
-    enter: Enter, approved_case: str, inputs: dict[str, Path]
+    new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
-    firm = enter(viewport=PHONE)
+    firm = new_client(viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{approved_case}")
     firm.press("Bestill arbeid")
@@ -53,7 +53,7 @@ def test_a_plumber_orders_documents_and_is_done(
     order_first_free(firm.page)
     expect(firm.page.get_by_role("heading", level=1)).to_contain_text("Stenge vann")
     expect(firm.page.locator("main")).not_to_contain_text("Vannet settes ikke på av seg selv")
-    zone = enter("operator", viewport=PHONE)
+    zone = new_client("operator", viewport=PHONE)
     zone.log_in(*STAFF["zone"])
     zone.open("/bestillinger")
     waiting = zone.page.locator("section[aria-labelledby=venter] a")
@@ -77,7 +77,7 @@ def test_a_plumber_orders_documents_and_is_done(
     deliver_all(firm, inputs)
     firm.press("Send dokumentasjonen til kontroll")
 
-    caseworker = enter("operator")
+    caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open_compared(approved_case)
     caseworker.finish("Godkjenn dokumentasjonen")
@@ -88,9 +88,9 @@ def test_a_plumber_orders_documents_and_is_done(
 
 @pytest.mark.proof
 def test_returned_documentation_has_a_reason_and_is_resubmitted(
-    bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
+    testbed: Description, new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         by_api.act(approved_case, "report_start")
         for item in by_api.act(approved_case, "deliver_completion")["checklist"]["items"]:
@@ -99,7 +99,7 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
                     f"/cases/{approved_case}/checklist/{item['item']}", {"text": "På papir"}
                 )
         by_api.act(approved_case, "deliver_final_documentation")
-    caseworker = enter("operator", viewport=PHONE)
+    caseworker = new_client("operator", viewport=PHONE)
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{approved_case}")
     plan = caseworker.page.locator("#del-as_built_plan")
@@ -114,7 +114,7 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
     caseworker.press("Send dokumentasjonen tilbake")
     caseworker.page.locator("details[open] [type=submit]").last.click()
 
-    firm = enter(viewport=PHONE)
+    firm = new_client(viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{approved_case}")
     firm.press("Lever dokumentasjon")
@@ -127,13 +127,13 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
 
 @pytest.mark.proof
 def test_file_chosen_before_the_scripts_load_is_uploaded(
-    bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
+    testbed: Description, new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
     """On a slow connection, the user can act before the page's scripts have loaded."""
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         by_api.act(approved_case, "report_start")
-    firm = enter(viewport=PHONE)
+    firm = new_client(viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
     slow: list[Route] = []
 
@@ -156,9 +156,9 @@ def test_file_chosen_before_the_scripts_load_is_uploaded(
 
 @pytest.mark.proof
 def test_deleted_photo_is_not_delivered_when_its_position_arrives(
-    bed: Description, enter: Enter, approved_case: str, inputs: dict[str, Path]
+    testbed: Description, new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
-    firm = enter(viewport=PHONE)
+    firm = new_client(viewport=PHONE)
     firm.log_in(*FIRM_ADMIN)
     firm.page.add_init_script(LOCATED_LATER)
     firm.open(f"/saker/{approved_case}/dokumentasjon")
@@ -174,7 +174,7 @@ def test_deleted_photo_is_not_delivered_when_its_position_arrives(
     box.locator("input[type=file]").first.set_input_files(inputs[PHOTO])
     expect(firm.page.locator("#del-trench_photos")).to_contain_text("Levert")
     expect(firm.page.locator("#photos")).to_be_hidden()
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         photos = by_api.get(f"/cases/{approved_case}/checklist")["items"][0]
         assert len(photos["document_ids"]) == 1
@@ -238,13 +238,13 @@ def kill(folder: Path) -> None:
 
 @pytest.mark.proof
 def test_offline_photos_arrive_once_after_the_browser_is_killed(
-    bed: Description,
+    testbed: Description,
     playwright: Playwright,
     approved_case: str,
     inputs: dict[str, Path],
     tmp_path: Path,
 ) -> None:
-    firm = Window(started(playwright, tmp_path).new_page(), bed.base_url, bed)
+    firm = Window(started(playwright, tmp_path).new_page(), testbed.base_url, testbed)
     firm.log_in(*FIRM_ADMIN)
     path = f"/saker/{approved_case}/dokumentasjon"
     firm.open(path)
@@ -265,7 +265,7 @@ def test_offline_photos_arrive_once_after_the_browser_is_killed(
     expect(firm.page.locator("#photos")).to_contain_text("som ikke er levert ennå: 3")
     kill(tmp_path)
 
-    firm = Window(started(playwright, tmp_path).new_page(), bed.base_url, bed)
+    firm = Window(started(playwright, tmp_path).new_page(), testbed.base_url, testbed)
     firm.open("/")
     if not firm.page.locator("body[data-signed-in]").count():
         expect(firm.page.locator("#photos")).to_contain_text("3")
@@ -276,7 +276,7 @@ def test_offline_photos_arrive_once_after_the_browser_is_killed(
     expect(firm.page.locator("#photos")).to_be_hidden()
     firm.page.context.close()
 
-    with Visitor(bed) as by_api:
+    with Visitor(testbed) as by_api:
         by_api.log_in(*FIRM_ADMIN)
         item_now = by_api.get(f"/cases/{approved_case}/checklist")["items"][0]
         assert len(item_now["document_ids"]) == 3

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.browser.conftest import Enter
+from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.browser.test_axe import FOUND, WIDE
 from tests.browser.test_security import AXE
@@ -41,10 +41,10 @@ def check_layout(page: Page) -> None:
 
 
 def test_answers_come_first_and_axe_finds_nothing_in_each_state(
-    bed: Description, enter: Enter
+    testbed: Description, new_client: NewWindow
 ) -> None:
-    case_id = received(bed, "RORM")
-    desk, approver = enter("operator", viewport=WIDE), enter("operator", viewport=WIDE)
+    case_id = received(testbed, "RORM")
+    desk, approver = new_client("operator", viewport=WIDE), new_client("operator", viewport=WIDE)
     for window, role in ((desk, "caseworker"), (approver, "approver")):
         window.page.context.add_init_script(path=AXE)
         window.log_in(*STAFF[role])
@@ -53,7 +53,7 @@ def test_answers_come_first_and_axe_finds_nothing_in_each_state(
         desk.open(f"/saker/{case_id}")
         check_layout(desk.page)
 
-    with Visitor(bed) as firm, Visitor(bed, "operator") as siri:
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as siri:
         firm.log_in(*FIRM_ADMIN)
         siri.log_in(*STAFF["caseworker"])
         check_as_caseworker()
@@ -61,9 +61,9 @@ def test_answers_come_first_and_axe_finds_nothing_in_each_state(
         check_as_caseworker()
         missing = [{"code": "clarify", "text": "Hvor går ledningen?"}]
         due_on = (clock.today() + timedelta(days=21)).isoformat()
-        asked = siri.act(case_id, "request_information", missing=missing, due_on=due_on)
+        requested = siri.act(case_id, "request_information", missing=missing, due_on=due_on)
         check_as_caseworker()
-        [item] = asked["deficiencies"][0]["items"]
+        [item] = requested["deficiencies"][0]["items"]
         firm.act(
             case_id, "supplement", answers=[{"item_id": item["item_id"], "text": "Langs veien"}]
         )
@@ -88,9 +88,11 @@ def test_answers_come_first_and_axe_finds_nothing_in_each_state(
     check_layout(desk.page)
 
 
-def test_new_notice_is_accepted_in_one_press_on_a_phone(bed: Description, enter: Enter) -> None:
-    case_id, _another = received(bed, "VMAL"), received(bed, "VMAL")
-    desk = enter("operator", viewport={"width": 390, "height": 844})
+def test_new_notice_is_accepted_in_one_press_on_a_phone(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    case_id, _another = received(testbed, "VMAL"), received(testbed, "VMAL")
+    desk = new_client("operator", viewport={"width": 390, "height": 844})
     desk.log_in(*STAFF["caseworker"])
     desk.open(f"/saker/{case_id}")
     page = desk.page
@@ -104,10 +106,10 @@ def test_new_notice_is_accepted_in_one_press_on_a_phone(bed: Description, enter:
 
 
 def test_mentioned_colleague_gets_a_mail_and_sees_who_has_the_case_open(
-    bed: Description, enter: Enter, phones: Phones
+    testbed: Description, new_client: NewWindow, phones: Phones
 ) -> None:
-    case_id, address = received(bed, "VMAL"), STAFF["approver"][0]
-    siri, geir = enter("operator"), enter("operator")
+    case_id, address = received(testbed, "VMAL"), STAFF["approver"][0]
+    siri, geir = new_client("operator"), new_client("operator")
     siri.page.context.add_init_script(path=AXE)
     siri.log_in(*STAFF["caseworker"])
     geir.log_in(*STAFF["approver"])

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from deploy.local.description import Description
 from services.chassis.norway.utm import to_utm32
 from tests.browser import notice
-from tests.browser.conftest import Enter, Window
+from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
@@ -39,16 +39,16 @@ def send_in(firm: Window, inputs: dict[str, Path], address: str) -> str:
 
 
 def test_property_is_routed_to_the_zone_that_contains_its_position(
-    enter: Enter, inputs: dict[str, Path]
+    new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
     """The position takes precedence over the cadastral number's zone."""
-    firm = enter()
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
     found = firm.page.request.get(f"{firm.url}/api/v1/addresses", params={"q": PLACE}).json()
     east, north = to_utm32(found["items"][0]["lat"], found["items"][0]["lon"])
     around = [(-5, -5), (5, -5), (5, 5), (-5, 5)]
     code = f"z{seeded.word()}"
-    administrator = enter("operator", java_script_enabled=False)
+    administrator = new_client("operator", java_script_enabled=False)
     administrator.log_in(*STAFF["administrator"])
     administrator.open("/soner")
     form = administrator.page.locator("form.card")
@@ -63,12 +63,14 @@ def test_property_is_routed_to_the_zone_that_contains_its_position(
     expect(firm.page.locator("#fakta")).to_contain_text(f"Kai {code}")
 
 
-def test_zone_is_created_and_a_case_is_routed_to_it(enter: Enter, bed: Description) -> None:
-    firm = enter()
+def test_zone_is_created_and_a_case_is_routed_to_it(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    firm = new_client()
     firm.log_in(*FIRM_ADMIN)
-    case_id = received(bed, "RORM")
+    case_id = received(testbed, "RORM")
     code = f"z{seeded.word()}"
-    administrator = enter("operator", java_script_enabled=False)
+    administrator = new_client("operator", java_script_enabled=False)
     administrator.log_in(*STAFF["administrator"])
     administrator.open("/soner")
     form = administrator.page.locator("form.card")
@@ -85,7 +87,7 @@ def test_zone_is_created_and_a_case_is_routed_to_it(enter: Enter, bed: Descripti
     form.locator("[type=submit]").click()
     expect(administrator.page.locator("li.item", has_text=code)).to_contain_text("9901 7/1-9")
 
-    caseworker = enter("operator", viewport={"width": 390, "height": 844})
+    caseworker = new_client("operator", viewport={"width": 390, "height": 844})
     caseworker.log_in(*STAFF["caseworker"])
     caseworker.open(f"/saker/{case_id}")
     caseworker.press("Fordel saken")

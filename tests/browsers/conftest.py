@@ -8,6 +8,6 @@ from tests.browsers.https import over_https
 
 
 @pytest.fixture(scope="module")
-def proxy(bed, tmp_path_factory):
-    with over_https(bed, tmp_path_factory.mktemp("https")) as started:
+def proxy(testbed, tmp_path_factory):
+    with over_https(testbed, tmp_path_factory.mktemp("https")) as started:
         yield started

@@ -35,13 +35,13 @@ class Firefox(Tab):
         self._replies = self._line.makefile("rb")
         self._asked = 0
         self._read()
-        self.ask("NewSession", acceptInsecureCerts=True)
+        self.request("NewSession", acceptInsecureCerts=True)
 
-    def ask(self, command: str, **parameters: Any) -> Any:
+    def request(self, command: str, **parameters: Any) -> Any:
         """Send a command and return its result; raise AssertionError on a Firefox error."""
         self._asked += 1
-        asked = [0, self._asked, f"WebDriver:{command}", parameters]
-        message = json.dumps(asked).encode()
+        requested = [0, self._asked, f"WebDriver:{command}", parameters]
+        message = json.dumps(requested).encode()
         self._line.sendall(b"%d:%s" % (len(message), message))
         _, _, problem, answer = self._read()
         assert problem is None, problem
@@ -68,9 +68,12 @@ def firefox(profile: Path) -> Iterator[Firefox]:
     command = ["firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", profile]
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as running:
         try:
-            told = profile / "MarionetteActivePort"
-            until(lambda: told.exists() and re.fullmatch(r"\d+", told.read_text()), what="Firefox")
-            with closing(Firefox(int(told.read_text()))) as page:
+            reported = profile / "MarionetteActivePort"
+            until(
+                lambda: reported.exists() and re.fullmatch(r"\d+", reported.read_text()),
+                what="Firefox",
+            )
+            with closing(Firefox(int(reported.read_text()))) as page:
                 yield page
         finally:
             running.terminate()

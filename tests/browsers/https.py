@@ -43,7 +43,7 @@ class Proxy:
 
 
 @contextmanager
-def over_https(bed: Description, folder: Path) -> Iterator[Proxy]:
+def over_https(testbed: Description, folder: Path) -> Iterator[Proxy]:
     """Permanently move the contractor portal to a self-signed HTTPS URL."""
     port, certificate = free_port(), folder / "certificate.pem"
     address = f"https://localhost:{port}"
@@ -51,14 +51,14 @@ def over_https(bed: Description, folder: Path) -> Iterator[Proxy]:
     subprocess.run(
         [*make, "-keyout", certificate, "-out", certificate], check=True, capture_output=True
     )
-    bed.control.stop("gateway")
-    engine = create_engine(bed.owner_urls["identity"])
+    testbed.control.stop("gateway")
+    engine = create_engine(testbed.owner_urls["identity"])
     with engine.begin() as database:
-        database.execute(MOVE, {"now": address, "before": bed.base_url})
+        database.execute(MOVE, {"now": address, "before": testbed.base_url})
     engine.dispose()
-    bed.control.start("gateway", {"PUBLIC_URL": address})
-    bed.control.wait_ready("gateway", within=90)
-    command = [sys.executable, "-m", __name__, str(port), str(bed.port), str(certificate)]
+    testbed.control.start("gateway", {"PUBLIC_URL": address})
+    testbed.control.wait_ready("gateway", within=90)
+    command = [sys.executable, "-m", __name__, str(port), str(testbed.port), str(certificate)]
     with subprocess.Popen(command, stdout=subprocess.PIPE) as running:
         try:
             assert running.stdout is not None

@@ -41,17 +41,17 @@ class Tab(ABC):
     """A browser tab whose `fill`, `check`, `url` and `wait_for_url` mirror Playwright's."""
 
     @abstractmethod
-    def ask(self, command: str, **parameters: Any) -> Any:
+    def request(self, command: str, **parameters: Any) -> Any:
         """Send a WebDriver command and return its result; raise AssertionError on an error."""
 
     @property
     def url(self) -> str:
         """The tab's current URL."""
-        return str(self.ask("GetCurrentURL"))
+        return str(self.request("GetCurrentURL"))
 
     def goto(self, url: str) -> None:
         """Navigate to the URL and wait for the page to load."""
-        self.ask("Navigate", url=url)
+        self.request("Navigate", url=url)
 
     def wait_for_url(self, pattern: str) -> None:
         """Wait until the URL matches a glob pattern."""
@@ -62,21 +62,21 @@ class Tab(ABC):
         field = self._find(selector, shown=True)
         if self.run(PICKED, selector, value):
             return
-        self.ask("ElementClear", id=field)
-        self.ask("ElementSendKeys", id=field, text=value)
+        self.request("ElementClear", id=field)
+        self.request("ElementSendKeys", id=field, text=value)
 
     def check(self, selector: str) -> None:
         """Click the element."""
-        self.ask("ElementClick", id=self._find(selector, shown=True))
+        self.request("ElementClick", id=self._find(selector, shown=True))
 
     def attach(self, selector: str, file: Path) -> None:
         """Select a file in a file input."""
-        self.ask("ElementSendKeys", id=self._find(selector), text=str(file))
+        self.request("ElementSendKeys", id=self._find(selector), text=str(file))
 
-    def press(self, words: str) -> None:
-        """Click the button in `main` whose label contains `words`."""
-        found = until(lambda: self.run(WITH_WORDS, words), what=f"the button {words!r}")
-        self.ask("ElementClick", id=found[ELEMENT])
+    def press(self, text: str) -> None:
+        """Click the button in `main` whose label contains `text`."""
+        found = until(lambda: self.run(WITH_WORDS, text), what=f"the button {text!r}")
+        self.request("ElementClick", id=found[ELEMENT])
 
     def text(self, selector: str) -> str:
         """Wait for an element and return its visible text."""
@@ -84,7 +84,7 @@ class Tab(ABC):
 
     def run(self, script: str, *arguments: Any) -> Any:
         """Run JavaScript in the page and return its result."""
-        return self.ask("ExecuteScript", script=script, args=list(arguments))
+        return self.request("ExecuteScript", script=script, args=list(arguments))
 
     def _find(self, selector: str, *, shown: bool = False) -> str:
         found = until(lambda: self.run(FOUND, selector, shown), what=selector)

@@ -43,8 +43,8 @@ class Window:
     def open(self, path: str) -> None:
         self.page.goto(self.url + path)
 
-    def press(self, words: str) -> None:
-        self.page.press(words)
+    def press(self, text: str) -> None:
+        self.page.press(text)
 
 
 def log_in(page: Tab, phones: Phones) -> None:
@@ -61,7 +61,7 @@ def log_in(page: Tab, phones: Phones) -> None:
 
 @pytest.mark.parametrize("browser", [firefox, webkit], ids=["firefox", "safari"])
 def test_notice_and_meter_swap_can_be_submitted(
-    bed: Description,
+    testbed: Description,
     proxy: Proxy,
     tmp_path: Path,
     browser: Callable[[Path], AbstractContextManager[Tab]],
@@ -74,7 +74,7 @@ def test_notice_and_meter_swap_can_be_submitted(
     with browser(profile) as page:
         firm: Any = Window(page, proxy.url)
         firm.open("/logg-inn?til=/saker")
-        log_in(page, Phones(bed.sandbox_url))
+        log_in(page, Phones(testbed.sandbox_url))
         notice.begin(firm)
         page.fill(ADDRESS, "Eksempelveien 14")
         notice.go_on(firm, "work")

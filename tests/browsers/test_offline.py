@@ -35,14 +35,14 @@ def wait_for_text(page, words):
     )
 
 
-def log_in_and_store(phone, bed):
+def log_in_and_store(phone, testbed):
     phone.open("/logg-inn?til=/saker")
-    log_in(phone.page, Phones(bed.sandbox_url))
+    log_in(phone.page, Phones(testbed.sandbox_url))
     until(lambda: phone.page.run(IS_STORED, "/saker/ny/VMAL/rask"), what="the stored form")
 
 
-def photos_in(bed, search):
-    with Visitor(bed, "operator") as staff:
+def photos_in(testbed, search):
+    with Visitor(testbed, "operator") as staff:
         staff.log_in(*STAFF["caseworker"])
         [case] = staff.get("/cases", params={"q": search})["items"]
         documents = staff.get(f"/cases/{case['case_id']}/documents")["items"]
@@ -50,8 +50,8 @@ def photos_in(bed, search):
 
 
 @outages
-def test_a_meter_swap_waits_with_its_photos(phone, proxy, bed, tmp_path, outage):
-    log_in_and_store(phone, bed)
+def test_a_meter_swap_waits_with_its_photos(phone, proxy, testbed, tmp_path, outage):
+    log_in_and_store(phone, testbed)
     owner = seeded.word(12)
     with proxy.answering(outage):
         swap_meter(phone, tmp_path, owner)
@@ -60,11 +60,11 @@ def test_a_meter_swap_waits_with_its_photos(phone, proxy, bed, tmp_path, outage)
         wait_for_text(phone.page, "12 34 56 78")
     phone.open("/katalog")
     wait_for_text(phone.page, "er sendt")
-    assert photos_in(bed, owner) == [True, True]
+    assert photos_in(testbed, owner) == [True, True]
 
 
-def test_a_photo_from_the_job_list_waits(phone, proxy, bed, tmp_path):
-    log_in_and_store(phone, bed)
+def test_a_photo_from_the_job_list_waits(phone, proxy, testbed, tmp_path):
+    log_in_and_store(phone, testbed)
     with proxy.answering(NO_SIGNAL):
         phone.open("/saker")
         phone.page.attach("[data-photos][data-ready] input[capture]", tmp_path / "photo.jpg")

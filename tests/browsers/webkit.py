@@ -35,11 +35,11 @@ class WebKit(Tab):
     def __init__(self, port: int) -> None:
         self._http = httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=120)
         until(self._is_ready, what="WebKit's driver")
-        asked = {"capabilities": {"alwaysMatch": ANY_CERTIFICATE}}
-        [made] = self._answer("POST", "/session", asked)
+        requested = {"capabilities": {"alwaysMatch": ANY_CERTIFICATE}}
+        [made] = self._answer("POST", "/session", requested)
         self._session = f"/session/{made['sessionId']}"
 
-    def ask(self, command: str, **parameters: Any) -> Any:
+    def request(self, command: str, **parameters: Any) -> Any:
         """Send a command and return its result; raise AssertionError on a WebKit error."""
         method, path = COMMANDS[command]
         address = f"{self._session}/{path.format(id=parameters.pop('id', ''))}"

@@ -27,7 +27,7 @@ from tests.support.runs import results_folder, store_results
 
 LINKED = (".venv", "node_modules")
 PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider")
-MOST_TESTS = 150
+MAX_TESTS = 150
 """The maximum number of covering tests to run per fault before it counts as undetected."""
 AIM = 0.9
 FAILED = re.compile(r"^(?:FAILED |ERROR |ImportError while loading conftest .*/)(tests/\S+)", re.M)
@@ -78,8 +78,8 @@ def main() -> int:
     if not (chosen.tests or chosen.keep_notes):
         reach.record(notes)
     workers = 1 if chosen.tests else len(os.sched_getaffinity(0))
-    with Testbed(("postgres",)) as bed, tempfile.TemporaryDirectory() as folder:
-        environment = {**bed.environment(), "PYTHONDONTWRITEBYTECODE": "1"}
+    with Testbed(("postgres",)) as testbed, tempfile.TemporaryDirectory() as folder:
+        environment = {**testbed.environment(), "PYTHONDONTWRITEBYTECODE": "1"}
         if chosen.tests:
             del environment[VARIABLE]
         Path(folder).chmod(TRAVERSABLE_MODE)
@@ -89,7 +89,7 @@ def main() -> int:
             copies.put(copy)
 
         def try_fault(fault: Fault) -> tuple[str, int]:
-            tests = chosen.tests or reach.find_tests(notes, fault)[:MOST_TESTS]
+            tests = chosen.tests or reach.find_tests(notes, fault)[:MAX_TESTS]
             free = copies.get()
             try:
                 return noticed_by(fault, tests, free, environment), len(tests)

@@ -21,7 +21,7 @@ from deploy.local.isolated_tools import program
 from gateway.settings import Portal
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
-from tests.proofs.borders.rules import rules
+from tests.proofs.authorization.rules import rules
 
 OPTIONS = Path(__file__).with_name("schemathesis.toml")
 ENDS_SESSIONS = "DELETE /api/v1/sessions"
@@ -40,10 +40,12 @@ def described_for(portal: Portal, document: dict[str, Any]) -> dict[str, Any]:
 
     Security requirements are removed, or generated credentials would accompany the real ones.
     """
-    last = {door.route for rule in rules() for door in rule.doors if door.last in ("self", "firm")}
+    last = {
+        door.route for rule in rules() for door in rule.endpoints if door.last in ("self", "firm")
+    }
     paths = {
         path: {
-            method: {name: said for name, said in operation.items() if name != "security"}
+            method: {name: output for name, output in operation.items() if name != "security"}
             for method, operation in methods.items()
             if operation["x-audience"] in AUDIENCES[portal]
             and (route := f"{method.upper()} {path}") not in last
@@ -54,11 +56,11 @@ def described_for(portal: Portal, document: dict[str, Any]) -> dict[str, Any]:
     return {**document, "paths": {path: methods for path, methods in paths.items() if methods}}
 
 
-def send(bed: Description, who: str) -> bool:
+def send(testbed: Description, who: str) -> bool:
     """Fuzz the API as one role; return whether every response matched the document."""
     portal, account = WHO[who]
-    url = bed.base_url if portal == "contractor" else bed.operator_url
-    with Visitor(bed, portal, compares=False) as visitor, TemporaryDirectory() as folder:
+    url = testbed.base_url if portal == "contractor" else testbed.operator_url
+    with Visitor(testbed, portal, compares=False) as visitor, TemporaryDirectory() as folder:
         document = described_for(portal, visitor.get("/openapi.json"))
         file = Path(folder) / "openapi.json"
         file.write_text(json.dumps(document))
@@ -70,7 +72,7 @@ def send(bed: Description, who: str) -> bool:
             f"--config-file={OPTIONS}",
             "run",
             str(file),
-            f"--url=http://127.0.0.1:{bed.port}",
+            f"--url=http://127.0.0.1:{testbed.port}",
             f"--header=Host: {urlsplit(url).netloc}",
             *(f"--header={name}: {value}" for name, value in headers.items()),
             f"--max-examples={os.environ.get('EXAMPLES', '5')}",
@@ -79,7 +81,7 @@ def send(bed: Description, who: str) -> bool:
         sys.stdout.write(f"\n== {who}: {len(document['paths'])} addresses\n")
         sys.stdout.flush()
         held = subprocess.run(command, cwd=folder, check=False).returncode == 0
-        stayed = visitor.ask("GET", "/me").is_success
+        stayed = visitor.request("GET", "/me").is_success
         if not stayed:
             sys.stdout.write("The session ended on the way; the rest was asked by a stranger.\n")
         return held and stayed
@@ -88,8 +90,8 @@ def send(bed: Description, who: str) -> bool:
 def main() -> int:
     """Fuzz as each selected role; return 1 if any response did not match the document."""
     wanted = [name for name in os.environ.get("ROLES", "").split(",") if name] or list(WHO)
-    bed = Description.read()
-    failed = [who for who in wanted if not send(bed, who)]
+    testbed = Description.read()
+    failed = [who for who in wanted if not send(testbed, who)]
     sys.stdout.write(f"\nnot as described for: {', '.join(failed)}\n" if failed else "\nall held\n")
     return 1 if failed else 0
 

@@ -25,30 +25,30 @@ class Account:
         return f"+474{self.mobile[4:]}"
 
 
-def new_account(bed: Description, portal: Portal = "contractor", role: str = "") -> Account:
+def new_account(testbed: Description, portal: Portal = "contractor", role: str = "") -> Account:
     """Invite a user, who joins with a mobile number and a password.
 
     The default role is the one that writes cases (firm) or handles them (staff).
     """
-    phones, made_up = Phones(bed.sandbox_url), NewFirm.made_up()
+    phones, made_up = Phones(testbed.sandbox_url), NewFirm.made_up()
     email = f"ny.{made_up.orgnr}@{'nytt' if portal == 'contractor' else 'vann'}.example"
-    with Visitor(bed, portal) as admin:
+    with Visitor(testbed, portal) as admin:
         admin.log_in(*(FIRM_ADMIN if portal == "contractor" else STAFF["administrator"]))
         seen = phones.ids(email)
         path = "/firm/invitations" if portal == "contractor" else "/operator/staff/invitations"
         usual = "applicant" if portal == "contractor" else "caseworker"
         admin.post(path, {"email": email, "roles": [role or usual]})
         link = phones.link_to(email, seen)
-    join(bed, portal, link, made_up.mobile)
+    join(testbed, portal, link, made_up.mobile)
     return Account(email, made_up.mobile, portal)
 
 
 def join(
-    bed: Description, portal: Portal, link: str, mobile: str, name: str = "Tone Trykk"
+    testbed: Description, portal: Portal, link: str, mobile: str, name: str = "Tone Trykk"
 ) -> None:
     """Accept an invitation as a new user and verify the mobile number."""
     address = f"/invitations/{urlsplit(link).path.rsplit('/', 1)[1]}"
-    with Visitor(bed, portal) as visitor:
-        with Phones(bed.sandbox_url).code_to(mobile) as code:
+    with Visitor(testbed, portal) as visitor:
+        with Phones(testbed.sandbox_url).code_to(mobile) as code:
             visitor.post(address, {"name": name, "mobile": mobile, "password": PASSWORD})
         visitor.post(address, {"code": code()})

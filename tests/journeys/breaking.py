@@ -77,6 +77,6 @@ def dying(
         killer.join()
 
 
-def come(system: Description, people: ExitStack, portal: Portal = "contractor") -> Visitor:
+def create_client(system: Description, people: ExitStack, portal: Portal = "contractor") -> Visitor:
     """Return an anonymous client with its own IP address."""
     return people.enter_context(Visitor(system, portal, address=f"127.0.55.{next(ADDRESSES)}"))

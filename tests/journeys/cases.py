@@ -31,13 +31,13 @@ def complete_draft(firm: Visitor, kind: str, **answers: Any) -> str:
             file = value[0] if value[0] in INPUTS else stands_in
             values[name] = [firm.upload(case_id, file, INPUTS[file](), "ANNET")]
     body = {"version": case["version"], "values": values}
-    firm.did("PATCH", f"/cases/{case_id}/form", json=body)
+    firm.request_json("PATCH", f"/cases/{case_id}/form", json=body)
     return str(case_id)
 
 
 def submitted(firm: Visitor, case_id: str) -> Any:
     """Try to submit; return None while the cases service still awaits a file's inspection."""
-    answer = firm.ask("POST", f"/cases/{case_id}/actions/submit", json={})
+    answer = firm.request("POST", f"/cases/{case_id}/actions/submit", json={})
     if answer.status_code == 422 and answer.json()["code"] == "DocumentNotReady":
         return None
     assert answer.is_success, answer.text
@@ -52,19 +52,19 @@ def decided(caseworker: Visitor, approver: Visitor, case_id: str, outcome: str) 
     return approver.act(case_id, "decide")
 
 
-def received(bed: Description, kind: str, **answers: Any) -> str:
+def received(testbed: Description, kind: str, **answers: Any) -> str:
     """Submit a case as the demo's plumbing firm and return its id."""
-    with Visitor(bed) as firm:
+    with Visitor(testbed) as firm:
         firm.log_in(*FIRM_ADMIN)
         return str(sent_in(firm, kind, **answers)["case_id"])
 
 
-def approved(bed: Description, kind: str) -> str:
+def approved(testbed: Description, kind: str) -> str:
     """Create an approved case for the demo's plumbing firm and return its id."""
     with (
-        Visitor(bed) as firm,
-        Visitor(bed, "operator") as caseworker,
-        Visitor(bed, "operator") as approver,
+        Visitor(testbed) as firm,
+        Visitor(testbed, "operator") as caseworker,
+        Visitor(testbed, "operator") as approver,
     ):
         firm.log_in(*FIRM_ADMIN)
         caseworker.log_in(*STAFF["caseworker"])

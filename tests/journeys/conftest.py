@@ -15,7 +15,7 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
-ENTER = Callable[..., Visitor]
+NewClient = Callable[..., Visitor]
 
 STAFF = {
     "caseworker": ("saksbehandler@vann.example", "+4790000011"),
@@ -62,29 +62,29 @@ def _check_digit(eight: str) -> str:
 
 
 @pytest.fixture
-def phones(bed: Description) -> Phones:
-    return Phones(bed.sandbox_url)
+def phones(testbed: Description) -> Phones:
+    return Phones(testbed.sandbox_url)
 
 
 @pytest.fixture
-def enter(bed: Description) -> Iterator[ENTER]:
+def new_client(testbed: Description) -> Iterator[NewClient]:
     """Yield a factory for anonymous clients of either portal."""
     with ExitStack() as stack:
 
-        def come(
+        def create_client(
             portal: Portal = "contractor", language: str = "nb", address: str = "127.0.0.1"
         ) -> Visitor:
-            return stack.enter_context(Visitor(bed, portal, language, address=address))
+            return stack.enter_context(Visitor(testbed, portal, language, address=address))
 
-        yield come
+        yield create_client
 
 
 @pytest.fixture
-def staff(enter: ENTER) -> Callable[[str], Visitor]:
+def staff(new_client: NewClient) -> Callable[[str], Visitor]:
     """Return a factory that logs in the staff member with a given role."""
 
     def logged_in(task: str) -> Visitor:
-        visitor = enter("operator")
+        visitor = new_client("operator")
         visitor.log_in(*STAFF[task])
         return visitor
 
@@ -92,17 +92,17 @@ def staff(enter: ENTER) -> Callable[[str], Visitor]:
 
 
 @pytest.fixture
-def firm_admin(enter: ENTER) -> Visitor:
+def firm_admin(new_client: NewClient) -> Visitor:
     """Log in as the administrator of an approved plumbing firm."""
-    visitor = enter()
+    visitor = new_client()
     visitor.log_in(*FIRM_ADMIN)
     return visitor
 
 
 @pytest.fixture
-def other_firm(enter: ENTER) -> Visitor:
+def other_firm(new_client: NewClient) -> Visitor:
     """Log in as a user of another approved firm."""
-    visitor = enter()
+    visitor = new_client()
     visitor.log_in(*OTHER_FIRM)
     return visitor
 

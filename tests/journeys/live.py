@@ -22,7 +22,7 @@ class Live:
     seen: list[tuple[str, dict[str, Any]]] = field(default_factory=list)
 
     def __enter__(self) -> Self:
-        self._line = http.client.HTTPConnection("127.0.0.1", self.visitor.bed.port, timeout=30)
+        self._line = http.client.HTTPConnection("127.0.0.1", self.visitor.testbed.port, timeout=30)
         self._line.request("GET", "/api/v1/events", headers=self.visitor.headers())
         self._socket = self._line.sock
         self._answer = self._line.getresponse()

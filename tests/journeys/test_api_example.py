@@ -16,7 +16,7 @@ SCOPES = ["cases:read", "cases:write", "documents:read", "documents:write"]
 
 
 def test_the_api_example_submits_a_case_and_downloads_its_receipt(
-    bed: Description, firm_admin: Visitor, tmp_path: Path
+    testbed: Description, firm_admin: Visitor, tmp_path: Path
 ) -> None:
     key = firm_admin.post("/firm/api-keys", {"name": "API example", "scopes": SCOPES})
     (tmp_path / "plan.pdf").write_bytes(INPUTS["situasjonsplan.pdf"]())
@@ -25,12 +25,12 @@ def test_the_api_example_submits_a_case_and_downloads_its_receipt(
     run = subprocess.run(
         [sys.executable, "example.py"],
         cwd=tmp_path,
-        env={"PORTAL_URL": bed.base_url, "API_KEY": key["secret"]},
+        env={"PORTAL_URL": testbed.base_url, "API_KEY": key["secret"]},
         capture_output=True,
         text=True,
         check=False,
     )
-    firm_admin.did("DELETE", f"/firm/api-keys/{key['key_id']}")
+    firm_admin.request_json("DELETE", f"/firm/api-keys/{key['key_id']}")
 
     assert re.fullmatch(r"VA-\d{4}-\d{6} received\n", run.stdout), run.stderr
     assert (tmp_path / "receipt.pdf").read_bytes().startswith(b"%PDF-")

@@ -30,12 +30,12 @@ class Machine(Visitor):
 
 
 @pytest.fixture
-def machine(bed: Description) -> Iterator[Any]:
+def machine(testbed: Description) -> Iterator[Any]:
     """Yield a factory for API clients with a given key."""
     with ExitStack() as stack:
 
         def with_key(secret: str) -> Machine:
-            made = stack.enter_context(Machine(bed))
+            made = stack.enter_context(Machine(testbed))
             made.key = secret
             return made
 
@@ -43,18 +43,18 @@ def machine(bed: Description) -> Iterator[Any]:
 
 
 @contextmanager
-def mail_to(bed: Description, address: str, holding: str) -> Iterator[None]:
+def mail_to(testbed: Description, address: str, holding: str) -> Iterator[None]:
     """Assert that the block sends a mail that contains `holding` to the address."""
-    phones = Phones(bed.sandbox_url)
+    phones = Phones(testbed.sandbox_url)
     seen = phones.ids(address)
     yield
     phones.next_to(address, seen, holding=holding)
 
 
 def test_erp_submits_with_its_key_and_revocation_is_immediate(
-    bed: Description, firm_admin: Visitor, other_firm: Visitor, machine: Any
+    testbed: Description, firm_admin: Visitor, other_firm: Visitor, machine: Any
 ) -> None:
-    with mail_to(bed, "post@rorlegger.example", "Rørbok"):
+    with mail_to(testbed, "post@rorlegger.example", "Rørbok"):
         made = firm_admin.post("/firm/api-keys", {"name": "Rørbok", "scopes": ALL})
     assert made["secret"].startswith(made["prefix"])
     assert made["prefix"].startswith("epk_")
@@ -89,9 +89,9 @@ def test_erp_submits_with_its_key_and_revocation_is_immediate(
     assert ended == (404, "ApiKeyNotFound")
 
     with Live(erp) as stream:
-        firm_admin.did("DELETE", f"/firm/api-keys/{made['key_id']}")
+        firm_admin.request_json("DELETE", f"/firm/api-keys/{made['key_id']}")
         until(lambda: stream.ended, what="the open stream ended")
-        until(lambda: erp.ask("GET", "/cases").status_code == 401, what="the key shut")
+        until(lambda: erp.request("GET", "/cases").status_code == 401, what="the key shut")
 
 
 def test_a_key_that_may_only_read_cannot_write(firm_admin: Visitor, machine: Any) -> None:
@@ -100,7 +100,7 @@ def test_a_key_that_may_only_read_cannot_write(firm_admin: Visitor, machine: Any
     )
     reader = machine(made["secret"])
     reader.get("/cases")
-    refused = reader.ask("POST", "/cases", json={"type": "RORM"})
+    refused = reader.request("POST", "/cases", json={"type": "RORM"})
     assert (refused.status_code, refused.json()["facts"]) == (403, {"needs": "cases:write"})
 
 
@@ -109,7 +109,7 @@ def test_api_key_is_rate_limited(firm_admin: Visitor, machine: Any) -> None:
     eager = machine(made["secret"])
     answers: list[httpx.Response] = []
     while len(answers) < 100 and (not answers or answers[-1].status_code == 200):
-        answers.append(eager.ask("GET", "/cases", params={"limit": 1}))
+        answers.append(eager.request("GET", "/cases", params={"limit": 1}))
     assert answers[-1].status_code == 429
     assert 1 <= int(answers[-1].headers["retry-after"]) <= 5
     assert len(answers) > 60
@@ -131,7 +131,7 @@ def test_invalid_key_request_creates_no_key(
 ) -> None:
     before = firm_admin.get("/firm/api-keys")
     body = {"name": "Rørbok", "scopes": ["cases:read"], **changed}
-    answer = firm_admin.ask("POST", "/firm/api-keys", json=body)
+    answer = firm_admin.request("POST", "/firm/api-keys", json=body)
     assert answer.status_code == 422
     assert [error["field"] for error in answer.json()["errors"]] == [field]
     assert firm_admin.get("/firm/api-keys") == before

@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from services.chassis import clock
-from tests.journeys.conftest import ENTER, FIRM_ADMIN, NewFirm
+from tests.journeys.conftest import FIRM_ADMIN, NewClient, NewFirm
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import PASSWORD, Visitor
@@ -50,44 +50,44 @@ def begun(visitor: Visitor) -> Any:
     return visitor.post("/cases", {"type": "RORM"})
 
 
-def test_invalid_organisation_number_is_rejected(enter: ENTER) -> None:
-    answer = enter().ask("POST", "/registrations", json=registration(orgnr="311153057"))
+def test_invalid_organisation_number_is_rejected(new_client: NewClient) -> None:
+    answer = new_client().request("POST", "/registrations", json=registration(orgnr="311153057"))
     assert answer.status_code == 422
     (error,) = answer.json()["errors"]
     assert (error["field"], error["code"]) == ("orgnr", "orgnr_invalid")
     assert "311153057" not in answer.text
 
 
-def test_private_person_is_referred_to_the_municipality(enter: ENTER) -> None:
-    answer = enter().ask("POST", "/registrations", json=registration(orgnr=PRIVATE_PERSON))
+def test_private_person_is_referred_to_the_municipality(new_client: NewClient) -> None:
+    answer = new_client().request("POST", "/registrations", json=registration(orgnr=PRIVATE_PERSON))
     assert (answer.status_code, answer.json()["code"]) == (422, "PrivatePerson")
     assert "kommunens nettsider" in answer.json()["detail"]
     assert PRIVATE_PERSON not in answer.text
 
 
-def test_a_missing_field_is_named(enter: ENTER) -> None:
+def test_a_missing_field_is_named(new_client: NewClient) -> None:
     body = registration()
     del body["admin"]["mobile"]
-    answer = enter().ask("POST", "/registrations", json=body)
+    answer = new_client().request("POST", "/registrations", json=body)
     assert [(e["field"], e["code"]) for e in answer.json()["errors"]] == [
         ("admin.mobile", "missing")
     ]
 
 
-def test_sixth_code_guess_is_rejected(enter: ENTER, phones: Phones) -> None:
-    visitor, firm = enter(), registration()
+def test_sixth_code_guess_is_rejected(new_client: NewClient, phones: Phones) -> None:
+    visitor, firm = new_client(), registration()
     with phones.code_to(firm["admin"]["mobile"]) as code:
         address = f"/registrations/{visitor.post('/registrations', firm)['registration_id']}/mobile"
     right = code()
     wrong = f"{(int(right) + 1) % 1_000_000:06d}"
     for _ in range(5):
-        assert visitor.ask("POST", address, json={"code": wrong}).status_code in (422, 429)
+        assert visitor.request("POST", address, json={"code": wrong}).status_code in (422, 429)
     status, name = visitor.refused("POST", address, json={"code": right})
     assert (status, name) in ((422, "CodeExpired"), (429, "TooManyTries"))
 
 
-def test_a_code_replaced_by_a_newer_one_has_expired(enter: ENTER, phones: Phones) -> None:
-    visitor = enter()
+def test_a_code_replaced_by_a_newer_one_has_expired(new_client: NewClient, phones: Phones) -> None:
+    visitor = new_client()
     with phones.code_to(FIRM_ADMIN[1]) as first:
         visitor.post("/sessions", {"email": FIRM_ADMIN[0], "password": PASSWORD})
     old = first()
@@ -101,7 +101,7 @@ def test_a_code_replaced_by_a_newer_one_has_expired(enter: ENTER, phones: Phones
 def test_a_file_over_the_limit_is_refused_when_announced(firm_admin: Visitor) -> None:
     case = begun(firm_admin)
     body = {"filename": "stor.pdf", "size": 3 * 1024**3, "kind": "LEDNINGSKART"}
-    answer = firm_admin.ask("POST", f"/cases/{case['case_id']}/uploads", json=body)
+    answer = firm_admin.request("POST", f"/cases/{case['case_id']}/uploads", json=body)
     assert (answer.status_code, answer.json()["code"]) == (413, "FileTooLarge")
     assert "MB" in answer.json()["detail"]
 
@@ -148,7 +148,7 @@ def settled(visitor: Visitor, document_id: str) -> Any:
 def test_an_incomplete_form_names_what_is_missing(firm_admin: Visitor) -> None:
     case = begun(firm_admin)
     address = f"/cases/{case['case_id']}/actions/submit"
-    answer = firm_admin.ask("POST", address, json={})
+    answer = firm_admin.request("POST", address, json={})
     assert (answer.status_code, answer.json()["code"]) == (422, "FormIncomplete")
     errors = {error["field"]: error for error in answer.json()["errors"]}
     assert errors["properties"]["code"] == "required"
@@ -183,7 +183,7 @@ def test_submitted_form_cannot_be_edited(firm_admin: Visitor) -> None:
         "sketch": [firm_admin.upload(case_id, "skisse.pdf", plan, "MALSATT_SKISSE")],
     }
     body = {"version": firm_admin.get(f"/cases/{case_id}")["version"], "values": values}
-    saved = firm_admin.did("PATCH", f"/cases/{case_id}/form", json=body)
+    saved = firm_admin.request_json("PATCH", f"/cases/{case_id}/form", json=body)
     stale = firm_admin.refused("PATCH", f"/cases/{case_id}/form", json=body)
     assert stale == (409, "StaleVersion")
     firm_admin.act(case_id, "submit")
@@ -213,25 +213,27 @@ def test_staff_cannot_request_information_on_a_draft(
 
 
 @pytest.mark.parametrize("content", [b"{", b"ikke json", b"\xff", b'{"email": "a\\u0000b"}'])
-def test_non_json_body_is_rejected(enter: ENTER, content: bytes) -> None:
+def test_non_json_body_is_rejected(new_client: NewClient, content: bytes) -> None:
     headers = {"Content-Type": "application/json"}
-    refused = enter().refused("POST", "/sessions", content=content, headers=headers)
+    refused = new_client().refused("POST", "/sessions", content=content, headers=headers)
     assert refused == (400, "BodyNotJson")
 
 
-def test_a_body_of_50_megabytes_is_not_read(enter: ENTER) -> None:
+def test_a_body_of_50_megabytes_is_not_read(new_client: NewClient) -> None:
     headers = {"Content-Type": "application/json"}
     try:
-        refused = enter().refused("POST", "/sessions", content=b" " * 50_000_000, headers=headers)
+        refused = new_client().refused(
+            "POST", "/sessions", content=b" " * 50_000_000, headers=headers
+        )
     except httpx.WriteError:  # the server closed the connection mid-upload
         return
     assert refused == (413, "BodyTooLarge")
 
 
-def test_a_wrong_password_and_an_unknown_address_look_alike(enter: ENTER) -> None:
-    visitor = enter()
+def test_a_wrong_password_and_an_unknown_address_look_alike(new_client: NewClient) -> None:
+    visitor = new_client()
     answers = [
-        visitor.ask("POST", "/sessions", json={"email": email, "password": "feil passord 123"})
+        visitor.request("POST", "/sessions", json={"email": email, "password": "feil passord 123"})
         for email in (FIRM_ADMIN[0], f"{seeded.word(12)}@ukjent.example")
     ]
     first, second = (
@@ -241,11 +243,11 @@ def test_a_wrong_password_and_an_unknown_address_look_alike(enter: ENTER) -> Non
     assert first["status"] == 401
 
 
-def test_ended_session_is_rejected(enter: ENTER) -> None:
-    visitor = enter()
+def test_ended_session_is_rejected(new_client: NewClient) -> None:
+    visitor = new_client()
     visitor.log_in("montor@rorlegger.example", "+4790000002")
-    stolen = enter()
+    stolen = new_client()
     stolen.cookies |= visitor.cookies
     assert stolen.get("/me")["email"] == "montor@rorlegger.example"
-    visitor.did("DELETE", "/sessions/current")
+    visitor.request_json("DELETE", "/sessions/current")
     assert stolen.refused("GET", "/me")[0] == 401

@@ -21,9 +21,9 @@ def bulk(staff: Visitor, action: str, cases: list[Any], **options: Any) -> list[
 
 
 def test_bulk_approval_skips_changed_proposals_and_can_be_retried(
-    bed: Description, firm_admin: Visitor
+    testbed: Description, firm_admin: Visitor
 ) -> None:
-    with Visitor(bed, "operator") as caseworker, Visitor(bed, "operator") as approver:
+    with Visitor(testbed, "operator") as caseworker, Visitor(testbed, "operator") as approver:
         caseworker.log_in(*STAFF["caseworker"])
         approver.log_in(*STAFF["approver"])
         cases = [sent_in(firm_admin, "VMAL") for _ in range(3)]

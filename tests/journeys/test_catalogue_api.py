@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from tests.journeys.conftest import ENTER
+from tests.journeys.conftest import NewClient
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
@@ -23,7 +23,7 @@ def _next(text: str, version: int) -> str:
 
 
 def test_a_type_is_checked_published_drafted_and_renewed(
-    enter: ENTER, staff: Callable[[str], Visitor], firm_admin: Visitor
+    new_client: NewClient, staff: Callable[[str], Visitor], firm_admin: Visitor
 ) -> None:
     administrator, caseworker = staff("administrator"), staff("caseworker")
     code = _code()
@@ -44,13 +44,13 @@ def test_a_type_is_checked_published_drafted_and_renewed(
     published = administrator.post("/operator/catalogue", {"source": text})
     assert (published["state"], published["own"]) == ("current", True)
 
-    visitor = enter()
+    visitor = new_client()
     assert visitor.get(f"/catalogue/{code}")["version"] == 1001
     assert code in [item["code"] for item in visitor.get("/catalogue?q=dispensasjon")["items"]]
 
     draft = firm_admin.post("/cases", {"type": code})
     values = {"rule": "4.2", "alternative": "Noe annet"}
-    draft = firm_admin.did(
+    draft = firm_admin.request_json(
         "PATCH",
         f"/cases/{draft['case_id']}/form",
         json={"version": draft["version"], "values": values},
@@ -62,7 +62,7 @@ def test_a_type_is_checked_published_drafted_and_renewed(
 def _nonsense_is_refused_by_its_line(administrator: Visitor, text: str) -> None:
     line = text.splitlines().index("class: application") + 1
     spoilt = text.replace("class: application", "class: nonsense")
-    answer = administrator.ask("POST", "/operator/catalogue", json={"source": spoilt})
+    answer = administrator.request("POST", "/operator/catalogue", json={"source": spoilt})
     problem = answer.json()
     assert (answer.status_code, problem["code"]) == (422, "CaseTypeInvalid")
     assert problem["facts"]["faults"][0]["line"] == line
@@ -79,7 +79,7 @@ def _draft_is_renewed(firm_admin: Visitor, draft: dict[str, Any]) -> None:
         "now_required",
     }
     assert seen["newer"]["binding"]
-    answer = firm_admin.ask("POST", f"/cases/{draft['case_id']}/actions/submit", json={})
+    answer = firm_admin.request("POST", f"/cases/{draft['case_id']}/actions/submit", json={})
     problem = answer.json()
     assert (answer.status_code, problem["code"]) == (409, "DraftOutdated")
     assert problem["facts"] == {"version": 1002}
@@ -89,7 +89,7 @@ def _draft_is_renewed(firm_admin: Visitor, draft: dict[str, Any]) -> None:
     assert renewed["values"] == {"rule": "4.2"}
 
 
-def test_an_old_form_is_found_and_an_unknown_one_is_not(enter: ENTER) -> None:
-    visitor = enter(language="nn")
+def test_an_old_form_is_found_and_an_unknown_one_is_not(new_client: NewClient) -> None:
+    visitor = new_client(language="nn")
     assert visitor.get("/old-forms/FJB-412")["code"] == "RORM"
     assert visitor.refused("GET", "/old-forms/parkering") == (404, "NoSuchCaseType")

@@ -21,6 +21,6 @@ def test_the_database_is_inside_the_data_folder(
     tmp_path.chmod(0o700)
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
 
-    with Testbed(only=("postgres",)) as bed:
-        assert (bed.data.root / "postgres/cluster/PG_VERSION").exists()
-        assert not fallback(bed.data, "postgres").exists()
+    with Testbed(only=("postgres",)) as testbed:
+        assert (testbed.data.root / "postgres/cluster/PG_VERSION").exists()
+        assert not fallback(testbed.data, "postgres").exists()

@@ -26,14 +26,14 @@ def test_ball_is_returned_and_filters(firm_admin: Visitor) -> None:
     assert firm_admin.refused("GET", "/cases?ball=anybody")[0] == 422
 
     number = until(lambda: firm_admin.get(f"/cases/{theirs['case_id']}")["number"], what="number")
-    assert number in firm_admin.ask("GET", "/cases.csv?ball=utility").text
-    assert number not in firm_admin.ask("GET", "/cases.csv?ball=firm").text
+    assert number in firm_admin.request("GET", "/cases.csv?ball=utility").text
+    assert number not in firm_admin.request("GET", "/cases.csv?ball=firm").text
 
 
 @pytest.mark.parametrize("name", ["ball", "waiting_on"])
 def test_a_saved_view_has_both_names(firm_admin: Visitor, name: str) -> None:
     view = firm_admin.post("/saved-views", {"name": "Hos oss", "filters": {name: "firm"}})
-    firm_admin.did("DELETE", f"/saved-views/{view['view_id']}")
+    firm_admin.request_json("DELETE", f"/saved-views/{view['view_id']}")
     assert (view["filters"]["ball"], view["filters"]["waiting_on"]) == ("firm", "firm")
 
 

@@ -24,9 +24,9 @@ def test_firm_and_caseworker_write_to_each_other(
 
     with Live(firm_admin) as firm_page, Live(caseworker) as desk_page:
         file = firm_admin.upload(case_id, "grøft.jpg", INPUTS["grøft med posisjon.jpg"](), "ANNET")
-        asked = {"kind": "question", "text": "Kan vi grave her?", "document_ids": [file]}
+        requested = {"kind": "question", "text": "Kan vi grave her?", "document_ids": [file]}
         before = desk_page.told_of(case_id)
-        question = firm_admin.post(where, asked)
+        question = firm_admin.post(where, requested)
         until(lambda: desk_page.told_of(case_id) > before, what="the push to the desk")
         assert caseworker.get(f"/cases/{case_id}")["unread"] == 1
 
@@ -46,6 +46,6 @@ def test_firm_and_caseworker_write_to_each_other(
 
     for path in (where, f"{where}?limit=1"):
         assert other_firm.refused("GET", path) == (404, "CaseNotFound")
-    assert other_firm.refused("POST", where, json=asked) == (404, "CaseNotFound")
+    assert other_firm.refused("POST", where, json=requested) == (404, "CaseNotFound")
     wrong = {"kind": "internal_note", "text": "Hei"}
     assert firm_admin.refused("POST", where, json=wrong)[0] == 422

@@ -31,16 +31,16 @@ def files_with(folder, word):
 
 
 @pytest.mark.timeout(600)
-def test_disposal_leaves_only_the_audit_log(bed, firm_admin, staff, enter):
-    server, data = make_url(bed.superuser_url), Path(bed.data_dir)
+def test_disposal_leaves_only_the_audit_log(testbed, firm_admin, staff, new_client):
+    server, data = make_url(testbed.superuser_url), Path(testbed.data_dir)
     databases = {x: create_engine(server.set(database=x), poolclass=NullPool) for x in SERVICES}
     caseworker, administrator, archivist = (
         staff("caseworker"),
         staff("administrator"),
-        enter("operator"),
+        new_client("operator"),
     )
     archivist.log_in(*ARCHIVIST)
-    archivist.did("PUT", "/operator/archive/settings", json={"since": "2020-01-01"})
+    archivist.request_json("PUT", "/operator/archive/settings", json={"since": "2020-01-01"})
     rule = {"type": "SAN", "years": 1, "basis": "Planen"}
     [rule] = archivist.post("/operator/retention-rules", rule)["items"]
     administrator.post(f"/operator/retention-rules/{rule['rule_id']}/approve")
@@ -73,19 +73,19 @@ def test_disposal_leaves_only_the_audit_log(bed, firm_admin, staff, enter):
         for service, statement in AGEING.items():
             with databases[service].begin() as connection:
                 connection.exec_driver_sql(statement)
-        restart_documents(bed)
+        restart_documents(testbed)
 
     until(lambda: archivist.get("/operator/disposals")["items"], what="the disposal")
-    restart_documents(bed)
+    restart_documents(testbed)
     until(lambda: not files_with(data / "objects", WRITTEN), what="the deletion of the files")
     assert (tables_with(WRITTEN), tables_with(ADDRESS)) == (set(), {"cases.audit"})
     assert files_with(data / "logs", WRITTEN) == []
     assert files_with(data / "archive", f"{WRITTEN}notat")
-    assert "case_disposed" in administrator.ask("GET", "/operator/audit.csv").text
+    assert "case_disposed" in administrator.request("GET", "/operator/audit.csv").text
 
 
-def restart_documents(bed):
+def restart_documents(testbed):
     """Periodic tasks run when their service starts."""
-    bed.control.stop("documents")
-    bed.control.start("documents")
-    bed.control.wait_ready("documents")
+    testbed.control.stop("documents")
+    testbed.control.start("documents")
+    testbed.control.wait_ready("documents")

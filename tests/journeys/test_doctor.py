@@ -34,7 +34,7 @@ def failures(report):
     }
 
 
-def test_each_planted_misconfiguration_is_named(bed, tmp_path):
+def test_each_planted_misconfiguration_is_named(testbed, tmp_path):
     closed = f"127.0.0.1:{assign(['unused'], {}, ())['unused']}"
     password = (r"(?<=:)\w+(?=@)", WRONG)
     mistakes = {
@@ -51,7 +51,7 @@ def test_each_planted_misconfiguration_is_named(bed, tmp_path):
         "twilio": ("notify", "TWILIO_AUTH_TOKEN", ".+", WRONG),
         "vonage": ("notify", "VONAGE", r"\+47", "+47 "),
     }
-    environments = json.loads(Path(bed.environment_file).read_text())
+    environments = json.loads(Path(testbed.environment_file).read_text())
     for process, setting, old, new in mistakes.values():
         environments[process][setting] = re.sub(old, new, environments[process][setting], count=1)
     (tmp_path / "environment.json").write_text(json.dumps(environments))
@@ -65,10 +65,10 @@ def test_each_planted_misconfiguration_is_named(bed, tmp_path):
     assert WRONG not in json.dumps(report)
 
 
-def test_the_demo_passes_and_the_readiness_api_has_the_same_results(bed):
-    status, report = doctor(bed.data_dir)
+def test_the_demo_passes_and_the_readiness_api_has_the_same_results(testbed):
+    status, report = doctor(testbed.data_dir)
 
     assert (status, failures(report)) == (0, {})
-    with Visitor(bed, "operator") as administrator:
+    with Visitor(testbed, "operator") as administrator:
         administrator.log_in(*STAFF["administrator"])
         assert administrator.get("/operator/readiness")["diagnosis"] == report

@@ -29,15 +29,15 @@ def test_yearly_report_is_filed_on_a_closed_case_and_recurs(
     assert case_id not in str(listed(caseworker, overdue=True)), "due in a year"
 
     receipt = firm_admin.upload(case_id, PDF, INPUTS[PDF](), duty["kind"])
-    said = {"duty_id": duty["duty_id"], "text": "Tømt hver tredje måned", "number": 4}
+    fields = {"duty_id": duty["duty_id"], "text": "Tømt hver tredje måned", "number": 4}
     path = f"/cases/{case_id}/actions/answer_duty"
-    assert other_firm.refused("POST", path, json=said)[0] == 404
-    answered = firm_admin.act(case_id, "answer_duty", **said, document_ids=[receipt])
+    assert other_firm.refused("POST", path, json=fields)[0] == 404
+    answered = firm_admin.act(case_id, "answer_duty", **fields, document_ids=[receipt])
     done, following = answered["duties"]
     assert (done["number"], done["document_ids"]) == (4, [receipt])
     assert (following["code"], following["answered_at"]) == ("separator_report", None)
     assert following["due_at"] > done["due_at"]
-    assert firm_admin.refused("POST", path, json=said) == (404, "DutyNotFound")
+    assert firm_admin.refused("POST", path, json=fields) == (404, "DutyNotFound")
     until(partial(in_journal, caseworker, case_id, receipt), what="the receipt in the journal")
 
 
@@ -46,8 +46,8 @@ def listed(reader: Visitor, **wanted: Any) -> list[Any]:
     found: list[Any] = []
     cursor: str | None = ""
     while cursor is not None:
-        asked = {**wanted, "limit": 100, "cursor": cursor}
-        some = reader.get("/duties", params=asked)
+        requested = {**wanted, "limit": 100, "cursor": cursor}
+        some = reader.get("/duties", params=requested)
         found += some["items"]
         cursor = some["next"]
     return found

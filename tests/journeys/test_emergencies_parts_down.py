@@ -16,7 +16,7 @@ import pytest
 from sqlalchemy import CursorResult, create_engine, text
 
 from deploy.local.description import Description
-from tests.journeys.breaking import RECOVERY_SECONDS, come, dying_once, without
+from tests.journeys.breaking import RECOVERY_SECONDS, create_client, dying_once, without
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
@@ -33,23 +33,23 @@ UPDATE attempt SET started_at = started_at - interval '2 min' WHERE outcome IS N
 
 
 @pytest.fixture(autouse=True)
-def rested_phone(bed: Description) -> None:
+def rested_phone(testbed: Description) -> None:
     """Reset the on-call phone's limit of three calls a minute.
 
     The notify service's recent calls are backdated. The lifeline (the fallback process that places
     emergency calls) counts in memory, so it is restarted.
     """
-    engine = create_engine(bed.database_urls["notify"], isolation_level="AUTOCOMMIT")
+    engine = create_engine(testbed.database_urls["notify"], isolation_level="AUTOCOMMIT")
     with engine.connect() as database:
         database.execute(text(CALLED_EARLIER))
     engine.dispose()
-    bed.control.kill("lifeline")
-    bed.control.wait_ready("lifeline", within=90)
+    testbed.control.kill("lifeline")
+    testbed.control.wait_ready("lifeline", within=90)
 
 
 def report(visitor: Visitor, marker: str) -> str:
     """Report an emergency anonymously and return its reference."""
-    told = visitor.post(
+    reported = visitor.post(
         "/emergencies",
         {
             "place": {"address": f"Eksempelveien {marker}", "gnr": 164, "bnr": 123},
@@ -60,11 +60,11 @@ def report(visitor: Visitor, marker: str) -> str:
             "reporter": {"name": "Ola Forbi", "phone": "+4790000055", "role": "other"},
         },
     )
-    assert told["duty_phone"]
-    return str(told["reference"])
+    assert reported["duty_phone"]
+    return str(reported["reference"])
 
 
-def rings(system: Description, marker: str, phone: str = ON_CALL) -> list[dict[str, Any]]:
+def calls_about(system: Description, marker: str, phone: str = ON_CALL) -> list[dict[str, Any]]:
     """Return the calls to the phone that mention the marker."""
     messages = Phones(system.sandbox_url).messages(phone)
     return [
@@ -82,12 +82,14 @@ def press(system: Description, call: dict[str, Any]) -> None:
     assert answer.is_success, answer.text
 
 
-def test_with_everything_running_the_phone_rings_once(bed: Description, people: ExitStack) -> None:
-    reference = report(come(bed, people), "1001")
-    until(lambda: rings(bed, "1001"), within=RECOVERY_SECONDS, what="the ring")
-    spool = f"{bed.data_dir}/spool/{reference}"
+def test_with_everything_running_the_phone_rings_once(
+    testbed: Description, people: ExitStack
+) -> None:
+    reference = report(create_client(testbed, people), "1001")
+    until(lambda: calls_about(testbed, "1001"), within=RECOVERY_SECONDS, what="the ring")
+    spool = f"{testbed.data_dir}/spool/{reference}"
     until(lambda: stood_down(spool), within=RECOVERY_SECONDS, what="the lifeline standing down")
-    assert len(rings(bed, "1001")) == 1
+    assert len(calls_about(testbed, "1001")) == 1
 
 
 def stood_down(spool: str) -> bool:
@@ -97,35 +99,35 @@ def stood_down(spool: str) -> bool:
 
 @pytest.mark.parametrize("part", ["notify", "notify-relay", "rabbitmq", "postgres", "cases"])
 def test_phone_rings_with_one_component_stopped(
-    bed: Description, people: ExitStack, part: str
+    testbed: Description, people: ExitStack, part: str
 ) -> None:
-    with without(bed, part):
-        report(come(bed, people), f"2-{part}")
-        until(lambda: rings(bed, f"2-{part}"), within=RECOVERY_SECONDS, what="the ring")
+    with without(testbed, part):
+        report(create_client(testbed, people), f"2-{part}")
+        until(lambda: calls_about(testbed, f"2-{part}"), within=RECOVERY_SECONDS, what="the ring")
 
 
 def test_the_incident_page_works_with_the_cases_service_stopped(
-    bed: Description, people: ExitStack
+    testbed: Description, people: ExitStack
 ) -> None:
-    officer = come(bed, people, "operator")
+    officer = create_client(testbed, people, "operator")
     officer.log_in(*STAFF["duty"])
     place = {"address": "Ved brua", "lat": 60.39, "lon": 5.32}
     body = {"place": place, "description": "Lekkasje ved nummer 2002.", "severity": 1}
-    with without(bed, "cases"):
+    with without(testbed, "cases"):
         reporter = {"name": "Ola Forbi", "phone": "+4790000055"}
-        sent = come(bed, people).post("/emergencies", body | {"reporter": reporter})
-        until(lambda: rings(bed, "2002"), within=RECOVERY_SECONDS, what="the ring")
-        url = f"http://127.0.0.1:{bed.port}/hendelser/{sent['reference']}"
+        sent = create_client(testbed, people).post("/emergencies", body | {"reporter": reporter})
+        until(lambda: calls_about(testbed, "2002"), within=RECOVERY_SECONDS, what="the ring")
+        url = f"http://127.0.0.1:{testbed.port}/hendelser/{sent['reference']}"
         page = httpx.get(url, headers=officer.headers(), timeout=20).raise_for_status().text
         assert "Vi får ikke hentet arbeid i nærheten" in page
         taken = officer.post(f"/operator/incidents/{sent['reference']}/actions/ack")
         assert taken["state"] == "acknowledged"
 
 
-def test_with_the_lifeline_stopped_the_phone_rings(bed: Description, people: ExitStack) -> None:
-    with without(bed, "lifeline"):
-        report(come(bed, people), "3001")
-        until(lambda: rings(bed, "3001"), within=RECOVERY_SECONDS, what="the ring")
+def test_with_the_lifeline_stopped_the_phone_rings(testbed: Description, people: ExitStack) -> None:
+    with without(testbed, "lifeline"):
+        report(create_client(testbed, people), "3001")
+        until(lambda: calls_about(testbed, "3001"), within=RECOVERY_SECONDS, what="the ring")
 
 
 @contextmanager
@@ -141,28 +143,30 @@ def first_provider_down(system: Description) -> Iterator[None]:
 
 
 def test_second_provider_calls_once_when_the_first_is_down(
-    bed: Description, people: ExitStack
+    testbed: Description, people: ExitStack
 ) -> None:
-    officer = come(bed, people, "operator")
+    officer = create_client(testbed, people, "operator")
     officer.log_in(*STAFF["duty"])
-    with first_provider_down(bed):
-        reference = report(come(bed, people), "3501")
-        [call] = until(lambda: rings(bed, "3501"), within=RECOVERY_SECONDS, what="the ring")
+    with first_provider_down(testbed):
+        reference = report(create_client(testbed, people), "3501")
+        [call] = until(
+            lambda: calls_about(testbed, "3501"), within=RECOVERY_SECONDS, what="the ring"
+        )
         assert call["carrier"] == "vonage"
-        press(bed, call)
+        press(testbed, call)
         seen = partial(officer.get, f"/operator/incidents/{reference}")
         until(lambda: seen()["state"] == "acknowledged", what="the key press")
-    assert len(rings(bed, "3501")) == 1
+    assert len(calls_about(testbed, "3501")) == 1
     assert seen()["acknowledged_phone"] == ON_CALL
 
 
 def test_call_carries_the_details_when_the_gateway_is_down(
-    bed: Description, people: ExitStack
+    testbed: Description, people: ExitStack
 ) -> None:
-    with without(bed, "notify"), without(bed, "lifeline"):
-        report(come(bed, people), "3101")
-        bed.control.stop("gateway")
-    phones = Phones(bed.sandbox_url)
+    with without(testbed, "notify"), without(testbed, "lifeline"):
+        report(create_client(testbed, people), "3101")
+        testbed.control.stop("gateway")
+    phones = Phones(testbed.sandbox_url)
 
     def said() -> list[str]:
         calls = [each["body"] for each in phones.messages(ON_CALL) if each["kind"] == "call"]
@@ -171,73 +175,75 @@ def test_call_carries_the_details_when_the_gateway_is_down(
     try:
         [words] = until(said, within=RECOVERY_SECONDS, what="the ring")
     finally:
-        bed.control.start("gateway")
-        bed.control.wait_ready("gateway", within=90)
+        testbed.control.start("gateway")
+        testbed.control.wait_ready("gateway", within=90)
     assert "Kritisk. Fare: undergraving. Eksempelveien 3101" in words
 
 
 def test_report_during_a_notify_outage_reaches_the_duty_centre(
-    bed: Description, people: ExitStack
+    testbed: Description, people: ExitStack
 ) -> None:
-    with without(bed, "notify"):
-        reference = report(come(bed, people), "4001")
-        [call] = until(lambda: rings(bed, "4001"), within=RECOVERY_SECONDS, what="the ring")
-        press(bed, call)
-    officer = come(bed, people, "operator")
+    with without(testbed, "notify"):
+        reference = report(create_client(testbed, people), "4001")
+        [call] = until(
+            lambda: calls_about(testbed, "4001"), within=RECOVERY_SECONDS, what="the ring"
+        )
+        press(testbed, call)
+    officer = create_client(testbed, people, "operator")
     officer.log_in(*STAFF["duty"])
 
     def acknowledged() -> bool:
-        answer = officer.ask("GET", "/operator/incidents")
+        answer = officer.request("GET", "/operator/incidents")
         if answer.status_code == 503:  # expected until notify has restarted
             return False
         incidents = answer.json()["items"]
         return [i["state"] for i in incidents if i["reference"] == reference] == ["acknowledged"]
 
     until(acknowledged, within=RECOVERY_SECONDS, what="the acknowledged incident")
-    assert len(rings(bed, "4001")) == 1
+    assert len(calls_about(testbed, "4001")) == 1
 
 
 def test_overdue_escalation_runs_once_after_notify_restarts(
-    bed: Description, people: ExitStack
+    testbed: Description, people: ExitStack
 ) -> None:
-    reference = report(come(bed, people), "5001")
-    until(lambda: rings(bed, "5001"), within=RECOVERY_SECONDS, what="the first ring")
-    settings = json.loads(Path(bed.environment_file).read_text())["notify"]
+    reference = report(create_client(testbed, people), "5001")
+    until(lambda: calls_about(testbed, "5001"), within=RECOVERY_SECONDS, what="the first ring")
+    settings = json.loads(Path(testbed.environment_file).read_text())["notify"]
     engine = create_engine(settings["DATABASE_URL"], isolation_level="AUTOCOMMIT")
     with engine.connect() as database:
 
         def ask(statement: str) -> CursorResult[Any]:
             return database.execute(text(statement), {"reference": reference})
 
-        with without(bed, "notify"):
+        with without(testbed, "notify"):
             assert ask(OVERDUE).rowcount == 1
-        until(lambda: rings(bed, "5001", BACKUP), what="the overdue step")
+        until(lambda: calls_about(testbed, "5001", BACKUP), what="the overdue step")
         ask(OVERDUE)
         until(lambda: ask(STEPS).scalar_one() == 3, what="the step after it, by a later sweep")
     engine.dispose()
-    assert len(rings(bed, "5001", BACKUP)) == 1
+    assert len(calls_about(testbed, "5001", BACKUP)) == 1
 
 
-def test_incoming_call_is_forwarded_while_the_gateway_is_down(bed: Description) -> None:
-    folder = Path(bed.data_dir, "lifeline", "fallback")
+def test_incoming_call_is_forwarded_while_the_gateway_is_down(testbed: Description) -> None:
+    folder = Path(testbed.data_dir, "lifeline", "fallback")
     file = until(lambda: next(folder.glob("fjordby-*.xml"), None), what="the file that dials")
     assert file is not None
     handler = partial(SimpleHTTPRequestHandler, directory=str(folder))
-    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as site, without(bed, "gateway"):
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as site, without(testbed, "gateway"):
         threading.Thread(target=site.serve_forever, daemon=True).start()
         fallback = f"http://127.0.0.1:{site.server_address[1]}/{file.name}"
         ringing = {"from": "+4790000078", "fallback": fallback}
-        own = httpx.post(f"{bed.sandbox_url}/api/ring", json=ringing).json()["id"]
-        calls = partial(Phones(bed.sandbox_url).messages, ON_CALL)
+        own = httpx.post(f"{testbed.sandbox_url}/api/ring", json=ringing).json()["id"]
+        calls = partial(Phones(testbed.sandbox_url).messages, ON_CALL)
         until(lambda: any(call.get("parent") == own for call in calls()), what="the call")
-        httpx.post(f"{bed.sandbox_url}/api/hangup", json={"call": own}).raise_for_status()
+        httpx.post(f"{testbed.sandbox_url}/api/hangup", json={"call": own}).raise_for_status()
         site.shutdown()
 
 
 @pytest.mark.parametrize("point", ["between-claim-and-send", "between-answer-and-status"])
 def test_phone_rings_even_if_notify_crashes_while_sending(
-    bed: Description, people: ExitStack, tmp_path: Path, point: str
+    testbed: Description, people: ExitStack, tmp_path: Path, point: str
 ) -> None:
-    with dying_once(bed, "notify", point, tmp_path / "die"):
-        report(come(bed, people), f"5-{point}")
-        until(lambda: rings(bed, f"5-{point}"), within=RECOVERY_SECONDS, what="the ring")
+    with dying_once(testbed, "notify", point, tmp_path / "die"):
+        report(create_client(testbed, people), f"5-{point}")
+        until(lambda: calls_about(testbed, f"5-{point}"), within=RECOVERY_SECONDS, what="the ring")

@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 
 from deploy.local.description import Description
-from tests.journeys.conftest import ENTER
+from tests.journeys.conftest import NewClient
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
@@ -29,20 +29,20 @@ def report(where: str) -> dict[str, Any]:
 
 
 def test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(
-    enter: ENTER, staff: Callable[[str], Visitor], bed: Description
+    new_client: NewClient, staff: Callable[[str], Visitor], testbed: Description
 ) -> None:
     where = f"Eksempelgaten {seeded.word(6)}"
     headers = {"Idempotency-Key": seeded.identifier()}
-    passer_by = enter(address="127.0.33.1")
+    passer_by = new_client(address="127.0.33.1")
     taken = passer_by.post("/emergencies", report(where), headers=headers)
     again = passer_by.post("/emergencies", report(where), headers=headers)
     assert again == taken
     assert taken["duty_phone"] == "+4712345678"
 
     # Other tests may have used up the phone's calls of the last minute.
-    call = until(lambda: ringing(bed, where), what="the alarm call")
+    call = until(lambda: ringing(testbed, where), what="the alarm call")
     pressed = httpx.post(
-        f"{bed.sandbox_url}/api/press", json={"call": call["id"], "digit": "1"}, timeout=20
+        f"{testbed.sandbox_url}/api/press", json={"call": call["id"], "digit": "1"}, timeout=20
     )
     assert pressed.is_success, pressed.text
 
@@ -55,10 +55,10 @@ def test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(
     assert resolved["state"] == "resolved"
 
 
-def ringing(bed: Description, where: str) -> Any:
+def ringing(testbed: Description, where: str) -> Any:
     """Return the call that reads out the address, if any."""
     answer = httpx.get(
-        f"{bed.sandbox_url}/api/messages", params={"to": ON_CALL, "kind": "call"}, timeout=20
+        f"{testbed.sandbox_url}/api/messages", params={"to": ON_CALL, "kind": "call"}, timeout=20
     )
     for call in answer.json():
         if where in str(call):
@@ -74,10 +74,10 @@ def acknowledged(duty: Visitor, reference: str) -> Any:
     return None
 
 
-def test_a_webhook_without_the_providers_signature_changes_nothing(bed: Description) -> None:
+def test_a_webhook_without_the_providers_signature_changes_nothing(testbed: Description) -> None:
     for path in ("status", "sms", "voice/announce?ref=A-222222", "voice/ack?ref=A-222222"):
         answer = httpx.post(
-            f"http://127.0.0.1:{bed.port}/hooks/twilio/{path}",
+            f"http://127.0.0.1:{testbed.port}/hooks/twilio/{path}",
             data={"Digits": "1", "MessageSid": "SM1", "MessageStatus": "delivered"},
             headers={"X-Twilio-Signature": "bm90IHNpZ25lZA=="},
         )

@@ -11,7 +11,7 @@ import pytest
 
 from deploy.local.description import Description
 from services.chassis import clock
-from tests.journeys.conftest import ENTER, NewFirm
+from tests.journeys.conftest import NewClient, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import Visitor
@@ -29,19 +29,19 @@ def firm() -> NewFirm:
 
 
 @pytest.fixture
-def admin(enter: ENTER, staff: Staff, phones: Phones, firm: NewFirm) -> Visitor:
+def admin(new_client: NewClient, staff: Staff, phones: Phones, firm: NewFirm) -> Visitor:
     """Register and approve a new firm, and return its logged-in administrator."""
-    visitor = enter()
+    visitor = new_client()
     register(visitor, firm, phones)
     approve(staff("registrar"), firm)
     visitor.log_in(firm.email, firm.mobile)
     return visitor
 
 
-def at_vestvik(visitor: Visitor, bed: Description) -> Visitor:
+def at_vestvik(visitor: Visitor, testbed: Description) -> Visitor:
     """Point the client at the same portal of the Vestvik tenant."""
     host = "vestvik.localhost" if visitor.portal == "contractor" else "operator.vestvik.localhost"
-    visitor._host = f"{host}:{bed.port}"
+    visitor._host = f"{host}:{testbed.port}"
     return visitor
 
 
@@ -50,24 +50,24 @@ def firm_id_of(visitor: Visitor) -> str:
 
 
 def test_anonymous_user_finds_a_firm_and_reaches_its_login(
-    admin: Visitor, enter: ENTER, firm: NewFirm, bed: Description
+    admin: Visitor, new_client: NewClient, firm: NewFirm, testbed: Description
 ) -> None:
-    stranger = enter()
+    anonymous = new_client()
     spaced = f"{firm.orgnr[:3]} {firm.orgnr[3:6]} {firm.orgnr[6:]}"
-    [hit] = stranger.get("/firms", params={"q": spaced})["items"]
+    [hit] = anonymous.get("/firms", params={"q": spaced})["items"]
     assert set(hit) == {"firm_id", "name", "orgnr", "municipality", "approved", "portal_url"}
     assert hit["approved"]
-    asked = urlsplit(hit["portal_url"])
-    assert (asked.netloc, asked.path) == (urlsplit(bed.base_url).netloc, "/logg-inn")
-    chosen = parse_qs(asked.query)
+    requested = urlsplit(hit["portal_url"])
+    assert (requested.netloc, requested.path) == (urlsplit(testbed.base_url).netloc, "/logg-inn")
+    chosen = parse_qs(requested.query)
     assert chosen == {"firm": [hit["firm_id"]], "utility": ["fjordby"]}
     assert firm_id_of(admin) == hit["firm_id"]
-    assert at_vestvik(stranger, bed).get("/firms", params={"q": spaced})["items"] == []
-    assert stranger.get("/utilities")["items"][1]["private_forms"].startswith("https://")
+    assert at_vestvik(anonymous, testbed).get("/firms", params={"q": spaced})["items"] == []
+    assert anonymous.get("/utilities")["items"][1]["private_forms"].startswith("https://")
 
 
 def test_case_follows_its_firm_through_suspension_and_merge(
-    admin: Visitor, enter: ENTER, staff: Staff, phones: Phones
+    admin: Visitor, new_client: NewClient, staff: Staff, phones: Phones
 ) -> None:
     gone = firm_id_of(admin)
     case_id = admin.post("/cases", {"type": "RORM"})["case_id"]
@@ -88,7 +88,7 @@ def test_case_follows_its_firm_through_suspension_and_merge(
     assert admin.refused("POST", f"{home}/lift") == (404, "PageNotFound")
 
     other = NewFirm.made_up()
-    newcomer = enter()
+    newcomer = new_client()
     register(newcomer, other, phones)
     approve(registrar, other)
     newcomer.log_in(other.email, other.mobile)
@@ -97,12 +97,12 @@ def test_case_follows_its_firm_through_suspension_and_merge(
     registrar.post(f"{home}/merge", {"into": into})
 
     until(
-        lambda: newcomer.ask("GET", f"/cases/{case_id}").status_code == 200,
+        lambda: newcomer.request("GET", f"/cases/{case_id}").status_code == 200,
         what="the case to be the other firm's",
     )
     assert newcomer.get(f"/cases/{case_id}/timeline")["items"][-1]["action"] == "firm_merged"
     until(
-        lambda: newcomer.ask("GET", f"/cases/{case_id}/documents").status_code == 200,
+        lambda: newcomer.request("GET", f"/cases/{case_id}/documents").status_code == 200,
         what="its journal to follow",
     )
     assert until(lambda: firm_id_of(admin) == into, what="the open session to follow")
@@ -113,38 +113,42 @@ def _with_reason(case: Any, reason: str) -> Any:
     return case if submit["reason"] == reason else None
 
 
-def test_firm_updates_its_profile(admin: Visitor, enter: ENTER, phones: Phones) -> None:
+def test_firm_updates_its_profile(admin: Visitor, new_client: NewClient, phones: Phones) -> None:
     number = seeded.digits(6)
     new, impossible = f"ny{number}@nytt.example", f"dødpost{number}@nytt.example"
     seen = phones.ids(new)
     change = {"professions": ["rorlegger", "bronnborer"], "emails": {"post": new}}
-    profile = admin.did("PATCH", "/firm", json=change)
+    profile = admin.request_json("PATCH", "/firm", json=change)
     assert [each["email"] for each in profile["under_way"]] == [new]
     assert profile["emails"]["post"] != new
-    bad = admin.ask("PATCH", "/firm", json={"professions": ["trollmann"]}).json()
+    bad = admin.request("PATCH", "/firm", json={"professions": ["trollmann"]}).json()
     assert [error["field"] for error in bad["errors"]] == ["professions"]
 
     link = urlsplit(phones.link_to(new, seen))
-    asked = {name: values[0] for name, values in parse_qs(link.query).items()}
-    body = {"utility": asked["verk"], "purpose": asked["formal"], "token": asked["token"]}
-    stranger = enter()
-    proof = f"/firm-addresses/{asked['foretak']}"
-    assert stranger.post(proof, body)["utility"] == "fjordby"
-    assert stranger.refused("POST", proof, json=body) == (422, "LinkExpired")
+    requested = {name: values[0] for name, values in parse_qs(link.query).items()}
+    body = {
+        "utility": requested["verk"],
+        "purpose": requested["formal"],
+        "token": requested["token"],
+    }
+    anonymous = new_client()
+    proof = f"/firm-addresses/{requested['foretak']}"
+    assert anonymous.post(proof, body)["utility"] == "fjordby"
+    assert anonymous.refused("POST", proof, json=body) == (422, "LinkExpired")
     assert admin.get("/firm")["emails"]["post"] == new
     assert admin.get("/me")["firms"][0]["name"] == profile["name"]
 
     wrong = {"utility": "fjordby", "token": "x"}
-    confirming = f"/firm-confirmations/{asked['foretak']}"
-    assert stranger.refused("POST", confirming, json=wrong) == (422, "LinkExpired")
-    refused = admin.ask("PATCH", "/firm", json={"emails": {"invoice": impossible}}).json()
+    confirming = f"/firm-confirmations/{requested['foretak']}"
+    assert anonymous.refused("POST", confirming, json=wrong) == (422, "LinkExpired")
+    refused = admin.request("PATCH", "/firm", json={"emails": {"invoice": impossible}}).json()
     assert [error["code"] for error in refused["errors"]] == ["email_not_ascii"]
 
 
 def test_bounced_address_is_shown_to_the_firm(
-    enter: ENTER, staff: Staff, phones: Phones, firm: NewFirm
+    new_client: NewClient, staff: Staff, phones: Phones, firm: NewFirm
 ) -> None:
-    visitor = enter()
+    visitor = new_client()
     dead = f"postmottak.{firm.orgnr}@nytt.example"
     with phones.refusing_mail_to(dead):
         register(visitor, firm, phones, post=dead)
@@ -155,7 +159,7 @@ def test_bounced_address_is_shown_to_the_firm(
 
 
 def test_firm_is_approved_at_a_second_utility(
-    admin: Visitor, enter: ENTER, bed: Description, firm: NewFirm
+    admin: Visitor, new_client: NewClient, testbed: Description, firm: NewFirm
 ) -> None:
     before = {each["utility"]: each["status"] for each in admin.get("/firm/utilities")["items"]}
     assert before == {"fjordby": "approved", "vestvik": None, "ovingsvann": None}
@@ -164,14 +168,14 @@ def test_firm_is_approved_at_a_second_utility(
     assert admin.refused("POST", "/firm/utilities/vestvik") == (409, "FirmKnown")
 
     firm_id = firm_id_of(admin)
-    acting = admin.did(
+    acting = admin.request_json(
         "PUT", "/sessions/current/acting", json={"firm_id": firm_id, "utility": "vestvik"}
     )
     assert acting["utility"] == "vestvik"
     assert admin.get("/firm")["status"] == "waiting"
     assert admin.post("/cases", {"type": "RORM"})["status"] == "draft", "it drafts while it waits"
 
-    registrar = at_vestvik(enter("operator"), bed)
+    registrar = at_vestvik(new_client("operator"), testbed)
     registrar.log_in(*VESTVIKS_REGISTRAR)
     approve(registrar, firm)
     until(lambda: admin.get("/firm")["status"] == "approved", what="the firm to be let in")
@@ -183,7 +187,7 @@ def test_qualification_is_uploaded_verified_and_kept_from_other_firms(
     content = INPUTS["situasjonsplan.pdf"]()
     upload = admin.post("/firm/uploads", {"filename": "adk1.pdf", "size": len(content)})
     [part] = upload["parts"]
-    admin.did("PUT", part["url"], content=content)
+    admin.request_json("PUT", part["url"], content=content)
     document_id = admin.post(f"/uploads/{upload['upload_id']}/complete")["document_id"]
     stated = {
         "type": "adk1",
@@ -200,8 +204,10 @@ def test_qualification_is_uploaded_verified_and_kept_from_other_firms(
     waiting = registrar.get("/operator/qualifications")["items"]
     assert proof["qualification_id"] in [each["qualification_id"] for each in waiting]
     path = f"/documents/{document_id}/content"
-    until(lambda: registrar.ask("GET", path).status_code == 200, what="the proof to be inspected")
-    assert registrar.ask("GET", path).content == content
+    until(
+        lambda: registrar.request("GET", path).status_code == 200, what="the proof to be inspected"
+    )
+    assert registrar.request("GET", path).content == content
     assert other_firm.refused("GET", path)[0] == 404
     assert staff("caseworker").refused("GET", path)[0] == 404
 
@@ -209,5 +215,5 @@ def test_qualification_is_uploaded_verified_and_kept_from_other_firms(
     assert registrar.post(f"{home}/verify")["valid"]
     assert registrar.refused("POST", f"{home}/verify") == (409, "QualificationNotOpen")
     assert admin.get("/firm/qualifications")["items"][0]["valid"]
-    admin.did("DELETE", f"/firm/qualifications/{proof['qualification_id']}")
+    admin.request_json("DELETE", f"/firm/qualifications/{proof['qualification_id']}")
     assert admin.get("/firm/qualifications")["items"] == []

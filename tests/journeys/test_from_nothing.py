@@ -15,7 +15,7 @@ from deploy.local.paths import DataFolder
 from deploy.local.testbed import Testbed
 from services.chassis import clock
 from tests.journeys.accounts import join
-from tests.journeys.breaking import come
+from tests.journeys.breaking import create_client
 from tests.journeys.cases import decided
 from tests.journeys.conftest import NewFirm
 from tests.journeys.phones import Phones
@@ -57,7 +57,7 @@ def test_an_empty_installation_is_set_up_and_decides_its_first_case(
     assert set_up(empty, *nordvik, "--administrator", ADMINISTRATOR[0]) == 0
     join(empty, "operator", capfd.readouterr().out.split()[-1], ADMINISTRATOR[1], "Kari Nordvik")
     with ExitStack() as people:
-        administrator = come(empty, people, "operator")
+        administrator = create_client(empty, people, "operator")
         administrator.log_in(*ADMINISTRATOR)
         until(lambda: not missing(administrator) & {"sms", "email"}, what="both got through")
         assert missing(administrator) >= {"zones", "contacts", "approvers", "opening"}
@@ -71,9 +71,9 @@ def test_an_empty_installation_is_set_up_and_decides_its_first_case(
             invite(empty, administrator, person, roles)
         assert missing(administrator) - OF_WHO_RUNS_THE_MACHINE == {"on_call"}
 
-        firm, visitor = NewFirm.made_up(), come(empty, people)
+        firm, visitor = NewFirm.made_up(), create_client(empty, people)
         register(visitor, firm, Phones(empty.sandbox_url))
-        caseworker, approver = (come(empty, people, "operator") for _ in range(2))
+        caseworker, approver = (create_client(empty, people, "operator") for _ in range(2))
         caseworker.log_in(*CASEWORKER)
         approver.log_in(*APPROVER)
         approve(caseworker, firm)
@@ -87,22 +87,22 @@ def test_an_empty_installation_is_set_up_and_decides_its_first_case(
 def set_up_the_rest(administrator: Visitor) -> None:
     """Complete the set-up as the administrator."""
     everywhere = {"kommunenr": "4601", "gnr_from": 1, "gnr_to": 399}
-    administrator.did(
+    administrator.request_json(
         "PUT", "/operator/zones/hele", json={"name": "Hele Nordvik", "ranges": [everywhere]}
     )
     for purpose in CONTACTS:
         body = {"name": "Kundesenteret", "phone": "+4755500098"}
-        administrator.did("PUT", f"/operator/contacts/{purpose}", json=body)
-    administrator.did("PUT", "/operator/archive/settings", json={"since": "2026-01-01"})
+        administrator.request_json("PUT", f"/operator/contacts/{purpose}", json=body)
+    administrator.request_json("PUT", "/operator/archive/settings", json={"since": "2026-01-01"})
     legal = {
         "accessibility_url": "https://nordvik.example/tilgjengelighet",
         "controller": "Nordvik kommune",
         "officer_email": "personvern@nordvik.example",
         "processors": [{"name": "Drift AS", "purpose": "Drift av portalen"}],
     }
-    administrator.did("PUT", "/operator/legal-notices", json=legal)
+    administrator.request_json("PUT", "/operator/legal-notices", json=legal)
     at_once = clock.now() + timedelta(seconds=2)
-    administrator.did("PATCH", "/operator/rules", json={"opens_at": at_once.isoformat()})
+    administrator.request_json("PATCH", "/operator/rules", json={"opens_at": at_once.isoformat()})
 
 
 def invite(
@@ -118,16 +118,16 @@ def invite(
 def test_a_second_utility_is_reached_without_a_restart(
     empty: Description, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    said = ("--utility", "sorvik", "--name", "Sørvik VA", "--duty-phone", "+4755500099")
-    assert set_up(empty, *said) == 1
+    output = ("--utility", "sorvik", "--name", "Sørvik VA", "--duty-phone", "+4755500099")
+    assert set_up(empty, *output) == 1
     assert "--contractor-url and --operator-url" in capfd.readouterr().err
     own = f"sorvik.localhost:{empty.port}"
     addresses = ("--contractor-url", f"http://{own}", "--operator-url", f"http://operator.{own}")
-    assert set_up(empty, *said, *addresses) == 0
+    assert set_up(empty, *output, *addresses) == 0
     with Visitor(empty, compares=False) as visitor:
         page = until(
             lambda: (
-                (answer := visitor.ask("GET", "/notices", headers={"Host": own})).is_success
+                (answer := visitor.request("GET", "/notices", headers={"Host": own})).is_success
                 and answer
             ),
             what="the new address",

@@ -89,7 +89,7 @@ def now(demo: Description) -> datetime:
 
 
 def page(visitor: Visitor, path: str) -> str:
-    with httpx.Client(base_url=f"http://127.0.0.1:{visitor.bed.port}", timeout=30) as client:
+    with httpx.Client(base_url=f"http://127.0.0.1:{visitor.testbed.port}", timeout=30) as client:
         answer = client.get(path, headers=visitor.headers())
         if answer.is_redirect:
             target = urlsplit(answer.headers["location"]).path

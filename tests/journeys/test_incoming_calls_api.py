@@ -16,10 +16,10 @@ FIRST, SECOND = "+4799900001", "+4799900002"
 
 
 def test_call_goes_to_the_second_number_if_the_first_does_not_answer(
-    staff: Callable[[str], Visitor], bed: Description
+    staff: Callable[[str], Visitor], testbed: Description
 ) -> None:
     caller = seeded.mobile()
-    with httpx.Client(base_url=bed.sandbox_url, timeout=20) as outside:
+    with httpx.Client(base_url=testbed.sandbox_url, timeout=20) as outside:
 
         def ringing(person: str) -> Any:
             calls = outside.get("/api/messages", params={"to": person, "kind": "call"}).json()

@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 import pytest
 
-from tests.journeys.conftest import ENTER, FIRM_ADMIN, NewFirm
+from tests.journeys.conftest import FIRM_ADMIN, NewClient, NewFirm
 from tests.journeys.live import Live
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import (
@@ -50,10 +50,10 @@ SEARCHES = ("/api/v1/cases?q={word}", "/saker?q={word}")
 
 
 @pytest.fixture
-def other_firm(enter: ENTER, staff: Staff, phones: Phones) -> Visitor:
+def other_firm(new_client: NewClient, staff: Staff, phones: Phones) -> Visitor:
     """Log in as the administrator of a newly registered plumbing firm."""
     firm = NewFirm.made_up()
-    visitor = enter()
+    visitor = new_client()
     register(visitor, firm, phones)
     approve(staff("registrar"), firm)
     visitor.log_in(firm.email, firm.mobile)
@@ -63,8 +63,8 @@ def other_firm(enter: ENTER, staff: Staff, phones: Phones) -> Visitor:
 def put_in(staff: Visitor, case_id: str, word: str, **entry: Any) -> str:
     """Upload a staff document with the word in its title and file name; await inspection."""
     content = INPUTS["situasjonsplan.pdf"]()
-    said = {"title": f"Notat {word}", **entry}
-    document = staff.upload(case_id, f"{word}.pdf", content, "ANNET", entry=said)
+    fields = {"title": f"Notat {word}", **entry}
+    document = staff.upload(case_id, f"{word}.pdf", content, "ANNET", entry=fields)
     until(partial(accepted, staff, document), what="inspection")
     return document
 
@@ -84,7 +84,7 @@ def ids_firms_may_see(staff: Visitor, case_id: str) -> list[str]:
 
 def places_with(visitor: Visitor, case_id: str, word: str) -> list[str]:
     """Return the paths that reveal the word to a firm, or find the case by it."""
-    http = httpx.Client(base_url=f"http://127.0.0.1:{visitor.bed.port}", timeout=30)
+    http = httpx.Client(base_url=f"http://127.0.0.1:{visitor.testbed.port}", timeout=30)
     found = []
     with http:
         for address in READ_BY_FIRMS:
@@ -103,7 +103,7 @@ def places_with(visitor: Visitor, case_id: str, word: str) -> list[str]:
 def reaches(visitor: Visitor, document_id: str) -> set[int]:
     """Return the status codes for the document's metadata and content."""
     ways = (f"/documents/{document_id}", f"/documents/{document_id}/content")
-    return {visitor.ask("GET", way).status_code for way in ways}
+    return {visitor.request("GET", way).status_code for way in ways}
 
 
 def test_firms_see_the_journal_without_internal_or_shielded_entries(
@@ -172,17 +172,17 @@ def the_entry(visitor: Visitor, case_id: str, document: Any) -> bool:
 def give_to(other: Visitor, case_id: str, caseworker: Visitor) -> None:
     """Transfer the case to another firm."""
     caseworker.act(case_id, "assign")
-    said = [
+    output = [
         {"side": "former", "by": "Ada Rørvik", "how": "email"},
         {"side": "new", "by": "Eva Entreprenør", "how": "phone"},
     ]
-    move = {"orgnr": other.get("/firm")["orgnr"], "reason": "Ny utførende", "confirmations": said}
+    move = {"orgnr": other.get("/firm")["orgnr"], "reason": "Ny utførende", "confirmations": output}
     until(
-        lambda: caseworker.ask("POST", f"/cases/{case_id}/transfer", json=move).is_success,
+        lambda: caseworker.request("POST", f"/cases/{case_id}/transfer", json=move).is_success,
         what="cases to have heard of the new firm",
     )
     until(
-        lambda: other.ask("GET", f"/cases/{case_id}/documents").is_success,
+        lambda: other.request("GET", f"/cases/{case_id}/documents").is_success,
         what="documents to have heard of it",
     )
 

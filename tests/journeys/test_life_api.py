@@ -31,17 +31,19 @@ def test_application_is_supplemented_compared_extended_and_reopened(
         case_id, "extend", until=later.isoformat(), reason="Vi venter på veivesenet"
     )
     assert extended["expected_by"] > taken["expected_by"]
-    asked = {
+    requested = {
         "code": "correct_field",
         "reason": "contradicts",
         "text": "Antall måltider stemmer ikke",
         "target": "meals_per_day",
     }
-    prepared = caseworker.act(case_id, "prepare", missing=[asked])
+    prepared = caseworker.act(case_id, "prepare", missing=[requested])
     assert prepared["prepared"]["missing"][0]["target"] == "meals_per_day"
     assert firm_admin.get(f"/cases/{case_id}")["prepared"] is None
     refused = caseworker.refused(
-        "POST", f"/cases/{case_id}/actions/prepare", json={"missing": [{**asked, "target": "nix"}]}
+        "POST",
+        f"/cases/{case_id}/actions/prepare",
+        json={"missing": [{**requested, "target": "nix"}]},
     )
     assert refused == (422, "UnknownTarget")
     item = caseworker.act(case_id, "send")["deficiencies"][0]["items"][0]
@@ -119,7 +121,7 @@ def test_appeal_is_a_case_that_also_updates_the_appealed_case(
 
 def test_overdue_list_and_bulk_closing_are_staff_only(firm_admin: Visitor, staff: Staff) -> None:
     caseworker, approver = staff("caseworker"), staff("approver")
-    assert firm_admin.ask("GET", "/operator/unanswered").status_code == 404
+    assert firm_admin.request("GET", "/operator/unanswered").status_code == 404
     case_id = sent_in(firm_admin, "RORM")["case_id"]
     caseworker.act(case_id, "assign")
     caseworker.act(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from tests.journeys.conftest import APPLICANT, ENTER
+from tests.journeys.conftest import APPLICANT, NewClient
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import accepted, attach_and_submit, draft
 from tests.journeys.visitor import Visitor
@@ -15,9 +15,9 @@ from tests.support.waiting import until
 
 
 def test_an_apple_mail_reply_reaches_the_case(
-    enter: ENTER, other_firm: Visitor, staff: Callable[[str], Visitor], phones: Phones
+    new_client: NewClient, other_firm: Visitor, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
-    firm = enter()
+    firm = new_client()
     firm.log_in(*APPLICANT)
     address, caseworker = APPLICANT[0], staff("caseworker")
     case_id, seen = draft(firm), phones.ids(address)
@@ -39,11 +39,11 @@ def test_an_apple_mail_reply_reaches_the_case(
     for document in message["document_ids"]:
         until(partial(accepted, caseworker, document), what="inspection")
     picture, original = (f"/documents/{each}/content" for each in message["document_ids"])
-    assert caseworker.ask("GET", picture).content == photo
+    assert caseworker.request("GET", picture).content == photo
     for reader in (caseworker, firm):
-        download = reader.ask("GET", original)
+        download = reader.request("GET", original)
         assert download.content.partition(b"\r\n\r\n")[2] == reply.partition(b"\r\n\r\n")[2]
         assert download.headers["Content-Type"] == "message/rfc822"
         assert download.headers["Content-Disposition"].startswith("attachment")
-    assert other_firm.ask("GET", original).status_code == 404
+    assert other_firm.request("GET", original).status_code == 404
     phones.next_to(address, seen, holding="står nå som en melding på saken")

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from services.chassis import clock
-from tests.journeys.conftest import ENTER, NewFirm
+from tests.journeys.conftest import NewClient, NewFirm
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.live import Live
 from tests.journeys.phones import Phones
@@ -24,16 +24,16 @@ Staff = Callable[[str], Visitor]
 
 
 def test_firm_registers_applies_answers_and_gets_its_decision(
-    enter: ENTER, staff: Staff, phones: Phones
+    new_client: NewClient, staff: Staff, phones: Phones
 ) -> None:
     firm = NewFirm.made_up()
-    admin = enter()
+    admin = new_client()
     register(admin, firm, phones)
     approve(staff("registrar"), firm)
     admin.log_in(firm.email, firm.mobile)
 
     case_id = draft(admin)
-    admin = again(enter, firm)  # resume the draft in a new session
+    admin = again(new_client, firm)  # resume the draft in a new session
     found = admin.get("/cases", params={"status": "draft"})
     assert [row["case_id"] for row in found["items"]] == [case_id]
 
@@ -46,9 +46,9 @@ def test_firm_registers_applies_answers_and_gets_its_decision(
         assert live.told_of(case_id)
 
         caseworker = staff("caseworker")
-        asked = send_deficiency_letter(caseworker, case_id, received["number"])
-        told_of_what_is_missing(admin, case_id, firm, phones)
-        answer_items(admin, case_id, asked)
+        requested = send_deficiency_letter(caseworker, case_id, received["number"])
+        notified_of_missing_items(admin, case_id, firm, phones)
+        answer_items(admin, case_id, requested)
 
         decided = decide(caseworker, staff("approver"), case_id)
         assert decided["decision"]["conditions"] == ["Ledningen skal trykkprøves."]
@@ -107,15 +107,15 @@ def draft(admin: Visitor) -> str:
     case = admin.post("/cases", {"type": "RORM", "title": "Eksempelveien 14"})
     half = {"properties": plumbing_notice()["properties"]}
     body = {"version": case["version"], "values": half}
-    saved = admin.did("PATCH", f"/cases/{case['case_id']}/form", json=body)
+    saved = admin.request_json("PATCH", f"/cases/{case['case_id']}/form", json=body)
     assert saved["values"]["properties"][0]["gnr"] == 164
     assert not admin.get(f"/cases/{case['case_id']}/check")["complete"]
     return str(case["case_id"])
 
 
-def again(enter: ENTER, firm: NewFirm) -> Visitor:
+def again(new_client: NewClient, firm: NewFirm) -> Visitor:
     """Log in as the firm's administrator with a new client."""
-    visitor = enter()
+    visitor = new_client()
     visitor.log_in(firm.email, firm.mobile)
     return visitor
 
@@ -138,7 +138,7 @@ def attach_and_submit(
     }
     version = admin.get(f"/cases/{case_id}")["version"]
     body = {"version": version, "values": plumbing_notice() | documents | (other_words or {})}
-    admin.did("PATCH", f"/cases/{case_id}/form", json=body)
+    admin.request_json("PATCH", f"/cases/{case_id}/form", json=body)
     assert admin.get(f"/cases/{case_id}/check")["problems"] == []
     for document in [document for documents in documents.values() for document in documents]:
         until(partial(accepted, admin, document), what="inspection")
@@ -164,14 +164,14 @@ def send_deficiency_letter(caseworker: Visitor, case_id: str, number: str) -> li
         {"code": "missing_document", "text": "Send inn trykkprøvingsrapport."},
         {"code": "clarify", "text": "Hvilken dybde får grøften?"},
     ]
-    asked = caseworker.act(
+    requested = caseworker.act(
         case_id, "request_information", missing=missing, due_on=due, severity="minor"
     )
-    assert (asked["status"], asked["waiting_on"]) == ("information_requested", "firm")
-    return list(asked["deficiencies"][-1]["items"])
+    assert (requested["status"], requested["waiting_on"]) == ("information_requested", "firm")
+    return list(requested["deficiencies"][-1]["items"])
 
 
-def told_of_what_is_missing(admin: Visitor, case_id: str, firm: NewFirm, phones: Phones) -> None:
+def notified_of_missing_items(admin: Visitor, case_id: str, firm: NewFirm, phones: Phones) -> None:
     """Assert that the firm is notified of the deficiency by SMS, by email and on the case."""
     case = admin.get(f"/cases/{case_id}")
     phones.next_to(firm.mobile, set(), holding=case["number"])
@@ -220,7 +220,7 @@ def accepted(visitor: Visitor, document_id: str) -> bool:
 
     Others than the uploader get 404 until the documents service learns that the file was sent.
     """
-    answer = visitor.ask("GET", f"/documents/{document_id}")
+    answer = visitor.request("GET", f"/documents/{document_id}")
     if answer.status_code == 404:
         return False
     document = answer.json()
@@ -238,7 +238,7 @@ def the_letter(visitor: Visitor, case_id: str, letter: str) -> Any:
 
 def read(visitor: Visitor, document: Any) -> bytes:
     """Download a document's content."""
-    answer = visitor.ask("GET", f"/documents/{document['document_id']}/content")
+    answer = visitor.request("GET", f"/documents/{document['document_id']}/content")
     assert answer.status_code == 200, answer.text
     assert answer.headers["content-disposition"].startswith("attachment")
     assert answer.headers["content-security-policy"].startswith("sandbox")

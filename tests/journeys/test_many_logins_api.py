@@ -16,13 +16,13 @@ PEOPLE, TIMES = 40, 5
 
 
 def test_two_hundred_logins_succeed_or_are_asked_to_retry(
-    bed: Description, firm_admin: Visitor
+    testbed: Description, firm_admin: Visitor
 ) -> None:
-    emails = newcomers(bed, PEOPLE)
-    logins, work = Scene(bed, firm_admin).rush(emails * TIMES, seconds=3)
-    said = Counter(answer.status for answer in logins)
+    emails = newcomers(testbed, PEOPLE)
+    logins, work = Scene(testbed, firm_admin).rush(emails * TIMES, seconds=3)
+    output = Counter(answer.status for answer in logins)
     assert len(logins) == PEOPLE * TIMES
-    assert said.keys() <= {201, 429, 503, 504}, said  # `BENCH=logins` measures the latency
-    assert said[201], "a slow machine lets fewer on, but not nobody"
+    assert output.keys() <= {201, 429, 503, 504}, output  # `BENCH=logins` measures the latency
+    assert output[201], "a slow machine lets fewer on, but not nobody"
     assert all(answer.retry_after > 0 for answer in logins if answer.status in (429, 503))
     assert {answer.status for answer in work} == {200}

@@ -5,16 +5,16 @@ from __future__ import annotations
 import pytest
 
 from gateway.settings import Portal
-from tests.journeys.conftest import ENTER, FIRM_ADMIN, STAFF
+from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewClient
 from tests.journeys.visitor import PASSWORD, Visitor
-from tests.proofs.borders.rules import rules
+from tests.proofs.authorization.rules import rules
 
 SOMETHING = "none"
 
 
 def guarded_addresses(portal: Portal) -> list[tuple[str, str]]:
-    """Return the method and path of each authenticated API route in borders.yaml."""
-    doors = (door for rule in rules() for door in rule.doors if door.portal in (None, portal))
+    """Return the method and path of each authenticated API route in matrix.yaml."""
+    doors = (door for rule in rules() for door in rule.endpoints if door.portal in (None, portal))
     routes = (door.route.partition(" ") for door in doors if " /api/" in door.route)
     return [(method, _filled(path)) for method, _, path in routes]
 
@@ -35,8 +35,10 @@ def with_password_only(visitor: Visitor, email: str) -> str:
     ("portal", "email"),
     [("contractor", FIRM_ADMIN[0]), ("operator", STAFF["administrator"][0])],
 )
-def test_no_session_without_a_second_factor(enter: ENTER, portal: Portal, email: str) -> None:
-    visitor = enter(portal)
+def test_no_session_without_a_second_factor(
+    new_client: NewClient, portal: Portal, email: str
+) -> None:
+    visitor = new_client(portal)
     attempt = with_password_only(visitor, email)
     addresses = guarded_addresses(portal)
     assert len(addresses) > 60
@@ -49,7 +51,9 @@ def test_no_session_without_a_second_factor(enter: ENTER, portal: Portal, email:
         (method, path)
         for method, path in addresses
         for way in ways[: None if method == "GET" else 1]
-        if visitor.ask(method, path, headers=way, json=None if method == "GET" else {}).status_code
+        if visitor.request(
+            method, path, headers=way, json=None if method == "GET" else {}
+        ).status_code
         != 401
     ]
     assert let_in == []

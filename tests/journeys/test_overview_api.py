@@ -18,17 +18,17 @@ def test_firm_finds_only_its_own_cases(
     for q in (mark, mark.lower(), mark[:9]):
         found = firm_admin.get("/cases", params={"q": q, "status": "draft", "sort": "-updated"})
         assert [row["case_id"] for row in found["items"]] == [case["case_id"]], q
-        for stranger in (other_firm, staff("caseworker")):
-            assert stranger.get("/cases", params={"q": q})["items"] == []
+        for outsider in (other_firm, staff("caseworker")):
+            assert outsider.get("/cases", params={"q": q})["items"] == []
     assert firm_admin.get("/overview")["drafts"] >= 1
     assert firm_admin.refused("GET", "/cases", params={"due": "soon"}) == (422, "InvalidRequest")
 
-    file = firm_admin.ask("GET", "/cases.csv", params={"q": mark})
+    file = firm_admin.request("GET", "/cases.csv", params={"q": mark})
     assert file.content.startswith(b"\xef\xbb\xbf")
     lines = file.content.decode("utf-8-sig").strip().split("\r\n")
     assert len(lines) == 2
     assert f";{mark};" in lines[1]
-    assert mark.encode() not in other_firm.ask("GET", "/cases.csv").content
+    assert mark.encode() not in other_firm.request("GET", "/cases.csv").content
 
 
 def test_saved_view_is_stored_and_private(firm_admin: Visitor, other_firm: Visitor) -> None:
@@ -38,7 +38,7 @@ def test_saved_view_is_stored_and_private(firm_admin: Visitor, other_firm: Visit
     assert name in [view["name"] for view in firm_admin.get("/saved-views")["items"]]
     address = f"/saved-views/{kept['view_id']}"
     assert other_firm.refused("DELETE", address) == (404, "ViewNotFound")
-    firm_admin.did("DELETE", address)
+    firm_admin.request_json("DELETE", address)
     assert firm_admin.refused("DELETE", address) == (404, "ViewNotFound")
 
 

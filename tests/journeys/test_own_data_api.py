@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from tests.journeys.conftest import ENTER, NewFirm
+from tests.journeys.conftest import NewClient, NewFirm
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, attach_and_submit, in_status, register
@@ -23,20 +23,20 @@ def csv(*lines: str) -> bytes:
 
 
 def test_user_exports_their_data_and_is_erased(
-    enter: ENTER, staff: Callable[[str], Visitor], phones: Phones
+    new_client: NewClient, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
     firm = NewFirm.made_up()
-    admin = enter()
+    admin = new_client()
     register(admin, firm, phones)
     approve(staff("registrar"), firm)
     admin.log_in(firm.email, firm.mobile)
     assert admin.refused("DELETE", "/me") == (409, "LastAdministrator")
 
     email, mobile = f"gunn.{firm.orgnr}@nytt.example", f"+474{firm.mobile[4:]}"
-    gunn = enter()
+    gunn = new_client()
     join(gunn, phones, invite(admin, phones, email, "reader"), mobile)
     gunn.log_in(email, mobile)
-    export = gunn.ask("GET", "/me/export")
+    export = gunn.request("GET", "/me/export")
     assert "attachment" in export.headers["content-disposition"]
     known = export.json()
     assert known["profile"]["mobile"] == mobile
@@ -45,13 +45,13 @@ def test_user_exports_their_data_and_is_erased(
     assert "argon2" not in export.text
 
     person_id = known["profile"]["person_id"]
-    gunn.did("DELETE", "/me")
-    assert gunn.ask("GET", "/me").status_code == 401
-    asked = {"email": email, "password": PASSWORD}
-    assert gunn.refused("POST", "/sessions", json=asked) == (401, "WrongLogin")
+    gunn.request_json("DELETE", "/me")
+    assert gunn.request("GET", "/me").status_code == 401
+    requested = {"email": email, "password": PASSWORD}
+    assert gunn.refused("POST", "/sessions", json=requested) == (401, "WrongLogin")
     assert admin.get("/firm/users", params={"q": "gunn"})["items"] == []
 
-    auditor = enter("operator")
+    auditor = new_client("operator")
     auditor.log_in(*AUDITOR)
     whole = auditor.get("/operator/audit", params={"person_id": person_id, "limit": 100})
     trail = whole["items"]
@@ -69,14 +69,14 @@ def test_user_exports_their_data_and_is_erased(
 
 
 def test_users_actions_appear_in_export_activity_and_audit_log(
-    firm_admin: Visitor, staff: Callable[[str], Visitor], enter: ENTER
+    firm_admin: Visitor, staff: Callable[[str], Visitor], new_client: NewClient
 ) -> None:
     """Every service attributes a case, its message and its file to the acting user only."""
     word = f"Merkeord{seeded.word(12)}"
     case = firm_admin.post("/cases", {"type": "RORM", "title": word})
     case_id = str(case["case_id"])
     fields = {"version": case["version"], "values": plumbing_notice()}
-    firm_admin.did("PATCH", f"/cases/{case_id}/form", json=fields)
+    firm_admin.request_json("PATCH", f"/cases/{case_id}/form", json=fields)
     attach_and_submit(firm_admin, case_id, {})
     until(lambda: in_status(firm_admin, case_id, "received"), what="received")
     firm_admin.post(f"/cases/{case_id}/messages", {"text": f"Vi graver {word}"})
@@ -97,18 +97,18 @@ def test_users_actions_appear_in_export_activity_and_audit_log(
     wrong = {"cursor": "tull"}
     assert firm_admin.refused("GET", "/me/export/cases", params=wrong) == (422, "InvalidRequest")
     caseworker = staff("caseworker")
-    assert word not in caseworker.ask("GET", "/me/export").text
+    assert word not in caseworker.request("GET", "/me/export").text
 
     tags = [each["tag"] for each in firm_admin.get("/me/activity", params={"limit": 100})["items"]]
     assert {"case_submitted.v1", "message_sent.v1", "document_uploaded.v1"} <= set(tags)
-    auditor = enter("operator")
+    auditor = new_client("operator")
     auditor.log_in(*AUDITOR)
     person = firm_admin.get("/me")["person_id"]
-    asked = {"person_id": person, "limit": 3}
+    requested = {"person_id": person, "limit": 3}
     paged: list[dict[str, str]] = []
     cursor: str | None = ""
     for _ in range(4):
-        page = auditor.get("/operator/audit", params={**asked, "cursor": cursor})
+        page = auditor.get("/operator/audit", params={**requested, "cursor": cursor})
         paged += page["items"]
         cursor = page["next"]
         if cursor is None:
@@ -128,22 +128,26 @@ def test_users_actions_appear_in_export_activity_and_audit_log(
 
 
 def test_existing_users_are_imported_from_a_file(
-    enter: ENTER, staff: Callable[[str], Visitor], phones: Phones
+    new_client: NewClient, staff: Callable[[str], Visitor], phones: Phones
 ) -> None:
     firm = NewFirm.made_up()
-    register(enter(), firm, phones)
+    register(new_client(), firm, phones)
     approve(staff("registrar"), firm)
     administrator = staff("administrator")
     email = f"ase.{firm.orgnr}@nytt.example"
     content = csv(f"{email};Åse Ås;{firm.orgnr};søker+leser", "feil;X;123;sjef")
 
-    tried = administrator.did("POST", "/operator/users/import?dry_run=true", content=content)
+    tried = administrator.request_json(
+        "POST", "/operator/users/import?dry_run=true", content=content
+    )
     assert (tried["dry_run"], tried["counts"]) == (True, {"new": 1, "refused": 1})
     wrong = {each["field"]: each["message"] for each in tried["lines"][1]["problems"]}
     assert wrong["orgnr"] == "Skriv et gyldig organisasjonsnummer, ni siffer."
     assert administrator.get("/operator/users", params={"q": email})["items"] == []
 
-    done = administrator.did("POST", "/operator/users/import?dry_run=false", content=content)
+    done = administrator.request_json(
+        "POST", "/operator/users/import?dry_run=false", content=content
+    )
     assert done["counts"] == {"new": 1, "refused": 1}
     [row] = administrator.get("/operator/users", params={"q": email})["items"]
     assert (row["name"], row["roles"], row["mobile_hint"]) == (
@@ -151,7 +155,9 @@ def test_existing_users_are_imported_from_a_file(
         ["applicant", "reader"],
         "",
     )
-    again = administrator.did("POST", "/operator/users/import?dry_run=false", content=content)
+    again = administrator.request_json(
+        "POST", "/operator/users/import?dry_run=false", content=content
+    )
     assert again["counts"] == {"unchanged": 1, "refused": 1}
     refused = administrator.refused("POST", "/operator/users/import", content=b"%PDF-1.7")
     assert refused == (422, "UnreadableFile")

@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from tests.journeys.conftest import ENTER, NewFirm
+from tests.journeys.conftest import NewClient, NewFirm
 from tests.journeys.live import Live
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import accepted, approve, attach_and_submit, draft, register
@@ -23,10 +23,10 @@ BOTH_SAID = [
 
 
 @pytest.fixture
-def other_firm(enter: ENTER, staff: Staff, phones: Phones) -> Visitor:
+def other_firm(new_client: NewClient, staff: Staff, phones: Phones) -> Visitor:
     """Log in as the administrator of a newly registered plumbing firm."""
     firm = NewFirm.made_up()
-    visitor = enter()
+    visitor = new_client()
     register(visitor, firm, phones)
     approve(staff("registrar"), firm)
     visitor.log_in(firm.email, firm.mobile)
@@ -42,25 +42,25 @@ def test_a_firm_joins_a_case_and_takes_it_over(
     where = f"/cases/{case_id}"
     ask = {"orgnr": other["orgnr"], "role": "UTF", "right": "contribute"}
     until(
-        lambda: firm_admin.ask("POST", f"{where}/parties", json=ask).is_success,
+        lambda: firm_admin.request("POST", f"{where}/parties", json=ask).is_success,
         what="cases to have heard of the approved firm",
     )
     assert other_firm.refused("GET", where) == (404, "CaseNotFound")
-    asked = other_firm.get("/case-invitations")["items"]
-    (invitation,) = [each for each in asked if each["case_id"] == case_id]
+    requested = other_firm.get("/case-invitations")["items"]
+    (invitation,) = [each for each in requested if each["case_id"] == case_id]
     other_firm.post(f"/case-invitations/{invitation['party_id']}/accept")
     assert other_firm.get(where)["standing"] == "contribute"
     shared = other_firm.get("/cases", params={"shared": True})["items"]
     assert case_id in [row["case_id"] for row in shared]
 
-    until(lambda: other_firm.ask("GET", f"{where}/documents").is_success, what="the documents")
+    until(lambda: other_firm.request("GET", f"{where}/documents").is_success, what="the documents")
     photo = INPUTS["grøft med posisjon.jpg"]()
     theirs = until(
         lambda: other_firm.upload(case_id, "grøft.jpg", photo, "ANNET"), what="their own file"
     )
     assert firm_admin.refused("GET", f"/documents/{theirs}") == (404, "DocumentNotFound")
     other_firm.post(f"{where}/messages", {"text": "Grøften er klar", "document_ids": [theirs]})
-    sent = partial(firm_admin.ask, "GET", f"/documents/{theirs}")
+    sent = partial(firm_admin.request, "GET", f"/documents/{theirs}")
     until(lambda: sent().is_success, what="the sent file")
     until(partial(accepted, firm_admin, theirs), what="the inspected file")
     refused = other_firm.refused("POST", f"{where}/actions/withdraw", json={})
@@ -78,18 +78,18 @@ def test_a_firm_joins_a_case_and_takes_it_over(
         until(lambda: former.told_of(case_id), what="the last word to the former firm")
         add_and_hear = partial(add_file, other_firm, case_id, new)
         add_and_hear("først.jpg")  # flushes events in flight at the transfer
-        heard = former.told_of(case_id)
+        received = former.told_of(case_id)
         later = add_and_hear("ny.jpg")
-        assert former.told_of(case_id) == heard
+        assert former.told_of(case_id) == received
 
     assert firm_admin.get(where)["standing"] == "former"
     assert case_id in [row["case_id"] for row in firm_admin.get("/former-cases")["items"]]
     own = until(lambda: only_own(firm_admin, case_id), what="the former firm's own files")
     assert theirs not in own
     for foreign in (theirs, later):
-        answer = firm_admin.ask("GET", f"/documents/{foreign}/content")
+        answer = firm_admin.request("GET", f"/documents/{foreign}/content")
         assert answer.status_code == 404
-    assert firm_admin.ask("GET", f"/documents/{own[0]}/content").status_code == 200
+    assert firm_admin.request("GET", f"/documents/{own[0]}/content").status_code == 200
     case = other_firm.post(f"{where}/contact")
     assert case["contact"]["name"]
 

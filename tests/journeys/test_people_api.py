@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from tests.journeys.conftest import ENTER, OTHER_FIRM, STAFF, NewFirm
+from tests.journeys.conftest import OTHER_FIRM, STAFF, NewClient, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import PASSWORD, Visitor
@@ -22,9 +22,11 @@ def firm() -> NewFirm:
 
 
 @pytest.fixture
-def admin(enter: ENTER, staff: Callable[[str], Visitor], phones: Phones, firm: NewFirm) -> Visitor:
+def admin(
+    new_client: NewClient, staff: Callable[[str], Visitor], phones: Phones, firm: NewFirm
+) -> Visitor:
     """Register and approve a new firm, and return its logged-in administrator."""
-    visitor = enter()
+    visitor = new_client()
     register(visitor, firm, phones)
     approve(staff("registrar"), firm)
     visitor.log_in(firm.email, firm.mobile)
@@ -52,11 +54,11 @@ def join(visitor: Visitor, phones: Phones, token: str, mobile: str) -> None:
 
 
 def test_user_is_invited_joins_is_locked_and_gets_a_new_phone(
-    admin: Visitor, enter: ENTER, phones: Phones, firm: NewFirm
+    admin: Visitor, new_client: NewClient, phones: Phones, firm: NewFirm
 ) -> None:
     email, mobile = f"tone.{firm.orgnr}@nytt.example", f"+474{firm.mobile[4:]}"
     token = invite(admin, phones, email, "applicant")
-    tone = enter()
+    tone = new_client()
     join(tone, phones, token, mobile)
     assert tone.refused("GET", f"/invitations/{token}") == (422, "LinkExpired")
     signed_in = tone.log_in_anew(email, mobile)
@@ -69,58 +71,62 @@ def test_user_is_invited_joins_is_locked_and_gets_a_new_phone(
     admin.post(f"{home}/roles", {"roles": ["applicant", "reader"]})
 
     admin.post(f"{home}/lock")
-    until(lambda: tone.ask("GET", "/me").status_code == 401, what="the session to end")
-    asked = {"email": email, "password": PASSWORD}
-    assert tone.refused("POST", "/sessions", json=asked) == (403, "BlockedByFirm")
+    until(lambda: tone.request("GET", "/me").status_code == 401, what="the session to end")
+    requested = {"email": email, "password": PASSWORD}
+    assert tone.refused("POST", "/sessions", json=requested) == (403, "BlockedByFirm")
     admin.post(f"{home}/unlock")
 
     admin.post(f"{home}/lost-phone", {"checked": CHECKED})
     seen = phones.ids(email)
-    assert tone.post("/sessions", asked)["next"] == "enrol_mobile"
+    assert tone.post("/sessions", requested)["next"] == "enrol_mobile"
     another = f"+479{firm.mobile[4:-1]}{(int(firm.mobile[-1]) + 5) % 10}"
     stolen = {"mobile": another, "proof": "x" * 43}
     assert tone.refused("POST", "/sessions/current/mobile", json=stolen) == (422, "LinkExpired")
     proof = phones.link_to(email, seen).rsplit("bevis=", 1)[1]
     with phones.code_to(another) as code:
-        tone.did("POST", "/sessions/current/mobile", json={"mobile": another, "proof": proof})
+        tone.request_json(
+            "POST", "/sessions/current/mobile", json={"mobile": another, "proof": proof}
+        )
     tone.post("/sessions/current/mobile/confirm", {"code": code()})
     assert tone.get("/me")["mobile_hint"].endswith(another[-3:])
 
-    admin.did("DELETE", home)
+    admin.request_json("DELETE", home)
     assert admin.refused("DELETE", home) == (404, "UserNotFound")
     assert admin.refused("POST", "/firm/leave") == (409, "LastAdministrator")
 
 
 def test_existing_account_must_log_in_to_accept_an_invitation(
-    admin: Visitor, enter: ENTER, phones: Phones
+    admin: Visitor, new_client: NewClient, phones: Phones
 ) -> None:
     email, mobile = OTHER_FIRM
     token = invite(admin, phones, email, "reader")
-    thief = enter()
+    thief = new_client()
     assert thief.get(f"/invitations/{token}")["has_account"]
     body = {"name": "En Tyv", "mobile": "+4798765432", "password": "et annet langt passord"}
     refused = thief.refused("POST", f"/invitations/{token}", json=body)
     assert refused == (409, "AccountExists")
     assert admin.refused("POST", f"/invitations/{token}") == (403, "InvitationForAnother")
 
-    owner = enter()
+    owner = new_client()
     owner.log_in(email, mobile)
     joined = owner.post(f"/invitations/{token}")
-    person = owner.did(
+    person = owner.request_json(
         "PUT",
         "/sessions/current/acting",
         json={"firm_id": joined["firm_id"], "utility": joined["utility"]},
     )
     assert person["firm_id"] == joined["firm_id"]
-    owner.did("POST", "/firm/leave")
+    owner.request_json("POST", "/firm/leave")
 
 
 def test_bad_input_is_reported_and_identity_numbers_are_not_stored(admin: Visitor) -> None:
-    answer = admin.ask("POST", "/firm/invitations", json={"email": "ikke en adresse", "roles": []})
+    answer = admin.request(
+        "POST", "/firm/invitations", json={"email": "ikke en adresse", "roles": []}
+    )
     assert {error["field"] for error in answer.json()["errors"]} == {"email", "roles"}
     me = admin.get("/me")["person_id"]
-    said = {"checked": "Viste førerkort med fnr 018190 00049"}
-    answer = admin.ask("POST", f"/firm/users/{me}/lost-phone", json=said)
+    fields = {"checked": "Viste førerkort med fnr 018190 00049"}
+    answer = admin.request("POST", f"/firm/users/{me}/lost-phone", json=fields)
     [error] = answer.json()["errors"]
     assert (answer.status_code, error["code"]) == (422, "national_id")
     assert "fødselsnummer" in error["message"]
@@ -135,7 +141,7 @@ def test_the_utility_administers_users_and_staff(
     assert row["firm_name"].endswith(f"{firm.orgnr} AS")
     place = {"firm_id": row["firm_id"]}
     administrator.post(f"/operator/users/{row['person_id']}/lock", place)
-    until(lambda: admin.ask("GET", "/me").status_code == 401, what="the session to end")
+    until(lambda: admin.request("GET", "/me").status_code == 401, what="the session to end")
     assert administrator.post(f"/operator/users/{row['person_id']}/unlock", place)["state"] == (
         "active"
     )

@@ -13,13 +13,15 @@ CHANGED = "endret@vann.example"
 CONTACT = {"name": "Hjelp", "email": CHANGED}
 
 
-def test_a_case_its_messages_and_a_cached_setting_are_gone(bed, prepared_data, enter, staff):
+def test_a_case_its_messages_and_a_cached_setting_are_gone(
+    testbed, prepared_data, new_client, staff
+):
     def login_page():
-        return httpx.get(f"{bed.base_url}/logg-inn").raise_for_status().text
+        return httpx.get(f"{testbed.base_url}/logg-inn").raise_for_status().text
 
-    staff("editor").did("PUT", "/operator/contacts/portal_help", json=CONTACT)
+    staff("editor").request_json("PUT", "/operator/contacts/portal_help", json=CONTACT)
     until(lambda: CHANGED in login_page(), what="the changed contact")
-    firm, phones = enter(), Phones(bed.sandbox_url)
+    firm, phones = new_client(), Phones(testbed.sandbox_url)
     firm.log_in(*FIRM_ADMIN)
     number = sent_in(firm, "RORM")["number"]  # its events and letter are still under way
 
@@ -27,7 +29,7 @@ def test_a_case_its_messages_and_a_cached_setting_are_gone(bed, prepared_data, e
 
     assert CHANGED not in login_page()
     assert phones.messages(STAFF["editor"][1]) == []
-    again = enter()
+    again = new_client()
     again.log_in_anew(*FIRM_ADMIN)
     assert again.get("/cases")["items"] == []
     case = sent_in(again, "RORM")

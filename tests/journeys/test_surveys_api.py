@@ -17,7 +17,7 @@ from tests.support.waiting import until
 def checked(visitor: Visitor, filename: str, content: str, **form: str) -> Any:
     """Validate a survey file and return the result."""
     files = {"file": (filename, content.encode(), "application/octet-stream")}
-    return visitor.did("POST", "/survey-checks", files=files, data=form)
+    return visitor.request_json("POST", "/survey-checks", files=files, data=form)
 
 
 def place(admin: Visitor, case_id: str) -> None:
@@ -26,7 +26,7 @@ def place(admin: Visitor, case_id: str) -> None:
     properties = [{**known, "lat": PLACE[0], "lon": PLACE[1]}]
     version = admin.get(f"/cases/{case_id}")["version"]
     body = {"version": version, "values": {"properties": properties}}
-    admin.did("PATCH", f"/cases/{case_id}/form", json=body)
+    admin.request_json("PATCH", f"/cases/{case_id}/form", json=body)
 
 
 def test_a_survey_is_checked_corrected_sent_and_shown(
@@ -62,7 +62,7 @@ def test_a_survey_is_checked_corrected_sent_and_shown(
 def test_invalid_survey_check_requests_are_rejected(
     firm_admin: Visitor, other_firm: Visitor
 ) -> None:
-    empty = firm_admin.ask("POST", "/survey-checks", data={"case_id": ""})
+    empty = firm_admin.request("POST", "/survey-checks", data={"case_id": ""})
     assert empty.json()["errors"][0]["field"] == "file"
     wrong = {"file": ("plan.pdf", b"%PDF-1.7")}
     assert firm_admin.refused("POST", "/survey-checks", files=wrong)[1] == "FileTypeNotAllowed"

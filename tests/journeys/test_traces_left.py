@@ -18,7 +18,7 @@ from deploy.local.description import Description
 from services.chassis import clock
 from services.chassis.db.audit import breaks
 from services.chassis.transport import topology
-from tests.journeys.conftest import ENTER, FIRM_ADMIN
+from tests.journeys.conftest import FIRM_ADMIN, NewClient
 from tests.journeys.forms import plumbing_notice
 from tests.journeys.test_main_job_api import (
     accepted,
@@ -61,9 +61,9 @@ STEPS = {
 }
 
 
-def counted(bed: Description, process: str, name: str) -> float:
+def counted(testbed: Description, process: str, name: str) -> float:
     """Return a process's counter summed over all labels; 0 if it has no samples yet."""
-    answer = httpx.get(f"http://127.0.0.1:{bed.metrics_ports[process]}/metrics", timeout=10)
+    answer = httpx.get(f"http://127.0.0.1:{testbed.metrics_ports[process]}/metrics", timeout=10)
     assert answer.status_code == 200
     if not name:
         return 0.0
@@ -77,18 +77,18 @@ def whole_case(admin: Visitor, staff: Staff, words: Callable[[str], str]) -> str
     case_id = str(case["case_id"])
     typed = plumbing_notice() | {"description": words("description")}
     body = {"version": case["version"], "values": typed}
-    admin.did("PATCH", f"/cases/{case_id}/form", json=body)
+    admin.request_json("PATCH", f"/cases/{case_id}/form", json=body)
     attach_and_submit(admin, case_id, {"description": words("description")})
     until(lambda: in_status(admin, case_id, "received"), what="received")
     caseworker = staff("caseworker")
     caseworker.act(case_id, "assign")
-    asked = caseworker.act(
+    requested = caseworker.act(
         case_id,
         "request_information",
         missing=[{"code": "clarify", "text": words("item")}],
         due_on=(clock.today() + timedelta(days=21)).isoformat(),
     )
-    [item] = asked["deficiencies"][-1]["items"]
+    [item] = requested["deficiencies"][-1]["items"]
     answer = {"item_id": item["item_id"], "text": words("answer")}
     admin.act(case_id, "supplement", answers=[answer])
     decide(caseworker, staff("approver"), case_id, words("decision"))
@@ -106,34 +106,36 @@ def shielded_note(caseworker: Visitor, case_id: str, title: str, reason: str) ->
     caseworker.post(f"/operator/documents/{note}/shield", ground)
 
 
-def databases(bed: Description) -> Iterator[tuple[str, Any]]:
+def databases(testbed: Description) -> Iterator[tuple[str, Any]]:
     """Yield each service's name and a superuser engine for its database."""
     for service in topology.SERVICES:
-        address = make_url(bed.superuser_url).set(database=service)
+        address = make_url(testbed.superuser_url).set(database=service)
         engine = create_engine(address)
         yield service, engine
         engine.dispose()
 
 
 def test_case_updates_metrics_and_writes_an_audit_row_per_step(
-    bed: Description, firm_admin: Visitor, staff: Staff
+    testbed: Description, firm_admin: Visitor, staff: Staff
 ) -> None:
-    before = {process: counted(bed, process, name) for process, name in GROWS.items()}
+    before = {process: counted(testbed, process, name) for process, name in GROWS.items()}
     case_id = whole_case(firm_admin, staff, lambda field: f"Et vanlig ord om {field}")
     until(
         lambda: all(
-            counted(bed, process, name) > before[process] for process, name in GROWS.items() if name
+            counted(testbed, process, name) > before[process]
+            for process, name in GROWS.items()
+            if name
         ),
         what="every process's numbers",
     )
 
-    with Session(dict(databases(bed))["cases"]) as session:
+    with Session(dict(databases(testbed))["cases"]) as session:
         rows = session.execute(
             text("SELECT tag, actor->>'name', trace FROM audit WHERE chain = :c ORDER BY position"),
             {"c": f"case:{case_id}"},
         ).all()
-        told = {tag: name for tag, name, _trace in rows}
-        assert {tag: told.get(tag) for tag in STEPS} == STEPS
+        reported = {tag: name for tag, name, _trace in rows}
+        assert {tag: reported.get(tag) for tag in STEPS} == STEPS
         assert all(trace for _tag, _name, trace in rows)
         assert breaks(session, f"case:{case_id}") == []
 
@@ -189,10 +191,10 @@ ANSWERS_KEPT = {
 """Tables that may repeat the case's content, such as idempotent replies and letter jobs."""
 
 
-def places_of(bed: Description, word: str) -> set[str]:
+def places_of(testbed: Description, word: str) -> set[str]:
     """Return every table, log file and dead-letter queue that contains the word."""
     found = set()
-    for service, engine in databases(bed):
+    for service, engine in databases(testbed):
         with engine.connect() as connection:
             tables = connection.scalars(
                 text("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
@@ -201,16 +203,16 @@ def places_of(bed: Description, word: str) -> set[str]:
                 holds = f'SELECT 1 FROM "{table}" t WHERE strpos(t::text, :word) > 0 LIMIT 1'  # noqa: S608 - names come from the catalogue
                 if connection.scalar(text(holds), {"word": word}):
                     found.add(f"{service}.{table}")
-    for log in Path(bed.data_dir, "logs").glob("*.log"):
+    for log in Path(testbed.data_dir, "logs").glob("*.log"):
         if word in log.read_text(errors="replace"):
             found.add(f"log {log.name}")
-    return found | dead_letters_with(bed, word)
+    return found | dead_letters_with(testbed, word)
 
 
-def dead_letters_with(bed: Description, word: str) -> set[str]:
+def dead_letters_with(testbed: Description, word: str) -> set[str]:
     """Return the dead-letter queues that contain the word, without consuming messages."""
     found = set()
-    with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as connection:
+    with pika.BlockingConnection(pika.URLParameters(testbed.amqp_admin)) as connection:
         for service in topology.SERVICES:
             channel = connection.channel()
             while True:
@@ -224,17 +226,17 @@ def dead_letters_with(bed: Description, word: str) -> set[str]:
 
 
 def test_user_input_is_stored_only_where_it_belongs(
-    bed: Description, firm_admin: Visitor, staff: Staff, enter: ENTER
+    testbed: Description, firm_admin: Visitor, staff: Staff, new_client: NewClient
 ) -> None:
     markers = {field: f"merke{field}{seeded.word(12)}" for field in BELONGS}
     case_id = whole_case(firm_admin, staff, lambda field: markers[field])
     shielded_note(staff("caseworker"), case_id, markers["document"], markers["ground"])
     firm_admin.get("/cases", params={"q": markers["search"][:90]})
-    stranger = enter()
+    anonymous = new_client()
     wrong = {"email": FIRM_ADMIN[0], "password": markers["password"]}
-    assert stranger.refused("POST", "/sessions", json=wrong)[0] == 401
+    assert anonymous.refused("POST", "/sessions", json=wrong)[0] == 401
     guess = {"method": "sms", "code": markers["code"]}
-    assert stranger.refused("POST", "/sessions/current/factor", json=guess)[0] in (401, 422)
+    assert anonymous.refused("POST", "/sessions/current/factor", json=guess)[0] in (401, 422)
     body = {"type": "RORM", "nonsense": markers["rejected"]}
     assert firm_admin.refused("POST", "/cases", json=body)[0] == 422
     report = {
@@ -243,12 +245,12 @@ def test_user_input_is_stored_only_where_it_belongs(
         "severity": 3,
         "reporter": {"name": "Ola Forbi", "phone": "+4790000055"},
     }
-    stranger.post("/emergencies", report)
-    until(lambda: places_of(bed, markers["emergency"]), what="the incident")
+    anonymous.post("/emergencies", report)
+    until(lambda: places_of(testbed, markers["emergency"]), what="the incident")
 
     strays = {
-        field: places_of(bed, markers[field]) - belongs - ANSWERS_KEPT
+        field: places_of(testbed, markers[field]) - belongs - ANSWERS_KEPT
         for field, belongs in BELONGS.items()
     }
     assert {field: places for field, places in strays.items() if places} == {}
-    assert "cases.case" in places_of(bed, markers["description"])
+    assert "cases.case" in places_of(testbed, markers["description"])

@@ -17,7 +17,9 @@ def test_a_key_with_fees_read_opens_only_the_invoice_basis(staff: Callable[[str]
         "/operator/prices": 403,
         "/cases": 403,
     }
-    with Visitor(administrator.bed, "operator", compares=False) as program:
-        found = {path: program.ask("GET", path, headers=headers).status_code for path in expected}
-    administrator.did("DELETE", f"/operator/api-keys/{key['key_id']}")
+    with Visitor(administrator.testbed, "operator", compares=False) as program:
+        found = {
+            path: program.request("GET", path, headers=headers).status_code for path in expected
+        }
+    administrator.request_json("DELETE", f"/operator/api-keys/{key['key_id']}")
     assert found == expected

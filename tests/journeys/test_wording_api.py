@@ -15,7 +15,7 @@ from tests.support.wording import reworded_decision
 
 
 def test_a_firm_gets_a_decision_with_reworded_text(
-    bed: Description, staff: Callable[[str], Visitor], firm_admin: Visitor
+    testbed: Description, staff: Callable[[str], Visitor], firm_admin: Visitor
 ) -> None:
     # The default sentence is retained, because other tests read their decisions meanwhile.
     text = "Vi har behandlet saken og godkjenner den. Lykke til i sak {number}!"
@@ -25,8 +25,8 @@ def test_a_firm_gets_a_decision_with_reworded_text(
         return [each["document_id"] for each in documents if each["letter"] == "decision"]
 
     with reworded_decision(staff("administrator"), text):
-        case_id = approved(bed, "RORM")
+        case_id = approved(testbed, "RORM")
         [letter] = until(letters, what="the decision letter")
-    pdf = PdfReader(io.BytesIO(firm_admin.ask("GET", f"/documents/{letter}/content").content))
+    pdf = PdfReader(io.BytesIO(firm_admin.request("GET", f"/documents/{letter}/content").content))
     number = firm_admin.get(f"/cases/{case_id}")["number"]
     assert f"Lykke til i sak {number}!" in " ".join(pdf.pages[0].extract_text().split())

@@ -54,8 +54,8 @@ def test_a_plumber_orders_builds_documents_and_is_done(
     order = ordered(firm_admin, case_id, "shut_off")
     assert (order["status"], order["window"]) == ("sent", wanted)
     assert firm_admin.act(case_id, "report_start")["status"] == "under_construction"
-    asked = {"from": wanted["date"], "to": wanted["date"]}
-    listed = [each["order_id"] for each in zone.get("/orders", params=asked)["items"]]
+    requested = {"from": wanted["date"], "to": wanted["date"]}
+    listed = [each["order_id"] for each in zone.get("/orders", params=requested)["items"]]
     assert order["order_id"] in listed
     assert caseworker.refused("POST", f"/orders/{order['order_id']}/actions/accept")[0] == 403
     for action in ("accept", "start", "complete"):

@@ -33,7 +33,7 @@ def described(port: int, host: str) -> Described:
 class Visitor:
     """One user of one portal. Requests go to loopback with the portal's Host header."""
 
-    bed: Description
+    testbed: Description
     portal: Portal = "contractor"
     language: str = "nb"
     address: str = "127.0.0.1"
@@ -50,11 +50,11 @@ class Visitor:
     """The portal's address, if it is not that of the demo's first utility."""
 
     def __post_init__(self) -> None:
-        usual = self.bed.base_url if self.portal == "contractor" else self.bed.operator_url
+        usual = self.testbed.base_url if self.portal == "contractor" else self.testbed.operator_url
         self._url = self.url or usual
         self._host = urlsplit(self._url).netloc
         self._http = httpx.Client(
-            base_url=f"http://127.0.0.1:{self.bed.port}",
+            base_url=f"http://127.0.0.1:{self.testbed.port}",
             timeout=30,
             transport=self.transport
             or httpx.HTTPTransport(NO_CERTIFICATES, local_address=self.address),
@@ -66,7 +66,7 @@ class Visitor:
     def __exit__(self, *_: object) -> None:
         self._http.close()
 
-    def ask(self, method: str, path: str, **options: Any) -> httpx.Response:
+    def request(self, method: str, path: str, **options: Any) -> httpx.Response:
         """Send a request to an API path, or to a full URL such as that of an upload part."""
         parts = urlsplit(path)
         target = parts.path + (f"?{parts.query}" if parts.query else "")
@@ -74,28 +74,28 @@ class Visitor:
         where = target if target.startswith(("/api/", "/hooks/")) else API + target
         answer = self._http.request(method, where, headers=headers, **options)
         if self.compares and where.startswith("/api/"):
-            assert described(self.bed.port, self._host).faults(answer) == []
+            assert described(self.testbed.port, self._host).faults(answer) == []
         for line in answer.headers.get_list("set-cookie"):
             self._keep(line)
         return answer
 
     def get(self, path: str, **options: Any) -> Any:
         """GET the path and return its JSON; fail on an error status."""
-        return self.did("GET", path, **options)
+        return self.request_json("GET", path, **options)
 
     def post(self, path: str, body: Any = None, **options: Any) -> Any:
         """POST the body and return the JSON response; fail on an error status."""
-        return self.did("POST", path, json={} if body is None else body, **options)
+        return self.request_json("POST", path, json={} if body is None else body, **options)
 
-    def did(self, method: str, path: str, **options: Any) -> Any:
+    def request_json(self, method: str, path: str, **options: Any) -> Any:
         """Send a request and return its JSON; fail with the response body on an error status."""
-        answer = self.ask(method, path, **options)
+        answer = self.request(method, path, **options)
         assert answer.is_success, f"{method} {path}: {answer.status_code} {answer.text}"
         return answer.json() if answer.content else None
 
     def refused(self, method: str, path: str, **options: Any) -> tuple[int, str]:
         """Send a request that must fail, and return its status and problem code."""
-        answer = self.ask(method, path, **options)
+        answer = self.request(method, path, **options)
         assert answer.headers["content-type"] == "application/problem+json", answer.text
         problem = answer.json()
         assert problem["status"] == answer.status_code
@@ -109,13 +109,13 @@ class Visitor:
     def log_in(self, email: str, mobile: str) -> None:
         """Log in, reusing a cached session from another test if possible."""
         self.cookies = sessions.shared(self._url, email)
-        if not self.cookies or not self.ask("GET", "/me").is_success:
+        if not self.cookies or not self.request("GET", "/me").is_success:
             self.cookies = {}
             self.log_in_anew(email, mobile)
 
     def log_in_anew(self, email: str, mobile: str, password: str = PASSWORD) -> Any:
         """Start a new session with the password and the SMS code."""
-        phones = Phones(self.bed.sandbox_url)
+        phones = Phones(self.testbed.sandbox_url)
         with phones.code_to(mobile) as code:
             step = self.post("/sessions", {"email": email, "password": password})
             assert step["next"] == "factor"
@@ -130,7 +130,7 @@ class Visitor:
         for part in upload["parts"]:
             start = (part["number"] - 1) * upload["part_size"]
             piece = content[start : start + part["size"]]
-            self.did("PUT", part["url"], content=piece)
+            self.request_json("PUT", part["url"], content=piece)
         return str(self.post(f"/uploads/{upload['upload_id']}/complete")["document_id"])
 
     def headers(self) -> dict[str, str]:

@@ -104,7 +104,7 @@ PROOFS = (
         "authorization",
         "every route that needs a session answers each firm, role, utility, API key and anonymous "
         "client as its access rule says",
-        ("tests/proofs/test_authorization.py", "tests/architecture/test_borders.py"),
+        ("tests/proofs/test_authorization.py", "tests/architecture/test_access_rules.py"),
     ),
     Proof(
         "viruses",

@@ -39,7 +39,7 @@ IMAGE_DEFAULTS = "loopback_users.guest = false\nlog.console = true\n"
 class RealSite:
     """The running site. `changes` overrides the demo's settings in every process."""
 
-    bed: Description
+    testbed: Description
     caddy: Caddy
     store: SeaweedFS
     mail: MailServers
@@ -47,22 +47,22 @@ class RealSite:
 
     def visitor(self, portal: Portal = "contractor", address: str = "127.0.0.1") -> Visitor:
         """A user whose API requests go through Caddy."""
-        return Visitor(self.bed, portal, transport=self.caddy.transport(address))
+        return Visitor(self.testbed, portal, transport=self.caddy.transport(address))
 
     def environments(self) -> dict[str, dict[str, str]]:
         """Return each process's settings in the form that `diagnose` takes."""
-        every = json.loads(Path(self.bed.environment_file).read_text())
+        every = json.loads(Path(self.testbed.environment_file).read_text())
         return {name: {**own, **self.changes} for name, own in every.items()}
 
     def restart(self, *names: str, **added: str) -> None:
         """Restart processes with the site's settings and the added ones."""
         for name in names:
-            self.bed.control.stop(name)
+            self.testbed.control.stop(name)
         for name in names:
             mail = self.mail.environment() if name == "notify" else {}
-            self.bed.control.start(name, {**self.changes, **mail, **added})
+            self.testbed.control.start(name, {**self.changes, **mail, **added})
         for name in names:
-            self.bed.control.wait_ready(name, 180)
+            self.testbed.control.wait_ready(name, 180)
 
 
 @dataclass(frozen=True)
@@ -103,9 +103,9 @@ def real_site(folder: Path) -> Iterator[RealSite]:
             "SSL_CERT_FILE": str(caddy.root_certificate),  # for the sandbox's webhooks
             "REQUESTS_CA_BUNDLE": str(caddy.root_certificate),  # for the `doctor` command
         }
-        bed = replace(demo, base_url=PUBLIC_URL, operator_url=OPERATOR_URL)
-        site = RealSite(bed, caddy, store, mail, changes)
-        _use_compose_conf(bed)
+        testbed = replace(demo, base_url=PUBLIC_URL, operator_url=OPERATOR_URL)
+        site = RealSite(testbed, caddy, store, mail, changes)
+        _use_compose_conf(testbed)
         site.restart(*(process.name for process in PROCESSES if not process.task))
         with httpx.Client(transport=caddy.transport()) as client:
             until(
@@ -114,13 +114,13 @@ def real_site(folder: Path) -> Iterator[RealSite]:
         yield site
 
 
-def _use_compose_conf(bed: Description) -> None:
-    home = Path(bed.data_dir) / "rabbitmq"
+def _use_compose_conf(testbed: Description) -> None:
+    home = Path(testbed.data_dir) / "rabbitmq"
     deployed = (ROOT / "deploy" / "rabbitmq" / "compose.conf").read_text()
-    listener = f"listeners.tcp.1 = 127.0.0.1:{httpx.URL(bed.amqp_admin).port}\n"
+    listener = f"listeners.tcp.1 = 127.0.0.1:{httpx.URL(testbed.amqp_admin).port}\n"
     file = home / "compose.conf"
     file.write_text(IMAGE_DEFAULTS + deployed.replace("/etc/rabbitmq", str(home)) + listener)
     file.chmod(0o644)
-    bed.control.stop("rabbitmq")
-    bed.control.start("rabbitmq", {"RABBITMQ_CONFIG_FILE": str(file)})
-    bed.control.wait_ready("rabbitmq", 180)
+    testbed.control.stop("rabbitmq")
+    testbed.control.start("rabbitmq", {"RABBITMQ_CONFIG_FILE": str(file)})
+    testbed.control.wait_ready("rabbitmq", 180)

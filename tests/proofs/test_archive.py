@@ -64,10 +64,10 @@ UPDATE archive_entry SET due_at = now(), copies = 0 WHERE state <> 'filed' AND d
 class Inspectors:
     """Two replicas of the inspector that send to the stand-in."""
 
-    def __init__(self, bed: Description, fiks: Fiks, log: Path) -> None:
-        usual = json.loads(Path(bed.environment_file).read_text())[INSPECTOR]
+    def __init__(self, testbed: Description, fiks: Fiks, log: Path) -> None:
+        usual = json.loads(Path(testbed.environment_file).read_text())[INSPECTOR]
         self._environment = usual | fiks.environment | {"ARCHIVE": "fiks-io"}
-        self._python, self._log = bed.python, log
+        self._python, self._log = testbed.python, log
         self._running = [self._start(), self._start()]
         self.kills = 0
 
@@ -115,13 +115,13 @@ def sabotaged(inspectors: Inspectors, fiks: Fiks, chance: Random) -> Iterator[No
         saboteur.result()
 
 
-def submit_cases(bed: Description) -> list[str]:
+def submit_cases(testbed: Description) -> list[str]:
     values = complete(next(k for k in map(CaseType, read_types()) if k.definition.code == TYPE))
-    with Visitor(bed, compares=False) as admin:
+    with Visitor(testbed, compares=False) as admin:
         admin.log_in_anew(*FIRM_ADMIN)
 
         def some(share: int) -> list[str]:
-            with Visitor(bed, cookies=dict(admin.cookies), compares=False) as firm:
+            with Visitor(testbed, cookies=dict(admin.cookies), compares=False) as firm:
                 return [send_in(firm, values)[0] for _ in range(share, CASES, AT_ONCE)]
 
         with ThreadPoolExecutor(AT_ONCE) as pool:
@@ -171,19 +171,19 @@ def assert_each_filed_once(fiks: Fiks, entries: Sequence[Any]) -> None:
 
 
 def test_each_entry_is_filed_once_while_processes_are_killed(
-    bed: Description, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    testbed: Description, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert HAS_SCHEMAS or "ARCHIVED_CASES" not in os.environ, "the proof needs OFFICIAL_SCHEMAS"
     started = time.monotonic()
     with (
-        Fiks(tmp_path / "fiks", bed.amqp_admin) as fiks,
-        without(bed, INSPECTOR),
-        handing_over(bed, fiks.recipient) as engine,
-        closing(Inspectors(bed, fiks, tmp_path / "inspectors.log")) as inspectors,
+        Fiks(tmp_path / "fiks", testbed.amqp_admin) as fiks,
+        without(testbed, INSPECTOR),
+        handing_over(testbed, fiks.recipient) as engine,
+        closing(Inspectors(testbed, fiks, tmp_path / "inspectors.log")) as inspectors,
     ):
         with sabotaged(inspectors, fiks, Random(SEED)):
-            with dying(bed, PARTS, Random(SEED)) as deaths:
-                cases = submit_cases(bed)
+            with dying(testbed, PARTS, Random(SEED)) as deaths:
+                cases = submit_cases(testbed)
             entries = await_filing(engine, fiks, cases)
         inspectors.close()
         fiks.settle()

@@ -1,4 +1,4 @@
-"""Request every route as every kind of caller and compare with `borders/borders.yaml`.
+"""Request every route as every kind of caller and compare with `borders/matrix.yaml`.
 
 By default each route is requested by one caller per expected outcome, in rotation. `EVERYBODY=1`,
 as in `make proofs`, requests every route as every caller.
@@ -13,20 +13,20 @@ from typing import Any
 import pytest
 
 from deploy.local.description import Description
-from tests.proofs.borders.asking import Door, ask_all
-from tests.proofs.borders.callers import Town, town
-from tests.proofs.borders.objects import Objects, objects_of
-from tests.proofs.borders.rules import IN, OF_PORTAL, rules
+from tests.proofs.authorization.callers import Town, town
+from tests.proofs.authorization.objects import Objects, objects_of
+from tests.proofs.authorization.requesting import Endpoint, request_all
+from tests.proofs.authorization.rules import IN, OF_PORTAL, rules
 
 pytestmark = pytest.mark.timeout(900)
 EVERYBODY = bool(os.environ.get("EVERYBODY"))
 LET_IN = frozenset({200, 201, 202, 204, 303, 409, 413, 422, 429})
-Expected = tuple[Door, str, Any]
+Expected = tuple[Endpoint, str, Any]
 
 
 @pytest.fixture(scope="module")
-def here(bed: Description) -> Iterator[Town]:
-    with town(bed) as made:
+def here(testbed: Description) -> Iterator[Town]:
+    with town(testbed) as made:
         yield made
 
 
@@ -39,34 +39,40 @@ def expected() -> Iterator[Expected]:
     """Yield each route with a caller and the expected outcome."""
     turn = 0
     for rule in rules():
-        for door in rule.doors:
+        for endpoint in rule.endpoints:
             turn += 1
             for outcome, callers in rule.groups:
-                once = outcome == IN and door.last in ("object", "firm")
-                everybody = (EVERYBODY and not once) or door.last == "self"
+                once = outcome == IN and endpoint.last in ("object", "firm")
+                everybody = (EVERYBODY and not once) or endpoint.last == "self"
                 asking = callers if everybody else [callers[turn % len(callers)]]
-                yield from ((door, who, outcome) for who in asking)
+                yield from ((endpoint, who, outcome) for who in asking)
 
 
 def one_each(asking: list[Expected]) -> Iterator[Expected]:
     """Pick a different caller for each route, since these routes end the caller's session."""
     gone = {"firm_registrar"}  # this caller's session is needed until the end
-    for door in dict.fromkeys(door for door, _, _ in asking):
-        who = next(who for asked, who, _ in reversed(asking) if asked is door and who not in gone)
+    for endpoint in dict.fromkeys(endpoint for endpoint, _, _ in asking):
+        who = next(
+            who
+            for requested, who, _ in reversed(asking)
+            if requested is endpoint and who not in gone
+        )
         gone.add(who)
-        yield door, who, IN
+        yield endpoint, who, IN
 
 
 def wrong(town: Town, objects: Objects, questions: Iterable[Expected]) -> list[str]:
     """Send the requests and describe each response that differs from its rule."""
-    asked = list(questions)
-    let_in = any(outcome == IN for _, _, outcome in asked)
-    answers = ask_all(town, objects, [(door, who) for door, who, _ in asked], let_in=let_in)
+    requested = list(questions)
+    let_in = any(outcome == IN for _, _, outcome in requested)
+    answers = request_all(
+        town, objects, [(endpoint, who) for endpoint, who, _ in requested], let_in=let_in
+    )
     found = []
-    for door, who, outcome in asked:
-        status = answers[door, who]
+    for endpoint, who, outcome in requested:
+        status = answers[endpoint, who]
         if status not in (LET_IN if outcome == IN else {outcome}):
-            where = f"{door.portal or 'both'} {door.route}"
+            where = f"{endpoint.portal or 'both'} {endpoint.route}"
             found.append(f"{where} as {who}: {status}, classified {outcome}")
     return found
 
@@ -93,18 +99,18 @@ def test_api_routes_of_one_portal_return_404_on_the_other(here: Town, objects: O
     """This holds for both logged-in and anonymous callers."""
     questions: list[Expected] = []
     for rule in rules():
-        for door in rule.doors:
-            if door.portal is None or "/api/" not in door.route:
+        for endpoint in rule.endpoints:
+            if endpoint.portal is None or "/api/" not in endpoint.route:
                 continue
-            other: Any = "operator" if door.portal == "contractor" else "contractor"
-            questions += [(door, who, 404) for who in (*OF_PORTAL[other][:1], "stranger")]
+            other: Any = "operator" if endpoint.portal == "contractor" else "contractor"
+            questions += [(endpoint, who, 404) for who in (*OF_PORTAL[other][:1], "stranger")]
     wanted = [
-        (door, who if who != "stranger" else _stranger_elsewhere(door), outcome)
-        for door, who, outcome in questions
+        (endpoint, who if who != "stranger" else _anonymous_elsewhere(endpoint), outcome)
+        for endpoint, who, outcome in questions
     ]
     found = wrong(here, objects, wanted)
     assert not found, "\n".join(found)
 
 
-def _stranger_elsewhere(door: Door) -> str:
-    return "stranger at work" if door.portal == "contractor" else "stranger"
+def _anonymous_elsewhere(endpoint: Endpoint) -> str:
+    return "stranger at work" if endpoint.portal == "contractor" else "stranger"

@@ -46,15 +46,15 @@ def test_new_instance_resumes_from_a_backup(
     second = Testbed(seed=False)
     with Testbed() as first:
         with logged_in(first.here) as firm, logged_in(first.here, "caseworker") as caseworker:
-            settled, asked = received(firm), received(firm)
+            settled, requested = received(firm), received(firm)
             before = all_read(firm, settled)
             way_is_told(first.data, before[0]["number"])
             for part in ("documents", "documents-inspector", "notify"):
                 first.here.control.stop(part)
-            letter_is_ordered(first.here, caseworker, asked)
+            letter_is_ordered(first.here, caseworker, requested)
             report = firm.post("/emergencies", emergency("Lagerveien"))["reference"]
         database(first.here, "documents", COMPARE_FILES_NOW)
-        nobody_tells_while_looked_at(first.here, monkeypatch)
+        no_events_during_check(first.here, monkeypatch)
         assert make("backup", first.data, tmp_path).startswith("Saved")
         for kept_elsewhere in ("secrets.json", "keys"):
             copy(first.data.root / kept_elsewhere, second.data.root / kept_elsewhere)
@@ -63,8 +63,13 @@ def test_new_instance_resumes_from_a_backup(
     assert "0 differences" in make("restore", second.data, tmp_path)
     with second, logged_in(second.here) as firm, logged_in(second.here, "duty") as officer:
         assert all_read(firm, settled) == before
-        until(lambda: the_letter(firm, asked, "deficiency"), what="the letter that was on its way")
-        until(lambda: officer.ask("GET", f"/operator/incidents/{report}").is_success, what="report")
+        until(
+            lambda: the_letter(firm, requested, "deficiency"), what="the letter that was on its way"
+        )
+        until(
+            lambda: officer.request("GET", f"/operator/incidents/{report}").is_success,
+            what="report",
+        )
         until(lambda: database(second.here, "documents", COMPARED), what="files compared")
         assert database(second.here, "documents", FAULTS) == []
         received(firm)
@@ -134,7 +139,7 @@ def database(system: Description, name: str, statement: str) -> list[tuple[Any, 
         return []
 
 
-def nobody_tells_while_looked_at(system: Description, monkeypatch: pytest.MonkeyPatch) -> None:
+def no_events_during_check(system: Description, monkeypatch: pytest.MonkeyPatch) -> None:
     """Assert that no service can commit an event while the database snapshots are opened."""
     look_at = snapshot.open_snapshot
 

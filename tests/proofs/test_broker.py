@@ -25,7 +25,7 @@ BACK_WITHIN_SECONDS = 15.0
 @pytest.fixture(scope="module")
 def rough() -> Iterator[Probe]:
     """Run the probe service on private servers that the test can kill."""
-    with Testbed(only=("postgres", "rabbitmq")) as bed, running_probe(bed.here) as probe:
+    with Testbed(only=("postgres", "rabbitmq")) as testbed, running_probe(testbed.here) as probe:
         yield probe
 
 
@@ -34,8 +34,8 @@ def test_calls_and_events_recover_after_the_broker_is_killed(rough: Probe, numbe
     before = [f"before {number}.{note}" for note in range(20)]
     for text in before:
         rough.call(WriteNote(text=text))
-    rough.bed.control.kill("rabbitmq")
-    rough.bed.control.wait_ready("rabbitmq", within=60)
+    rough.testbed.control.kill("rabbitmq")
+    rough.testbed.control.wait_ready("rabbitmq", within=60)
     returned = clock.monotonic()
     until(lambda: answers(rough), within=BACK_WITHIN_SECONDS, what="calls")
     left = BACK_WITHIN_SECONDS - (clock.monotonic() - returned)

@@ -67,13 +67,13 @@ class Callback:
 
 
 @pytest.fixture
-def texts(bed: Description) -> Iterator[list[Text]]:
+def texts(testbed: Description) -> Iterator[list[Text]]:
     """Insert sent SMS deliveries, one for every ten callbacks."""
     made = [
         Text(seeded.identifier(), f"SM{seeded.identifier()}", WAYS[number % len(WAYS)])
         for number in range(max(len(WAYS), CALLBACKS // 10))
     ]
-    engine = create_engine(bed.database_urls["notify"])
+    engine = create_engine(testbed.database_urls["notify"])
     with engine.begin() as connection:
         given = {"state": "sent", "attempts": 1, "execute_after": None, "sent_at": clock.now()}
         rows = [
@@ -98,8 +98,8 @@ def texts(bed: Description) -> Iterator[list[Text]]:
 
 def about(text: Text, word: str, token: str) -> Callback:
     """Return a genuine status callback."""
-    told = {"MessageSid": text.sid, "MessageStatus": word}
-    return Callback(f"/hooks/twilio/status?delivery={text.delivery_id}", told, token, told)
+    reported = {"MessageSid": text.sid, "MessageStatus": word}
+    return Callback(f"/hooks/twilio/status?delivery={text.delivery_id}", reported, token, reported)
 
 
 def forge(text: Text, other: Text, token: str) -> Callback:
@@ -133,20 +133,20 @@ def send(home: str, http: httpx.Client, callback: Callback) -> int:
 
 
 def test_only_genuine_callbacks_change_the_status_in_any_order(
-    bed: Description, texts: list[Text], capsys: pytest.CaptureFixture[str]
+    testbed: Description, texts: list[Text], capsys: pytest.CaptureFixture[str]
 ) -> None:
-    token = json.loads(Path(bed.environment_file).read_text())["gateway"]["TWILIO_AUTH_TOKEN"]
+    token = json.loads(Path(testbed.environment_file).read_text())["gateway"]["TWILIO_AUTH_TOKEN"]
     true = [about(text, word, token) for text in texts for word in text.words]
     again = RANDOM.choices(true, k=CALLBACKS // 4)
     lies = [forge(*RANDOM.sample(texts, 2), token) for _ in range(CALLBACKS - len(true + again))]
     sent = [*((each, 204) for each in true + again), *((each, 403) for each in lies)]
     RANDOM.shuffle(sent)
-    home = bed.base_url.rstrip("/")
+    home = testbed.base_url.rstrip("/")
     with httpx.Client(timeout=30) as http, ThreadPoolExecutor(AT_ONCE) as pool:
         answers = list(pool.map(lambda each: send(home, http, each[0]), sent))
     wrong = [(each, code) for (each, due), code in zip(sent, answers, strict=True) if code != due]
     assert wrong == []
-    engine = create_engine(bed.database_urls["notify"])
+    engine = create_engine(testbed.database_urls["notify"])
     with engine.connect() as connection:
         found = dict(connection.execute(select(Delivery.id, Delivery.state)).all())
     engine.dispose()

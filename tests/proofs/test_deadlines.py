@@ -50,9 +50,9 @@ def test_deadline_in_weeks_with_and_without_a_deficiency(weeks: int) -> None:
         day = oslo.local_day(at)
         due = oslo.first_open(day + 7 * weeks)
         assert deadlines.expected_by([Turn("utility", received)], rule) == end_of(due), received
-        asked, back = at + DAYS_ASKED * oslo.DAY, at + DAYS_ANSWERED * oslo.DAY
-        away, home = oslo.instant_of(asked), oslo.instant_of(back)
-        used = oslo.local_day(back) - oslo.local_day(asked)
+        requested, back = at + DAYS_ASKED * oslo.DAY, at + DAYS_ANSWERED * oslo.DAY
+        away, home = oslo.instant_of(requested), oslo.instant_of(back)
+        used = oslo.local_day(back) - oslo.local_day(requested)
         for resets, last in (
             (False, day + 7 * weeks + used),
             (True, oslo.local_day(back) + 7 * weeks),

@@ -52,7 +52,7 @@ def test_single_machine_commands_work() -> None:
             typed.own["VA-2026-000001"] = case["number"]
             assert "gateway" in typed.run("make status")
             assert "case_submitted" in typed.run("make follow")
-            assert "ok        Databases" in typed.ask("make doctor")[1]
+            assert "ok        Databases" in typed.request("make doctor")[1]
             typed.run("make backup")
             typed.run("make down")
         assert "0 differences" in typed.run("make restore")
@@ -100,7 +100,7 @@ def test_container_deployment_commands_work() -> None:
         try:
             typed.run("docker compose up --build --detach")
             set_up = "docker compose exec identity"
-            until(lambda: typed.ask(set_up)[0] == 0, within=300, what="identity")
+            until(lambda: typed.request(set_up)[0] == 0, within=300, what="identity")
             assert "https://operator." in typed.run(set_up)
             assert has_ipv6_address(environment, place)
             page = ("exec", "proxy", "grep", "-rq", "+4755500098", "/srv/lifeline/outage")
@@ -115,7 +115,7 @@ def test_container_deployment_commands_work() -> None:
             typed.run("docker compose up --detach --wait postgres s3")
             assert "0 differences" in typed.run("docker compose run --rm backup restore")
             typed.run("docker compose up --detach")
-            assert "There is no case" in typed.ask("docker compose run --rm follow")[1]
+            assert "There is no case" in typed.request("docker compose run --rm follow")[1]
         finally:
             clean_up(environment, place)
     assert {each for each in commands() if each.startswith(CONTAINERS)} == typed.tried

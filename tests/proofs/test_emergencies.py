@@ -56,7 +56,7 @@ PARTS = (
 
 
 @pytest.fixture(scope="module")
-def bed() -> Iterator[Description]:
+def testbed() -> Iterator[Description]:
     """Start a private testbed, so that other tests have not used up the call rate limits."""
     with Testbed() as system:
         yield system.here
@@ -69,11 +69,11 @@ def report(system: Description, utility: str, marker: str, number: int) -> datet
         f"127.{55 + number // 60000}.{number // 250 % 250}.{number % 250 + 1}",
     )
     transport = httpx.HTTPTransport(NO_CERTIFICATES, local_address=address)
-    with httpx.Client(transport=transport, timeout=10) as stranger:
+    with httpx.Client(transport=transport, timeout=10) as outsider:
 
         def is_accepted() -> bool:
             try:
-                answer = stranger.post(
+                answer = outsider.post(
                     f"http://127.0.0.1:{system.port}/api/v1/emergencies",
                     json={**emergency(marker), "utility": utility},
                     headers={"Host": f"localhost:{system.port}", "Idempotency-Key": key},
@@ -86,18 +86,18 @@ def report(system: Description, utility: str, marker: str, number: int) -> datet
     return clock.now()
 
 
-def heard(system: Description, *kinds: str) -> dict[str, list[datetime]]:
+def arrival_times(system: Description, *kinds: str) -> dict[str, list[datetime]]:
     """Map each report's marker to the times at which an on-call phone received it."""
-    told: dict[str, list[datetime]] = {}
+    reported: dict[str, list[datetime]] = {}
     for phone in ON_CALL.values():
         for message in Phones(system.sandbox_url).messages(phone):
             for word in str(message["body"]).replace(".", " ").replace(",", " ").split():
                 if word.startswith("sted-") and message["kind"] in kinds:
-                    told.setdefault(word, []).append(datetime.fromisoformat(message["sent_at"]))
-    return told
+                    reported.setdefault(word, []).append(datetime.fromisoformat(message["sent_at"]))
+    return reported
 
 
-def say(capsys: pytest.CaptureFixture[str], measured: str) -> None:
+def print_measurement(capsys: pytest.CaptureFixture[str], measured: str) -> None:
     """Print a measurement, bypassing pytest's capture."""
     with capsys.disabled():
         sys.stdout.write(f"\nmeasured: {measured}\n")
@@ -140,27 +140,29 @@ def text_to(number: int) -> dict[str, Any]:
 
 
 def test_on_call_phone_is_called_promptly_behind_2000_queued_sms(
-    bed: Description, capsys: pytest.CaptureFixture[str]
+    testbed: Description, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    settings = json.loads(Path(bed.environment_file).read_text())["notify"]
+    settings = json.loads(Path(testbed.environment_file).read_text())["notify"]
     after: list[float] = []
     while len(after) < RINGS:
         keep_texts_ahead(settings["DATABASE_URL"])
-        after += [ring(bed, utility, len(after) + n) for n, utility in enumerate(ON_CALL)]
+        after += [time_call(testbed, utility, len(after) + n) for n, utility in enumerate(ON_CALL)]
         if len(after) < RINGS:  # stay below each phone's calls per minute
             time.sleep(RATE_WINDOW.total_seconds() / MAX_CALLS)
     p50, p99 = quantile(after, 0.5), quantile(after, 0.99)
-    say(capsys, f"{len(after)} calls behind {AHEAD} texts: p50 {p50:.2f} s, p99 {p99:.2f} s")
+    print_measurement(
+        capsys, f"{len(after)} calls behind {AHEAD} texts: p50 {p50:.2f} s, p99 {p99:.2f} s"
+    )
     if JUDGED:
         assert p50 <= 1
         assert p99 <= 5
 
 
-def ring(system: Description, utility: str, number: int) -> float:
+def time_call(system: Description, utility: str, number: int) -> float:
     """Return the seconds from a report to its call, and acknowledge the call by pressing 1."""
     marker, sent = f"sted-ring-{number}", clock.now()
     report(system, utility, marker, number)
-    rung = until(lambda: heard(system, "call").get(marker), within=90, what=marker) or []
+    rung = until(lambda: arrival_times(system, "call").get(marker), within=90, what=marker) or []
     messages = Phones(system.sandbox_url).messages(ON_CALL[utility])
     call = next(each for each in messages if each["kind"] == "call" and marker in each["body"])
     pressed = {"call": call["id"], "digit": "1"}
@@ -169,22 +171,22 @@ def ring(system: Description, utility: str, number: int) -> float:
 
 
 def test_every_report_is_delivered_while_components_are_killed(
-    bed: Description, capsys: pytest.CaptureFixture[str]
+    testbed: Description, capsys: pytest.CaptureFixture[str]
 ) -> None:
     accepted = {}
-    with dying(bed, PARTS, RANDOM) as deaths:
+    with dying(testbed, PARTS, RANDOM) as deaths:
         for number in range(REPORTS):
             marker, utility = f"sted-{number}", list(ON_CALL)[number % len(ON_CALL)]
-            accepted[marker] = report(bed, utility, marker, 1000 + number)
+            accepted[marker] = report(testbed, utility, marker, 1000 + number)
             time.sleep(SECONDS_BETWEEN_REPORTS)
 
     def unheard() -> set[str]:
-        return accepted.keys() - heard(bed, "call", "sms").keys()
+        return accepted.keys() - arrival_times(testbed, "call", "sms").keys()
 
     until(lambda: not unheard(), within=180, what=f"words about all of {REPORTS} reports")
-    told = heard(bed, "call", "sms")
-    after = [(min(told[marker]) - at).total_seconds() for marker, at in accepted.items()]
-    say(
+    reported = arrival_times(testbed, "call", "sms")
+    after = [(min(reported[marker]) - at).total_seconds() for marker, at in accepted.items()]
+    print_measurement(
         capsys,
         f"{REPORTS} reports while {len(deaths)} parts died: all heard, after "
         f"{max(quantile(after, 0.5), 0):.1f} s (median), {quantile(after, 0.99):.1f} s (p99), "

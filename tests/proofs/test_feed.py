@@ -24,7 +24,7 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.files import read_types
 from tests.journeys.breaking import dying
 from tests.journeys.visitor import Visitor
-from tests.proofs.borders.callers import town
+from tests.proofs.authorization.callers import town
 from tests.proofs.test_submissions import FOR_NOW, SEED, TYPE, insist, send_in
 from tests.support.case_forms import complete
 from tests.support.waiting import until
@@ -49,7 +49,7 @@ class Consumer:
         """Return the next page, or None while the portal is unavailable."""
         headers = {"Authorization": f"Bearer {self.secret}"}
         try:
-            answer = self.visitor.ask(
+            answer = self.visitor.request(
                 "GET", f"/feed?cursor={self.cursor}&limit=50", headers=headers
             )
         except httpx.TransportError:
@@ -84,24 +84,24 @@ class Consumer:
 def consumer_of(owner: Visitor, path: str, stack: ExitStack) -> Consumer:
     """Create a key, and a consumer that starts at the end of the owner's feed."""
     secret = owner.post(path, {"name": "Endringer", "scopes": ["cases:read"]})["secret"]
-    visitor = stack.enter_context(Visitor(owner.bed, owner.portal, compares=False))
+    visitor = stack.enter_context(Visitor(owner.testbed, owner.portal, compares=False))
     return Consumer(visitor, secret, owner.get("/feed?limit=1")["latest"])
 
 
 def test_consumers_see_every_change_in_order_and_nothing_of_another_firm(
-    bed: Description, capsys: pytest.CaptureFixture[str]
+    testbed: Description, capsys: pytest.CaptureFixture[str]
 ) -> None:
     values = complete(
         next(kind for kind in map(CaseType, read_types()) if kind.definition.code == TYPE)
     )
-    with town(bed) as here, ExitStack() as stack:
+    with town(testbed) as here, ExitStack() as stack:
         firms = [here["firm_admin"], here["other"]]
         consumers = [consumer_of(firm, "/firm/api-keys", stack) for firm in firms]
         consumers.append(consumer_of(here["administrator"], "/operator/api-keys", stack))
 
         def some(share: int) -> list[str]:
             sent = []
-            with Visitor(bed, cookies=dict(firms[share % 2].cookies), compares=False) as firm:
+            with Visitor(testbed, cookies=dict(firms[share % 2].cookies), compares=False) as firm:
                 for _ in range(share, CASES, AT_ONCE):
                     sent.append(send_in(firm, values)[0])
                     insist(firm, "POST", f"/cases/{sent[-1]}/messages", {"text": "Sendt"})
@@ -111,7 +111,7 @@ def test_consumers_see_every_change_in_order_and_nothing_of_another_firm(
         pool = stack.enter_context(ThreadPoolExecutor(AT_ONCE + len(consumers)))
         stack.callback(stop.set)
         following = [pool.submit(consumer.follow, stop) for consumer in consumers]
-        with dying(bed, PARTS, Random(SEED), pause=8) as deaths:
+        with dying(testbed, PARTS, Random(SEED), pause=8) as deaths:
             shares = list(pool.map(some, range(AT_ONCE)))
         seconds = time.monotonic() - started
         own = [[case for share in shares[side::2] for case in share] for side in (0, 1)]

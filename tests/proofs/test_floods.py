@@ -32,8 +32,8 @@ from tests.proofs.attack.bystanders import LONGEST_WAIT, ON_CALL, Bystanders
 pytestmark = [pytest.mark.proof, pytest.mark.timeout(1500)]
 SECONDS = float(os.environ.get("ATTACK_SECONDS", "15"))
 JUDGED = "ATTACK_SECONDS" in os.environ
-MOST_CALLS_A_MINUTE = 6
-HEARD_WITHIN_SECONDS = 5.0
+MAX_CALLS_A_MINUTE = 6
+RECEIVED_WITHIN_SECONDS = 5.0
 SLOWER = 2.0
 
 
@@ -41,7 +41,7 @@ SLOWER = 2.0
 def attacked() -> Iterator[Description]:
     """Start a full testbed with production rate limits and a trusted proxy."""
     with Testbed() as system:
-        bed = system.here
+        testbed = system.here
         defaults = {
             "gateway": GatewaySettings(environment="sandbox", trusted_proxies="127.0.0.1"),
             "identity": IdentitySettings(environment="sandbox"),
@@ -53,10 +53,10 @@ def attacked() -> Iterator[Description]:
                 if field.endswith(("_a_minute", "_at_once", "_burst", "_proxies"))
                 or field.startswith(("sends_", "invitations_"))
             }
-            bed.control.stop(name)
-            bed.control.start(name, limits)
-            bed.control.wait_ready(name, within=90)
-        yield bed
+            testbed.control.stop(name)
+            testbed.control.start(name, limits)
+            testbed.control.wait_ready(name, within=90)
+        yield testbed
 
 
 def test_mixed_attack_neither_blocks_users_nor_hides_an_emergency(
@@ -97,13 +97,13 @@ def test_mixed_attack_neither_blocks_users_nor_hides_an_emergency(
         )
     assert not beside.refused
     assert max(beside.heard_after) < LONGEST_WAIT
-    assert max(calls.values()) <= MOST_CALLS_A_MINUTE
+    assert max(calls.values()) <= MAX_CALLS_A_MINUTE
     if JUDGED:
-        assert max(beside.heard_after) <= HEARD_WITHIN_SECONDS
+        assert max(beside.heard_after) <= RECEIVED_WITHIN_SECONDS
         assert max(after / before for before, after in waits.values()) <= SLOWER
 
 
-def calls_by_minute(bed: Description) -> Counter[str]:
+def calls_by_minute(testbed: Description) -> Counter[str]:
     """Count the calls to the on-call phone in each clock minute."""
-    messages = Phones(bed.sandbox_url).messages(ON_CALL)
+    messages = Phones(testbed.sandbox_url).messages(ON_CALL)
     return Counter(str(each["sent_at"])[:16] for each in messages if each["kind"] == "call")

@@ -23,19 +23,19 @@ SCOPES = ["cases:read", "cases:write", "webhooks:manage"]
 
 
 def test_the_guide_submits_a_case_and_receives_its_webhook(
-    bed: Description, tmp_path: Path
+    testbed: Description, tmp_path: Path
 ) -> None:
     tools, port = program("openapi-python-client").parent, free_port()
     origin = f"http://127.0.0.1:{port}"
-    bed.control.stop("notify")
-    bed.control.start("notify", {"WEBHOOK_TARGETS": json.dumps({"firms": [origin]})})
-    bed.control.wait_ready("notify", within=120)
-    with Visitor(bed) as firm:
+    testbed.control.stop("notify")
+    testbed.control.start("notify", {"WEBHOOK_TARGETS": json.dumps({"firms": [origin]})})
+    testbed.control.wait_ready("notify", within=120)
+    with Visitor(testbed) as firm:
         firm.log_in_anew(*FIRM_ADMIN)
         key = firm.post("/firm/api-keys", {"name": "Guide", "scopes": SCOPES})
     environment = {
         "PATH": f"{tools}:{os.defpath}",
-        "PORTAL_URL": bed.base_url,
+        "PORTAL_URL": testbed.base_url,
         "API_KEY": key["secret"],
         "WEBHOOK_URL": f"{origin}/changes",
         "WEBHOOK_PORT": str(port),

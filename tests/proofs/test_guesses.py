@@ -22,54 +22,54 @@ CONNECTIONS, GUESSES, USES = 50, 500, 200
 COMPARED = "identity_codes_compared_total"
 
 
-def begun(bed: Description, account: Account) -> dict[str, str]:
+def begun(testbed: Description, account: Account) -> dict[str, str]:
     """Return the cookies of a login that has passed the password step."""
-    with Visitor(bed) as visitor:
+    with Visitor(testbed) as visitor:
         visitor.post("/sessions", {"email": account.email, "password": PASSWORD})
         return dict(visitor.cookies)
 
 
-def sent(bed: Description, cookies: dict[str, str], method: str, codes: list[str]) -> list[str]:
+def sent(testbed: Description, cookies: dict[str, str], method: str, codes: list[str]) -> list[str]:
     """Submit the codes sequentially on one connection and return each outcome."""
     outcomes = []
-    with Visitor(bed) as visitor:
+    with Visitor(testbed) as visitor:
         for code in codes:
             visitor.cookies = dict(cookies)
             body = {"method": method, "code": code}
-            answer = visitor.ask("POST", "/sessions/current/factor", json=body)
+            answer = visitor.request("POST", "/sessions/current/factor", json=body)
             outcomes.append("right" if answer.is_success else str(answer.json()["code"]))
     return outcomes
 
 
 def over_connections(
-    bed: Description, cookies: dict[str, str], method: str, codes: list[str]
+    testbed: Description, cookies: dict[str, str], method: str, codes: list[str]
 ) -> Counter[str]:
     """Submit the codes over 50 connections and count the outcomes."""
     dealt = [codes[n::CONNECTIONS] for n in range(CONNECTIONS)]
     with ThreadPoolExecutor(CONNECTIONS) as pool:
-        found = pool.map(sent, repeat(bed), repeat(cookies), repeat(method), dealt)
+        found = pool.map(sent, repeat(testbed), repeat(cookies), repeat(method), dealt)
         return Counter(outcome for outcomes in found for outcome in outcomes)
 
 
-def test_of_500_guesses_over_50_connections_at_most_five_are_compared(bed: Description) -> None:
-    cookies = begun(bed, new_account(bed))
-    before = counted(bed, "identity", COMPARED)
+def test_of_500_guesses_over_50_connections_at_most_five_are_compared(testbed: Description) -> None:
+    cookies = begun(testbed, new_account(testbed))
+    before = counted(testbed, "identity", COMPARED)
     guesses = [f"{number:06d}" for number in range(GUESSES)]
-    outcomes = over_connections(bed, cookies, "sms", guesses)
+    outcomes = over_connections(testbed, cookies, "sms", guesses)
     assert sum(outcomes.values()) == GUESSES
-    assert counted(bed, "identity", COMPARED) - before == outcomes["WrongCode"] <= 5
+    assert counted(testbed, "identity", COMPARED) - before == outcomes["WrongCode"] <= 5
     assert outcomes["right"] == 0
 
 
-def test_of_200_uses_of_one_app_code_at_once_one_succeeds(bed: Description) -> None:
-    account = new_account(bed)
-    with Visitor(bed) as owner:
+def test_of_200_uses_of_one_app_code_at_once_one_succeeds(testbed: Description) -> None:
+    account = new_account(testbed)
+    with Visitor(testbed) as owner:
         owner.log_in(account.email, account.mobile)
         app = pyotp.TOTP(owner.post("/me/totp")["secret"])
         until(lambda: clock.now().timestamp() % 30 < 20, within=11, what="a code that lasts")
         owner.post("/me/totp/confirm", {"code": app.generate_otp(step() - 1)})
-    cookies = begun(bed, account)
-    outcomes = over_connections(bed, cookies, "totp", [app.generate_otp(step())] * USES)
+    cookies = begun(testbed, account)
+    outcomes = over_connections(testbed, cookies, "totp", [app.generate_otp(step())] * USES)
     assert outcomes["right"] == 1, outcomes
     assert sum(outcomes.values()) == USES
 

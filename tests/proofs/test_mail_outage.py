@@ -18,9 +18,9 @@ from deploy.local.description import Description
 from deploy.local.testbed import Testbed
 from services.chassis import clock
 from services.chassis.db.transaction import begin
-from tests.storage.conftest import forget_settings
+from tests.storage.conftest import clear_settings
 from tests.storage.notify.delivery.test_account_faults import addresses, queue
-from tests.storage.notify.desk import SYSTEM
+from tests.storage.notify.driver import SYSTEM
 from tests.support.servers.mail import PASSWORD, MailServers
 from tests.support.waiting import until
 
@@ -33,13 +33,13 @@ pytestmark = [pytest.mark.timeout(SECONDS + 600), pytest.mark.proof]
 @pytest.fixture
 def system(monkeypatch: pytest.MonkeyPatch) -> Iterator[Description]:
     """An instance of notify alone, whose database this process can write to."""
-    with Testbed(only=("notify",), seed=False) as bed:
-        environment = json.loads(Path(bed.here.environment_file).read_text())["notify"]
+    with Testbed(only=("notify",), seed=False) as testbed:
+        environment = json.loads(Path(testbed.here.environment_file).read_text())["notify"]
         for name, value in environment.items():
             monkeypatch.setenv(name, value)
-        forget_settings()
-        yield bed.here
-        forget_settings()
+        clear_settings()
+        yield testbed.here
+        clear_settings()
 
 
 def restart(system: Description, environment: dict[str, str]) -> None:

@@ -18,7 +18,7 @@ from services.chassis.objects import content_key, store_from
 from tests.journeys import test_emergency_api as emergency
 from tests.journeys import test_main_job_api as main_job
 from tests.journeys.cases import sent_in
-from tests.journeys.conftest import APPLICANT, ENTER, STAFF
+from tests.journeys.conftest import APPLICANT, STAFF, NewClient
 from tests.journeys.visitor import Visitor
 from tests.proofs.real_site import PhonesAndMailboxes, RealSite, real_site
 from tests.support.inputs import INPUTS
@@ -35,44 +35,48 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RealSite]:
 
 
 @pytest.fixture
-def enter(site: RealSite) -> Iterator[ENTER]:
+def new_client(site: RealSite) -> Iterator[NewClient]:
     with ExitStack() as stack:
         yield lambda *portal, **options: stack.enter_context(site.visitor(*portal, **options))
 
 
 @pytest.fixture
-def staff(enter: ENTER) -> Staff:
+def staff(new_client: NewClient) -> Staff:
     def logged_in(task: str) -> Visitor:
-        visitor = enter("operator")
+        visitor = new_client("operator")
         visitor.log_in(*STAFF[task])
         return visitor
 
     return logged_in
 
 
-def test_requests_pass_caddy_with_verified_tls(enter: ENTER) -> None:
-    answer = enter().ask("GET", "/me")
+def test_requests_pass_caddy_with_verified_tls(new_client: NewClient) -> None:
+    answer = new_client().request("GET", "/me")
 
     assert (answer.url.scheme, answer.status_code) == ("https", 401)
     assert "Caddy" in answer.headers["via"]
 
 
 def test_the_broker_is_the_pinned_version_with_compose_conf(site: RealSite) -> None:
-    with pika.BlockingConnection(pika.URLParameters(site.bed.amqp_uris["gateway"])) as connection:
+    with pika.BlockingConnection(
+        pika.URLParameters(site.testbed.amqp_uris["gateway"])
+    ) as connection:
         version = connection._impl.server_properties["version"]
 
     assert version == conda.VERSIONS["rabbitmq-server"]
-    assert "/rabbitmq/compose.conf" in (Path(site.bed.data_dir) / "logs/rabbitmq.log").read_text()
+    assert (
+        "/rabbitmq/compose.conf" in (Path(site.testbed.data_dir) / "logs/rabbitmq.log").read_text()
+    )
 
 
 def test_case_workflow_uses_seaweedfs_and_postfix(
-    site: RealSite, enter: ENTER, staff: Staff
+    site: RealSite, new_client: NewClient, staff: Staff
 ) -> None:
-    phones = PhonesAndMailboxes(site.bed.sandbox_url, site.mail)
-    folder = store_from(f"folder:{site.bed.data_dir}/objects")
+    phones = PhonesAndMailboxes(site.testbed.sandbox_url, site.mail)
+    folder = store_from(f"folder:{site.testbed.data_dir}/objects")
     in_folder = list(folder.walk())
 
-    main_job.test_firm_registers_applies_answers_and_gets_its_decision(enter, staff, phones)
+    main_job.test_firm_registers_applies_answers_and_gets_its_decision(new_client, staff, phones)
 
     upload = INPUTS["situasjonsplan.pdf"]()
     stored = store_from(site.store.address).get(content_key(hashlib.sha256(upload).hexdigest()))
@@ -81,8 +85,10 @@ def test_case_workflow_uses_seaweedfs_and_postfix(
     assert "sasl_username=" in site.mail.log("postfix")
 
 
-def test_a_mailed_reply_reaches_the_case_through_dovecot(site: RealSite, enter: ENTER) -> None:
-    firm = enter()
+def test_a_mailed_reply_reaches_the_case_through_dovecot(
+    site: RealSite, new_client: NewClient
+) -> None:
+    firm = new_client()
     firm.log_in(*APPLICANT)
     case = sent_in(firm, "RORM")
     [receipt, *_] = until(
@@ -100,9 +106,11 @@ def test_a_mailed_reply_reaches_the_case_through_dovecot(site: RealSite, enter: 
 
 
 def test_an_emergency_is_acknowledged_by_a_webhook_through_caddy(
-    site: RealSite, enter: ENTER, staff: Staff
+    site: RealSite, new_client: NewClient, staff: Staff
 ) -> None:
-    emergency.test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(enter, staff, site.bed)
+    emergency.test_report_calls_the_on_call_phone_and_is_acknowledged_by_key(
+        new_client, staff, site.testbed
+    )
 
 
 def test_the_doctor_passes_the_broker_the_store_and_the_fallback(site: RealSite) -> None:
@@ -114,14 +122,14 @@ def test_the_doctor_passes_the_broker_the_store_and_the_fallback(site: RealSite)
 
 
 def test_a_wrong_key_in_the_inspector_delays_a_file_and_loses_nothing(
-    site: RealSite, enter: ENTER
+    site: RealSite, new_client: NewClient
 ) -> None:
-    firm, log = enter(), Path(site.bed.data_dir) / "logs/documents-inspector.log"
+    firm, log = new_client(), Path(site.testbed.data_dir) / "logs/documents-inspector.log"
     firm.log_in(*APPLICANT)
     case_id = firm.post("/cases", {"type": "RORM", "title": "Feil nøkkel"})["case_id"]
     wrong = {"OBJECT_STORE": site.store.address.replace("portal:", "portal:wrong")}
-    site.bed.control.stop("documents-inspector")
-    site.bed.control.start("documents-inspector", {**site.changes, **wrong})
+    site.testbed.control.stop("documents-inspector")
+    site.testbed.control.start("documents-inspector", {**site.changes, **wrong})
     content = INPUTS["trykkprøving og innmåling.pdf"]()
 
     document_id = firm.upload(case_id, "rapport.pdf", content, "ANNET")

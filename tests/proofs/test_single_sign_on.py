@@ -26,7 +26,7 @@ def only_loopback(route: Route) -> None:
         route.abort()
 
 
-def use_provider(bed: Testbed, issuer: str) -> None:
+def use_provider(testbed: Testbed, issuer: str) -> None:
     provider = {
         "utility": "fjordby",
         "name": "Fjordby ID",
@@ -39,7 +39,7 @@ def use_provider(bed: Testbed, issuer: str) -> None:
         "OIDC_PROVIDERS": json.dumps([provider]),
         "OIDC_CLIENT_SECRETS": json.dumps({"fjordby": CLIENT_SECRET}),
     }
-    control = Control(bed.data.root)
+    control = Control(testbed.data.root)
     control.stop("identity")
     control.start("identity", settings)
     control.wait_ready("identity", within=60)
@@ -48,21 +48,21 @@ def use_provider(bed: Testbed, issuer: str) -> None:
 def test_a_caseworker_logs_in_through_an_independent_provider() -> None:
     email, mobile = STAFF["caseworker"]
     with (
-        Testbed() as bed,
-        oidc_server(f"{bed.here.operator_url}/logg-inn/tilbyder/svar") as server,
+        Testbed() as testbed,
+        oidc_server(f"{testbed.here.operator_url}/logg-inn/tilbyder/svar") as server,
         sync_playwright() as playwright,
     ):
         server.set_account("sara", {"email": email, "email_verified": True, "roles": ["sak"]})
-        use_provider(bed, server.issuer)
+        use_provider(testbed, server.issuer)
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
         page = browser.new_page(locale="nb-NO", service_workers="block")
         page.route("**/*", only_loopback)
-        page.goto(f"{bed.here.operator_url}/logg-inn?til=/min-side")
+        page.goto(f"{testbed.here.operator_url}/logg-inn?til=/min-side")
         page.get_by_role("link", name="Logg inn med Fjordby ID").click()
         page.fill("[name=login]", "sara")
         page.fill("[name=password]", "any")
         page.get_by_role("button", name="Sign-in").click()
-        with Phones(bed.here.sandbox_url).code_to(mobile) as code:
+        with Phones(testbed.here.sandbox_url).code_to(mobile) as code:
             page.get_by_role("button", name="Continue").click()
             page.fill("[name=code]", code())
         page.click("main form:has([name=code]) [type=submit]")

@@ -54,7 +54,7 @@ def insist(firm: Visitor, method: str, path: str, body: dict[str, Any]) -> dict[
 
     def answered() -> httpx.Response | None:
         try:
-            answer = firm.ask(method, path, json=body, headers={"Idempotency-Key": key})
+            answer = firm.request(method, path, json=body, headers={"Idempotency-Key": key})
         except httpx.TransportError:
             return None
         return None if answer.status_code in FOR_NOW else answer
@@ -125,27 +125,27 @@ def assert_each_once(ledgers: Ledgers, sent: dict[str, str], earlier: dict[str, 
 
 
 @pytest.fixture
-def ledgers(bed: Description) -> Iterator[Ledgers]:
-    made = Ledgers(bed)
+def ledgers(testbed: Description) -> Iterator[Ledgers]:
+    made = Ledgers(testbed)
     yield made
     made.close()
 
 
 def test_submissions_take_effect_once_while_components_are_killed(
-    bed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
+    testbed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
 ) -> None:
     kind = next(kind for kind in map(CaseType, read_types()) if kind.definition.code == TYPE)
     values = complete(kind)
     earlier = dict(ledgers.rows("cases", STORED, type=TYPE))
-    with Visitor(bed, compares=False) as admin:
+    with Visitor(testbed, compares=False) as admin:
         admin.log_in_anew(*FIRM_ADMIN)
 
         def some(share: int) -> list[tuple[str, str]]:
-            with Visitor(bed, cookies=dict(admin.cookies), compares=False) as firm:
+            with Visitor(testbed, cookies=dict(admin.cookies), compares=False) as firm:
                 return [send_in(firm, values) for _ in range(share, SUBMISSIONS, AT_ONCE)]
 
         started = time.monotonic()
-        with dying(bed, PARTS, Random(SEED)) as deaths, ThreadPoolExecutor(AT_ONCE) as pool:
+        with dying(testbed, PARTS, Random(SEED)) as deaths, ThreadPoolExecutor(AT_ONCE) as pool:
             sent = dict(pair for pairs in pool.map(some, range(AT_ONCE)) for pair in pairs)
         seconds = time.monotonic() - started
 

@@ -31,7 +31,7 @@ def collector() -> Iterator[Collector]:
 
 
 @pytest.fixture(scope="module")
-def bed(collector: Collector) -> Iterator[Description]:
+def testbed(collector: Collector) -> Iterator[Description]:
     """An instance that gets its tracing variables from the environment, as with `make up`."""
     with pytest.MonkeyPatch.context() as patch:
         for name, value in {ENDPOINT: collector.url, **SOON}.items():
@@ -58,8 +58,8 @@ def steps(lineage: list[Received]) -> list[tuple[str, str, str]]:
     return [(span.resource["service.name"], span.kind, span.name) for span in lineage]
 
 
-def test_login_leads_to_the_sms_with_the_code(bed: Description, collector: Collector) -> None:
-    with Visitor(bed) as visitor:
+def test_login_leads_to_the_sms_with_the_code(testbed: Description, collector: Collector) -> None:
+    with Visitor(testbed) as visitor:
         visitor.log_in_anew(*FIRM_ADMIN)
     lineage = path_to(collector, "send sms", "POST /api/v1/sessions")
     assert steps(lineage) == [
@@ -72,20 +72,22 @@ def test_login_leads_to_the_sms_with_the_code(bed: Description, collector: Colle
     ]
     assert len({span.attributes["portal.request_id"] for span in lineage}) == 1
     for process in ("gateway", "notify"):
-        assert lineage[0].trace_id in (Path(bed.data_dir) / "logs" / f"{process}.log").read_text()
+        assert (
+            lineage[0].trace_id in (Path(testbed.data_dir) / "logs" / f"{process}.log").read_text()
+        )
     assert [text for text in (*FIRM_ADMIN, PASSWORD) if text.encode() in collector.raw] == []
 
 
-def test_submission_leads_to_the_mail(bed: Description, collector: Collector) -> None:
-    with Visitor(bed) as visitor:
+def test_submission_leads_to_the_mail(testbed: Description, collector: Collector) -> None:
+    with Visitor(testbed) as visitor:
         visitor.log_in_anew(*FIRM_ADMIN)
         visitor.post(f"/cases/{write_draft(visitor)}/actions/submit", {})
     lineage = path_to(collector, "send email", "POST /api/v1/cases/{case_id}/actions/submit")
     assert [span.kind for span in lineage[-3:]] == ["PRODUCER", "CONSUMER", "CLIENT"]
 
 
-def test_emergency_report_leads_to_the_call(bed: Description, collector: Collector) -> None:
-    with Visitor(bed) as visitor:
+def test_emergency_report_leads_to_the_call(testbed: Description, collector: Collector) -> None:
+    with Visitor(testbed) as visitor:
         reference = report(visitor, "71")
     root = "POST /api/v1/emergencies"
     assert steps(path_to(collector, "send call", root, portal_request_id=reference)) == [
@@ -98,16 +100,18 @@ def test_emergency_report_leads_to_the_call(bed: Description, collector: Collect
     assert [text for text in (b"Eksempelveien", b"Forbi", b"+47") if text in collector.raw] == []
 
 
-def test_lifelines_call_is_in_the_reports_trace(bed: Description, collector: Collector) -> None:
+def test_lifelines_call_is_in_the_reports_trace(testbed: Description, collector: Collector) -> None:
     root = "POST /api/v1/emergencies"
-    with without(bed, "notify"), Visitor(bed) as visitor:
+    with without(testbed, "notify"), Visitor(testbed) as visitor:
         reference = report(visitor, "72")
         lineage = path_to(collector, "send call", root, portal_request_id=reference)
     assert steps(lineage) == [("gateway", "SERVER", root), ("lifeline", "CLIENT", "send call")]
 
 
-def test_retries_from_the_inbox_stay_in_the_trace(bed: Description, collector: Collector) -> None:
-    with running_probe(bed) as probe:
+def test_retries_from_the_inbox_stay_in_the_trace(
+    testbed: Description, collector: Collector
+) -> None:
+    with running_probe(testbed) as probe:
         with recording(collector), tracing.http_request("PUT", "http", [], "wire"):
             probe.call(WriteNote(text="poisoned", then="poison"))
         name = "process note_written.v1"
@@ -116,29 +120,31 @@ def test_retries_from_the_inbox_stay_in_the_trace(bed: Description, collector: C
     assert (third[-2].kind, third[-1].attributes["error.type"]) == ("PRODUCER", "ValueError")
 
 
-def test_processes_export_their_spans_when_stopped(bed: Description, collector: Collector) -> None:
+def test_processes_export_their_spans_when_stopped(
+    testbed: Description, collector: Collector
+) -> None:
     processes = ("gateway", "identity")
     for process in processes:
-        bed.control.stop(process)
-        bed.control.start(process, {"OTEL_BSP_SCHEDULE_DELAY": "3600000"})
-        bed.control.wait_ready(process, within=90)
-    with Visitor(bed) as visitor:
+        testbed.control.stop(process)
+        testbed.control.start(process, {"OTEL_BSP_SCHEDULE_DELAY": "3600000"})
+        testbed.control.wait_ready(process, within=90)
+    with Visitor(testbed) as visitor:
         body = {"email": "ukjent@rorlegger.example", "password": PASSWORD}
-        request_id = visitor.ask("POST", "/sessions", json=body).headers["X-Request-Id"]
+        request_id = visitor.request("POST", "/sessions", json=body).headers["X-Request-Id"]
 
     def exporters() -> set[str]:
         spans = [s for s in collector.spans if s.attributes["portal.request_id"] == request_id]
         return {span.resource["service.name"] for span in spans} & set(processes)
 
     assert exporters() == set()
-    with without(bed, "gateway"), without(bed, "identity"):
+    with without(testbed, "gateway"), without(testbed, "identity"):
         assert exporters() == set(processes)
 
 
-def test_login_works_while_the_collector_hangs(bed: Description, collector: Collector) -> None:
+def test_login_works_while_the_collector_hangs(testbed: Description, collector: Collector) -> None:
     collector.responsive.clear()
     collector.contacted.clear()
-    with Visitor(bed) as visitor:
+    with Visitor(testbed) as visitor:
         visitor.log_in_anew(*OTHER_FIRM)
         assert collector.contacted.wait(30)
-        assert all(visitor.ask("GET", "/cases").is_success for _ in range(100))
+        assert all(visitor.request("GET", "/cases").is_success for _ in range(100))

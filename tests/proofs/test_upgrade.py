@@ -49,28 +49,28 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
     has_backups = FULL_PROOF and "make backup" in recorded(release)
     is_latest = release == RELEASES[-1]
 
-    with Testbed(release=old) as bed:
-        with data.users(bed.here) as clients:
+    with Testbed(release=old) as testbed:
+        with data.users(testbed.here) as clients:
             before = write_and_read(clients, release)
             if has_backups:
-                make("backup", bed.data, backups, release=old)
+                make("backup", testbed.data, backups, release=old)
             if is_latest:
-                migrate(bed.data)
-            later = leave_an_event_unconsumed(bed.here, clients)
-        bed.stop()
+                migrate(testbed.data)
+            later = leave_an_event_unconsumed(testbed.here, clients)
+        testbed.stop()
 
-        bed.start()
-        assert_opens_whole(bed.here, before)
-        with data.users(bed.here) as clients:
+        testbed.start()
+        assert_opens_whole(testbed.here, before)
+        with data.users(testbed.here) as clients:
             assert data.letter(clients["firm"], later, "deficiency").startswith(b"%PDF-")
             assert_journals_are_complete(clients["caseworker"], before.stored)
             assert_work_continues(clients, before.stored)
-        bed.stop()
+        testbed.stop()
 
         if has_backups:
-            assert_backup_restores(bed, backups, ROOT, before, later)
+            assert_backup_restores(testbed, backups, ROOT, before, later)
         if is_latest and FULL_PROOF:
-            assert_backup_restores(bed, backups, old, before, later)
+            assert_backup_restores(testbed, backups, old, before, later)
 
 
 def write_and_read(clients: data.Users, release: str) -> Before:
@@ -136,7 +136,7 @@ def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:
     firm = clients["firm"]
     draft = firm.get(f"/cases/{stored.cases['draft']}")
     body = {"version": draft["version"], "values": {"description": "Bytte av vannmåler."}}
-    saved = firm.did("PATCH", f"/cases/{draft['case_id']}/form", json=body)
+    saved = firm.request_json("PATCH", f"/cases/{draft['case_id']}/form", json=body)
     assert (draft["values"] | draft["unfinished"]).items() <= (
         saved["values"] | saved["unfinished"]
     ).items()
@@ -151,15 +151,15 @@ def assert_work_continues(clients: data.Users, stored: data.Stored) -> None:
 
 
 def assert_backup_restores(
-    bed: Testbed, backups: Path, release: Path, before: Before, later: str
+    testbed: Testbed, backups: Path, release: Path, before: Before, later: str
 ) -> None:
     """Assert that `release` can restore the old backup, which lacks the case with id `later`."""
     # The sandbox's message log is not backed up, and an old release cannot read a newer one.
-    shutil.rmtree(bed.data.root / "sandbox")
-    assert "0 differences" in make("restore", bed.data, backups, release=release)
-    bed.start(release)
-    assert_opens_whole(bed.here, before)
-    with data.users(bed.here, before.cookies) as clients:
+    shutil.rmtree(testbed.data.root / "sandbox")
+    assert "0 differences" in make("restore", testbed.data, backups, release=release)
+    testbed.start(release)
+    assert_opens_whole(testbed.here, before)
+    with data.users(testbed.here, before.cookies) as clients:
         assert clients["firm"].refused("GET", f"/cases/{later}")[0] == 404
         data.received(clients["firm"])
-    bed.stop()
+    testbed.stop()

@@ -39,11 +39,11 @@ class Typed:
 
     def run(self, beginning: str) -> str:
         """Return the command's output; fail if it is undocumented or exits with an error."""
-        status, said = self.ask(beginning)
-        assert status == 0, f"{beginning}: {said}"
-        return said
+        status, output = self.request(beginning)
+        assert status == 0, f"{beginning}: {output}"
+        return output
 
-    def ask(self, beginning: str) -> tuple[int, str]:
+    def request(self, beginning: str) -> tuple[int, str]:
         """Return the command's exit status and output."""
         command = self._find(beginning)
         done = subprocess.run(

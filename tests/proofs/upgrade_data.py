@@ -81,14 +81,14 @@ def write(clients: Users, release: str) -> Stored:
     stored.api_key = firm.post("/firm/api-keys", key)["secret"]
     address = INVALID_ADDRESS if release in LENIENT_RELEASES else "per@firma.example"
     firm.post("/firm/invitations", {"email": address, "roles": ["reader"]})
-    firm.did("PATCH", "/firm", json={"emails": {"invoice": address}})
+    firm.request_json("PATCH", "/firm", json={"emails": {"invoice": address}})
     side = "waiting_on" if "waiting_on" in offers["schema CaseFilters"] else "ball"
     firm.post("/saved-views", {"name": "Hos oss", "filters": {side: "firm"}})
 
     draft = firm.post("/cases", {"type": "RORM", "title": "Utkast på Bjørnås"})
     values = {"properties": plumbing_notice()["properties"], **INVALID_ANSWERS}
     body = {"version": draft["version"], "values": values}
-    firm.did("PATCH", f"/cases/{draft['case_id']}/form", json=body)
+    firm.request_json("PATCH", f"/cases/{draft['case_id']}/form", json=body)
     stored.cases["draft"] = draft["case_id"]
 
     for name in ("decided", "deficient", "transferred"):
@@ -133,13 +133,13 @@ def _transfer(clients: Users, case_id: str) -> None:
     This stores the previous firm's view of the case as JSON, in the release's own field names.
     """
     other, caseworker = NewFirm.made_up(), clients["caseworker"]
-    with Visitor(caseworker.bed, compares=False) as newcomer:
-        register(newcomer, other, Phones(caseworker.bed.sandbox_url))
+    with Visitor(caseworker.testbed, compares=False) as newcomer:
+        register(newcomer, other, Phones(caseworker.testbed.sandbox_url))
     approve(clients["registrar"], other)
     caseworker.act(case_id, "assign")
     body = {"orgnr": other.orgnr, "reason": "Ny utførende", "confirmations": BOTH_SAID}
     until(
-        lambda: caseworker.ask("POST", f"/cases/{case_id}/transfer", json=body).is_success,
+        lambda: caseworker.request("POST", f"/cases/{case_id}/transfer", json=body).is_success,
         what="the transfer",
     )
 
@@ -163,7 +163,7 @@ def _survey_and_previews(firm: Visitor, stored: Stored) -> list[str]:
 
 def wait_for_preview(firm: Visitor, path: str) -> None:
     """Poll until the preview exists; it is rendered in the background after the first request."""
-    until(lambda: firm.ask("GET", path).status_code == 200, within=60, what=path)
+    until(lambda: firm.request("GET", path).status_code == 200, within=60, what=path)
 
 
 def read_back(clients: Users, stored: Stored) -> dict[str, Any]:

@@ -34,8 +34,8 @@ END $$
 class Databases:
     """One database per service and test process, created on first use."""
 
-    def __init__(self, bed: Description, stack: ExitStack) -> None:
-        self._bed = bed
+    def __init__(self, testbed: Description, stack: ExitStack) -> None:
+        self._bed = testbed
         self._stack = stack
         self._made: dict[str, str] = {}
         self._owners: dict[str, Engine] = {}
@@ -63,7 +63,7 @@ class Databases:
         for name, value in {**self.environment(service), "DATABASE_URL": url}.items():
             monkeypatch.setenv(name, value)
         self.empty(service)
-        forget_settings(url)
+        clear_settings(url)
         return url
 
     def environment(self, service: str) -> dict[str, str]:
@@ -76,7 +76,7 @@ def _engine_url() -> str:
     return engine().url.render_as_string(hide_password=False)
 
 
-def forget_settings(url: str = "") -> None:
+def clear_settings(url: str = "") -> None:
     """Clear the cached settings, so that the environment is read again.
 
     Connections to `url` stay open, with their prepared statements.
@@ -102,4 +102,4 @@ def database(
     """The service's empty database, and its settings in the environment."""
     url = databases.enter(Path(request.path).relative_to(HERE).parts[0], monkeypatch)
     yield url
-    forget_settings(url)
+    clear_settings(url)

@@ -24,12 +24,12 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Envelope, Event
 from services.chassis.transport.specs import ListenerSpec, declared, service_class
 from tests.architecture.checks.sources import SERVICES
-from tests.storage.conftest import Databases, forget_settings
-from tests.storage.heard_samples import UTILITY, envelope, sample
+from tests.storage.conftest import Databases, clear_settings
+from tests.storage.event_samples import UTILITY, envelope, sample
 from tests.support.databases import metadata_of
 
 ARRIVALS = int(os.environ.get("ARRIVALS", "1"))
-MOST_ROUNDS = 12
+MAX_ROUNDS = 12
 RANDOM = re.compile(r"\b[0-9a-f]{32}\b")
 Heard = list[tuple[ListenerSpec, Event, Envelope]]
 
@@ -79,16 +79,16 @@ def service(
     settings = {**databases.environment(name), "DATABASE_URL": databases.url(name)}
     for key, value in settings.items():
         monkeypatch.setenv(key, value)
-    forget_settings()
+    clear_settings()
     yield name
-    forget_settings()
+    clear_settings()
 
 
-def start_anew(service: str, heard: Heard) -> None:
+def start_anew(service: str, received: Heard) -> None:
     """Empty the database and deliver only the events in `KNOWN_FIRST`."""
     empty(service)
     first = KNOWN_FIRST.get(service, set())
-    handle(service, [each for each in heard if each[2].type in first])
+    handle(service, [each for each in received if each[2].type in first])
 
 
 def empty(service: str) -> None:
@@ -103,7 +103,7 @@ def empty(service: str) -> None:
 def handle(service: str, arrivals: Heard) -> None:
     """Handle the events in order, retrying after the others any that cannot be handled yet."""
     waiting = arrivals
-    for _ in range(MOST_ROUNDS):
+    for _ in range(MAX_ROUNDS):
         left = [each for each in waiting if not _handled(service, *each)]
         if not left:
             return
@@ -111,11 +111,11 @@ def handle(service: str, arrivals: Heard) -> None:
     raise AssertionError([spec.event.__name__ for spec, *_ in waiting])
 
 
-def _handled(service: str, spec: ListenerSpec, event: Event, told: Envelope) -> bool:
+def _handled(service: str, spec: ListenerSpec, event: Event, envelope: Envelope) -> bool:
     actor = Actor.system(service, UTILITY)
     try:
-        with begin(actor, trace=told.trace, cause=told) as work:
-            spec.run(spec.event.model_validate(told.data), work)
+        with begin(actor, trace=envelope.trace, cause=envelope) as work:
+            spec.run(spec.event.model_validate(envelope.data), work)
     except Exception as problem:
         retried = {"AttachmentNotKnownYet", "CaseNotKnownYet", "RecipientUnknown"}
         if type(problem).__name__ not in retried:
@@ -154,16 +154,16 @@ def _row(table: Any, row: Any) -> str:
 
 @pytest.mark.timeout(60 + 30 * ARRIVALS)
 def test_duplicated_and_reordered_events_give_the_same_result(service: str) -> None:
-    heard = subscriptions(service)
-    assert heard, "each service hears some other"
-    start_anew(service, heard)
-    handle(service, heard)
+    received = subscriptions(service)
+    assert received, "each service hears some other"
+    start_anew(service, received)
+    handle(service, received)
     once = outcome(service)
     for seed in range(ARRIVALS):
         dice = Random(f"{service}{seed}")
-        arrivals = [each for each in heard for _ in range(dice.randint(1, 5))]
+        arrivals = [each for each in received for _ in range(dice.randint(1, 5))]
         dice.shuffle(arrivals)
-        start_anew(service, heard)
+        start_anew(service, received)
         handle(service, arrivals)
         mixed = outcome(service)
         differing = [name for name in once if mixed[name] != once[name]]
@@ -180,18 +180,18 @@ def test_comparison_detects_a_duplicated_effect(
     settings = {**databases.environment("cases"), "DATABASE_URL": databases.url("cases")}
     for key, value in settings.items():
         monkeypatch.setenv(key, value)
-    forget_settings()
-    heard = subscriptions("cases")
-    spec, event, told = heard[0]
+    clear_settings()
+    received = subscriptions("cases")
+    spec, event, reported = received[0]
 
     def twice(_event: Any, work: Any) -> None:
         work.emit(event)
 
     wrong = ListenerSpec(twice, spec.event)
     empty("cases")
-    handle("cases", [(wrong, event, told)])
+    handle("cases", [(wrong, event, reported)])
     once = outcome("cases")
     empty("cases")
-    handle("cases", [(wrong, event, told)] * 2)
+    handle("cases", [(wrong, event, reported)] * 2)
     assert outcome("cases") != once
-    forget_settings()
+    clear_settings()

@@ -20,12 +20,14 @@ _TABLES = ("settings", "entry", "reference", "case", "reply")
 
 
 @contextmanager
-def handing_over(bed: Description, recipient: str = "", archive_part: str = "") -> Iterator[Engine]:
+def handing_over(
+    testbed: Description, recipient: str = "", archive_part: str = ""
+) -> Iterator[Engine]:
     """Hand over the entries made during the block; yield the documents service's database.
 
     A first day set through the portal would also send all that earlier tests have journalled.
     """
-    engine = create_engine(bed.database_urls["documents"], pool_pre_ping=True)
+    engine = create_engine(testbed.database_urls["documents"], pool_pre_ping=True)
     try:
         _reset(engine)
         with engine.begin() as connection:

@@ -88,12 +88,12 @@ class Authenticator:
         return json.dumps({"id": name, "rawId": name, "type": "public-key", "response": response})
 
     def _client(self, kind: str, challenge: str, lies: dict[str, Any]) -> bytes:
-        said = {
+        fields = {
             "type": kind,
             "challenge": lies.get("challenge", challenge),
             "origin": lies.get("origin", self.origin),
         }
-        return json.dumps(said).encode()
+        return json.dumps(fields).encode()
 
     def _state(self, flags: int, lies: dict[str, Any]) -> bytes:
         host = hashlib.sha256(str(lies.get("rp_id", self.rp_id)).encode()).digest()

@@ -33,18 +33,18 @@ class Answer:
     retry_after: int
 
 
-def newcomers(bed: Description, number: int) -> list[str]:
+def newcomers(testbed: Description, number: int) -> list[str]:
     """Import `number` firm users with a mobile number and password; return their emails."""
-    return asyncio.run(_brought_in(bed, number))
+    return asyncio.run(_imported(testbed, number))
 
 
-async def _brought_in(bed: Description, number: int) -> list[str]:
-    every = json.loads(Path(bed.environment_file).read_text())
+async def _imported(testbed: Description, number: int) -> list[str]:
+    every = json.loads(Path(testbed.environment_file).read_text())
     token = TokenSigner(every["identity"]["TOKEN_PRIVATE_KEYS"]).sign(
         Actor(audience="system", user_id="crowd", name="Crowd")
     )
     run, first = seeded.word(), int(seeded.digits(7))
-    services = Services(bed.amqp_uris["gateway"])
+    services = Services(testbed.amqp_uris["gateway"])
     await services.start()
     turns = asyncio.Semaphore(4)
 
@@ -78,7 +78,7 @@ async def _brought_in(bed: Description, number: int) -> list[str]:
 class Scene:
     """A load scenario with one logged-in user and a burst of logins."""
 
-    bed: Description
+    testbed: Description
     worker: Visitor
     path: str = "/api/v1/me"
 
@@ -91,7 +91,7 @@ class Scene:
         return asyncio.run(self._all(emails, seconds))
 
     async def _all(self, emails: list[str], seconds: float) -> tuple[list[Answer], list[Answer]]:
-        base_url = f"http://127.0.0.1:{self.bed.port}"
+        base_url = f"http://127.0.0.1:{self.testbed.port}"
         limits = httpx.Limits(max_connections=300)
         async with httpx.AsyncClient(
             base_url=base_url, timeout=LONGEST_SECONDS, limits=limits

@@ -1,6 +1,6 @@
 """The Fiks IO stand-in (deploy/sandbox/fiks/README.md) on a testbed's broker.
 
-with Fiks(tmp_path, bed.amqp_admin) as fiks:
+with Fiks(tmp_path, testbed.amqp_admin) as fiks:
     ...  # start the inspector with `fiks.environment`, and send to `fiks.recipient`
     fiks.faults.add("send", "503")
     assert fiks.records.entries[0].latest("tittel") == "Søknad"

@@ -238,9 +238,9 @@ def _believing_the_algorithm(mint: Mint) -> Callable[..., Any]:
     real = jwt.decode
 
     def decode(token: str, key: Any, **told: Any) -> Any:
-        said = jwt.get_unverified_header(token)["alg"]
-        shared = mint.keys[0]["x"].encode() if said.startswith("HS") else key
-        return real(token, shared, **{**told, "algorithms": [said]})
+        output = jwt.get_unverified_header(token)["alg"]
+        shared = mint.keys[0]["x"].encode() if output.startswith("HS") else key
+        return real(token, shared, **{**told, "algorithms": [output]})
 
     return decode
 

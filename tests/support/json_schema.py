@@ -32,43 +32,43 @@ def accepts(schema: Schema, value: Any) -> bool:
     if isinstance(schema, bool):
         return schema
     return all(
-        keyword in SAYS_NOTHING or KEYWORDS[keyword](said, value, schema)
-        for keyword, said in schema.items()
+        keyword in SAYS_NOTHING or KEYWORDS[keyword](output, value, schema)
+        for keyword, output in schema.items()
     ) and _format(schema.get("format"), value)
 
 
-def _format(said: Any, value: Any) -> bool:
-    if said not in ("date", "date-time") or not isinstance(value, str):
+def _format(output: Any, value: Any) -> bool:
+    if output not in ("date", "date-time") or not isinstance(value, str):
         return True
     try:
-        if said == "date-time":
+        if output == "date-time":
             return datetime.fromisoformat(value).tzinfo is not None
         return date.fromisoformat(value).isoformat() == value
     except ValueError:
         return False
 
 
-def _type(said: str, value: Any, _: Schema) -> bool:
-    if isinstance(value, bool) and said != "boolean":
+def _type(text: str, value: Any, _: Schema) -> bool:
+    if isinstance(value, bool) and text != "boolean":
         return False
-    return isinstance(value, TYPES[said])
+    return isinstance(value, TYPES[text])
 
 
-def _properties(said: dict[str, Schema], value: Any, _: Schema) -> bool:
+def _properties(fields: dict[str, Schema], value: Any, _: Schema) -> bool:
     return not isinstance(value, dict) or all(
-        accepts(schema, value[name]) for name, schema in said.items() if name in value
+        accepts(schema, value[name]) for name, schema in fields.items() if name in value
     )
 
 
-def _additional(said: Schema, value: Any, schema: Any) -> bool:
+def _additional(output: Schema, value: Any, schema: Any) -> bool:
     if not isinstance(value, dict):
         return True
     others = set(value) - set(schema.get("properties", {}))
-    return all(accepts(said, value[name]) for name in others)
+    return all(accepts(output, value[name]) for name in others)
 
 
-def _conditional(said: Schema, value: Any, schema: Any) -> bool:
-    branch = "then" if accepts(said, value) else "else"
+def _conditional(output: Schema, value: Any, schema: Any) -> bool:
+    branch = "then" if accepts(output, value) else "else"
     return accepts(schema.get(branch, True), value)
 
 

@@ -19,7 +19,7 @@ def _says(answer: bytes) -> Lie:
     return lambda connection: connection.sendall(answer)
 
 
-def _says_nothing(connection: socket.socket) -> None:
+def _sends_nothing(connection: socket.socket) -> None:
     connection.recv(1)  # block until the client times out
 
 
@@ -41,7 +41,7 @@ def _resets(connection: socket.socket) -> None:
 LIARS: dict[str, Lie] = {
     "closes": _says(b""),
     "resets": _resets,
-    "says nothing": _says_nothing,
+    "says nothing": _sends_nothing,
     "drips": _drips,
     "never ends": _never_ends,
     "is cut off": _says(b"stream: O"),
@@ -73,10 +73,10 @@ def _serve(server: socket.socket, lie: Lie) -> None:
 
 def _answer(connection: socket.socket, lie: Lie) -> None:
     with connection, suppress(OSError):
-        said = connection.recv(4096)
-        if said.startswith(b"zVERSION"):
+        output = connection.recv(4096)
+        if output.startswith(b"zVERSION"):
             connection.sendall(b"ClamAV 1.4.6/1/Sat Dec 26 09:00:00 2026\0")
             return
-        while not said.endswith(END_OF_FILE):
-            said = said[-4:] + connection.recv(65536)
+        while not output.endswith(END_OF_FILE):
+            output = output[-4:] + connection.recv(65536)
         lie(connection)

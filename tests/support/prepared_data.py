@@ -79,9 +79,9 @@ EXCEPT SELECT code, version FROM prepared.case_type_version
 class PreparedData:
     """The data that a portal had when this object was created, which `restore` brings back."""
 
-    def __init__(self, bed: Description) -> None:
-        self._bed = bed
-        self._spool = Path(bed.data_dir, "spool")
+    def __init__(self, testbed: Description) -> None:
+        self._bed = testbed
+        self._spool = Path(testbed.data_dir, "spool")
         until(self._has_handled_every_event, what="the end of the demo data's events")
         with self._locked() as databases:
             for database in databases.values():

@@ -117,8 +117,8 @@ class S3Server:
         except subprocess.TimeoutExpired:
             raise CannotStart(f"{program} took longer than {SECONDS} s") from None
         except subprocess.CalledProcessError as failed:
-            said = failed.stderr.decode(errors="replace").strip().splitlines()[-1:]
-            raise CannotStart(f"{program} failed: {' '.join(said)}") from None
+            text = failed.stderr.decode(errors="replace").strip().splitlines()[-1:]
+            raise CannotStart(f"{program} failed: {' '.join(text)}") from None
 
     def _keep_running(self, program: str, *arguments: str) -> None:
         """Start a daemon that is killed when this process exits for any reason."""

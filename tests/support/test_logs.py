@@ -33,8 +33,8 @@ def test_only_errors_since_the_test_started_are_reported(tmp_path: Path) -> None
     (tmp_path / "gateway.log").write_text(GATEWAY)
     (tmp_path / "notify.log").write_text(NOTIFY)
     (tmp_path / "postgres.log").write_text(POSTGRES)
-    told = trouble_since(tmp_path, datetime(2026, 12, 26, 6, 15, tzinfo=UTC))
-    assert told.splitlines() == [
+    reported = trouble_since(tmp_path, datetime(2026, 12, 26, 6, 15, tzinfo=UTC))
+    assert reported.splitlines() == [
         *(f"gateway: {line}" for line in GATEWAY.splitlines()[3:6]),
         *(f"notify: {line}" for line in NOTIFY.splitlines()[2:]),
         *(f"postgres: {line}" for line in POSTGRES.splitlines()[1:]),

@@ -64,7 +64,7 @@ class VirusScanner:
         self._server.home.write(
             "signatures/daily.cud", signature_base({**KNOWN, **new}, self._version)
         )
-        self._ask(b"RELOAD")
+        self._request(b"RELOAD")
         until(lambda: f"/{self._version}/" in self._knows(), what="the new signatures")
 
     def stop(self) -> None:
@@ -81,10 +81,10 @@ class VirusScanner:
 
     def _knows(self) -> str:
         with suppress(OSError):
-            return self._ask(b"VERSION")
+            return self._request(b"VERSION")
         return ""
 
-    def _ask(self, command: bytes) -> str:
+    def _request(self, command: bytes) -> str:
         host, port = self.address.split(":")
         with socket.create_connection((host, int(port)), 5) as connection:
             connection.sendall(b"z" + command + b"\0")

@@ -19,7 +19,7 @@ def reworded_decision(
     `text` may use `{number}`, `{firm}`, `{place}`, `{type}` and `{utility}`. Wait for the letter
     inside the block.
     """
-    administrator.did("PUT", DECISION, json={"texts": {name: text}})
+    administrator.request_json("PUT", DECISION, json={"texts": {name: text}})
     try:
         yield
     finally:

@@ -38,23 +38,23 @@ ROOT = Path(__file__).parents[2]
 class Probe:
     """Controls the probe's processes and sends calls to it."""
 
-    def __init__(self, bed: Description, url: str) -> None:
-        self.bed = bed
+    def __init__(self, testbed: Description, url: str) -> None:
+        self.testbed = testbed
         self.url = url
         self.database = create_engine(url, pool_pre_ping=True)
-        every = json.loads(Path(bed.environment_file).read_text())
+        every = json.loads(Path(testbed.environment_file).read_text())
         ports = assign(("service", "relay"), {}, ())
         self._ports = ports
         self._environment = {
             **every["cases"],
             "SERVICE": "probe",
             "DATABASE_URL": url,
-            "AMQP_URI": bed.amqp_admin,
+            "AMQP_URI": testbed.amqp_admin,
             "LOG_FORMAT": "json",
         }
         self._signer = TokenSigner(every["identity"]["TOKEN_PRIVATE_KEYS"])
         self._running: dict[str, subprocess.Popen[bytes]] = {}
-        self._log = Path(bed.data_dir) / "logs" / f"probe-{os.getpid()}.log"
+        self._log = Path(testbed.data_dir) / "logs" / f"probe-{os.getpid()}.log"
 
     def start(self, name: str, **extra: str) -> None:
         """Start `service` or `relay` and wait until it is ready."""
@@ -120,7 +120,7 @@ class Probe:
         """Make one RPC through the gateway's client."""
 
         async def once() -> Reply:
-            services = Services(self.bed.amqp_admin)
+            services = Services(self.testbed.amqp_admin)
             await services.start()
             try:
                 used = seeded.identifier() if key is None else key
@@ -147,9 +147,9 @@ def probe_subscriptions() -> list[ListenerSpec]:
 
 
 @contextmanager
-def running_probe(bed: Description) -> Iterator[Probe]:
+def running_probe(testbed: Description) -> Iterator[Probe]:
     """Run the probe's service and relay on the testbed's servers."""
-    with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as connection:
+    with pika.BlockingConnection(pika.URLParameters(testbed.amqp_admin)) as connection:
         channel = connection.channel()
         declare.declare_gateways(channel)
         for service in (*topology.SERVICES, "probe"):
@@ -162,8 +162,8 @@ def running_probe(bed: Description) -> Iterator[Probe]:
             topology.dead_queue,
         ):
             channel.queue_purge(queue("probe"))
-    with fresh_database(bed.superuser_url, "probe", "wire_probe") as url:
-        running = Probe(bed, url)
+    with fresh_database(testbed.superuser_url, "probe", "wire_probe") as url:
+        running = Probe(testbed, url)
         running.sql(TABLES)
         try:
             running.start("service")
@@ -174,7 +174,7 @@ def running_probe(bed: Description) -> Iterator[Probe]:
 
 
 @pytest.fixture(scope="module")
-def probe(bed: Description) -> Iterator[Probe]:
+def probe(testbed: Description) -> Iterator[Probe]:
     """Run the probe on the shared testbed."""
-    with running_probe(bed) as running:
+    with running_probe(testbed) as running:
         yield running

@@ -44,12 +44,12 @@ def test_a_call_is_answered(probe: Probe) -> None:
 
 def test_each_query_of_a_batch_is_authorised_and_answered_on_its_own(probe: Probe) -> None:
     async def together() -> list[object]:
-        services = Services(probe.bed.amqp_admin)
+        services = Services(probe.testbed.amqp_admin)
         await services.start()
         how = {"token": probe.token("contractor"), "trace": "wire"}
         try:
-            asked = (Echo(text="one\ntwo"), StaffOnly(), Echo(text="three"))
-            calls = (services.call(request, **how) for request in asked)
+            requested = (Echo(text="one\ntwo"), StaffOnly(), Echo(text="three"))
+            calls = (services.call(request, **how) for request in requested)
             return await asyncio.gather(*calls, return_exceptions=True)
         finally:
             await services.stop()
@@ -167,7 +167,7 @@ def test_call_past_its_deadline_times_out_and_the_service_survives(
 @contextmanager
 def raw_channel(probe: Probe) -> Iterator[BlockingChannel]:
     """Yield a raw AMQP channel that bypasses the RPC client."""
-    with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
+    with pika.BlockingConnection(pika.URLParameters(probe.testbed.amqp_admin)) as connection:
         yield connection.channel()
 
 

@@ -23,8 +23,8 @@ def check(process, service, uri):
     return result.state, "\n".join(advice["en"] for advice in result.advice)
 
 
-def test_every_kind_of_process_passes(bed):
-    environments = json.loads(Path(bed.environment_file).read_text())
+def test_every_kind_of_process_passes(testbed):
+    environments = json.loads(Path(testbed.environment_file).read_text())
     one_of_each = replace(BROKER, processes=("topology", "gateway", "cases", "lifeline"))
     result = run_check(one_of_each, environments)
     assert (result.state, result.advice) == ("ok", [])
@@ -37,19 +37,19 @@ def test_every_kind_of_process_passes(bed):
         ("gateway", ['"bind" on cases.events', '"write" on nameko-rpc']),
     ],
 )
-def test_the_permissions_that_another_user_lacks_are_named(bed, service, lacking):
-    state, advice = check(service, service, bed.amqp_uris["notify"])
+def test_the_permissions_that_another_user_lacks_are_named(testbed, service, lacking):
+    state, advice = check(service, service, testbed.amqp_uris["notify"])
     assert state == "failed"
     assert [each for each in lacking if each not in advice] == []
 
 
-def test_a_missing_queue_is_named(bed):
-    state, advice = check("absent", "absent", bed.amqp_admin)
+def test_a_missing_queue_is_named(testbed):
+    state, advice = check("absent", "absent", testbed.amqp_admin)
     assert (state, advice) == ("failed", "A queue or an exchange is missing. Run topology.")
 
 
-def test_a_wrong_password_is_named_but_not_printed(bed):
-    uri = bed.amqp_uris["cases"].replace("cases:", "cases:hunter2")
+def test_a_wrong_password_is_named_but_not_printed(testbed):
+    uri = testbed.amqp_uris["cases"].replace("cases:", "cases:hunter2")
     state, advice = check("cases-relay", "cases", uri)
     assert state == "failed"
     assert advice.startswith("RabbitMQ rejected the login of cases-relay.")

@@ -97,7 +97,7 @@ def ring(probe: Probe, text: str) -> None:
         trace="",
         data=bell.model_dump(),
     )
-    with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
+    with pika.BlockingConnection(pika.URLParameters(probe.testbed.amqp_admin)) as connection:
         body = envelope.model_dump_json().encode()
         connection.channel().basic_publish("probe.events", envelope.type, body)
 
@@ -197,7 +197,7 @@ def test_retry_after_a_crash_around_the_commit_takes_effect_once(
 def test_malformed_event_is_dead_lettered_without_blocking_others(
     probe: Probe,
 ) -> None:
-    with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
+    with pika.BlockingConnection(pika.URLParameters(probe.testbed.amqp_admin)) as connection:
         channel = connection.channel()
         channel.basic_publish("probe.events", "note_written.v1", b"{not an event")
         dead = until(

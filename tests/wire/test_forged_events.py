@@ -48,7 +48,7 @@ def test_event_from_the_wrong_publisher_has_no_effect(
 ) -> None:
     text = f"forged {exchange} {key} {source}"
     inbox = topology.inbox_queue("probe")
-    with pika.BlockingConnection(pika.URLParameters(probe.bed.amqp_admin)) as connection:
+    with pika.BlockingConnection(pika.URLParameters(probe.testbed.amqp_admin)) as connection:
         channel = connection.channel()
         channel.queue_bind(inbox, exchange, key)  # as in a service that subscribes to both
         body = forged(text, source).model_dump_json().encode()

@@ -26,14 +26,14 @@ OK = "ok"
 NOBODY = {"SignInRequired"}
 
 
-class Doors:
+class Endpoints:
     """Calls an administrator-only operation on each service with a given token."""
 
-    def __init__(self, bed: Description) -> None:
-        every = json.loads(Path(bed.environment_file).read_text())
+    def __init__(self, testbed: Description) -> None:
+        every = json.loads(Path(testbed.environment_file).read_text())
         self.private = Path(every["identity"]["TOKEN_PRIVATE_KEYS"])
         self.public = Path(every["identity"]["TOKEN_PUBLIC_KEYS"])
-        self._uri = bed.amqp_uris["gateway"]
+        self._uri = testbed.amqp_uris["gateway"]
 
     @property
     def mint(self) -> Mint:
@@ -72,10 +72,10 @@ class Doors:
 
 
 async def _at_each(services: Services, token: str) -> dict[str, str]:
-    said = await asyncio.gather(
+    output = await asyncio.gather(
         *(_at(services, module.ListParked(), token) for module in HOUSEKEEPING.values())
     )
-    return dict(zip(HOUSEKEEPING, said, strict=True))
+    return dict(zip(HOUSEKEEPING, output, strict=True))
 
 
 async def _at(services: Services, request: Any, token: str) -> str:
@@ -87,25 +87,31 @@ async def _at(services: Services, request: Any, token: str) -> str:
 
 
 @pytest.fixture(scope="module")
-def doors(bed: Description) -> Doors:
-    return Doors(bed)
+def endpoints(testbed: Description) -> Endpoints:
+    return Endpoints(testbed)
 
 
-def test_every_service_accepts_a_valid_token_and_rejects_forgeries(doors: Doors) -> None:
-    mint = doors.mint
-    assert doors.answers(mint.right()) == {OK}
-    said = doors.try_all({name: forgery.make(mint) for name, forgery in FORGERIES.items()})
-    believed = {name: answers for name, answers in said.items() if set(answers.values()) != NOBODY}
+def test_every_service_accepts_a_valid_token_and_rejects_forgeries(endpoints: Endpoints) -> None:
+    mint = endpoints.mint
+    assert endpoints.answers(mint.right()) == {OK}
+    output = endpoints.try_all({name: forgery.make(mint) for name, forgery in FORGERIES.items()})
+    believed = {
+        name: answers for name, answers in output.items() if set(answers.values()) != NOBODY
+    }
     assert believed == {}
 
 
-def test_contractor_token_is_rejected_for_staff_operations(doors: Doors) -> None:
+def test_contractor_token_is_rejected_for_staff_operations(endpoints: Endpoints) -> None:
     contractor = STAFF.model_copy(update={"audience": "contractor"})
-    assert doors.answers(TokenSigner(str(doors.private)).sign(contractor)) == {"RoleMissing"}
+    assert endpoints.answers(TokenSigner(str(endpoints.private)).sign(contractor)) == {
+        "RoleMissing"
+    }
 
 
-def test_token_is_rejected_after_its_session_ends(doors: Doors, bed: Description) -> None:
-    with Visitor(bed, "operator") as administrator:
+def test_token_is_rejected_after_its_session_ends(
+    endpoints: Endpoints, testbed: Description
+) -> None:
+    with Visitor(testbed, "operator") as administrator:
         me = administrator.log_in_anew(*DESK["administrator"])
         actor = Actor(
             audience="operator",
@@ -115,20 +121,20 @@ def test_token_is_rejected_after_its_session_ends(doors: Doors, bed: Description
             roles=frozenset(me["staff_roles"]),
             session_id=me["session_id"],
         )
-        kept = TokenSigner(str(doors.private)).sign(actor)
-        assert doors.answers(kept) == {OK}
-        administrator.did("DELETE", "/sessions/current")
-    until(lambda: doors.answers(kept) == NOBODY, within=5, what="the token refused everywhere")
+        kept = TokenSigner(str(endpoints.private)).sign(actor)
+        assert endpoints.answers(kept) == {OK}
+        administrator.request_json("DELETE", "/sessions/current")
+    until(lambda: endpoints.answers(kept) == NOBODY, within=5, what="the token refused everywhere")
 
 
-def test_keys_rotate_without_downtime(doors: Doors, bed: Description) -> None:
-    old_keys, old_token = doors.mint.keys, doors.mint.right()
-    with Visitor(bed, "operator") as caseworker:
+def test_keys_rotate_without_downtime(endpoints: Endpoints, testbed: Description) -> None:
+    old_keys, old_token = endpoints.mint.keys, endpoints.mint.right()
+    with Visitor(testbed, "operator") as caseworker:
         caseworker.log_in(*DESK["administrator"])
-        with doors.keys([new_key(seeded.identifier()), *old_keys]):
-            new_token = doors.mint.right()
-            until(lambda: doors.answers(new_token) == {OK}, within=5, what="the new key known")
-            assert doors.answers(old_token) == {OK}
+        with endpoints.keys([new_key(seeded.identifier()), *old_keys]):
+            new_token = endpoints.mint.right()
+            until(lambda: endpoints.answers(new_token) == {OK}, within=5, what="the new key known")
+            assert endpoints.answers(old_token) == {OK}
             assert caseworker.get("/operator/parked")["silent"] == []
-        assert doors.answers(old_token) == {OK}
-        assert caseworker.ask("GET", "/operator/parked").status_code == 200
+        assert endpoints.answers(old_token) == {OK}
+        assert caseworker.request("GET", "/operator/parked").status_code == 200

@@ -28,17 +28,17 @@ from tests.support.waiting import until
 LONGEST_WAIT = 10.0
 
 
-def broker_of(bed: Description, process: str) -> str:
+def broker_of(testbed: Description, process: str) -> str:
     """Return the process's own AMQP URI, including its credentials."""
-    environments = json.loads(Path(bed.environment_file).read_text())
+    environments = json.loads(Path(testbed.environment_file).read_text())
     return str(environments[process]["AMQP_URI"])
 
 
-def test_two_gateways_share_rate_limits(bed: Description) -> None:
+def test_two_gateways_share_rate_limits(testbed: Description) -> None:
     settings = GatewaySettings(environment="sandbox", strangers_writes_a_minute=60)
 
     async def spend_at_one_and_ask_at_the_other() -> None:
-        gateways = [Services(broker_of(bed, "gateway")) for _ in range(2)]
+        gateways = [Services(broker_of(testbed, "gateway")) for _ in range(2)]
         rates = [CallerRates(settings) for _ in gateways]
         shared = [SharedRates(*pair) for pair in zip(rates, gateways, strict=True)]
         for gateway in gateways:
@@ -68,7 +68,9 @@ def has_room(rates: CallerRates, address: str) -> bool:
     return True
 
 
-def test_every_gateway_receives_an_event_unless_its_publisher_is_wrong(bed: Description) -> None:
+def test_every_gateway_receives_an_event_unless_its_publisher_is_wrong(
+    testbed: Description,
+) -> None:
     """Otherwise a compromised documents service could end any user's session."""
 
     def told(event: str, source: str) -> Envelope:
@@ -89,40 +91,40 @@ def test_every_gateway_receives_an_event_unless_its_publisher_is_wrong(bed: Desc
     genuine = told("document_accepted.v1", "documents")
 
     async def listen() -> list[str]:
-        gateways = [Services(broker_of(bed, "gateway")) for _ in range(2)]
-        heard: list[str] = []
+        gateways = [Services(broker_of(testbed, "gateway")) for _ in range(2)]
+        received: list[str] = []
         for gateway in gateways:
-            gateway.events(lambda envelope: heard.append(envelope.id))
+            gateway.events(lambda envelope: received.append(envelope.id))
             await gateway.start()
         try:
             await asyncio.to_thread(publish, [*forged, genuine])
             async with asyncio.timeout(LONGEST_WAIT):
-                while heard.count(genuine.id) < len(gateways):
+                while received.count(genuine.id) < len(gateways):
                     await asyncio.sleep(0.02)
         finally:
             for gateway in gateways:
                 await gateway.stop()
-        return heard
+        return received
 
     def publish(envelopes: list[Envelope]) -> None:
-        with pika.BlockingConnection(pika.URLParameters(broker_of(bed, "documents"))) as theirs:
+        with pika.BlockingConnection(pika.URLParameters(broker_of(testbed, "documents"))) as theirs:
             channel = theirs.channel()
             for envelope in envelopes:
                 body = envelope.model_dump_json().encode()
                 channel.basic_publish("documents.events", envelope.type, body)
 
-    heard = asyncio.run(listen())
-    assert not {envelope.id for envelope in forged} & set(heard)
+    received = asyncio.run(listen())
+    assert not {envelope.id for envelope in forged} & set(received)
 
 
 def test_a_gateway_whose_reply_queue_has_lost_its_binding_reconnects(
-    bed: Description, monkeypatch: pytest.MonkeyPatch
+    testbed: Description, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(watchdog, "SILENCE_SECONDS", 0.2)
     monkeypatch.setattr(watchdog, "CHECK_SECONDS", 0.05)
 
     async def call_without_a_binding() -> tuple[str, str]:
-        gateway = Services(broker_of(bed, "gateway"))
+        gateway = Services(broker_of(testbed, "gateway"))
         await gateway.start()
         try:
             first = gateway._reply_to
@@ -148,13 +150,13 @@ async def is_answered(gateway: Services) -> bool:
 
 
 def test_in_a_cluster_a_gateway_subscribes_through_one_quorum_queue(
-    bed: Description, monkeypatch: pytest.MonkeyPatch
+    testbed: Description, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An exclusive queue on an unreachable node would make the broker reject every event."""
     monkeypatch.setattr(private_queue, "settings", lambda: ProcessSettings(broker_clustered=True))
 
     async def subscribe_twice() -> set[str]:
-        gateway, names = Services(broker_of(bed, "gateway")), set()
+        gateway, names = Services(broker_of(testbed, "gateway")), set()
         for _ in range(2):
             await gateway.start()
             await asyncio.to_thread(until, lambda: gateway.connected)
@@ -163,7 +165,7 @@ def test_in_a_cluster_a_gateway_subscribes_through_one_quorum_queue(
         return names
 
     [name] = asyncio.run(subscribe_twice())
-    with pika.BlockingConnection(pika.URLParameters(bed.amqp_admin)) as admin:
+    with pika.BlockingConnection(pika.URLParameters(testbed.amqp_admin)) as admin:
         declaration = private_queue.PrivateQueue("").declaration() | {"queue": name}
         declaration["arguments"]["x-queue-type"] = "classic"
         with pytest.raises(ChannelClosedByBroker, match="quorum"):

@@ -50,7 +50,7 @@ def test_call_is_sent_again_after_a_lost_connection_and_takes_effect_once(
     gate = tmp_path / "gate"
 
     async def interrupted() -> str:
-        services, reconnected = Services(probe.bed.amqp_admin), asyncio.Event()
+        services, reconnected = Services(probe.testbed.amqp_admin), asyncio.Event()
         await services.start()
         try:
             await asyncio.to_thread(until, lambda: services.connected)

@@ -24,7 +24,7 @@ pytestmark = pytest.mark.proof
 @pytest.fixture(scope="module")
 def rough() -> Iterator[Probe]:
     """Run the probe on private servers that the tests can stop."""
-    with Testbed(only=("postgres", "rabbitmq")) as bed, running_probe(bed.here) as probe:
+    with Testbed(only=("postgres", "rabbitmq")) as testbed, running_probe(testbed.here) as probe:
         yield probe
 
 
@@ -45,7 +45,7 @@ def test_broker_outage_fails_calls_fast_and_delays_events(
     rough: Probe,
 ) -> None:
     async def refused() -> bool:
-        services = Services(rough.bed.amqp_admin)
+        services = Services(rough.testbed.amqp_admin)
         await services.start()
         try:
             await services.call(Echo(text="gone"))
@@ -56,7 +56,7 @@ def test_broker_outage_fails_calls_fast_and_delays_events(
         return False
 
     assert answers(rough)
-    rough.bed.control.stop("rabbitmq")
+    rough.testbed.control.stop("rabbitmq")
     try:
         assert asyncio.run(refused())
         rough.sql(
@@ -64,8 +64,8 @@ def test_broker_outage_fails_calls_fast_and_delays_events(
             " ('waits', 'note_written.v1', '', 'waits', now(), '{}', 't', '{\"text\": \"waits\"}')"
         )
     finally:
-        rough.bed.control.start("rabbitmq")
-        rough.bed.control.wait_ready("rabbitmq", within=60)
+        rough.testbed.control.start("rabbitmq")
+        rough.testbed.control.wait_ready("rabbitmq", within=60)
     until(lambda: answers(rough), within=30, what="calls")
     until(lambda: effects(rough, "waits") == 1, within=30, what="the waiting event")
     assert "reply_not_sent" not in rough.log(), "the first reply finds its connection dead"
@@ -77,7 +77,7 @@ def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> N
     from services.chassis.clock import now
     from services.chassis.messages import Envelope
 
-    rough.bed.control.stop("postgres")
+    rough.testbed.control.stop("postgres")
     try:
         envelope = Envelope(
             id="held",
@@ -91,7 +91,7 @@ def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> N
             trace="t",
             data={"text": "held"},
         )
-        with pika.BlockingConnection(pika.URLParameters(rough.bed.amqp_admin)) as connection:
+        with pika.BlockingConnection(pika.URLParameters(rough.testbed.amqp_admin)) as connection:
             connection.channel().basic_publish(
                 "probe.events", "note_written.v1", envelope.model_dump_json().encode()
             )
@@ -99,8 +99,8 @@ def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> N
             rough.call(WriteNote(text="no database"))
         assert (refusal.value.code, refusal.value.kind) == ("Busy", "unavailable")
     finally:
-        rough.bed.control.start("postgres")
-        rough.bed.control.wait_ready("postgres", within=60)
+        rough.testbed.control.start("postgres")
+        rough.testbed.control.wait_ready("postgres", within=60)
     until(lambda: answers(rough), within=30, what="calls")
     until(lambda: effects(rough, "held") == 1, within=30, what="the held event")
     [(attempts,)] = rough.sql("SELECT attempts FROM inbox WHERE event_id = 'held'")
@@ -110,7 +110,7 @@ def test_database_outage_delays_events_without_using_attempts(rough: Probe) -> N
 
 def test_call_to_a_service_that_is_not_running_is_unavailable(rough: Probe) -> None:
     async def asked() -> Nothing:
-        services = Services(rough.bed.amqp_admin)
+        services = Services(rough.testbed.amqp_admin)
         await services.start()
         try:
             await services.call(NobodyRunsThis())

@@ -3,7 +3,7 @@
 import asyncio
 from dataclasses import replace
 
-from deploy.local.bring_up import BringUp, launch_of
+from deploy.local.bring_up import Startup, launch_of
 from deploy.local.child import Launch
 from deploy.local.cluster.brokers import BrokerNode
 from deploy.local.cluster.databases import etcd_launch, patroni_launch
@@ -20,7 +20,7 @@ READY_TIMEOUT = 300.0
 """Longer than for a single instance, because 22 processes start at the same time."""
 
 
-class ClusterBringUp(BringUp):
+class ClusterStartup(Startup):
     """Starts HAProxy, the clustered servers, and two replicas of each process."""
 
     def __init__(

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from deploy.local.cluster import brokers, databases, replicas
-from deploy.local.cluster.bring_up import ClusterBringUp
+from deploy.local.cluster.bring_up import ClusterStartup
 from deploy.local.cluster.layout import BALANCER, BROKERS, DATABASES, ETCD, Network
 from deploy.local.cluster.partitions import Partitions
 from deploy.local.control import Control, Refused
@@ -51,7 +51,7 @@ async def _run(options: Options, console: Console) -> None:
     try:
         await supervise(
             options,
-            ClusterBringUp(instance, supervisor, console, network),
+            ClusterStartup(instance, supervisor, console, network),
             ControlServer(supervisor, partitions),
             partial(_ready_block, instance),
         )

@@ -68,9 +68,9 @@ class ExportStream:
 
     async def file(self) -> AsyncIterator[str]:
         """Yield the export file in chunks that form one JSON object shaped like `WholeExport`."""
-        said = self.known.model_dump(mode="json")
-        said |= {"utility": self.caller.utility, "portal": self.caller.portal}
-        yield json.dumps(said, ensure_ascii=False, indent=1)[:-2] + ',\n "parts": {'
+        fields = self.known.model_dump(mode="json")
+        fields |= {"utility": self.caller.utility, "portal": self.caller.portal}
+        yield json.dumps(fields, ensure_ascii=False, indent=1)[:-2] + ',\n "parts": {'
         for number, (part, first) in enumerate(self.firsts.items()):
             yield f"{',' if number else ''}\n  {json.dumps(part)}: ["
             before = ""

@@ -50,8 +50,8 @@ async def find_local(request: Request, caller: Caller, query: AddressQuery) -> A
 
 async def _service_area(caller: Caller, places: list[Property]) -> ServiceArea:
     """Return the service area; an unlimited one if the cases service is unavailable."""
-    asked = GetServiceArea(properties=places, utility=caller.utility)
-    area = await or_none(caller.call(asked), within=MAX_WAIT * 2)
+    request = GetServiceArea(properties=places, utility=caller.utility)
+    area = await or_none(caller.call(request), within=MAX_WAIT * 2)
     return area or ServiceArea()
 
 

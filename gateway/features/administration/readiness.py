@@ -84,7 +84,7 @@ class Readiness(Message):
 
 async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
     """Run the go-live checks for the caller's utility, within the usual page timeout."""
-    asked: dict[PointName, Awaitable[bool | None]] = {
+    requested: dict[PointName, Awaitable[bool | None]] = {
         "encryption": _is_encrypted(gateway, caller.utility),
         "clock": _is_clock_right(gateway),
         "files": _is_object_store_reachable(gateway.objects),
@@ -98,12 +98,12 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
         **{name: _has_staff(caller, *needed) for name, needed in REQUIRED_STAFF.items()},
     }
     answers, channels, legal, diagnosis = await asyncio.gather(
-        asyncio.gather(*asked.values()),
+        asyncio.gather(*requested.values()),
         _channels(caller),
         _legal_notices(caller),
         last_diagnosis(gateway, caller.utility),
     )
-    known = {**dict(zip(asked, answers, strict=True)), **channels, **legal}
+    known = {**dict(zip(requested, answers, strict=True)), **channels, **legal}
     points = [ReadinessPoint(name=n, state=_state(known.get(n))) for n in POINTS]
     return Readiness(items=points, diagnosis=diagnosis)
 

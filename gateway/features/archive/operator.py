@@ -30,7 +30,7 @@ Archivist = Annotated[Caller, access_to(ResendHandovers)]
 
 
 @router.get("/arkiv")
-async def show_desk(request: Request, caller: Reader, cursor: str = "") -> Response:
+async def show_editor_page(request: Request, caller: Reader, cursor: str = "") -> Response:
     """Show the counts, and the hand-overs that need attention."""
     wanted = validate(ListHandovers, {"cursor": cursor})
     found, settings = await asyncio.gather(caller.call(wanted), caller.call(GetArchiveSettings()))
@@ -46,7 +46,7 @@ async def show_desk(request: Request, caller: Reader, cursor: str = "") -> Respo
 
 
 @router.post("/arkiv/send")
-@on_refusal(show_desk)
+@on_refusal(show_editor_page)
 async def resend_all(request: Request, caller: Archivist) -> Response:
     """Send every listed entry again."""
     await submit(request, caller, ResendHandovers)
@@ -54,7 +54,7 @@ async def resend_all(request: Request, caller: Archivist) -> Response:
 
 
 @router.post("/arkiv/poster/{document_id}/send")
-@on_refusal(show_desk)
+@on_refusal(show_editor_page)
 async def resend(request: Request, caller: Archivist, document_id: str) -> Response:
     """Send one entry again."""
     await submit(request, caller, ResendHandover, document_id=document_id)

@@ -54,8 +54,8 @@ async def read_feed(request: Request, caller: Caller, key: str) -> Response:
         wrong.count(caller.address)
         raise
     first, last = clock.today() - BEHIND, clock.today() + AHEAD
-    asked = GetCalendar(from_=first, to=last, zone=reader.zone)
-    found = await caller.services.call(asked, token=reader.token, trace=caller.trace)
+    query = GetCalendar(from_=first, to=last, zone=reader.zone)
+    found = await caller.services.call(query, token=reader.token, trace=caller.trace)
     home = gateway_of(request).portals.url_of(caller.portal, reader.actor.utility)
     language = reader.actor.language
     events = [_event(entry, home, language) for entry in found.items]

@@ -65,5 +65,5 @@ async def get_case_type(
     utility: UtilityQuery = None,
     version: Annotated[int | None, Query(ge=1)] = None,
 ) -> ShownType:
-    asked = GetCaseType(utility=utility or caller.utility, code=code, version=version)
-    return ShownType(**dict(await caller.call(asked)))
+    request = GetCaseType(utility=utility or caller.utility, code=code, version=version)
+    return ShownType(**dict(await caller.call(request)))

@@ -42,7 +42,7 @@ FALLBACK = "fordeling"
 
 
 async def stream_cases_csv(
-    caller: Caller, asked: ExportCases, page: CasePage
+    caller: Caller, request: ExportCases, page: CasePage
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
@@ -55,7 +55,7 @@ async def stream_cases_csv(
         ).encode()
         if page.next is None:
             return
-        page = await caller.call(asked.model_copy(update={"cursor": page.next}))
+        page = await caller.call(request.model_copy(update={"cursor": page.next}))
 
 
 def _cells(row: CaseRow, caller: Caller) -> list[str]:

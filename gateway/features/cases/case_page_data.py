@@ -58,7 +58,7 @@ class CasePageData:
             "supplemented": any(entry.action == "supplement" for entry in self.timeline),
             "sent_later": self._sent_later,
             "dialogue": self.dialogue,
-            "asked_by": self._asked_by,
+            "asked_by": self._requested_by,
             "documents": None
             if self.documents is None
             else [each for each in self.documents if each.document_id not in unsent],
@@ -94,14 +94,14 @@ class CasePageData:
         ]
 
     @property
-    def _asked_by(self) -> str:
+    def _requested_by(self) -> str:
         """Who asked the latest unanswered question (firm or utility), or an empty string."""
         entries = self.dialogue.items if self.dialogue else []
-        said = [each for each in entries if each.kind != "internal_note"]
-        if not said or said[-1].kind != "question":
+        content = [each for each in entries if each.kind != "internal_note"]
+        if not content or content[-1].kind != "question":
             return ""
         answered = [entry for entry in self.timeline if entry.action == "supplement"]
-        return "" if answered and answered[-1].at > said[-1].at else said[-1].side
+        return "" if answered and answered[-1].at > content[-1].at else content[-1].side
 
     @property
     def _closed_because(self) -> str:

@@ -105,15 +105,15 @@ class Listing:
     @property
     def file(self) -> str:
         """The URL of the list's CSV export."""
-        asked = self.filters.model_dump(
+        requested = self.filters.model_dump(
             mode="json", exclude={"ball"}, exclude_defaults=True, exclude_none=True
         )
-        return f"/api/v1/cases.csv?{urlencode(asked, doseq=True)}"
+        return f"/api/v1/cases.csv?{urlencode(requested, doseq=True)}"
 
     def request(self, limit: int) -> ListCases:
         """Build the request for the current page of cases. Raises InvalidRequest."""
-        asked = self.filters.model_dump()
-        return validate(ListCases, {**asked, "cursor": self.query.cursor, "limit": limit})
+        requested = self.filters.model_dump()
+        return validate(ListCases, {**requested, "cursor": self.query.cursor, "limit": limit})
 
 
 async def list_context(caller: Caller, listing: Listing) -> dict[str, Any]:

@@ -56,7 +56,7 @@ async def versions_page(request: Request, caller: Caller, case_id: str) -> Respo
 
 
 def _version(
-    case_type: CaseTypeView, said: SubmissionView, documents: dict[str, DocumentView]
+    case_type: CaseTypeView, content: SubmissionView, documents: dict[str, DocumentView]
 ) -> Version:
     fields = fields_of(case_type)
 
@@ -66,6 +66,6 @@ def _version(
 
     changes = [
         Change(shown(each.field, each.before), shown(each.field, each.after))
-        for each in said.changes
+        for each in content.changes
     ]
-    return Version(said, changes)
+    return Version(content, changes)

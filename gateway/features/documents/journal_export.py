@@ -20,7 +20,7 @@ COLUMNS = (
 
 
 async def stream_journal_csv(
-    caller: Caller, asked: ListJournal, page: JournalPage
+    caller: Caller, request: ListJournal, page: JournalPage
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last."""
     say = texts().bound(caller.language)
@@ -31,7 +31,7 @@ async def stream_journal_csv(
         yield lines(_cells(each, caller, cited) for each in page.items).encode()
         if page.next is None:
             return
-        page = await caller.call(asked.model_copy(update={"cursor": page.next}))
+        page = await caller.call(request.model_copy(update={"cursor": page.next}))
 
 
 def _cells(entry: JournalEntry, caller: Caller, cited: Mapping[str, str]) -> list[str]:

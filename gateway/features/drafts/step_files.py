@@ -36,8 +36,8 @@ async def take_files(
             except RemoteRefusal as refusal:
                 problem = problem_for(caller, refusal)
                 named = texts().text("field.not_taken", caller.language, filename=file.filename)
-                said = f"{named} {problem.title} {problem.detail}".strip()
-                errors.append(FieldProblem(view.name, problem.code, said))
+                text = f"{named} {problem.title} {problem.detail}".strip()
+                errors.append(FieldProblem(view.name, problem.code, text))
             else:
                 values[view.name] = [*values[view.name], taken.document_id]
     return replace(problem, errors=errors) if problem else None

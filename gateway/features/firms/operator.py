@@ -116,9 +116,9 @@ async def preview_letter(request: Request, caller: Registrar, firm_id: str, move
     if move not in LETTERS:
         raise PageNotFound
     operation, fields = MOVES[move]
-    said = (await read_form(request)).texts(*fields)
-    validate(operation, {"firm_id": firm_id, **said})
-    words = said.get("reason") or said.get("note", "")
+    values = (await read_form(request)).texts(*fields)
+    validate(operation, {"firm_id": firm_id, **values})
+    words = values.get("reason") or values.get("note", "")
     return await preview_firm_letter(caller, firm_id, LETTERS[move], words)
 
 
@@ -130,10 +130,10 @@ async def decide_firm(request: Request, caller: Registrar, firm_id: str, move: s
         raise PageNotFound
     operation, fields = MOVES[move]
     form = await read_form(request)
-    said = {
+    values = {
         name: form.all(name) if name in MULTI_VALUE_FIELDS else form.text(name) for name in fields
     }
-    await submit(request, caller, operation, firm_id=firm_id, **said)
+    await submit(request, caller, operation, firm_id=firm_id, **values)
     return redirect(f"/foretak/{form.text('into') if move == 'sla-sammen' else firm_id}")
 
 

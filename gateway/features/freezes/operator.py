@@ -96,6 +96,6 @@ async def show_freeze(request: Request, caller: Administrator, freeze_id: str) -
 async def change(request: Request, caller: Administrator, freeze_id: str) -> Response:
     """Change or cancel a freeze window."""
     form = await read_form(request)
-    said = {"cancel": True} if form.text("go") == "cancel" else _described(form)
-    await submit(request, caller, ChangeFreeze, freeze_id=freeze_id, **said)
+    fields = {"cancel": True} if form.text("go") == "cancel" else _described(form)
+    await submit(request, caller, ChangeFreeze, freeze_id=freeze_id, **fields)
     return redirect("/nedetid")

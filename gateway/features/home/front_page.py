@@ -78,24 +78,27 @@ class FrontPageCache:
 
     def on_event(self, envelope: Envelope) -> None:
         """Expire the cached notices, news or seminars when one is published or withdrawn."""
-        asked = self._asked.get(envelope.utility)
-        if asked is None:
+        requested = self._asked.get(envelope.utility)
+        if requested is None:
             return
         if envelope.type == PublicNoticePublished.type_name():
-            asked.notices.expire()
+            requested.notices.expire()
         elif envelope.type in {NewsPublished.type_name(), NewsWithdrawn.type_name()}:
-            asked.news.expire()
+            requested.news.expire()
         elif envelope.type in {SeminarPublished.type_name(), SeminarCalledOff.type_name()}:
-            asked.seminars.expire()
+            requested.seminars.expire()
 
     async def get(self, utility: str) -> FrontPage:
         """Return a utility's front page, with stale or empty sections if a service is down."""
         utility = utility_shown(utility)
         if utility not in self._asked:
             self._asked[utility] = _CachedQueries(self._services, utility)
-        asked = self._asked[utility]
+        requested = self._asked[utility]
         notices, news, seminars, types = await asyncio.gather(
-            asked.notices.get(), asked.news.get(), asked.seminars.get(), asked.types.get()
+            requested.notices.get(),
+            requested.news.get(),
+            requested.seminars.get(),
+            requested.types.get(),
         )
         since = clock.now() - NEWS_AGE
         recent = [each for each in news.items if each.published_at and each.published_at > since]

@@ -86,14 +86,14 @@ async def send_photo(request: Request, caller: AnyOrigin, reference: str, secret
 
 
 async def _fill_from_session(
-    request: Request, caller: Caller, said: dict[str, str]
+    request: Request, caller: Caller, fields: dict[str, str]
 ) -> dict[str, str]:
     """Fill empty reporter fields from the session, which a cached offline form could not do."""
     known = await find_reporter(request, caller)
     return {
-        "name": said["name"] or known.name,
-        "phone": said["phone"] or known.phone,
-        "role": known.role if said["role"] == "other" else said["role"],
+        "name": fields["name"] or known.name,
+        "phone": fields["phone"] or known.phone,
+        "role": known.role if fields["role"] == "other" else fields["role"],
         "firm": known.firm,
         "orgnr": known.orgnr,
     }

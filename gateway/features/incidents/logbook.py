@@ -25,7 +25,7 @@ def heading(caller: Caller) -> bytes:
 
 
 async def stream_logbook_csv(
-    caller: Caller, portal: str, asked: ReadLogbook, page: Logbook
+    caller: Caller, portal: str, request: ReadLogbook, page: Logbook
 ) -> AsyncIterator[bytes]:
     """Yield the CSV header and rows, fetching each page only when the client has read the last.
 
@@ -36,7 +36,7 @@ async def stream_logbook_csv(
         yield lines(row for each in page.items for row in _rows(each, caller, portal)).encode()
         if page.next is None:
             return
-        page = await caller.call(asked.model_copy(update={"cursor": page.next}))
+        page = await caller.call(request.model_copy(update={"cursor": page.next}))
 
 
 def incident_log_csv(caller: Caller, portal: str, incident: IncidentView) -> bytes:
@@ -60,5 +60,5 @@ def _rows(
         yield [*about, local(entry.at), what, *who, text]
 
 
-def _yes_or_no(said: bool) -> str:
-    return "yes" if said else "no"
+def _yes_or_no(content: bool) -> str:
+    return "yes" if content else "no"

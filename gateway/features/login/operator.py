@@ -50,12 +50,12 @@ async def go_to_provider(
 async def complete_provider_login(request: Request, caller: Public) -> Response:
     """Handle the SSO callback: open the session, or continue to the portal's second factor."""
     login = pending_login(request)
-    asked = request.query_params
+    requested = request.query_params
     values = {
         "attempt": login_attempt(request),
-        "state": asked.get("state", ""),
-        "code": asked.get("code", ""),
-        "issuer": asked.get("iss", ""),
+        "state": requested.get("state", ""),
+        "code": requested.get("code", ""),
+        "issuer": requested.get("iss", ""),
         "caller": caller.origin,
     }
     try:

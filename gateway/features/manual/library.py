@@ -65,8 +65,8 @@ class Library:
 
     async def note_unanswered(self, caller: Caller, question: str) -> None:
         """Record an unanswered search anonymously. A slow or failed call is ignored."""
-        asked = NoteManualQuestion(
+        requested = NoteManualQuestion(
             utility=caller.utility, portal=caller.portal, words=question[:MAX_QUESTION_LENGTH]
         )
-        anonymous_call = self._services.call(asked, key=caller.key, trace=caller.trace)
+        anonymous_call = self._services.call(requested, key=caller.key, trace=caller.trace)
         await or_none(anonymous_call, within=LONGEST_WAIT)

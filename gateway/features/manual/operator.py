@@ -45,9 +45,9 @@ LONGEST_SLUG = 60
 
 
 @router.get(HOME)
-async def show_desk(request: Request, caller: Editor) -> Response:
+async def show_editor_page(request: Request, caller: Editor) -> Response:
     """List both portals' chapters, marking customised ones, and the unanswered searches."""
-    own, asked = await asyncio.gather(_own(caller), caller.call(ListManualQuestions()))
+    own, requested = await asyncio.gather(_own(caller), caller.call(ListManualQuestions()))
     portals: tuple[Portal, ...] = get_args(Portal)
     return await page(
         request,
@@ -56,16 +56,16 @@ async def show_desk(request: Request, caller: Editor) -> Response:
         manuals=[(each, manual_with(own.values(), each, caller.language)) for each in portals],
         own=own,
         outdated=[slug for slug, each in own.items() if each.shipped != fingerprint(slug)],
-        questions=asked.items,
+        questions=requested.items,
     )
 
 
 @router.post(HOME)
-@on_refusal(show_desk)
+@on_refusal(show_editor_page)
 async def settle(request: Request, caller: Editor) -> Response:
     """Dismiss an unanswered search."""
-    said = (await read_form(request)).texts("portal", "words")
-    await submit(request, caller, SettleManualQuestion, **said)
+    fields = (await read_form(request)).texts("portal", "words")
+    await submit(request, caller, SettleManualQuestion, **fields)
     return redirect(f"{HOME}#sporsmal")
 
 
@@ -78,17 +78,17 @@ async def show_new(
 ) -> Response:
     """Show the form for a new chapter, optionally prefilled from an unanswered search."""
     form = await read_form(request)  # posted values, if the form was rejected
-    asked, asked_on = form.text("asked", sporsmal), form.text("asked_on", portal)
+    requested, asked_on = form.text("asked", sporsmal), form.text("asked_on", portal)
     places = [
         (f"{each}:{group.name}", each, group.title)
         for each in get_args(Portal)
         for group in groups_of(each)
     ]
     values = {
-        "title": {"nb": asked.capitalize()},
+        "title": {"nb": requested.capitalize()},
         "places": places,
         "place": next((name for name, each, _ in places if each == asked_on), ""),
-        "asked": asked,
+        "asked": requested,
         "asked_on": asked_on,
     }
     return await _form(request, caller, NEW, **values)
@@ -125,10 +125,12 @@ async def write_new(request: Request, caller: Editor) -> Response:
     form = await read_form(request)
     portal, _, part = form.text("place").partition(":")
     slug = _free_slug(form.text("title.nb"), (await _own(caller)).keys())
-    said = {"slug": slug, "portal": portal, "part": part}
-    await _write(request, caller, **said)
-    if asked := form.text("asked"):
-        settled = validate(SettleManualQuestion, {"portal": form.text("asked_on"), "words": asked})
+    fields = {"slug": slug, "portal": portal, "part": part}
+    await _write(request, caller, **fields)
+    if requested := form.text("asked"):
+        settled = validate(
+            SettleManualQuestion, {"portal": form.text("asked_on"), "words": requested}
+        )
         await caller.call(settled, step="question")
     return redirect(f"{HOME}/{slug}")
 
@@ -157,8 +159,8 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
         for language in LANGUAGES
         if language in written.text or language == "nb"
     ]
-    said = "manual_desk.preview_words"
-    return await page(request, caller, "operator/desk_preview.html", seen=seen, said=said)
+    text = "manual_desk.preview_words"
+    return await page(request, caller, "operator/desk_preview.html", seen=seen, said=text)
 
 
 @router.post(HOME + "/{slug}")
@@ -173,8 +175,8 @@ async def rewrite(request: Request, caller: Editor, slug: str) -> Response:
     if now is None and slug not in chapter_locations():
         raise PageNotFound
     portal, part = (now.portal, now.part) if now else chapter_locations()[slug]
-    said = {"slug": slug, "portal": portal, "part": part, "shipped": fingerprint(slug)}
-    await _write(request, caller, **said)
+    fields = {"slug": slug, "portal": portal, "part": part, "shipped": fingerprint(slug)}
+    await _write(request, caller, **fields)
     return redirect(f"{HOME}/{slug}")
 
 

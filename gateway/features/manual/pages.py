@@ -26,13 +26,13 @@ async def show_manual(
     takk: bool = False,
 ) -> Response:
     """List the chapters, those for the user's roles first, or show search results."""
-    manuals, asked = gateway_of(request).part(Library), q.strip()
+    manuals, requested = gateway_of(request).part(Library), q.strip()
     return await page(
         request,
         caller,
         "shared/manual.html",
-        asked=asked,
-        hits=await manuals.ask(caller, asked) if asked and not takk else [],
+        asked=requested,
+        hits=await manuals.ask(caller, requested) if requested and not takk else [],
         noted=takk,
         contents=(await manuals.of(caller)).parts_for(caller.actor.roles),
     )
@@ -41,9 +41,9 @@ async def show_manual(
 @router.post("/hjelp/ubesvart")
 async def note_unanswered(request: Request, caller: Public) -> Response:
     """Record that none of the search results answered the user's question."""
-    asked = (await read_form(request)).text("q")
-    if asked:
-        await gateway_of(request).part(Library).note_unanswered(caller, asked)
+    requested = (await read_form(request)).text("q")
+    if requested:
+        await gateway_of(request).part(Library).note_unanswered(caller, requested)
     return redirect("/hjelp?takk=1")
 
 

@@ -40,7 +40,7 @@ class Printer:
         Errors from the documents service propagate.
         """
         parts = [part for part in manual.parts if _concerns(part, caller)]
-        asked = PrintManual(
+        requested = PrintManual(
             language=caller.language,
             title=texts().text(f"help.printed.{caller.portal}", caller.language),
             sender=sender,
@@ -56,11 +56,11 @@ class Printer:
                 for part in parts
             ],
         )
-        version = hashlib.sha256(asked.model_dump_json().encode()).hexdigest()
+        version = hashlib.sha256(requested.model_dump_json().encode()).hexdigest()
         async with self._making:  # concurrent requests wait for one rendering
             if version not in self._kept:
                 pictures = await self._pictures(caller, parts)
-                made = await caller.call(asked.model_copy(update={"pictures": pictures}))
+                made = await caller.call(requested.model_copy(update={"pictures": pictures}))
                 self._kept[version] = base64.b64decode(made.pdf)
             self._kept.move_to_end(version)
             if len(self._kept) > MAX_CACHED:

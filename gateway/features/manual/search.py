@@ -64,8 +64,10 @@ class Index:
 
     def search(self, question: str) -> list[Hit]:
         """Return the best matching section of each matching chapter, best first."""
-        asked = [word for word in dict.fromkeys(plain_words(question)) if word not in STOP_WORDS]
-        found = [self._find(stem(word)) for word in asked]
+        requested = [
+            word for word in dict.fromkeys(plain_words(question)) if word not in STOP_WORDS
+        ]
+        found = [self._find(stem(word)) for word in requested]
         if not any(found):
             return []
         worth = [self._rarity(len(places)) for places in found]
@@ -81,14 +83,14 @@ class Index:
                 best.setdefault(self._hits[number].chapter.slug, self._hits[number])
         return list(best.values())[:MAX_HITS]
 
-    def _find(self, asked: str) -> Mapping[int, float]:
+    def _find(self, requested: str) -> Mapping[int, float]:
         """Return the score of each section that contains the stem or a similar one."""
-        alike = {word: fit for word in self._weights if (fit := _fit(asked, word))}
+        alike = {word: fit for word in self._weights if (fit := _fit(requested, word))}
         best = max(alike.values(), default=0.0)
         if best <= PART:
             close = {
                 word
-                for blurred in _deletion_variants(asked)
+                for blurred in _deletion_variants(requested)
                 for word in self._blurred.get(blurred, ())
             }
             alike |= dict.fromkeys(close, MISSPELT)
@@ -128,15 +130,15 @@ def _weighted(hit: Hit) -> Iterator[tuple[str, float]]:
                 yield stem(word), weight
 
 
-def _fit(asked: str, word: str) -> float:
+def _fit(requested: str, word: str) -> float:
     """Return how well an indexed word matches a query word, or 0 if it does not.
 
     The query `måler` matches `vannmåler`. The query `vannstenging` matches its last part,
     `stenging`, but not `vann`.
     """
-    if asked == word:
+    if requested == word:
         return SAME
-    shorter, longer = sorted((asked, word), key=len)
+    shorter, longer = sorted((requested, word), key=len)
     if len(shorter) < _SHORTEST_PART:
         return 0.0
     if longer.startswith(shorter) and len(longer) - len(shorter) < _SHORTEST_PART:

@@ -32,8 +32,8 @@ async def get_case_pipe_picture(
     layer_id: PathId,
     number: Annotated[int, Path(ge=0, le=1000)],
 ) -> Response:
-    asked = {"case_id": case_id, "layer_id": layer_id, "number": number}
-    access = await caller.call(validate(GetCasePictureAccess, asked))
+    requested = {"case_id": case_id, "layer_id": layer_id, "number": number}
+    access = await caller.call(validate(GetCasePictureAccess, requested))
     if access.bounds is None:
         raise MapLayerNotFound
     return await picture(http, caller, access.connection, access.bounds, PICTURE_SIZE)

@@ -40,11 +40,11 @@ async def show_post(request: Request, caller: Public, slug: str) -> Response:
 
 @router.post("/nyheter/abonner")
 @on_refusal(show_news)
-async def ask(request: Request, caller: Public) -> Response:
+async def request_subscription(request: Request, caller: Public) -> Response:
     """Email a confirmation link for a news subscription."""
     email = (await read_form(request)).text("email")
-    asked = {"utility": caller.utility, "email": email, "language": caller.language}
-    await submit(request, caller, AskForNews, **asked)
+    requested = {"utility": caller.utility, "email": email, "language": caller.language}
+    await submit(request, caller, AskForNews, **requested)
     return await _subscription_page(request, caller, "asked")
 
 

@@ -39,7 +39,7 @@ NEW = "ny"
 
 
 @router.get("/nyheter")
-async def show_desk(request: Request, caller: Staff) -> Response:
+async def show_editor_page(request: Request, caller: Staff) -> Response:
     """List news articles, including drafts for editors."""
     editor = caller.actor.has("editor")
     found = await caller.call(ListNews(utility=caller.utility, drafts=editor, limit=100))
@@ -79,8 +79,8 @@ async def preview(request: Request, caller: Editor, slug: str) -> Response:
         for language in LANGUAGES
         if language in post.title or language == "nb"
     ]
-    said = "desk.preview_words"
-    return await page(request, caller, "operator/desk_preview.html", seen=seen, said=said)
+    text = "desk.preview_words"
+    return await page(request, caller, "operator/desk_preview.html", seen=seen, said=text)
 
 
 @router.post("/nyheter/ny")
@@ -132,19 +132,19 @@ async def publish(request: Request, caller: Editor, slug: str) -> Response:
     form = await read_form(request)
     if form.text("go") == "count":
         return await show_publishing(request, caller, slug)
-    said = {
+    fields = {
         "published_at": form.instant("published_at"),
         "professions": form.all("professions"),
     }
-    await submit(request, caller, PublishNews, slug=slug, **said)
+    await submit(request, caller, PublishNews, slug=slug, **fields)
     return redirect("/nyheter")
 
 
 async def _write(request: Request, caller: Caller, slug: str, *, new: bool) -> Response:
     form = await read_form(request)
-    said = {"correction": form.translations("correction"), **_texts(form)}
+    fields = {"correction": form.translations("correction"), **_texts(form)}
     pictures = new_pictures(form, "body")
-    post = await submit(request, caller, WriteNews, slug=slug, new=new, **said)
+    post = await submit(request, caller, WriteNews, slug=slug, new=new, **fields)
     await attach(caller, form, pictures, f"news:{post.slug}")
     return redirect(f"/nyheter/{post.slug}")
 

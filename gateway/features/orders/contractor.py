@@ -153,9 +153,9 @@ async def show_order(request: Request, caller: Contractor, order_id: str) -> Res
     order = await caller.call(GetOrder(order_id=order_id))
     days, asks = None, []
     if any(action.name == "change" and action.enabled for action in order.actions):
-        asked = ListOrderDays(kind=order.kind, case_id=order.case.case_id)
+        query = ListOrderDays(kind=order.kind, case_id=order.case.case_id)
         days, rules = await asyncio.gather(
-            or_none(caller.call(asked)), caller.call(GetOrderRules())
+            or_none(caller.call(query)), caller.call(GetOrderRules())
         )
         rule = next(each for each in rules.kinds if each.kind == order.kind)
         asks = [name for name in rule.asks if getattr(order.details, name) is None]
@@ -184,13 +184,13 @@ async def move_order(request: Request, caller: Contractor, order_id: str, move: 
     if move not in MOVES:
         raise PageNotFound
     form = await read_form(request)
-    said: dict[str, Any] = {"seen": form.text("seen") or None}
+    fields: dict[str, Any] = {"seen": form.text("seen") or None}
     if move == "change":
-        said["wanted"] = _wanted(form, "window")
+        fields["wanted"] = _wanted(form, "window")
         if answers := _answers(form):
             order = await caller.call(GetOrder(order_id=order_id))
-            said["details"] = {**order.details.model_dump(), **answers}
+            fields["details"] = {**order.details.model_dump(), **answers}
     elif move == "cancel":
-        said |= {**form.texts("reason"), "sure": form.text("sure") == "yes"}
-    await submit(request, caller, MOVES[move], order_id=order_id, **said)
+        fields |= {**form.texts("reason"), "sure": form.text("sure") == "yes"}
+    await submit(request, caller, MOVES[move], order_id=order_id, **fields)
     return redirect(f"/bestillinger/{order_id}")

@@ -23,7 +23,7 @@ async def drafts_from_orders(caller: Caller) -> list[PublicNoticeView]:
     """Return the unpublished notices about shut-off orders, soonest first."""
     if not caller.actor.has(*WRITERS):
         return []
-    asked = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
-    found = await or_none(caller.call(asked), within=MAX_WAIT)
+    request = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
+    found = await or_none(caller.call(request), within=MAX_WAIT)
     drafts = [each for each in found.items if each.desk and each.desk.order_id] if found else []
     return sorted(drafts, key=lambda each: each.starts_at.timestamp() if each.starts_at else 0)

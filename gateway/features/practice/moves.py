@@ -51,7 +51,7 @@ def _refuse(case: CaseView) -> ProposeDecision:
     return ProposeDecision(case_id=case.case_id, outcome="refused", text=words)
 
 
-def _ask(case: CaseView) -> RequestInformation:
+def _request_information(case: CaseView) -> RequestInformation:
     where = MissingItem(
         code="clarify", reason="incomplete", text="Hvor i bygget skal måleren sitte?"
     )
@@ -59,9 +59,9 @@ def _ask(case: CaseView) -> RequestInformation:
 
 
 def _answer(case: CaseView) -> SupplementCase:
-    asked = case.deficiencies[-1].items
+    requested = case.deficiencies[-1].items
     words = "I teknisk rom, rett innenfor ytterveggen."
-    answers = [Answer(item_id=item.item_id, text=words) for item in asked]
+    answers = [Answer(item_id=item.item_id, text=words) for item in requested]
     return SupplementCase(case_id=case.case_id, answers=answers)
 
 
@@ -89,7 +89,7 @@ MOVES: Mapping[str, Move] = {
     "submit": Move("firm", lambda case: SubmitCase(case_id=case.case_id)),
     "withdraw": Move("firm", lambda case: WithdrawCase(case_id=case.case_id)),
     "take": Move("colleague", lambda case: AssignCase(case_id=case.case_id)),
-    "ask": Move("colleague", _ask),
+    "ask": Move("colleague", _request_information),
     "answer": Move("firm", _answer),
     "accept": Move("colleague", lambda case: AcceptNotice(case_id=case.case_id)),
     "propose": Move("colleague", _propose),

@@ -80,8 +80,8 @@ async def change_sides(
     if not is_practice(caller.utility):
         raise PageNotFound
     portal = "operator" if kollega else OTHER_SIDE[caller.portal]
-    asked = OpenPractice.model_validate({"portal": portal, "as_colleague": bool(kollega)})
-    return await _open_practice(request, caller, asked, til)
+    requested = OpenPractice.model_validate({"portal": portal, "as_colleague": bool(kollega)})
+    return await _open_practice(request, caller, requested, til)
 
 
 @router.get(f"{HOME}/ut")
@@ -102,14 +102,14 @@ async def reset_practice(request: Request, caller: SignedIn) -> Response:
 
 
 async def _open_practice(
-    request: Request, caller: Caller, asked: OpenPractice, til: str = HOME
+    request: Request, caller: Caller, requested: OpenPractice, til: str = HOME
 ) -> Response:
     """Open a training sandbox and redirect to the training portal with a one-time ticket.
 
     Other portals must link here with GET, because the CSP forbids cross-site form targets.
     """
     gateway = gateway_of(request)
-    door = await caller.call(asked)
+    door = await caller.call(requested)
     if door.cast:
         gateway.part(PracticeFilling).begin(door.cast)
     home = gateway.portals.url_of(door.portal, door.utility)

@@ -54,8 +54,8 @@ class Plan(Message):
     def values_of(self, case: PlannedCase) -> dict[str, Any]:
         """Return a sample case's answers, with its address and relative dates resolved."""
         place = {"kommunenr": KOMMUNENR, "gnr": case.gnr, "bnr": 1, "address": case.address}
-        said = {name: _day(value) for name, value in self.forms[case.form].values.items()}
-        return {"properties": [place], **said}
+        fields = {name: _day(value) for name, value in self.forms[case.form].values.items()}
+        return {"properties": [place], **fields}
 
 
 def _day(value: Any) -> Any:

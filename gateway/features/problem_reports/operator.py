@@ -62,8 +62,8 @@ async def show_issue(request: Request, caller: Administrator, reference: str) ->
 @on_refusal(show_issue)
 async def settle_issue(request: Request, caller: Administrator, reference: str) -> Response:
     """Set a problem report's status and reply to the reporter."""
-    said = (await read_form(request)).texts("state", "answer")
-    await submit(request, caller, SettleIssue, reference=reference, **said)
+    fields = (await read_form(request)).texts("state", "answer")
+    await submit(request, caller, SettleIssue, reference=reference, **fields)
     return redirect(f"/feilmeldinger/{reference}")
 
 

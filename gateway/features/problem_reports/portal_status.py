@@ -64,6 +64,6 @@ async def status_of(request: Request, caller: Caller) -> PortalStatus:
 
 async def known_issues(caller: Caller) -> list[KnownIssue] | None:
     """Return the published known issues, or None if the service does not respond promptly."""
-    asked = caller.call(ListKnownIssues(utility=caller.utility))
-    found = await or_none(asked, within=MAX_WAIT)
+    requested = caller.call(ListKnownIssues(utility=caller.utility))
+    found = await or_none(requested, within=MAX_WAIT)
     return found.items if found else None

@@ -52,10 +52,10 @@ async def list_public_notices(
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> PublicNotices:
     """`which` selects active notices, the latest of each series, or all published notices."""
-    asked = ListPublicNotices(
+    request = ListPublicNotices(
         utility=utility or caller.utility, which=which, cursor=cursor, limit=limit
     )
-    return await caller.call(asked)
+    return await caller.call(request)
 
 
 @router.get(
@@ -67,7 +67,7 @@ async def list_public_notices(
 async def public_notice_feed(
     http: Request, caller: Public, utility: UtilityQuery = None
 ) -> Response:
-    asked = ListPublicNotices(utility=utility or caller.utility, which="published")
+    request = ListPublicNotices(utility=utility or caller.utility, which="published")
     language = caller.language
     home = gateway_of(http).portals.url_of("contractor", caller.default_utility)
     return feed.as_feed(
@@ -82,7 +82,7 @@ async def public_notice_feed(
                 address=f"{home}/driftsmeldinger/{notice.notice_id}",
                 published_at=notice.published_at,
             )
-            for notice in (await caller.call(asked)).items
+            for notice in (await caller.call(request)).items
         ],
     )
 
@@ -103,8 +103,8 @@ async def get_public_notice(
 async def get_notice_map(
     caller: Public, notice_id: PathId, utility: UtilityQuery = None
 ) -> AreaMap:
-    asked = GetPublicNotice(utility=utility or caller.utility, notice_id=notice_id)
-    matter = await caller.call(asked)
+    request = GetPublicNotice(utility=utility or caller.utility, notice_id=notice_id)
+    matter = await caller.call(request)
     notice = next(each for each in matter.items if each.notice_id == notice_id)
     rings = [[(at.lon, at.lat) for at in (*shape, shape[0])] for shape in notice.shapes]
     facts = AreaFacts(label=notice.area)

@@ -30,7 +30,7 @@ LONGEST_AREA = 200
 
 
 @router.get("/driftsmeldinger")
-async def show_desk(
+async def show_editor_page(
     request: Request, caller: Writer, cursor: Annotated[str, Query(max_length=64)] = ""
 ) -> Response:
     """List draft public notices, and the latest update of each published one."""

@@ -46,8 +46,8 @@ async def list_notice_drafts(
     cursor: Annotated[str, Query(max_length=64)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> PublicNotices:
-    asked = ListPublicNotices(utility=caller.utility, which="drafts", cursor=cursor, limit=limit)
-    return await caller.call(asked)
+    request = ListPublicNotices(utility=caller.utility, which="drafts", cursor=cursor, limit=limit)
+    return await caller.call(request)
 
 
 @router.get(

@@ -52,7 +52,9 @@ async def show_form(
 
 @router.post("/adressevarsel")
 @on_refusal(show_form, lat="address", lon="address", mobile="recipient", email="recipient")
-async def ask(request: Request, caller: Public, adresse: Annotated[str, Query()] = "") -> Response:
+async def request_subscription(
+    request: Request, caller: Public, adresse: Annotated[str, Query()] = ""
+) -> Response:
     """Send a confirmation code or link."""
     del adresse
     form = await read_form(request)
@@ -62,9 +64,9 @@ async def ask(request: Request, caller: Public, adresse: Annotated[str, Query()]
     values = {"utility": caller.utility, "language": caller.language}
     values |= {"address": address, "lat": lat, "lon": lon}
     values["email" if "@" in recipient else "mobile"] = recipient
-    asked = _validate(values)
-    pending = await subscribe(with_idempotency_key(caller, form), asked)
-    if asked.mobile:
+    requested = _validate(values)
+    pending = await subscribe(with_idempotency_key(caller, form), requested)
+    if requested.mobile:
         return redirect(f"/adressevarsel/bekreft/{pending.subscription_id}")
     return await _step(request, caller, "mailed")
 

@@ -49,8 +49,8 @@ async def outdated_answers(caller: Caller, form: PostedForm, case_type: CaseType
     shown = form.text("type_version")[:9]
     if not shown.isdecimal() or int(shown) == case_type.version:
         return []
-    asked = GetCaseType(utility=caller.utility, code=case_type.code, version=int(shown))
-    old = await caller.call(asked)
+    request = GetCaseType(utility=caller.utility, code=case_type.code, version=int(shown))
+    old = await caller.call(request)
     values = {view.name: read_field(form, view) for view in page_fields(old) if not view.touches}
     return affected(values, redefined(old, case_type))
 

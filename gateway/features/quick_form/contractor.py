@@ -121,11 +121,11 @@ async def _save_and_go(
             saved = await caller.call(SaveForm(case_id=case_id, version=version, values=values))
             state = FormState.of_draft(case_type, saved)
         if outdated and not refusal:
-            refusal = problem_for(caller, _asked_again(outdated, case_type))
+            refusal = problem_for(caller, _requested_again(outdated, case_type))
         if wanted == SEND and not refusal:
             confirmed = [key[:400] for key in form.all("confirmed")[:50]]
-            asked = SubmitCase(case_id=case_id, within_area=True, confirmed_warnings=confirmed)
-            await caller.call_with_retry(asked, "DocumentNotReady")
+            requested = SubmitCase(case_id=case_id, within_area=True, confirmed_warnings=confirmed)
+            await caller.call_with_retry(requested, "DocumentNotReady")
     except FAILURES as failure:
         refusal = problem_for(caller, failure)
     if refusal:
@@ -134,7 +134,7 @@ async def _save_and_go(
     return _accepted(request, f"/saker/{case_id}/{pages.get(wanted, 'rask')}")
 
 
-def _asked_again(outdated: list[str], case_type: CaseTypeView) -> QuestionsChanged:
+def _requested_again(outdated: list[str], case_type: CaseTypeView) -> QuestionsChanged:
     names = (view.name for view in page_fields(case_type) if view.name in outdated)
     errors = [FieldError(field=name, code="question_changed") for name in names]
     return QuestionsChanged(errors=errors)

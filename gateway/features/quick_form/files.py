@@ -42,8 +42,8 @@ async def upload_all(
             if refusal.code == "CaseUnknown" or refusal.kind in ("unavailable", "too_many"):
                 raise
             found = problem_for(caller, refusal)
-            said = f"{file.filename}: {found.title} {found.detail}".strip()
-            problem = replace(found, errors=[FieldProblem(view.name, found.code, said)])
+            text = f"{file.filename}: {found.title} {found.detail}".strip()
+            problem = replace(found, errors=[FieldProblem(view.name, found.code, text)])
         else:
             values[view.name] = [*(values[view.name] or []), document.document_id]
     return problem

@@ -22,6 +22,6 @@ async def with_incidents(caller: Caller, cases: CaseReport) -> HandlingTimesRepo
     """Add the incidents of the same period, if the notify service answers in time."""
     incidents = None
     if not cases.training:
-        asked = SummariseIncidents(since=cases.since, until=cases.until)
-        incidents = await or_none(caller.call(asked), within=INCIDENTS_TIMEOUT_SECONDS)
+        requested = SummariseIncidents(since=cases.since, until=cases.until)
+        incidents = await or_none(caller.call(requested), within=INCIDENTS_TIMEOUT_SECONDS)
     return HandlingTimesReport(**dict(cases), incidents=incidents)

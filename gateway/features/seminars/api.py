@@ -64,8 +64,10 @@ async def list_seminars(
     cursor: Annotated[str, Query(max_length=100)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> SeminarList:
-    asked = ListSeminars(utility=utility or caller.utility, which=which, cursor=cursor, limit=limit)
-    return await caller.call(asked)
+    request = ListSeminars(
+        utility=utility or caller.utility, which=which, cursor=cursor, limit=limit
+    )
+    return await caller.call(request)
 
 
 @router.get("/seminars/{slug}", summary="Get a seminar with your firm's sign-ups")

@@ -84,8 +84,8 @@ async def show_seminar(request: Request, caller: Public, slug: str) -> Response:
 @router.post("/fagdager/{slug}/tilbakemelding")
 @on_refusal(show_seminar, feedback="useful")
 async def give_feedback(request: Request, caller: Contractor, slug: str) -> Response:
-    said = (await read_form(request)).texts("useful", "text")
-    feedback = {**said, "useful": said["useful"] or None}
+    fields = (await read_form(request)).texts("useful", "text")
+    feedback = {**fields, "useful": fields["useful"] or None}
     await submit(request, caller, GiveFeedback, slug=slug, feedback=feedback)
     return redirect(f"/fagdager/{slug}#tilbakemelding")
 

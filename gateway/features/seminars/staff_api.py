@@ -63,8 +63,8 @@ async def list_own_seminars(
     cursor: Annotated[str, Query(max_length=100)] = "",
     limit: Annotated[int, Query(ge=1, le=100)] = 25,
 ) -> SeminarList:
-    asked = ListSeminars(utility=caller.utility, which=which, cursor=cursor, limit=limit)
-    return await caller.call(asked)
+    request = ListSeminars(utility=caller.utility, which=which, cursor=cursor, limit=limit)
+    return await caller.call(request)
 
 
 @router.get("/operator/seminars/{slug}", summary="Get a seminar or draft")

@@ -110,10 +110,10 @@ async def set_in_use(request: Request, caller: Editor, text_id: str, code: Chose
 async def _form_page(request: Request, caller: Caller, text: StandardText, code: str) -> Response:
     """Render a text's form, with the questions of the chosen case type or the text's first one."""
     catalogue = await caller.call(ListCaseTypes(utility=caller.utility))
-    asked = code or next(iter(text.types), "")
+    requested = code or next(iter(text.types), "")
     fields = {}
-    if asked:
-        fields = fields_of(await caller.call(GetCaseType(utility=caller.utility, code=asked)))
+    if requested:
+        fields = fields_of(await caller.call(GetCaseType(utility=caller.utility, code=requested)))
     return await page(
         request,
         caller,

@@ -58,9 +58,9 @@ def _routes(portal: Portal) -> list[BaseRoute]:
     ) -> Response:
         """Show a webhook's state and a page of its delivery log."""
         cursor = request.query_params.get("cursor", "")
-        asked = validate(ListWebhookDeliveries, {"webhook_id": webhook_id, "cursor": cursor})
+        query = validate(ListWebhookDeliveries, {"webhook_id": webhook_id, "cursor": cursor})
         webhook, log = await asyncio.gather(
-            caller.call(GetWebhook(webhook_id=webhook_id)), caller.call(asked)
+            caller.call(GetWebhook(webhook_id=webhook_id)), caller.call(query)
         )
         done = request.query_params.get("utfort", "")
         return await page(

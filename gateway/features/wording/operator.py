@@ -41,7 +41,7 @@ async def show_wording(
     wording = await caller.call(validate(requests.get, named))
     is_refused = refused_form(request) is not None
     unsaved = {} if is_refused else await _posted_texts(request)
-    asked = validate(requests.preview, {**named, "texts": unsaved or wording.texts})
+    requested = validate(requests.preview, {**named, "texts": unsaved or wording.texts})
     name = texts().bound(caller.language)(f"wording.letter.{key}") if family == "letters" else ""
     return await page(
         request,
@@ -54,7 +54,7 @@ async def show_wording(
         seen=(await read_form(request)).text("seen") if unsaved else wording.version,
         is_unsaved=bool(unsaved),
         is_saved="lagret" in request.query_params,
-        preview=None if is_refused else await caller.call(asked),
+        preview=None if is_refused else await caller.call(requested),
         languages=LANGUAGE_NAMES,
     )
 

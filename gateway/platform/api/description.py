@@ -69,10 +69,10 @@ class Description:
 
     async def respond(self, request: Request) -> Response:
         """Serve the subset in the parameter `for`, or everything. Raises PageNotFound."""
-        asked = request.query_params.get("for")
-        if asked is not None and asked not in get_args(Subset):
+        requested = request.query_params.get("for")
+        if requested is not None and requested not in get_args(Subset):
             raise PageNotFound
-        subset = cast("Subset | None", asked)
+        subset = cast("Subset | None", requested)
         if subset not in self._bodies:
             response = await asyncio.to_thread(JSONResponse, await self.document(subset))
             self._bodies[subset] = bytes(response.body)

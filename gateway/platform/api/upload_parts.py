@@ -29,8 +29,8 @@ class PartTicket:
 
     def signature(self, key: str) -> str:
         """Return the HMAC-SHA256 of all the ticket's fields."""
-        said = f"{self.upload_id}/{self.number}/{self.size}/{self.expires}"
-        return hmac.new(key.encode(), said.encode(), hashlib.sha256).hexdigest()
+        text = f"{self.upload_id}/{self.number}/{self.size}/{self.expires}"
+        return hmac.new(key.encode(), text.encode(), hashlib.sha256).hexdigest()
 
     def path(self, key: str) -> str:
         """Return the signed path to which the part is uploaded with PUT."""

@@ -78,7 +78,7 @@ class Services:
 
     async def start(self) -> None:
         """Start connecting in the background, and wait up to 3 s for the first connection."""
-        self._connecting = asyncio.create_task(self._keep_connected())
+        self._connecting = asyncio.create_task(self._maintain_connection())
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(3):
                 await self._ready.wait()
@@ -215,7 +215,7 @@ class Services:
             return False
         return True
 
-    async def _keep_connected(self) -> None:
+    async def _maintain_connection(self) -> None:
         pause = 0.2
         while True:
             lost = asyncio.Event()  # one per connection: a dropped one may report its close late

@@ -159,7 +159,7 @@ def access_of(dependant: Dependant) -> list[Access]:
     return found + [access for inner in dependant.dependencies for access in access_of(inner)]
 
 
-async def ensure_plain_json(request: Request, most_fields: int) -> None:
+async def ensure_plain_json(request: Request, max_fields: int) -> None:
     """Reject a JSON body that is not UTF-8, has too many fields, or contains a raw or escaped NUL.
 
     The database cannot store NUL. The check also rejects UTF-16, which the JSON parser would decode
@@ -173,8 +173,8 @@ async def ensure_plain_json(request: Request, most_fields: int) -> None:
         raise BodyNotJson from None
     if "\0" in text or _ESCAPED_NUL.search(text):
         raise BodyNotJson
-    if next(islice(_FIELD.finditer(text), most_fields, None), None):
-        raise TooManyFields(most=most_fields)
+    if next(islice(_FIELD.finditer(text), max_fields, None), None):
+        raise TooManyFields(most=max_fields)
 
 
 def _is_json_type(content_type: str) -> bool:

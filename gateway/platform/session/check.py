@@ -78,7 +78,7 @@ class SessionCheck:
             request = CheckSession(secret=secret, portal=portal, passive=passive)
         asking = self._asking.get((name, passive))
         if asking is None:
-            asking = asyncio.create_task(self._ask(name, request, trace, passive=passive))
+            asking = asyncio.create_task(self._request(name, request, trace, passive=passive))
             self._asking[name, passive] = asking
         return await asyncio.shield(asking)
 
@@ -111,7 +111,7 @@ class SessionCheck:
         for name in [name for name, known in self._known.items() if is_outdated(known.checked)]:
             del self._known[name]
 
-    async def _ask(
+    async def _request(
         self, name: str, request: CheckRequest, trace: str, *, passive: bool
     ) -> CheckedSession:
         asked_at = clock.monotonic()

@@ -128,8 +128,8 @@ def _choices(field: FieldView) -> Any:
     return Literal[tuple(choice.value for choice in field.choices)]
 
 
-def _list_of(part: Any, most: int) -> Any:
-    return Annotated[list[part], Limits(max_length=most), AfterValidator(_unique)]
+def _list_of(part: Any, limit: int) -> Any:
+    return Annotated[list[part], Limits(max_length=limit), AfterValidator(_unique)]
 
 
 def _rows(field: FieldView) -> Any:

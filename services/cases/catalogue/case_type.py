@@ -194,13 +194,13 @@ class CaseType:
         ]
 
     def _unfinished_problems(self, typed: Values, shown: Values) -> Iterator[FieldProblem]:
-        asked = {
+        requested = {
             name: value
             for name, value in typed.items()
             if condition_holds(self.fields[name].shown_when, shown)
         }
         try:
-            self.normalise(asked)
+            self.normalise(requested)
         except InvalidForm as refusal:
             for error in refusal.errors:
                 step = self.definition.step_of(error.field.partition(".")[0])

@@ -73,8 +73,8 @@ def _drop_reason(
     return None
 
 
-def _has_passed(asked: FieldView, value: Any, today: date) -> bool:
-    planned = asked.type == "date" and asked.name != prefill().person.certificate_date
+def _has_passed(requested: FieldView, value: Any, today: date) -> bool:
+    planned = requested.type == "date" and requested.name != prefill().person.certificate_date
     return planned and str(value) < today.isoformat()
 
 

@@ -16,14 +16,14 @@ def replace_document(filename: str, reason: str, language: Language) -> str:
     """
     reasons = _texts()["reasons"]
     why: str = reasons.get(reason, reasons["other"])[language]
-    asked: str = _texts()["replace_document"][language]
-    return asked.replace("{reason}", why).replace("{filename}", filename)
+    requested: str = _texts()["replace_document"][language]
+    return requested.replace("{reason}", why).replace("{filename}", filename)
 
 
 def correct_answer(label: Texts, language: Language, *, is_file: bool) -> str:
     """Return the text that asks for a corrected answer, or a new file, for a form field."""
-    asked: str = _texts()["replace_attachment" if is_file else "correct_answer"][language]
-    return asked.replace("{question}", label[language])
+    requested: str = _texts()["replace_attachment" if is_file else "correct_answer"][language]
+    return requested.replace("{question}", label[language])
 
 
 def not_stated(language: Language) -> str:

@@ -23,8 +23,8 @@ def json_schema(definition: CaseTypeDefinition) -> Schema:
     """Return the JSON Schema that a complete form must satisfy, with titles in bokmål."""
     fields = list(definition.fields())
     by_name = {field.name: field for field in fields}
-    asked = [field for field in fields if not field.touches]
-    always = [field.name for field in asked if field.required and not field.shown_when]
+    requested = [field for field in fields if not field.touches]
+    always = [field.name for field in requested if field.required and not field.shown_when]
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": definition.title["nb"],
@@ -33,7 +33,7 @@ def json_schema(definition: CaseTypeDefinition) -> Schema:
         "properties": {field.name: _property(field) for field in fields},
         "required": always,
         "allOf": [
-            *(rule for field in asked for rule in _rules(field, by_name)),
+            *(rule for field in requested for rule in _rules(field, by_name)),
             *(_any_of(rule, by_name) for rule in definition.rules if rule.kind == "any_of"),
         ],
         RULES: [

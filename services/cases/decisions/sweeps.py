@@ -33,7 +33,7 @@ def give_interim_answers(work: Work) -> int:
     return len(rows)
 
 
-def tell_stand_ins(work: Work) -> int:
+def notify_stand_ins(work: Work) -> int:
     """Notify stand-ins that an absence has begun, with the count of pending proposals."""
     begun = absences.lock_unnotified(work.session, work.now)
     for absence in begun:

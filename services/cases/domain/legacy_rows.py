@@ -100,7 +100,7 @@ def read_row(
     orgnr = row.orgnr("orgnr", needed=goes_on)
     designer, builder = row.orgnr("designer"), row.orgnr("builder")
     place = row.place(words.kommunenr)
-    if kind is None or status is None or received_on is None or row.is_kept_out:
+    if kind is None or status is None or received_on is None or row.is_excluded:
         return None, row.problems
     case = LegacyCase(
         number=number,
@@ -129,7 +129,7 @@ class _Row:
         self.problems: list[LegacyProblem] = []
 
     @property
-    def is_kept_out(self) -> bool:
+    def is_excluded(self) -> bool:
         return any(problem.keeps_out for problem in self.problems)
 
     def fault(self, column: LegacyColumn, code: LegacyFault) -> None:

@@ -22,7 +22,7 @@ def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplica
     keys = sorted({place.plot for place in case_type.properties(case.form)})
     if not keys:
         return []
-    asked = " | ".join(f"'{key}'" for key in keys)
+    requested = " | ".join(f"'{key}'" for key in keys)
     similar = work.session.scalars(
         select(Case)
         .where(
@@ -31,7 +31,7 @@ def find_duplicates(work: Work, case: Case, case_type: CaseType) -> list[Duplica
             Case.id != case.id,
             Case.submitted_at.is_not(None),
             Case.waiting_on != "nobody",
-            INDEXED_WORDS.op("@@")(cast(asked, TSQUERY)),
+            INDEXED_WORDS.op("@@")(cast(requested, TSQUERY)),
         )
         .order_by(Case.updated_at.desc(), Case.id)
         .limit(MAX_DUPLICATES * 4)

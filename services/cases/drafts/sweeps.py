@@ -37,7 +37,7 @@ def expire_drafts(work: Work) -> int:
     return len(old) + len(expired) + drafts.delete_ended(work.session)
 
 
-def remove_forgotten_files(work: Work) -> int:
+def remove_abandoned_files(work: Work) -> int:
     """Erase files that were uploaded for an answer or a message but never sent.
 
     A draft's files are retained as long as the draft.

@@ -46,8 +46,8 @@ def list_of_firm(work: Work) -> list[FirmRequestView]:
     """Return the waiting and recent requests by the actor's firm or about its cases."""
     if not is_firm_reader(work.actor):
         return []
-    asked = {**parameters(work.actor), "now": work.now, "recent": work.now - RECENT}
-    rows = work.session.execute(_of_firm(), asked)
+    requested = {**parameters(work.actor), "now": work.now, "recent": work.now - RECENT}
+    rows = work.session.execute(_of_firm(), requested)
     return [firm_requests.view(work, each, case, waiting=waiting) for each, case, waiting in rows]
 
 

@@ -189,4 +189,4 @@ def _chain(work: Work) -> str:
 
 
 def _wake_importer(work: Work) -> None:
-    work.after_commit.append(partial(wake, "bring_legacy_cases", 1))
+    work.after_commit.append(partial(wake, "import_legacy_batch", 1))

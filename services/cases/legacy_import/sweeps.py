@@ -6,7 +6,7 @@ from services.cases.legacy_import import importer
 from services.chassis.db.work import Work
 
 
-def bring_legacy_cases(work: Work) -> int:
+def import_legacy_batch(work: Work) -> int:
     """Validate the next staged rows or, if there are none, import the next ready rows."""
     return importer.validate_next(work) or importer.import_next(work)
 

@@ -71,15 +71,15 @@ def measure(session: Session, import_id: str) -> tuple[int, list[float] | None]:
     return count, bounds if count else None
 
 
-def purge_expired(session: Session, now: datetime, most: int) -> int:
-    """Delete up to `most` objects of one expired import, and the import once it is empty."""
+def purge_expired(session: Session, now: datetime, limit: int) -> int:
+    """Delete up to `limit` objects of one expired import, and the import once it is empty."""
     expired = select(UnusedImport).where(UnusedImport.expires_at <= now).limit(1)
     unused = session.scalar(expired.with_for_update(skip_locked=True))
     if unused is None:
         return 0
-    batch = select(MapObject.id).where(MapObject.import_id == unused.id).limit(most)
+    batch = select(MapObject.id).where(MapObject.import_id == unused.id).limit(limit)
     deletion = delete(MapObject).where(MapObject.id.in_(batch)).returning(MapObject.id)
     deleted = len(session.connection().execute(deletion).all())
-    if deleted < most:
+    if deleted < limit:
         session.delete(unused)
     return max(deleted, 1)

@@ -9,7 +9,7 @@ from services.cases.store import dialogue
 from services.chassis.db.work import Work
 
 
-def tell_of_messages(work: Work) -> int:
+def notify_of_messages(work: Work) -> int:
     """Notify the firm or the utility of unread messages, with one notification per burst of
     messages.
     """

@@ -79,7 +79,7 @@ def count_to_answer(session: Session, actor: Actor) -> int:
     return session.scalars(waiting.with_only_columns(func.count())).one()
 
 
-def list_asked(session: Session, actor: Actor) -> list[tuple[Opinion, Case]]:
+def list_requested(session: Session, actor: Actor) -> list[tuple[Opinion, Case]]:
     """Return the unanswered requests made by the actor or on the actor's cases."""
     asker = Opinion.asked_by.op("->>", return_type=Text())(literal("person_id", Text()))
     return _list(session, actor, or_(asker == actor.user_id, Case.caseworker_id == actor.user_id))

@@ -19,22 +19,22 @@ def get_property_history(request: GetPropertyHistory, work: Work) -> PropertyHis
     A case that was transferred from the caller's firm contributes only its summary and address,
     from the snapshot.
     """
-    session, asked = work.session, Property(**dict(request))
-    found, total = store.list_cases(work, asked.plot)
+    session, requested = work.session, Property(**dict(request))
+    found, total = store.list_cases(work, requested.plot)
     cases = [
         views.TypedCase(
             row, keys, case_types.get(session, row.type, row.type_version), row.form_for(work.actor)
         )
         for row, keys in found
     ]
-    former = _transferred(work, asked, besides={case.row.id for case in cases})
+    former = _transferred(work, requested, besides={case.row.id for case in cases})
     named = [place for case in cases for place in case.type.properties(case.row.form)]
     named += [place for snapshot in former for place in snapshot.properties]
-    places = [place for place in named if place.plot == asked.plot]
+    places = [place for place in named if place.plot == requested.plot]
     points = dict.fromkeys((place.lat, place.lon) for place in places)
     rows = [*(views.case_of(case.row) for case in cases), *map(views.former_case_of, former)]
     return PropertyHistory(
-        key=f"{asked.kommunenr}-{asked.gnr}-{asked.bnr}",
+        key=f"{requested.kommunenr}-{requested.gnr}-{requested.bnr}",
         **dict(request),
         addresses=_distinct([place.address for place in places if place.address]),
         positions=[
@@ -50,11 +50,11 @@ def get_property_history(request: GetPropertyHistory, work: Work) -> PropertyHis
     )
 
 
-def _transferred(work: Work, asked: Property, besides: set[str]) -> list[CaseView]:
+def _transferred(work: Work, requested: Property, besides: set[str]) -> list[CaseView]:
     """Return the firm's snapshots that name the property, whatever the cases name today."""
     if side_of(work.actor) != "firm":
         return []
-    on_plot = previous_firms.list_own(work.session, work.actor, on=asked)
+    on_plot = previous_firms.list_own(work.session, work.actor, on=requested)
     return [each.view() for each in on_plot if each.case_id not in besides]
 
 

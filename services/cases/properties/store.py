@@ -36,8 +36,8 @@ class FoundCase(NamedTuple):
 
 def list_cases(work: Work, plot: str) -> tuple[list[FoundCase], int]:
     """Return the newest visible cases on a `Property.plot`, and how many there are in all."""
-    asked = {**parameters(work.actor), **plot_parameters([plot]), "limit": MAX_CASES}
-    rows = work.session.execute(_newest(side_of(work.actor)), asked).all()
+    requested = {**parameters(work.actor), **plot_parameters([plot]), "limit": MAX_CASES}
+    rows = work.session.execute(_newest(side_of(work.actor)), requested).all()
     found = [FoundCase(row[0], dict(zip(METER_FIELDS, row[2:], strict=True))) for row in rows]
     return found, rows[0].total if rows else 0
 

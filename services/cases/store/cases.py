@@ -83,8 +83,8 @@ def find(work: Work, case_id: str) -> Case | None:
 
 def is_visible(work: Work, case_id: str) -> bool:
     """Return whether the actor may see the case, without loading it."""
-    asked = {**parameters(work.actor), "case_id": case_id}
-    return bool(run_planned(work.session, _is_visible(side_of(work.actor)), asked))
+    requested = {**parameters(work.actor), "case_id": case_id}
+    return bool(run_planned(work.session, _is_visible(side_of(work.actor)), requested))
 
 
 def ensure_visible(work: Work, case_id: str) -> None:
@@ -115,8 +115,8 @@ def lock(work: Work, case_id: str) -> Case:
 
 def _select_visible(work: Work, case_id: str, *, lock: bool) -> Case | None:
     actor = work.actor
-    asked = {"case_id": case_id, "utility": actor.utility, "firm_id": actor.firm_id}
-    return work.session.scalar(_one_visible(side_of(actor), lock=lock), asked)
+    requested = {"case_id": case_id, "utility": actor.utility, "firm_id": actor.firm_id}
+    return work.session.scalar(_one_visible(side_of(actor), lock=lock), requested)
 
 
 @cache
@@ -213,8 +213,10 @@ def find_related(work: Work, case: Case, actor: Actor) -> RelatedRows:
     """
     own = access_level_of(case, actor) == "applicant"
     applicant = actor.firm_id if own else case.firm.firm_id
-    asked = {"case_id": case.id, "utility": case.utility, "zone": case.zone, "at": work.now}
-    [(*found, zone)] = run_planned(work.session, _FIND_RELATED, {**asked, "applicant": applicant})
+    requested = {"case_id": case.id, "utility": case.utility, "zone": case.zone, "at": work.now}
+    [(*found, zone)] = run_planned(
+        work.session, _FIND_RELATED, {**requested, "applicant": applicant}
+    )
     return RelatedRows._make([*found, ZoneView(**zone) if zone else None])
 
 

@@ -50,8 +50,8 @@ def list_page(
 ) -> tuple[Sequence[CaseMessage], str | None]:
     """Return the latest messages before the cursor, oldest first, and the cursor for older ones."""
     before = int(wanted.cursor) if wanted.cursor else None
-    asked = {"case_id": wanted.case_id, "before": before, "limit": wanted.limit + 1}
-    newest = session.scalars(_newest(actor.audience), asked).all()
+    requested = {"case_id": wanted.case_id, "before": before, "limit": wanted.limit + 1}
+    newest = session.scalars(_newest(actor.audience), requested).all()
     shown, older = paginate(newest, wanted.limit, lambda last: str(last.number))
     return shown[::-1], older
 
@@ -152,8 +152,8 @@ def list_readings(
 
 def count_unread(session: Session, actor: Actor, case_id: str) -> int:
     """Count the messages of a case that the actor has not read."""
-    asked = {"case_id": case_id, "me": actor.user_id}
-    return session.scalar(_unread_of_case(actor.audience), asked) or 0
+    requested = {"case_id": case_id, "me": actor.user_id}
+    return session.scalar(_unread_of_case(actor.audience), requested) or 0
 
 
 @cache

@@ -74,5 +74,5 @@ def list_last_forms(work: Work) -> list[dict[str, Any]]:
     Only the firm's 200 most recently changed cases are searched.
     """
     actor = work.actor
-    asked = {"utility": actor.utility, "firm_id": actor.firm_id, "person_id": actor.user_id}
-    return [form for (form,) in run_planned(work.session, _LAST_FORMS, asked)]
+    requested = {"utility": actor.utility, "firm_id": actor.firm_id, "person_id": actor.user_id}
+    return [form for (form,) in run_planned(work.session, _LAST_FORMS, requested)]

@@ -239,37 +239,37 @@ def duties(actor: Actor) -> Rows:
 
 def opinions(actor: Actor) -> Rows:
     """Select the requests for an opinion that the actor made, answered or withdrew."""
-    asked = _is_actor(actor, firm=None, staff=Opinion.asked_by)
+    requested = _is_actor(actor, firm=None, staff=Opinion.asked_by)
     closed = _is_actor(actor, firm=None, staff=Opinion.closed_by)
     return (
         select(
             Opinion.id.label("key"),
-            case((asked, Opinion.asked_at), else_=Opinion.closed_at).label("at"),
+            case((requested, Opinion.asked_at), else_=Opinion.closed_at).label("at"),
             NUMBER,
             Opinion.unit_name,
-            case((asked, Opinion.question), else_=None).label("question"),
+            case((requested, Opinion.question), else_=None).label("question"),
             case((closed, Opinion.answer), else_=None).label("answer"),
         )
         .join(Case, Case.id == Opinion.case_id)
-        .where(asked | closed, Opinion.utility == actor.utility)
+        .where(requested | closed, Opinion.utility == actor.utility)
     )
 
 
 def requests(actor: Actor) -> Rows:
     """Select the requests for more time or a takeover that the actor made or settled."""
-    asked = _is_actor(actor, firm=FirmRequest.asked_by)
+    requested = _is_actor(actor, firm=FirmRequest.asked_by)
     settled = _is_actor(actor, firm=FirmRequest.settled_by, staff=FirmRequest.settled_by)
     return (
         select(
             FirmRequest.id.label("key"),
-            case((asked, FirmRequest.asked_at), else_=FirmRequest.settled_at).label("at"),
+            case((requested, FirmRequest.asked_at), else_=FirmRequest.settled_at).label("at"),
             NUMBER,
             FirmRequest.kind,
-            case((asked, FirmRequest.reason), else_=None).label("reason"),
+            case((requested, FirmRequest.reason), else_=None).label("reason"),
             case((settled, FirmRequest.answer), else_=None).label("answer"),
         )
         .join(Case, Case.id == FirmRequest.case_id)
-        .where(asked | settled, FirmRequest.utility == actor.utility)
+        .where(requested | settled, FirmRequest.utility == actor.utility)
     )
 
 

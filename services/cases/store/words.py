@@ -27,7 +27,6 @@ from sqlalchemy.orm import Session
 
 from services.cases.model import Case
 from services.cases.model.case_indexes import FOUND_BY
-from services.cases.store.words import WordShares
 from services.chassis import clock
 from services.chassis.norway import plain_words
 
@@ -50,7 +49,6 @@ COMMON = 0.1
 """Share of cases above which a word is too common to be worth looking up in the index."""
 INDEXED_WORDS = func.found_by(*(getattr(Case, name) for name in FOUND_BY), type_=TSVECTOR)
 """The tsvector expression that the full-text index of cases is built on."""
-shares = WordShares()
 _GROUPED_ORGNR = re.compile(r"\b(\d{3})\s(\d{3})\s(\d{3})\b")
 _BETWEEN_WORDS = re.compile(r"(?<!\d) | (?![^\W\d](?![^ ,;]))")
 """Word separator. A house number and its letter stay together, as a case may omit the space."""
@@ -96,6 +94,9 @@ class WordShares:
         )
 
 
+shares = WordShares()
+
+
 def ungroup_orgnr(q: str) -> str:
     """Remove the spaces from organisation numbers: `312 124 718` is indexed as `312124718`."""
     return _GROUPED_ORGNR.sub(r"\1\2\3", q)
@@ -127,11 +128,11 @@ def in_index(session: Session, q: str, mark: Any = None) -> ColumnElement[bool]:
 
     `mark` restricts it to the cases indexed with that marker token.
     """
-    asked = _index_query(q, _uncommon(session, q))
+    requested = _index_query(q, _uncommon(session, q))
     if mark is None:
-        found = INDEXED_WORDS.op("@@")(asked)
+        found = INDEXED_WORDS.op("@@")(requested)
         return or_(found, _has_substring(Case.search_text, q)) if searches_substrings(q) else found
-    found = INDEXED_WORDS.op("@@")(asked.op("&&", return_type=TSQUERY())(mark))
+    found = INDEXED_WORDS.op("@@")(requested.op("&&", return_type=TSQUERY())(mark))
     if not searches_substrings(q):
         return found
     return or_(found, and_(INDEXED_WORDS.op("@@")(mark), _has_substring(Case.search_text, q)))
@@ -179,12 +180,12 @@ def _uncommon(session: Session, q: str) -> str:
     return " ".join(word for word, share in each if share <= COMMON) or q
 
 
-def _index_query(q: str, words: str) -> ColumnElement[Any]:
-    """Build the tsquery for `words`, or for all of `q` if they are stop words (`og`, `til`)."""
-    if words == q:
+def _index_query(q: str, text: str) -> ColumnElement[Any]:
+    """Build the tsquery for `text`, or for all of `q` if they are stop words (`og`, `til`)."""
+    if text == q:
         return _stems_or_prefixes(q)
     return case(
-        (func.numnode(_stems(words)) == 0, _stems_or_prefixes(q)), else_=_stems_or_prefixes(words)
+        (func.numnode(_stems(text)) == 0, _stems_or_prefixes(q)), else_=_stems_or_prefixes(text)
     )
 
 

@@ -37,8 +37,8 @@ def claim(work: Work, operation: str, key: str, body: bytes) -> Claim:
     so was not stored.
     """
     actor = work.actor
-    asked = "\0".join((actor.key, actor.utility, actor.firm_id, operation, key))
-    scope = hashlib.sha256(asked.encode()).hexdigest()
+    requested = "\0".join((actor.key, actor.utility, actor.firm_id, operation, key))
+    scope = hashlib.sha256(requested.encode()).hexdigest()
     body_hash = keyed_hash("idempotency", body.decode())
     if run_planned(work.session, _CLAIM, {"scope": scope, "body": body_hash, "at": work.now}):
         return Claim(scope)

@@ -55,8 +55,8 @@ class WordingRow:
 
 def wording_at(session: Session, utility: str, key: str, language: str, at: datetime) -> object:
     """Return the stored texts that applied at a time, unchecked; None if there were none."""
-    asked = {"utility": utility, "key": key, "language": language, "at": at}
-    rows = run_planned(session, _AS_OF, asked)
+    requested = {"utility": utility, "key": key, "language": language, "at": at}
+    rows = run_planned(session, _AS_OF, requested)
     return rows[0][0] if rows else None
 
 

@@ -21,7 +21,7 @@ _SHORT = re.compile(r"1[0-9]{2}|116[0-9]{3}|0[0-9]{4}")
 _NORWEGIAN = re.compile(r"(?:(?:\+|00)47)?([1-9][0-9]{7})")
 _NORWEGIAN_MOBILE = re.compile(r"[49][0-9]{7}")
 _MOBILE_TYPES = frozenset({PhoneNumberType.MOBILE, PhoneNumberType.FIXED_LINE_OR_MOBILE})
-_SHOWN_AT_MOST = 3
+_MAX_SHOWN = 3
 
 
 def parse_phone(text: str) -> str:
@@ -81,9 +81,9 @@ def show_phone(phone: str) -> str:
 def mask_phone(phone: str) -> str:
     """Mask all but the last three digits: `+4791234815` -> `*** ** 815`. Never raises."""
     digits = [character for character in phone if character.isdigit()]
-    if len(digits) < 2 * _SHOWN_AT_MOST:
+    if len(digits) < 2 * _MAX_SHOWN:
         return "*** ** ***"
-    return f"*** ** {''.join(digits[-_SHOWN_AT_MOST:])}"
+    return f"*** ** {''.join(digits[-_MAX_SHOWN:])}"
 
 
 def _plain(text: str) -> str:

@@ -54,6 +54,6 @@ def remove_unused_public_files(work: Work) -> int:
     return public_files.remove_unused(work.session, work.now - UNUSED_FOR, work.now)
 
 
-def forget_virus_checks(work: Work) -> int:
+def purge_virus_checks(work: Work) -> int:
     """Delete virus scan results that no document refers to."""
     return virus_checks.delete_unused(work.session, work.now)

@@ -12,12 +12,12 @@ from services.documents.surveys.placed import PlacedSurvey, place
 
 BYTES_PER_SECOND = 512 * 1024
 """A job gets one extra CPU second per this many bytes of survey."""
-MOST_CPU_SECONDS = 45
+MAX_CPU_SECONDS = 45
 
 
 def extra_cpu_seconds(size: int) -> int:
     """Return the CPU time that a job gets for this many bytes of input."""
-    return min(size // BYTES_PER_SECOND, MOST_CPU_SECONDS)
+    return min(size // BYTES_PER_SECOND, MAX_CPU_SECONDS)
 
 
 def run(file: BinaryIO, out: BinaryIO) -> None:

@@ -16,7 +16,7 @@ from pathlib import Path
 _LIBC = ctypes.CDLL(None, use_errno=True)
 _CREATE_RULESET, _ADD_RULE, _RESTRICT_SELF = 444, 445, 446
 """Landlock's system call numbers, which are the same on every architecture."""
-_ASK_VERSION = 1
+_QUERY_VERSION = 1
 _PATH_BENEATH = 1
 _EXECUTE, _READ_FILE, _READ_FOLDER, _MAKE_SOCKET = 1 << 0, 1 << 2, 1 << 3, 1 << 9
 _NO_NEW_PRIVILEGES, _SET_SECCOMP = 38, 22
@@ -35,7 +35,7 @@ _ALLOWED, _REFUSED = 0x7FFF0000, 0x00050000 | 13
 
 def landlock_version() -> int:
     """Return the kernel's Landlock ABI version, or 0 if Landlock is unavailable."""
-    return max(0, int(_LIBC.syscall(_CREATE_RULESET, None, 0, _ASK_VERSION)))
+    return max(0, int(_LIBC.syscall(_CREATE_RULESET, None, 0, _QUERY_VERSION)))
 
 
 def restrict_file_access(readable: Iterable[Path], writable: Path, sockets: Path) -> None:

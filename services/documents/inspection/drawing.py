@@ -128,14 +128,14 @@ def _pen(properties: BackendProperties) -> str:
 
 
 def _outline(path: BkPath2d) -> str:
-    said, here = [f"{_at(path.start)} m"], path.start
+    content, here = [f"{_at(path.start)} m"], path.start
     for step in path.commands():
         if step.type in (Command.MOVE_TO, Command.LINE_TO):
-            said.append(f"{_at(step.end)} {'m' if step.type == Command.MOVE_TO else 'l'}")
+            content.append(f"{_at(step.end)} {'m' if step.type == Command.MOVE_TO else 'l'}")
         else:
-            said.append(f"{_at(*_controls(step, here), step.end)} c")
+            content.append(f"{_at(*_controls(step, here), step.end)} c")
         here = step.end
-    return " ".join(said)
+    return " ".join(content)
 
 
 def _controls(curve: Any, start: Vec2) -> Sequence[Vec2]:

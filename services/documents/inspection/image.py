@@ -86,6 +86,6 @@ def _read(opened: Image.Image) -> None:
         opened.verify()
 
 
-def _ensure_small(pixels: int, most: int) -> None:
-    if pixels > most:
+def _ensure_small(pixels: int, limit: int) -> None:
+    if pixels > limit:
         raise Rejected("too_large_image")

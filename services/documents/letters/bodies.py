@@ -219,11 +219,11 @@ def statement(content: StatementContent, texts: BoundTexts) -> list[Block]:
 
 def closing(content: ClosingContent, texts: BoundTexts) -> list[Block]:
     """Build a closing letter's body: the unanswered request, the reason and how to reapply."""
-    asked = show_date(content.asked_at, texts.language)
+    requested = show_date(content.asked_at, texts.language)
     due = show_deadline(content.due_at, texts.language)
     return [
         key_line(texts("closing.outcome")),
-        paragraph(texts("closing.asked", asked=asked, due=due)),
+        paragraph(texts("closing.asked", asked=requested, due=due)),
         heading(texts("closing.reason_heading")),
         *paragraphs(content.reason),
         heading(texts("closing.next_heading")),

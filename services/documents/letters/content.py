@@ -233,7 +233,7 @@ class FirmDecisionContent(LetterContent):
 
 
 def firm_decision(
-    firm: FirmRef, decision: FirmDecision, words: str, *, signed_by: str, dated: datetime
+    firm: FirmRef, decision: FirmDecision, text: str, *, signed_by: str, dated: datetime
 ) -> FirmDecisionContent:
     """Build the letter data for a decision about a firm."""
     return FirmDecisionContent(
@@ -245,7 +245,7 @@ def firm_decision(
         firm=firm,
         signed_by=signed_by,
         decision=decision,
-        words=words,
+        words=text,
     )
 
 

@@ -71,7 +71,7 @@ def compose(
     references = {
         "common.number": case.number,
         "common.date": show_datetime(record.at, language),
-        "common.type": _say(case.type_title, language),
+        "common.type": _translate(case.type_title, language),
         "common.place": "; ".join(case.properties) or case.place,
     }
     sheet = {
@@ -83,7 +83,10 @@ def compose(
         "date": [local.year, local.month, local.day],
         "recipient": [recipient],
         "references": [[texts(label), value] for label, value in references.items() if value]
-        + [[texts(f"record.fact.{name}"), _say(value, language)] for name, value in record.facts],
+        + [
+            [texts(f"record.fact.{name}"), _translate(value, language)]
+            for name, value in record.facts
+        ],
         "body": _body(record, texts),
         "greeting": [texts("record.sent_by"), record.by, sender],
         "unsigned": texts("record.generated"),
@@ -109,8 +112,8 @@ def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
     subject: str = record.subject
     if subject == "message":
         subject = "message_in" if record.incoming else "message_out"
-    case_type = _say(case.type_title, texts.language)
-    order = _say(dict(record.facts).get("order", {}), texts.language)
+    case_type = _translate(case.type_title, texts.language)
+    order = _translate(dict(record.facts).get("order", {}), texts.language)
     values = {"type": case_type, "letter": record.letter or "", "order": order}
     return texts(f"record.title.{subject}", **values).strip()
 
@@ -118,12 +121,12 @@ def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
 def _body(record: CaseRecord, texts: BoundTexts) -> list[bodies.Block]:
     body = bodies.paragraphs(record.text)
     if record.rows:
-        rows = [[_say(cell, texts.language) for cell in row] for row in record.rows]
+        rows = [[_translate(cell, texts.language) for cell in row] for row in record.rows]
         body.append(bodies.table((texts("receipt.field"), texts("receipt.value")), rows))
     if record.document_ids:
         body.append(bodies.note(texts("record.enclosures", count=len(record.document_ids))))
     return body
 
 
-def _say(texts: Texts, language: Language) -> str:
+def _translate(texts: Texts, language: Language) -> str:
     return texts.get(language) or texts.get(JOURNAL_LANGUAGE, "")

@@ -142,11 +142,11 @@ def _draw(
         return None, []
     about = {"format": source.format, "page": page, "sizes": RENDERED_TOGETHER[size]}
     with local_copy(source.key) as file:
-        said, _, painted = read_isolated(about, file).partition(b"\n")
+        content, _, painted = read_isolated(about, file).partition(b"\n")
     try:
-        drawn = RenderHeader.model_validate_json(said)
+        drawn = RenderHeader.model_validate_json(content)
     except ValidationError:
-        problem = said.decode("ascii", "replace")[:MAX_PROBLEM_LENGTH]
+        problem = content.decode("ascii", "replace")[:MAX_PROBLEM_LENGTH]
         log.info("page_not_drawn", document_id=row.id, page=page, problem=problem)
         return None, []
     ends = list(accumulate(drawn.lengths, initial=0))

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from services.documents.surveys import pipes
 from services.documents.surveys.compare_places import Finding, Surveyed, not_comparable
 
-_MOST_VALUES = 20
+_MAX_VALUES = 20
 _Row = Mapping[str, Any]
 """The fields of `PermittedPipe` in the contract of the cases service."""
 
@@ -128,7 +128,7 @@ def _gap(aspect: str, laid: Sequence[_Pipe]) -> Finding | None:
 def _values(aspect: str, rows: Sequence[_Row], laid: Sequence[_Pipe]) -> Finding:
     return {
         "permitted": _distinct(row[aspect] for row in rows),
-        "surveyed": _distinct(pipe.stated[aspect].value for pipe in laid)[:_MOST_VALUES],
+        "surveyed": _distinct(pipe.stated[aspect].value for pipe in laid)[:_MAX_VALUES],
     }
 
 

@@ -15,7 +15,7 @@ Path = Sequence[complex]
 _Segment = tuple[complex, complex]
 _STEP = 0.25
 """Metres between the positions that are measured along a line."""
-_MOST_STEPS = 20_000
+_MAX_STEPS = 20_000
 _FIRST_LOOKS = 20
 Finding = dict[str, Any]
 """The fields of `ComparisonFinding` in the contract."""
@@ -41,7 +41,7 @@ def farthest(paths: Sequence[Path], others: Sequence[Path]) -> tuple[float, int]
 
 def _samples(paths: Sequence[Path]) -> list[tuple[complex, int]]:
     length = sum(abs(end - start) for path in paths for start, end in pairwise(path))
-    step, samples = max(_STEP, length / _MOST_STEPS), []
+    step, samples = max(_STEP, length / _MAX_STEPS), []
     for index, path in enumerate(paths):
         for start, end in pairwise(path):
             steps = ceil(abs(end - start) / step)

@@ -150,8 +150,8 @@ def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None
         _take_system(feature, line, reading)
     properties = feature.get("properties")
     named = properties.items() if isinstance(properties, dict) else ()
-    said = {name.upper(): value for name, value in named if isinstance(value, str)}
-    code = code_among(said, (said.get("NAVN", ""), said.get("NAME", ""), layer))
+    fields = {name.upper(): value for name, value in named if isinstance(value, str)}
+    code = code_among(fields, (fields.get("NAVN", ""), fields.get("NAME", ""), layer))
     identity = {"id": feature["id"]} if "id" in feature else {}
     attributes = reading.kept(identity | dict(named))
     _take_geometry(
@@ -163,14 +163,14 @@ def _take_feature(feature: Any, line: int, layer: str, reading: Reading) -> None
 def _take_geometry(geometry: Any, feature: Line, reading: Reading) -> None:
     """Add a geometry's parts as objects with the line, code and attributes of `feature`."""
     line = feature.line
-    said = geometry if isinstance(geometry, dict) else {}
-    kind, parts = said.get("type"), said.get("geometries")
-    _take_system(said, line, reading)
+    content = geometry if isinstance(geometry, dict) else {}
+    kind, parts = content.get("type"), content.get("geometries")
+    _take_system(content, line, reading)
     if kind == "GeometryCollection" and isinstance(parts, list) and parts:
         for part in parts:
             _take_geometry(part, feature, reading)
     elif isinstance(kind, str) and kind in _DEPTHS:
-        _take_coordinates(kind, said.get("coordinates"), feature, reading)
+        _take_coordinates(kind, content.get("coordinates"), feature, reading)
     else:
         reading.add_fault("no_coordinates", line)
 

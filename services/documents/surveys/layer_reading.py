@@ -82,8 +82,8 @@ class LayerContent(Reading):
 
 def _is_partial(members: Mapping[str, Any], count: int) -> bool:
     """Return whether ArcGIS, a WFS or an OGC API says that it has more features than it sent."""
-    for said in (members, members.get("properties")):
-        if isinstance(said, dict) and said.get("exceededTransferLimit") in (True, "true"):
+    for content in (members, members.get("properties")):
+        if isinstance(content, dict) and content.get("exceededTransferLimit") in (True, "true"):
             return True
     totals = [number(str(members.get(key))) for key in ("numberMatched", "totalFeatures")]
     if known := [total for total in totals if total is not None]:

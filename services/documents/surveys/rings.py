@@ -9,7 +9,7 @@ from services.chassis.geometry import area_of, contains, signed_area
 
 Position = tuple[float, float]
 Ring = list[Position]
-_FEWEST_POSITIONS = 4
+_MIN_POSITIONS = 4
 
 
 def closed_rings(lines: Sequence[Ring]) -> list[Ring] | None:
@@ -31,7 +31,7 @@ def closed_rings(lines: Sequence[Ring]) -> list[Ring] | None:
             used.add(following)
             more = lines[following]
             ring += more[1:] if more[0] == ring[-1] else more[-2::-1]
-        if len(ring) >= _FEWEST_POSITIONS:
+        if len(ring) >= _MIN_POSITIONS:
             rings.append(ring)
     return rings
 

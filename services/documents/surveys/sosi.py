@@ -90,7 +90,7 @@ class _SosiFile:
             elif level == 2 or (level and (group.kind == "HODE" or "ENHET" not in name)):
                 # In a data group a deeper ENHET belongs to an attribute, not to the coordinates.
                 group.attributes.setdefault(name, " ".join(values))
-                _keep(group.written, name, " ".join(values))
+                _store(group.written, name, " ".join(values))
 
     def close_group(self) -> None:
         """Add the current SOSI group's object to the parse result."""
@@ -146,21 +146,21 @@ class _SosiFile:
             group.pending = []
 
     def _read_header(self, header: _Group) -> None:
-        said = header.attributes
-        if code := said.get("KOORDSYS", "").partition(" ")[0]:
+        fields = header.attributes
+        if code := fields.get("KOORDSYS", "").partition(" ")[0]:
             self.reading.name_system(code, of_sosi(code), header.line)
-        elif other := next((name for name in ("GEOSYS", "TRANSSYS") if name in said), None):
-            self.reading.name_system(f"{other} {said[other]}", None, header.line)
-        datum = said.get("VERT-DATUM", "")
+        elif other := next((name for name in ("GEOSYS", "TRANSSYS") if name in fields), None):
+            self.reading.name_system(f"{other} {fields[other]}", None, header.line)
+        datum = fields.get("VERT-DATUM", "")
         named = "".join(filter(str.isalnum, datum.partition(" ")[0][:20]))
         self.reading.height_datum = height_datum_of(datum) or named or None
-        north, east, *_ = [*said.get("ORIGO-NØ", "").split(), "0", "0"]
+        north, east, *_ = [*fields.get("ORIGO-NØ", "").split(), "0", "0"]
         self.origin = (number(north) or 0.0, number(east) or 0.0)
-        unit = _unit(said, "ENHET")
+        unit = _unit(fields, "ENHET")
         if unit is None:
             self.reading.add_fault("no_unit")
         self.units = {
-            name: _unit(said, name) or unit or 1.0 for name in ("ENHET", "ENHET-H", "ENHET-D")
+            name: _unit(fields, name) or unit or 1.0 for name in ("ENHET", "ENHET-H", "ENHET-D")
         }
 
     def _add_object(self, group: _Group) -> None:
@@ -179,12 +179,12 @@ class _SosiFile:
             self.by_serial[group.serial] = line
 
     def _points_of(self, group: _Group, code: str) -> Iterator[Point]:
-        said = group.attributes
+        fields = group.attributes
         unit, height_unit, depth_unit = (
-            _unit(said, name) or self.units.get(name, 1.0)
+            _unit(fields, name) or self.units.get(name, 1.0)
             for name in ("ENHET", "ENHET-H", "ENHET-D")
         )
-        common_height = number(said["HØYDE"]) if "HØYDE" in said else None
+        common_height = number(fields["HØYDE"]) if "HØYDE" in fields else None
         is_degrees = is_geographic(self.reading.coordinate_system)
         for at, name, numbers in group.coordinates:
             north, east = self.origin[0] + numbers[0] * unit, self.origin[1] + numbers[1] * unit
@@ -196,7 +196,7 @@ class _SosiFile:
             yield Point(at, east, north, height, code, group.written)
 
 
-def _keep(written: dict[str, Any] | None, name: str, value: str) -> None:
+def _store(written: dict[str, Any] | None, name: str, value: str) -> None:
     if written is None or not value:
         return
     if name not in written:

@@ -214,12 +214,12 @@ class FirmRecord:
         """Email a link with the token to one of the firm's addresses. Raises TooManySends."""
         known = self.known
         sends.claim_mail(self.work, email, "named")
-        asked = urlencode({"foretak": known.firm_id, "verk": known.utility, **query})
+        requested = urlencode({"foretak": known.firm_id, "verk": known.utility, **query})
         link = FirmLinkIssued(
             firm_id=known.firm_id,
             purpose=purpose,
             email=email,
-            path=f"{LINK_PAGES[purpose]}?{asked}&token={{token}}",
+            path=f"{LINK_PAGES[purpose]}?{requested}&token={{token}}",
             sealed_token=seal(token),
             expires_at=expires_at,
             language=known.language,

@@ -73,7 +73,7 @@ class PasskeyExchange:
         keys = self._keys()
         if not keys:
             raise PasskeyRefused
-        return self._ask(
+        return self._request(
             webauthn.generate_authentication_options(
                 rp_id=self._host,
                 timeout=TIMEOUT_MS,
@@ -98,7 +98,7 @@ class PasskeyExchange:
 
     def options_for_adding(self) -> PasskeyOptions:
         """Create a registration challenge that excludes the user's existing passkeys."""
-        return self._ask(
+        return self._request(
             webauthn.generate_registration_options(
                 rp_id=self._host,
                 rp_name=identity_settings().issuer,
@@ -153,13 +153,13 @@ class PasskeyExchange:
         session.flush()
         return key
 
-    def _ask(
-        self, asked: PublicKeyCredentialRequestOptions | PublicKeyCredentialCreationOptions
+    def _request(
+        self, requested: PublicKeyCredentialRequestOptions | PublicKeyCredentialCreationOptions
     ) -> PasskeyOptions:
-        challenge = bytes_to_base64url(asked.challenge)
+        challenge = bytes_to_base64url(requested.challenge)
         now = self.work.now
         passkeys.save_challenge(self.work.session, self.purpose, self.bound_to, challenge, now)
-        return PasskeyOptions(public_key=json.loads(webauthn.options_to_json(asked)))
+        return PasskeyOptions(public_key=json.loads(webauthn.options_to_json(requested)))
 
     def _take_challenge(self) -> bytes:
         session, now = self.work.session, self.work.now

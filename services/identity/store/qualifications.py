@@ -39,8 +39,8 @@ def get_applicant(session: Session, actor: Actor, today: date) -> Applicant:
 
     Refused and expired certificates are omitted. Every new case runs this query.
     """
-    asked = {"person_id": actor.user_id, "firm_id": actor.firm_id, "utility": actor.utility}
-    [(mobile, certificates)] = run_planned(session, _APPLICANT, {**asked, "today": today})
+    requested = {"person_id": actor.user_id, "firm_id": actor.firm_id, "utility": actor.utility}
+    [(mobile, certificates)] = run_planned(session, _APPLICANT, {**requested, "today": today})
     return Applicant(mobile=mobile, certificates=certificates)
 
 
@@ -77,8 +77,8 @@ _VALID_CODES = (
 
 def valid_codes(session: Session, firm_id: str, utility: str, today: date) -> frozenset[str]:
     """Return the types of the firm's verified, unexpired qualifications at the utility."""
-    asked = {"firm_id": firm_id, "utility": utility, "today": today}
-    return frozenset(session.scalars(_VALID_CODES, asked))
+    requested = {"firm_id": firm_id, "utility": utility, "today": today}
+    return frozenset(session.scalars(_VALID_CODES, requested))
 
 
 def lock_expiring(session: Session, today: date) -> list[Row]:

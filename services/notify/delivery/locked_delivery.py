@@ -212,8 +212,12 @@ class LockedDelivery:
             case AccountFault() if not is_over:
                 self._hold(task, outcome)
             case NotTaken(problem) if not is_over:
-                asked = timedelta(seconds=0 if task.urgency == "emergency" else outcome.retry_after)
-                self._try_again(problem, max(asked, pause_before_retry(task.urgency, task.attempt)))
+                requested = timedelta(
+                    seconds=0 if task.urgency == "emergency" else outcome.retry_after
+                )
+                self._try_again(
+                    problem, max(requested, pause_before_retry(task.urgency, task.attempt))
+                )
             case NeverSeen() if not is_over and self.row.provider_id is None:
                 self._try_again("never arrived at the provider", timedelta(0))
             case Refused("too late" as problem) if not is_over:

@@ -15,7 +15,7 @@ from services.notify.delivery.store import callbacks, preferences
 from services.notify.directory import store as contacts
 from services.notify.directory.model import Utility
 
-CALLBACKS_KEPT = timedelta(days=1)
+CALLBACK_RETENTION = timedelta(days=1)
 
 
 def send(work: Work, gathered: Sequence[Gathered]) -> int:
@@ -48,6 +48,6 @@ def send_digests(work: Work) -> int:
     return send(work, preferences.take_due(work.session, work.now))
 
 
-def forget_stray_callbacks(work: Work) -> int:
+def purge_stray_callbacks(work: Work) -> int:
     """Delete old callbacks that never matched a delivery; return the number deleted."""
-    return callbacks.delete_early(work.session, work.now - CALLBACKS_KEPT)
+    return callbacks.delete_early(work.session, work.now - CALLBACK_RETENTION)

@@ -61,8 +61,8 @@ def find(
     firms: Sequence[str] = (),
 ) -> list[Recipient]:
     """Return the given people and firms as recipients, people first. Unknown ids are skipped."""
-    asked = {"people": [person, *people] if person else list(people), "firms": list(firms)}
-    return [Recipient(*row) for row in run_planned(session, _FIND, asked)]
+    requested = {"people": [person, *people] if person else list(people), "firms": list(firms)}
+    return [Recipient(*row) for row in run_planned(session, _FIND, requested)]
 
 
 def is_staff(utility: str, *roles: str) -> ColumnElement[bool]:

@@ -29,7 +29,7 @@ class Officer:
     """The person's id; None if the phone belongs to no known staff member."""
 
     @classmethod
-    def who_asks(cls, work: Work) -> Self:
+    def requester_of(cls, work: Work) -> Self:
         """Return the current actor as an officer, with their mobile number from the directory."""
         person_id = work.actor.user_id
         return cls(work.actor.name, contacts.mobile_of(work.session, person_id), person_id)
@@ -46,10 +46,10 @@ class Officer:
 def ask_to_take_over(work: Work, incident: Incident, colleague: Contact, by: str) -> None:
     """Ask a colleague by call and SMS, at any hour, to take over. They accept by answering `1`."""
     report = EmergencyReport.model_validate(incident.report)
-    said = page_values(report, links.incident(incident.reference))
-    named = {name: said[name] for name in ("severity", "place", "description", "link")}
+    content = page_values(report, links.incident(incident.reference))
+    named = {name: content[name] for name in ("severity", "place", "description", "link")}
     text = _text(work, incident, "incident_handed_on", colleague.mobile or "", {**named, "by": by})
-    call = replace(text, channel="call", message="incident_page", values={**said, "by": by})
+    call = replace(text, channel="call", message="incident_page", values={**content, "by": by})
     send(work, [call, text])
 
 
@@ -67,17 +67,17 @@ def call_ended(work: Work, call: Delivery) -> None:
         notify_not_taken_over(work, call.subject, call.recipient, call.id)
 
 
-def notify_not_taken_over(work: Work, reference: str, asked: str, call: str) -> None:
+def notify_not_taken_over(work: Work, reference: str, requested: str, call: str) -> None:
     """Notify the responsible officer, once per call, that the colleague did not take over."""
     incident = work.session.get(Incident, reference)
-    if incident is None or incident.asked_phone != asked:
+    if incident is None or incident.asked_phone != requested:
         return
     whole = work.session.get(Incident, incident.part_of) if incident.part_of else None
     row = whole or incident
     if row.acknowledged_phone is None:
         return
     report, link = EmergencyReport.model_validate(row.report), links.incident(row.reference)
-    name = Officer.with_phone(work, row.utility, asked).name
+    name = Officer.with_phone(work, row.utility, requested).name
     values = {"place": page_values(report, link)["place"], "name": name, "link": link}
     text = _text(work, row, "incident_not_taken_over", row.acknowledged_phone, values)
     send(work, [replace(text, cause=f"{text.message}:{call}")])
@@ -86,7 +86,7 @@ def notify_not_taken_over(work: Work, reference: str, asked: str, call: str) -> 
 def _text(
     work: Work, incident: Incident, message: str, phone: str, values: dict[str, str]
 ) -> NewDelivery:
-    asked = message == "incident_handed_on"
+    requested = message == "incident_handed_on"
     return NewDelivery(
         cause=f"{message}:{incident.reference}:{new_id()}",
         to="colleague",
@@ -98,5 +98,5 @@ def _text(
         language="nb",
         values=values,
         trace=work.trace,
-        subject=incident.reference if asked else None,
+        subject=incident.reference if requested else None,
     )

@@ -78,7 +78,7 @@ class LockedIncident:
         row, work = self.row, self.work
         if row.state != incidents.OPEN:
             return
-        officer, at = officer or Officer.who_asks(work), at or work.now
+        officer, at = officer or Officer.requester_of(work), at or work.now
         row.state, row.escalate_at, row.acknowledged_at = "acknowledged", None, at
         self._give_to(officer)
         write_log(work, row.reference, "acknowledge", by=officer.name, at=at)

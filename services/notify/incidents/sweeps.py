@@ -26,7 +26,7 @@ def escalate_incidents(work: Work) -> int:
     return page(work, real) + drills.page_leaders(work, tests)
 
 
-def try_the_alarm(work: Work) -> int:
+def send_test_alarm(work: Work) -> int:
     """Start the weekly test alarms that are due and close acknowledged ones; return the total."""
     due = {utility: weekly.latest(work.now) for utility, weekly in weekly_tests().items()}
     begun = sum(

@@ -80,7 +80,7 @@ def page_for_order(work: Work, event: OrderPlaced) -> None:
     if phone is None:
         raise RecipientUnknown
     kind = in_language(order.kind_title, "nb")
-    said = " ".join(part for part in (event.description, event.on_site) if part)
+    text = " ".join(part for part in (event.description, event.on_site) if part)
     source = f"firm:{order.firm.firm_id}"
     earlier = incidents.count_from(
         work.session, utility.utility, source, work.now - COUNTED_TOGETHER
@@ -90,7 +90,7 @@ def page_for_order(work: Work, event: OrderPlaced) -> None:
         utility=utility.utility,
         reported_at=work.cause.at if work.cause else work.now,
         place=Place(address=event.place[:200]),
-        description=f"Hastebestilling: {kind}. {said}"[:2000],
+        description=f"Hastebestilling: {kind}. {text}"[:2000],
         severity=URGENT_ORDER,
         source=source,
         source_count=earlier + 1,

@@ -89,12 +89,12 @@ def _joined(part: Incident) -> JoinedReport:
 
 def whole_view(session: Session, incident: Incident, *, reader: str, at: datetime) -> IncidentView:
     """Return an incident's full details and log, for a duty officer."""
-    report, asked = _report(incident), incident.asked_phone or ""
+    report, requested = _report(incident), incident.asked_phone or ""
     parts = incidents.parts_of(session, [incident.reference]).get(incident.reference, [])
     places = [_report(each).place for each in (incident, *parts)]
     counts = incident_list.count_unresolved(session, incident.utility)
     colleagues = contacts.duty_officers(session, incident.utility)
-    asked_of = next((each for each in colleagues if asked and each.mobile == asked), None)
+    asked_of = next((each for each in colleagues if requested and each.mobile == requested), None)
     return IncidentView(
         **dict(view(incident, parts, counts.get(incident.source, 0))),
         version=version(incident),
@@ -106,7 +106,7 @@ def whole_view(session: Session, incident: Incident, *, reader: str, at: datetim
         part_of=incident.part_of,
         asked=asked_of.name if asked_of else "",
         asked_id=asked_of.person_id if asked_of else "",
-        asked_phone=asked,
+        asked_phone=requested,
         colleagues=[
             Colleague(person_id=each.person_id, name=each.name, phone=each.mobile or "")
             for each in colleagues

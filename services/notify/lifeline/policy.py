@@ -18,7 +18,7 @@ TAKEOVER = timedelta(seconds=4)
 LONGEST_STANDBY = timedelta(seconds=12)
 STANDBY_STALE = timedelta(seconds=2.5)
 LATE = timedelta(seconds=60)
-KEEP_MARKERS = timedelta(days=8)
+MARKER_RETENTION = timedelta(days=8)
 """Retention of marker files: one day longer than the gateway retains the reports."""
 
 

@@ -64,9 +64,11 @@ class Dialler:
         if not self.use.may_call(phone, first.source_count, at, by_others):
             return None
         faults.point("lifeline-between-decision-and-ring")
-        said = call_opening(page_values(first, ""))
+        content = call_opening(page_values(first, ""))
         with self._span("call", first, tries + 1) as span:
-            answer = self.telephone.ring(phone, first.reference, words=said, more=len(reports) - 1)
+            answer = self.telephone.ring(
+                phone, first.reference, words=content, more=len(reports) - 1
+            )
             span.attempted(type(answer).__name__, failed=not isinstance(answer, Accepted))
         RINGS.labels(type(answer).__name__.lower()).inc()
         if isinstance(answer, Accepted):
@@ -110,11 +112,11 @@ class Dialler:
             values = gathered_values(first, len(gathered), links.incident(first.reference))
             self._send_text(phone, first, sms_of("incidents_gathered", "nb", values))
 
-    def _send_text(self, phone: str, about: EmergencyReport, words: str) -> bool:
+    def _send_text(self, phone: str, about: EmergencyReport, text: str) -> bool:
         """Send an SMS with a few retries. Failure is tolerated, because the call matters most."""
         for attempt in range(1, TRIES_TO_TEXT + 1):
             with self._span("sms", about, attempt) as span:
-                answer = self.telephone.text(phone, words, urgent=True)
+                answer = self.telephone.text(phone, text, urgent=True)
                 span.attempted(type(answer).__name__, failed=not isinstance(answer, Accepted))
             TEXTS.labels(type(answer).__name__.lower()).inc()
             if isinstance(answer, Accepted):

@@ -16,7 +16,7 @@ from services.notify.contract.types.emergencies import EmergencyReport
 from services.notify.contract.types.on_call import VOUCHED
 from services.notify.delivery.rules.call_limits import call_order
 from services.notify.lifeline.metrics import PENDING, STANDBY
-from services.notify.lifeline.policy import KEEP_MARKERS, is_due, is_late
+from services.notify.lifeline.policy import MARKER_RETENTION, is_due, is_late
 from services.notify.lifeline.replicas import Replicas
 from services.notify.lifeline.ringing import Dialler
 from services.notify.lifeline.spool import Spool
@@ -26,7 +26,7 @@ LOOK_EVERY_SECONDS = 0.2
 PAUSE_FACTOR = 4
 """The pause after a scan as a multiple of its duration, since a full folder takes longer."""
 MAX_PAUSE_SECONDS = 1.0
-RING_AT_ONCE = 8
+CONCURRENT_CALLS = 8
 MAX_REPORTS_PER_CALL = 5000
 STALE_SECONDS = 5.0
 HEARTBEAT_SECONDS = 5.0
@@ -54,7 +54,7 @@ class Watch:
         self._spool = spool
         self._ringer = ringer
         self._tries: dict[str, _Tries] = {}
-        self._pool = ThreadPoolExecutor(RING_AT_ONCE, thread_name_prefix="ring")
+        self._pool = ThreadPoolExecutor(CONCURRENT_CALLS, thread_name_prefix="ring")
         self._looked_at = clock.monotonic()
         self._tidied_at = float("-inf")
 
@@ -95,7 +95,7 @@ class Watch:
             self._touch_heartbeat()
         if self._looked_at - self._tidied_at > TIDY_EVERY_SECONDS:
             self._tidied_at = self._looked_at
-            self._spool.delete_orphaned_markers(now - KEEP_MARKERS)
+            self._spool.delete_orphaned_markers(now - MARKER_RETENTION)
 
     def _touch_heartbeat(self) -> None:
         if self._looked_at - self._vouched_at > HEARTBEAT_SECONDS:
@@ -118,11 +118,11 @@ class Watch:
 
     def _start(self, reports: Sequence[EmergencyReport]) -> None:
         tries = [self._tries[each.reference] for each in reports]
-        ongoing = self._pool.submit(self._ring, reports, tries)
+        ongoing = self._pool.submit(self._place_call, reports, tries)
         for each in tries:
             each.ongoing = ongoing
 
-    def _ring(self, reports: Sequence[EmergencyReport], tries: Sequence[_Tries]) -> None:
+    def _place_call(self, reports: Sequence[EmergencyReport], tries: Sequence[_Tries]) -> None:
         was_called: bool | None = False
         try:
             was_called = self._ringer.ring(reports, max(each.count for each in tries))

@@ -9,8 +9,8 @@ _PERSONAL_DATA = re.compile(r"@|\d[\d\s.-]{5,}")
 """Personal data in a search: an e-mail address, or a phone, case or identity number."""
 
 
-def normalise_question(words: str) -> str:
+def normalise_question(text: str) -> str:
     """Return the normalised search, or an empty string if it has personal data or no letters."""
-    asked = " ".join(words.lower().split()).strip(" ?!.,")[:LONGEST_QUESTION]
-    says_something = any(sign.isalpha() for sign in asked)
-    return asked if says_something and not _PERSONAL_DATA.search(asked) else ""
+    requested = " ".join(text.lower().split()).strip(" ?!.,")[:LONGEST_QUESTION]
+    has_content = any(sign.isalpha() for sign in requested)
+    return requested if has_content and not _PERSONAL_DATA.search(requested) else ""

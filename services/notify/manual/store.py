@@ -53,11 +53,11 @@ def lock_public_since(session: Session, utility: str, slug: str) -> datetime:
 
 
 def note_question(
-    session: Session, utility: str, portal: ManualPortal, words: str, at: datetime
+    session: Session, utility: str, portal: ManualPortal, text: str, at: datetime
 ) -> None:
     """Increment a search's count, and delete expired searches and the oldest beyond the cap."""
     own = ManualQuestion.utility == utility
-    first = {"utility": utility, "portal": portal, "words": words, "times": 1, "asked_at": at}
+    first = {"utility": utility, "portal": portal, "words": text, "times": 1, "asked_at": at}
     session.execute(
         insert(ManualQuestion)
         .values(first)
@@ -85,11 +85,11 @@ def questions(session: Session, utility: str) -> Sequence[ManualQuestion]:
     ).all()
 
 
-def settle_question(session: Session, utility: str, portal: ManualPortal, words: str) -> None:
+def settle_question(session: Session, utility: str, portal: ManualPortal, text: str) -> None:
     """Delete a search from the list, if it is there."""
-    asked = (
+    requested = (
         ManualQuestion.utility == utility,
         ManualQuestion.portal == portal,
-        ManualQuestion.words == words,
+        ManualQuestion.words == text,
     )
-    session.execute(delete(ManualQuestion).where(*asked))
+    session.execute(delete(ManualQuestion).where(*requested))

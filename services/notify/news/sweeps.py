@@ -21,6 +21,6 @@ def mail_news(work: Work) -> int:
     return mail.send_some(work, article)
 
 
-def forget_unconfirmed_readers(work: Work) -> int:
+def purge_unconfirmed_readers(work: Work) -> int:
     """Delete expired unconfirmed subscriptions; return the number deleted."""
     return subscribers.delete_unconfirmed(work.session, work.now - CONFIRMED_WITHIN)

@@ -30,7 +30,7 @@ def handlers(work: Work, event: CaseEvent) -> Sequence[Recipient]:
     )
 
 
-def _asking_firm(work: Work, event: TakeoverSettled) -> Sequence[Recipient]:
+def _requesting_firm(work: Work, event: TakeoverSettled) -> Sequence[Recipient]:
     return enqueue.contact_and_firm(work, event.asked_by.person_id, event.taken_by.firm_id)
 
 
@@ -100,7 +100,7 @@ REQUEST_NOTIFICATIONS = (
     Notification(
         TakeoverSettled,
         "takeover_ended",
-        _asking_firm,
+        _requesting_firm,
         _takeover_end,
         when=lambda event: event.settled in {"refused", "expired"},
     ),

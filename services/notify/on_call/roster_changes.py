@@ -51,16 +51,16 @@ def _notify(work: Work, key: str, line: Line, change: Handover, *, to: str | Non
     names = roster.names(work.session, [change.taker] if change.taker else [])
 
     def values(language: Language) -> dict[str, str]:
-        said = {
+        fields = {
             "line": word(f"duty_line.{line}", language),
             "starts": show_datetime(change.starts_at, language),
             "ends": show_datetime(change.ends_at, language),
             "link": links.operator(PAGE),
         }
         if key == "shift_given":
-            return {**said, "by": work.actor.name}
+            return {**fields, "by": work.actor.name}
         nobody = word("duty_line.nobody", language)
-        return {**said, "name": names.get(change.taker or "", nobody)}
+        return {**fields, "name": names.get(change.taker or "", nobody)}
 
     about = f"{work.trace}:{change.starts_at.isoformat()}"
     queue_message(work, key, contacts.find(work.session, person=to), values, about=about)

@@ -7,7 +7,7 @@ from services.notify.on_call import phone_schedule
 from services.notify.on_call.store import phones
 
 
-def tell_coming_shifts(work: Work) -> int:
+def announce_coming_shifts(work: Work) -> int:
     """Republish on-call schedules that are about to end; return the number of utilities."""
     utilities = phones.running_out(work.session, work.now + phone_schedule.REPUBLISH_MARGIN)
     for utility in utilities:

@@ -59,14 +59,14 @@ def list_known(session: Session, utility: str, mended_after: datetime) -> Sequen
     return session.scalars(published.order_by(Issue.published_at.desc())).all()
 
 
-def delete_closed(session: Session, before: datetime, most: int) -> Sequence[tuple[str, str]]:
+def delete_closed(session: Session, before: datetime, limit: int) -> Sequence[tuple[str, str]]:
     """Delete reports closed before `before`, with their duplicates; return (reference, utility)
     pairs.
     """
     old = select(Issue.reference).where(
         ~_IS_OPEN, Issue.changed_at < before, Issue.part_of.is_(None)
     )
-    references = session.scalars(old.limit(most).with_for_update(skip_locked=True)).all()
+    references = session.scalars(old.limit(limit).with_for_update(skip_locked=True)).all()
     theirs = or_(Issue.reference.in_(references), Issue.part_of.in_(references))
     gone = session.execute(delete(Issue).where(theirs).returning(Issue.reference, Issue.utility))
     return [(reference, utility) for reference, utility in gone]

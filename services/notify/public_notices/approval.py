@@ -42,7 +42,7 @@ def releasers(session: Session, notice: PublicNotice) -> list[Colleague]:
     ]
 
 
-def ask(work: Work, draft: PublicNotice) -> None:
+def request_release(work: Work, draft: PublicNotice) -> None:
     """Ask the staff who may release a draft notice to do so, by SMS and e-mail.
 
     Repeated after each edit, as the author may change.
@@ -58,7 +58,7 @@ def ask(work: Work, draft: PublicNotice) -> None:
     )
 
 
-def ring(work: Work, draft: PublicNotice) -> bool:
+def call_next_approver(work: Work, draft: PublicNotice) -> bool:
     """If a reminder is due, queue a call and SMS to the next person who may release the draft.
 
     Returns whether a reminder was queued.

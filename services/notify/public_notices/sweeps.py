@@ -8,14 +8,14 @@ from services.chassis.db.work import Work
 from services.notify.public_notices import alerts, approval, store, subscribers
 from services.notify.public_notices.rules import RULES
 
-UNCONFIRMED_KEPT = timedelta(days=1)
+UNCONFIRMED_RETENTION = timedelta(days=1)
 
 
-def ring_for_notices(work: Work) -> int:
+def call_about_notices(work: Work) -> int:
     """For each draft notice that awaits a second person's approval, call the next approver."""
     kinds = [kind for kind, rule in RULES.items() if rule.two_persons]
     waiting = store.unreleased(work.session, kinds, work.now - approval.CALL_AFTER)
-    return sum(approval.ring(work, draft) for draft in waiting)
+    return sum(approval.call_next_approver(work, draft) for draft in waiting)
 
 
 def alert_subscribers(work: Work) -> int:
@@ -30,4 +30,4 @@ def alert_subscribers(work: Work) -> int:
 
 def purge_unconfirmed_subscriptions(work: Work) -> int:
     """Delete the subscriptions that were never confirmed; return the number deleted."""
-    return subscribers.delete_unconfirmed(work.session, work.now - UNCONFIRMED_KEPT)
+    return subscribers.delete_unconfirmed(work.session, work.now - UNCONFIRMED_RETENTION)

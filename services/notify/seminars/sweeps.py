@@ -9,7 +9,7 @@ from services.chassis.db.work import Work
 from services.notify.seminars.mail import invite, notify_slot
 from services.notify.seminars.store import invitations, seminars
 
-GUESTS_KEPT = timedelta(days=90)
+GUEST_RETENTION = timedelta(days=90)
 """Retention of attendees' names and special needs after a seminar."""
 ANSWERS_ARE_DUE = timedelta(days=3)
 """How long before the sign-up deadline invited firms are reminded."""
@@ -49,6 +49,6 @@ def remind_invited_firms(work: Work) -> int:
     return reminded
 
 
-def forget_seminar_guests(work: Work) -> int:
+def purge_seminar_guests(work: Work) -> int:
     """Erase attendee details past their retention; return the number of sign-ups changed."""
-    return seminars.erase_attendee_details(work.session, (work.now - GUESTS_KEPT).date())
+    return seminars.erase_attendee_details(work.session, (work.now - GUEST_RETENTION).date())

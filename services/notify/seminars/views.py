@@ -61,7 +61,7 @@ def view(
     """Return a seminar's full view, with a firm's own sign-ups or the editor-only fields."""
     reader = work.actor
     is_its_editor = is_editor(reader, seminar.utility)
-    said = remarks.stored_remarks(work.session, seminar.seminar_id)
+    content = remarks.stored_remarks(work.session, seminar.seminar_id)
     return SeminarView(
         **dict(row(seminar, slots, work.now)),
         revision=seminar.revision,
@@ -77,22 +77,22 @@ def view(
         files=files_of(work.session, seminar.utility, page_of(seminar), to_editor=is_its_editor),
         answers=[
             AnsweredQuestion(question=each.text, answer=each.answer)
-            for each in said
+            for each in content
             if each.is_public
         ],
         feedback=next(
             (
                 OwnFeedback(useful=each.useful, text=each.text)
-                for each in reversed(said)
+                for each in reversed(content)
                 if each.useful and reader.user_id and each.person_id == reader.user_id
             ),
             None,
         ),
-        desk=_desk(work, seminar, slots, sign_ups) if is_its_editor else None,
+        desk=_editor_view(work, seminar, slots, sign_ups) if is_its_editor else None,
     )
 
 
-def _desk(
+def _editor_view(
     work: Work,
     seminar: Seminar,
     slots: Sequence[SeminarSlot],

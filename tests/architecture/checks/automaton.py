@@ -100,12 +100,12 @@ class Automaton:
         last = sum((part.last for part in parts), Counter[int]())
         return Part(sum(part.empty for part in parts), first, last)
 
-    def _repeat(self, least: int, most: int, make: Callable[[], Part]) -> Part:
+    def _repeat(self, least: int, limit: int, make: Callable[[], Part]) -> Part:
         needed = reduce(self._join, (make() for _ in range(min(least, FEW))), Part())
-        if most > FEW:
-            return self._join(needed, self._star(make)) if most > least else needed
+        if limit > FEW:
+            return self._join(needed, self._star(make)) if limit > least else needed
         rest = Part()
-        for _ in range(most - least):
+        for _ in range(limit - least):
             rest = self._either(Part(), self._join(make(), rest))
         return self._join(needed, rest)
 

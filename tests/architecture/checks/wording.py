@@ -23,12 +23,16 @@ def literals(sources: Iterable[Source]) -> frozenset[str]:
     return frozenset(found)
 
 
-def unused(keys: Iterable[str], asked: Collection[str], dynamic: Mapping[str, str]) -> list[str]:
+def unused(
+    keys: Iterable[str], requested: Collection[str], dynamic: Mapping[str, str]
+) -> list[str]:
     """Report keys that are neither used literally nor covered by a dynamic prefix."""
     return sorted(
         f"{key}: no code asks for it"
         for key in keys
-        if _asked_as(key) not in asked and key not in asked and not key.startswith(tuple(dynamic))
+        if _requested_as(key) not in requested
+        and key not in requested
+        and not key.startswith(tuple(dynamic))
     )
 
 
@@ -51,7 +55,7 @@ def missing(wanted: Iterable[str], has: Mapping[Any, Collection[str]]) -> list[s
     )
 
 
-def _asked_as(key: str) -> str:
+def _requested_as(key: str) -> str:
     """Strip the plural suffix: code refers to `cases.one` and `cases.other` as `cases`."""
     for plural in _PLURALS:
         key = key.removesuffix(plural)

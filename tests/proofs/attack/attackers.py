@@ -33,36 +33,36 @@ def _json(body: object) -> bytes:
 
 async def _flood_pages(http: PlainHttp) -> Answered:
     """Request the full front page."""
-    return await http.ask("GET", "/")
+    return await http.request("GET", "/")
 
 
 async def _search_firms(http: PlainHttp) -> Answered:
     """Search the firm register with a random prefix."""
-    return await http.ask("GET", f"/api/v1/firms?q=r{seeded.word(3)}")
+    return await http.request("GET", f"/api/v1/firms?q=r{seeded.word(3)}")
 
 
 async def _guess_passwords(http: PlainHttp) -> Answered:
     """Try a wrong password for a known or a guessed account."""
     local_part = seeded.generator().choice(("montor", f"post{seeded.word(4)}"))
     body = {"email": f"{local_part}@rorlegger.example", "password": f"wrong-{seeded.word(12)}"}
-    return await http.ask("POST", "/api/v1/sessions", _json(body))
+    return await http.request("POST", "/api/v1/sessions", _json(body))
 
 
 async def _guess_sessions(http: PlainHttp) -> Answered:
     """Send a random session token."""
-    return await http.ask("GET", "/api/v1/me", Authorization=f"Bearer {seeded.identifier()}")
+    return await http.request("GET", "/api/v1/me", Authorization=f"Bearer {seeded.identifier()}")
 
 
 async def _send_heavy_body(http: PlainHttp) -> Answered:
     """Send a body with 5,000 unknown fields."""
     fields = dict.fromkeys([f"a{number}" for number in range(5000)], 1)
-    return await http.ask("POST", "/api/v1/emergencies", _json(fields))
+    return await http.request("POST", "/api/v1/emergencies", _json(fields))
 
 
 async def _report_falsely(http: PlainHttp) -> Answered:
     """Submit a false emergency report."""
     body = emergency(f"falsk {seeded.word(6)}")
-    return await http.ask(
+    return await http.request(
         "POST", "/api/v1/emergencies", _json(body), Idempotency_Key=seeded.identifier()
     )
 
@@ -146,7 +146,7 @@ def _hostile_uploads(seed: int) -> Way:
         upload = json.loads(begun.body)
         for part in upload["parts"]:
             start = (part["number"] - 1) * upload["part_size"]
-            await http.ask("PUT", part["url"], content[start : start + part["size"]])
+            await http.request("PUT", part["url"], content[start : start + part["size"]])
         return await _post(http, f"/api/v1/uploads/{upload['upload_id']}/complete", {})
 
     return hostile_file
@@ -174,4 +174,4 @@ def _from_address(number: int) -> dict[str, str]:
 
 
 async def _post(http: PlainHttp, path: str, body: object, key: str = "") -> Answered:
-    return await http.ask("POST", path, _json(body), Idempotency_Key=key or seeded.identifier())
+    return await http.request("POST", path, _json(body), Idempotency_Key=key or seeded.identifier())

@@ -28,7 +28,7 @@ LONGEST_WAIT = 60.0
 class Bystanders:
     """A firm that submits cases, a caseworker who reads them, and a genuine emergency reporter."""
 
-    bed: Description
+    testbed: Description
     firm: Person
     worker: Person
     milliseconds: dict[str, list[float]] = field(default_factory=dict)
@@ -64,23 +64,23 @@ class Bystanders:
         await http.close()
 
     async def _report(self, stop: asyncio.Event) -> None:
-        phones, number = Phones(self.bed.sandbox_url), 0
+        phones, number = Phones(self.testbed.sandbox_url), 0
         while not stop.is_set():
             number += 1
             marker = f"ekte-{seeded.word()}"
             http = PlainHttp(
-                self.bed.port,
+                self.testbed.port,
                 {"Host": self.firm.headers["Host"], "X-Forwarded-For": f"203.0.113.{100 + number}"},
             )
             started = time.perf_counter()
             body = json.dumps(emergency(marker)).encode()
-            answer = await http.ask(
+            answer = await http.request(
                 "POST", "/api/v1/emergencies", body, Idempotency_Key=seeded.identifier()
             )
             await http.close()
             if answer.status != 201:
                 self.refused.append(f"emergency {answer.status}")
-            while not await asyncio.to_thread(_has_heard, phones, marker):
+            while not await asyncio.to_thread(_has_received, phones, marker):
                 if time.perf_counter() - started > LONGEST_WAIT:
                     break
                 await asyncio.sleep(0.1)
@@ -88,7 +88,7 @@ class Bystanders:
             await _pause(stop, REPORT_EVERY_SECONDS)
 
     def _connection(self, person: Person, address: str) -> PlainHttp:
-        return PlainHttp(self.bed.port, {**person.headers, "X-Forwarded-For": address})
+        return PlainHttp(self.testbed.port, {**person.headers, "X-Forwarded-For": address})
 
     async def _timed(
         self, http: PlainHttp, method: str, path: str, body: object = None
@@ -96,10 +96,10 @@ class Bystanders:
         """Send a request and record its latency, including retries while the server is busy."""
         started, key = time.perf_counter(), seeded.identifier()
         sent = b"" if body is None else json.dumps(body).encode()
-        answer = await http.ask(method, f"/api/v1{path}", sent, Idempotency_Key=key)
+        answer = await http.request(method, f"/api/v1{path}", sent, Idempotency_Key=key)
         while answer.status in BUSY and time.perf_counter() - started < LONGEST_WAIT:
             await asyncio.sleep(PAUSE_SECONDS)
-            answer = await http.ask(method, f"/api/v1{path}", sent, Idempotency_Key=key)
+            answer = await http.request(method, f"/api/v1{path}", sent, Idempotency_Key=key)
         what = path.rpartition("/")[2] if "actions" in path or "form" in path else method
         self.milliseconds.setdefault(what, []).append((time.perf_counter() - started) * 1000)
         if answer.status >= 400:
@@ -108,7 +108,7 @@ class Bystanders:
         return dict(json.loads(answer.body))
 
 
-def _has_heard(phones: Phones, marker: str) -> bool:
+def _has_received(phones: Phones, marker: str) -> bool:
     return any(marker in str(message["body"]) for message in phones.messages(ON_CALL))
 
 

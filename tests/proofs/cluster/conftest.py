@@ -14,7 +14,7 @@ from tests.proofs.test_submissions import Ledgers
 
 
 @pytest.fixture(scope="module")
-def bed() -> Iterator[Description]:
+def testbed() -> Iterator[Description]:
     """Start a cluster, or use the running one that TESTBED names."""
     if VARIABLE in os.environ:
         yield Description.read()
@@ -25,7 +25,7 @@ def bed() -> Iterator[Description]:
 
 
 @pytest.fixture
-def ledgers(bed: Description) -> Iterator[Ledgers]:
-    made = Ledgers(bed)
+def ledgers(testbed: Description) -> Iterator[Ledgers]:
+    made = Ledgers(testbed)
     yield made
     made.close()

@@ -14,7 +14,7 @@ from deploy.local.description import Description
 from services.chassis import clock
 from services.notify.delivery.rules.call_limits import MAX_CALLS, RATE_WINDOW
 from tests.journeys.phones import NO_CERTIFICATES, Phones
-from tests.proofs.test_emergencies import ON_CALL, heard, report
+from tests.proofs.test_emergencies import ON_CALL, arrival_times, report
 from tests.support.waiting import until
 
 SECONDS_APART = RATE_WINDOW.total_seconds() / (MAX_CALLS * len(ON_CALL)) + 0.5
@@ -24,10 +24,10 @@ SECONDS_APART = RATE_WINDOW.total_seconds() / (MAX_CALLS * len(ON_CALL)) + 0.5
 class Duty:
     """Reporters, and the people on call, who press 1 in every call."""
 
-    def __init__(self, bed: Description) -> None:
+    def __init__(self, testbed: Description) -> None:
         self.reports: dict[str, tuple[datetime, Future[datetime]]] = {}
         """When each report was first sent and when it was accepted, by its marker."""
-        self._bed = bed
+        self._bed = testbed
         self._next_at = clock.monotonic()
         self._pool = ThreadPoolExecutor(8)
 
@@ -69,13 +69,13 @@ class Duty:
             address, body = f"{self._bed.sandbox_url}/api/press", {"call": call, "digit": "1"}
             httpx.post(address, json=body, timeout=20, verify=NO_CERTIFICATES)
 
-    def seconds_to_ring(self) -> dict[str, float]:
+    def seconds_to_call(self) -> dict[str, float]:
         """Wait until a call has named every report; return the time from its first attempt."""
         for _, sending in self.reports.values():
             sending.result()
         with suppress(AssertionError):
-            until(lambda: self.reports.keys() <= heard(self._bed, "call").keys(), within=90)
-        calls = heard(self._bed, "call")
+            until(lambda: self.reports.keys() <= arrival_times(self._bed, "call").keys(), within=90)
+        calls = arrival_times(self._bed, "call")
         assert not self.reports.keys() - calls.keys(), "these reports never rang"
         return {
             marker: (min(calls[marker]) - sent).total_seconds()

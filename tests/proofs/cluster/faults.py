@@ -28,21 +28,21 @@ class Fault:
         """How long the fault lasts at least. A partition outlasts the timeouts that detect it."""
         return 25.0 if self.action == "cut" else 3.0
 
-    def process(self, bed: Description) -> str:
+    def process(self, testbed: Description) -> str:
         """Return the name of the process that has the target's role at present."""
         if self.target in ("primary", "standby"):
-            leader = until(lambda: primary(DataFolder(Path(bed.data_dir))), what="a primary")
+            leader = until(lambda: primary(DataFolder(Path(testbed.data_dir))), what="a primary")
             return next(
                 name for name in DATABASES if (name == leader) == (self.target == "primary")
             )
         if self.target.endswith("-relay"):
-            return str(until(lambda: _active(bed, self.target), what="an active relay"))
+            return str(until(lambda: _active(testbed, self.target), what="an active relay"))
         return self.target
 
 
-def _active(bed: Description, relay: str) -> str | None:
+def _active(testbed: Description, relay: str) -> str | None:
     for name in (f"{relay}-{number}" for number in REPLICAS):
-        address = f"http://127.0.0.1:{bed.metrics_ports[name]}/metrics"
+        address = f"http://127.0.0.1:{testbed.metrics_ports[name]}/metrics"
         if "relay_active 1.0" in httpx.get(address, verify=NO_CERTIFICATES).text:
             return name
     return None

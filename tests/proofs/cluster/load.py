@@ -40,14 +40,14 @@ class Exchange:
 class Load:
     """The firm's clients. With `retries`, a request is repeated with its idempotency key."""
 
-    def __init__(self, bed: Description, *, retries: bool) -> None:
+    def __init__(self, testbed: Description, *, retries: bool) -> None:
         self.exchanges: list[Exchange] = []
         self.confirmed: dict[str, str] = {}
         """The number of each case whose submission was confirmed, by case id."""
-        self._bed, self._retries = bed, retries
+        self._bed, self._retries = testbed, retries
         kind = next(kind for kind in map(CaseType, read_types()) if kind.definition.code == TYPE)
         self._values, self._pdf = complete(kind), pdf_fdv_separator()
-        with Visitor(bed, compares=False) as admin:
+        with Visitor(testbed, compares=False) as admin:
             admin.log_in_anew(*FIRM_ADMIN)
             self._cookies = dict(admin.cookies)
 
@@ -82,12 +82,12 @@ class Load:
 
     def submit(self, firm: Visitor) -> str:
         """Create, fill in, submit and read a case; return its id."""
-        case = self.ask(firm, "POST", "/cases", json={"type": TYPE})
+        case = self.request(firm, "POST", "/cases", json={"type": TYPE})
         path, form = f"/cases/{case['case_id']}", {"version": case["version"]}
-        self.ask(firm, "PATCH", f"{path}/form", json={**form, "values": self._values})
-        sent = self.ask(firm, "POST", f"{path}/actions/submit", json={})
+        self.request(firm, "PATCH", f"{path}/form", json={**form, "values": self._values})
+        sent = self.request(firm, "POST", f"{path}/actions/submit", json={})
         self.confirmed[case["case_id"]] = sent["number"]
-        assert self.ask(firm, "GET", path)["number"] == sent["number"]
+        assert self.request(firm, "GET", path)["number"] == sent["number"]
         return str(case["case_id"])
 
     def upload(self, firm: Visitor, case_id: str) -> None:
@@ -97,26 +97,28 @@ class Load:
 
         def begun() -> Any:
             # documents answers 404 until it has consumed the case's first event.
-            return self.ask(firm, "POST", f"/cases/{case_id}/uploads", json=body, pending=404)
+            return self.request(firm, "POST", f"/cases/{case_id}/uploads", json=body, pending=404)
 
         upload = until(begun, within=GIVE_UP_SECONDS, what="an upload")
         [part] = upload["parts"]
-        self.ask(firm, "PUT", part["url"], content=content)
-        stored = self.ask(firm, "POST", f"/uploads/{upload['upload_id']}/complete", json={})
+        self.request(firm, "PUT", part["url"], content=content)
+        stored = self.request(firm, "POST", f"/uploads/{upload['upload_id']}/complete", json={})
         path = f"/documents/{stored['document_id']}"
         until(
-            lambda: self.ask(firm, "GET", path)["state"] == "accepted",
+            lambda: self.request(firm, "GET", path)["state"] == "accepted",
             within=GIVE_UP_SECONDS,
             what="the file's inspection",
         )
 
-    def ask(self, firm: Visitor, method: str, path: str, pending: int = 0, **options: Any) -> Any:
+    def request(
+        self, firm: Visitor, method: str, path: str, pending: int = 0, **options: Any
+    ) -> Any:
         """Return the JSON answer, or None for the status `pending`. Any other refusal fails."""
         exchange, key = Exchange(clock.monotonic()), seeded.identifier()
         self.exchanges.append(exchange)
         while True:
             try:
-                answer = firm.ask(method, path, headers={"Idempotency-Key": key}, **options)
+                answer = firm.request(method, path, headers={"Idempotency-Key": key}, **options)
             except httpx.TransportError as problem:
                 exchange.failures.append(type(problem).__name__)
             else:

@@ -20,7 +20,7 @@ from tests.bench.report import quantile
 from tests.proofs.cluster.duty import Duty
 from tests.proofs.cluster.faults import Fault, chosen
 from tests.proofs.cluster.load import GIVE_UP_SECONDS, Load
-from tests.proofs.test_emergencies import say
+from tests.proofs.test_emergencies import print_measurement
 from tests.proofs.test_submissions import STORED, TYPE, Ledgers, assert_each_once
 from tests.support.waiting import until
 
@@ -71,14 +71,14 @@ def whole_job(load: Load, ledgers: Ledgers) -> float:
     return clock.monotonic()
 
 
-def suffer(fault: Fault, bed: Description, load: Load, duty: Duty, ledgers: Ledgers) -> Outcome:
+def suffer(fault: Fault, testbed: Description, load: Load, duty: Duty, ledgers: Ledgers) -> Outcome:
     """Apply a fault together with an emergency report, measure the recovery, and undo the fault."""
     duty.wait_for_turn()
-    name, began = fault.process(bed), clock.monotonic()
+    name, began = fault.process(testbed), clock.monotonic()
     if fault.action == "kill":
-        bed.control.kill(name, restart=False)
+        testbed.control.kill(name, restart=False)
     else:
-        bed.control.cut(name)
+        testbed.control.cut(name)
     try:
         with ThreadPoolExecutor(1) as pool:
             job = pool.submit(whole_job, load, ledgers)
@@ -88,33 +88,33 @@ def suffer(fault: Fault, bed: Description, load: Load, duty: Duty, ledgers: Ledg
         requests, failed = load.disruption(since=began)
     finally:
         restored = clock.monotonic()
-        (bed.control.start if fault.action == "kill" else bed.control.heal)(name)
-    bed.control.wait_ready(name, within=GIVE_UP_SECONDS)
+        (testbed.control.start if fault.action == "kill" else testbed.control.heal)(name)
+    testbed.control.wait_ready(name, within=GIVE_UP_SECONDS)
     rejoin, _ = load.disruption(since=restored)
     label = name if name.startswith(fault.target) else f"{name} ({fault.target})"
     return Outcome(f"{fault.action} {label}", requests, failed, job.result() - began, rejoin)
 
 
 def test_service_returns_and_nothing_is_lost_when_any_node_fails(
-    bed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
+    testbed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
 ) -> None:
     earlier = dict(ledgers.rows("cases", STORED, type=TYPE))
-    load, duty, outcomes = Load(bed, retries=True), Duty(bed), []
+    load, duty, outcomes = Load(testbed, retries=True), Duty(testbed), []
     whole_job(load, ledgers)  # the first inspection loads its libraries
     began = clock.monotonic()
     with duty.answering():
         with load.running(SECONDS_BETWEEN_CASES, at_least=SUBMISSIONS):
             for fault in chosen(os.environ.get("FAULTS", "all")):
-                outcomes.append(suffer(fault, bed, load, duty, ledgers))
-                say(capsys, str(outcomes[-1]))
+                outcomes.append(suffer(fault, testbed, load, duty, ledgers))
+                print_measurement(capsys, str(outcomes[-1]))
             while len(duty.reports) < EMERGENCIES:
                 duty.wait_for_turn()
                 duty.report_if_due()
         seconds = clock.monotonic() - began
-        rang = list(duty.seconds_to_ring().values())
+        rang = list(duty.seconds_to_call().values())
 
     repeated_mails = assert_each_once(ledgers, load.confirmed, earlier)
-    say(
+    print_measurement(
         capsys,
         f"{len(load.confirmed)} cases and {len(outcomes)} faults in {seconds:.0f} s: 0 lost, "
         f"0 doubled, {repeated_mails} mails sent again since their answer was lost; {len(rang)} "

@@ -11,7 +11,7 @@ from deploy.local.cluster.layout import REPLICAS, REPLICATED, replica_name
 from deploy.local.description import Description
 from services.chassis import clock
 from tests.proofs.cluster.load import Load
-from tests.proofs.test_emergencies import say
+from tests.proofs.test_emergencies import print_measurement
 from tests.proofs.test_submissions import STORED, TYPE, Ledgers, assert_each_once
 
 pytestmark = [pytest.mark.timeout(1200), pytest.mark.proof]
@@ -19,23 +19,23 @@ SECONDS_BETWEEN_CASES = 0.2
 
 
 def test_rolling_restart_fails_no_request(
-    bed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
+    testbed: Description, ledgers: Ledgers, capsys: pytest.CaptureFixture[str]
 ) -> None:
     earlier = dict(ledgers.rows("cases", STORED, type=TYPE))
-    load, stops = Load(bed, retries=False), []
+    load, stops = Load(testbed, retries=False), []
     with load.running(SECONDS_BETWEEN_CASES), load.client() as firm:
         for name in (replica_name(each, number) for each in REPLICATED for number in REPLICAS):
             began = clock.monotonic()
-            bed.control.stop(name)
+            testbed.control.stop(name)
             stops.append(clock.monotonic() - began)
             load.upload(firm, load.submit(firm))
-            bed.control.start(name)
-            bed.control.wait_ready(name, within=90)
+            testbed.control.start(name)
+            testbed.control.wait_ready(name, within=90)
 
     assert [each.failures for each in load.exchanges if each.failures] == []
     assert assert_each_once(ledgers, load.confirmed, earlier) == 0
     slowest = max(each.ended - each.began for each in load.exchanges if each.ended)
-    say(
+    print_measurement(
         capsys,
         f"{len(stops)} restarts during {len(load.exchanges)} requests and {len(load.confirmed)} "
         f"cases: 0 failed; slowest request {slowest:.1f} s, slowest stop {max(stops):.1f} s",

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from services.chassis.messages import Actor
 from services.identity.contract.events.people import PersonChanged
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import BERGEN
 
 
-def hire(desk: Desk, name: str, role: str = "caseworker", utility: str = BERGEN) -> Actor:
+def hire(driver: Driver, name: str, role: str = "caseworker", utility: str = BERGEN) -> Actor:
     """Register a staff member and return their actor."""
     person_id = f"{name}-{role}"
-    desk.hear(
+    driver.consume(
         PersonChanged(
             person_id=person_id,
             revision=1,

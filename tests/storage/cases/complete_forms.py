@@ -1,4 +1,4 @@
-"""A complete form for each case type. Attachments are file names, which `Desk` uploads."""
+"""A complete form for each case type. Attachments are file names, which `Driver` uploads."""
 
 from __future__ import annotations
 

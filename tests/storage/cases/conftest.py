@@ -16,7 +16,7 @@ from services.cases.store import case_types
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.ordering import MONDAY
 from tests.storage.cases.people import ADMINISTRATOR
 
@@ -52,21 +52,21 @@ def publish_shipped_types(work: Work) -> None:
 
 
 @pytest.fixture
-def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
+def driver(database: str, monkeypatch: pytest.MonkeyPatch) -> Driver:
     """A test client for a utility with no cases."""
     # Copy the cache, because tests publish their own versions.
     monkeypatch.setattr(case_types, "_compiled", {**compiled_types()})
     case_types.clear_newest_cache()
     with begin(Actor.system("cases")) as work:
         publish_shipped_types(work)
-    return Desk(monkeypatch)
+    return Driver(monkeypatch)
 
 
 @pytest.fixture
-def approved(desk: Desk) -> CaseView:
+def approved(driver: Driver) -> CaseView:
     """An approved case in a named zone, on a Monday morning."""
-    desk.at(MONDAY)
+    driver.at(MONDAY)
     everywhere = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
     zone = SetZone(code="sentrum", name="Sentrum", email="sentrum@vann.example", ranges=everywhere)
-    desk.ask(zone, ADMINISTRATOR)
-    return desk.decided(outcome="approved")
+    driver.request(zone, ADMINISTRATOR)
+    return driver.decided(outcome="approved")

@@ -18,7 +18,7 @@ from services.identity.contract.events.firms import FirmApproved, FirmChanged
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.sessions import SessionEnded
 from services.identity.contract.types.firms import FirmEmails
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import BERGEN, CASEWORKER, SYSTEM
 
 EMAILS = FirmEmails(post="post@muffe.example")
@@ -54,9 +54,9 @@ def told_of(case: CaseView) -> list[Event]:
     ]
 
 
-def outcome(desk: Desk, case: CaseView) -> dict[str, Any]:
+def outcome(driver: Driver, case: CaseView) -> dict[str, Any]:
     """Return the state that results from the events."""
-    seen = desk.look(case, CASEWORKER)
+    seen = driver.look(case, CASEWORKER)
     with begin(SYSTEM) as work:
         firms = work.session.scalars(
             select(KnownFirm).where(KnownFirm.firm_id == case.case_id)
@@ -78,17 +78,17 @@ def outcome(desk: Desk, case: CaseView) -> dict[str, Any]:
 )
 @given(order=st.permutations(range(8)), times=st.lists(st.integers(1, 5), min_size=8, max_size=8))
 def test_any_order_and_repetition_ends_the_same(
-    desk: Desk, order: list[int], times: list[int]
+    driver: Driver, order: list[int], times: list[int]
 ) -> None:
-    once = desk.assigned()
+    once = driver.assigned()
     for event in told_of(once):
-        desk.hear(event)
-    mixed = desk.assigned()
+        driver.consume(event)
+    mixed = driver.assigned()
     events = told_of(mixed)
     for place in order:
         for _ in range(times[place]):
-            desk.hear(events[place])
+            driver.consume(events[place])
 
-    assert outcome(desk, mixed) == outcome(desk, once)
-    assert outcome(desk, once)["asked"] == [["replace_document"]]
-    assert outcome(desk, once)["status"] == "information_requested"
+    assert outcome(driver, mixed) == outcome(driver, once)
+    assert outcome(driver, once)["asked"] == [["replace_document"]]
+    assert outcome(driver, once)["status"] == "information_requested"

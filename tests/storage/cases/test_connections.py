@@ -11,7 +11,7 @@ from services.chassis.db import planned
 from services.chassis.db import transaction as engines
 from services.chassis.db.planned import run_planned
 from services.chassis.db.transaction import begin
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import SYSTEM
 
 BACKEND = text("SELECT pg_backend_pid()")
@@ -31,7 +31,7 @@ def _end(pid: int) -> None:
 
 
 def test_connection_that_died_while_idle_is_replaced(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 0)
     before = _backend()
@@ -40,7 +40,7 @@ def test_connection_that_died_while_idle_is_replaced(
 
 
 def test_connection_that_died_just_after_use_fails_once_and_resets_the_pool(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A ping on every checkout would catch this; instead the caller gets a retryable error."""
     monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 60)
@@ -52,7 +52,7 @@ def test_connection_that_died_just_after_use_fails_once_and_resets_the_pool(
 
 
 def test_prepared_sql_reports_a_lost_connection_like_other_statements(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 60)
     before = _backend()
@@ -64,24 +64,24 @@ def test_prepared_sql_reports_a_lost_connection_like_other_statements(
     assert _backend() != before
 
 
-def test_prepared_statements_of_one_round_trip_run_in_order(desk: Desk) -> None:
+def test_prepared_statements_of_one_round_trip_run_in_order(driver: Driver) -> None:
     both = "SELECT set_config('test.word', %(word)s, true);\nSELECT current_setting(%(name)s)"
     with begin(SYSTEM) as work:
         rows = run_planned(work.session, both, {"word": "100 %;\n'", "name": "test.word"})
     assert rows == [("100 %;\n'",)]
 
 
-def test_frequent_queries_are_planned_once(desk: Desk) -> None:
-    draft = desk.draft()
+def test_frequent_queries_are_planned_once(driver: Driver) -> None:
+    draft = driver.draft()
     for _ in range(3):
-        desk.look(draft)
+        driver.look(draft)
     with begin(SYSTEM) as work:
         query = "SELECT statement, generic_plans + custom_plans FROM pg_prepared_statements"
         runs = work.session.execute(text(query)).all()
     assert [count for statement, count in runs if 'FROM "case"' in statement and count >= 3]
 
 
-def test_reading_opens_no_transaction_and_the_next_work_does(desk: Desk) -> None:
+def test_reading_opens_no_transaction_and_the_next_work_does(driver: Driver) -> None:
     started = text("SELECT transaction_timestamp()")
     with engines.read(SYSTEM, trace="") as work:
         assert work.session.scalar(started) != work.session.scalar(started)
@@ -91,7 +91,7 @@ def test_reading_opens_no_transaction_and_the_next_work_does(desk: Desk) -> None
         assert work.session.scalar(BACKEND) == reader
 
 
-def test_reading_fails_rather_than_lose_an_audit_entry(desk: Desk) -> None:
+def test_reading_fails_rather_than_lose_an_audit_entry(driver: Driver) -> None:
     with (
         pytest.raises(RuntimeError, match="tried to write"),
         engines.read(SYSTEM, trace="") as work,
@@ -100,7 +100,7 @@ def test_reading_fails_rather_than_lose_an_audit_entry(desk: Desk) -> None:
 
 
 def test_reading_on_a_dead_connection_fails_once(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(engines, "PING_AFTER_IDLE_SECONDS", 60)
     before = _backend()
@@ -118,13 +118,13 @@ def _prepared_updates() -> int:
 
 @pytest.mark.parametrize(("limit", "prepared"), [(planned.MAX_PREPARED, 1), (0, 0)])
 def test_flushed_case_is_prepared_up_to_a_limit(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch, limit: int, prepared: int
+    driver: Driver, monkeypatch: pytest.MonkeyPatch, limit: int, prepared: int
 ) -> None:
-    draft = desk.draft()
+    draft = driver.draft()
     engines.engine().dispose()
     monkeypatch.setattr(planned, "MAX_PREPARED", limit)
     with begin(SYSTEM) as work:
         work.session.get_one(Case, draft.case_id).title = "Flushed"
         work.session.flush()
         work.session.execute(update(Case).where(Case.title == "Other").values(place=""))
-    assert (desk.look(draft).title, _prepared_updates()) == ("Flushed", prepared)
+    assert (driver.look(draft).title, _prepared_updates()) == ("Flushed", prepared)

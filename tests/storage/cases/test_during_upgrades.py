@@ -8,25 +8,25 @@ import pytest
 from sqlalchemy import column, select, table, text
 
 from services.chassis.db.transaction import begin
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import SYSTEM
 
 HISTORIES = ("case_history", "draft_change", "submission")
 
 
 @pytest.fixture
-def grown(desk: Desk) -> Iterator[Desk]:
+def grown(driver: Driver) -> Iterator[Driver]:
     """Add columns, as the next release's migration would."""
     with begin(SYSTEM) as work:
         for name in HISTORIES:
             work.session.execute(text(f"ALTER TABLE {name} ADD later int NOT NULL DEFAULT 7"))
-    yield desk
+    yield driver
     with begin(SYSTEM) as work:
         for name in HISTORIES:
             work.session.execute(text(f"ALTER TABLE {name} DROP later"))
 
 
-def test_a_column_of_the_next_release_gets_its_default(grown: Desk) -> None:
+def test_a_column_of_the_next_release_gets_its_default(grown: Driver) -> None:
     case = grown.submitted(description="Nytt rør")
     with begin(SYSTEM) as work:
         for name in HISTORIES:

@@ -10,7 +10,7 @@ from services.chassis.db.tables import Inbox
 from services.chassis.db.transaction import begin
 from services.identity.contract.events.sessions import SessionEnded
 from tests.storage.cases.complete_forms import PROPERTY
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, SYSTEM
 
 
@@ -34,36 +34,36 @@ def _park(event_id: str, utility: str = BERGEN) -> None:
         )
 
 
-def test_canary_responds(desk: Desk) -> None:
-    assert desk.ask(Canary()).service == "cases"
+def test_canary_responds(driver: Driver) -> None:
+    assert driver.request(Canary()).service == "cases"
 
 
-def test_a_parked_event_is_seen_and_replayed_once_by_an_administrator(desk: Desk) -> None:
+def test_a_parked_event_is_seen_and_replayed_once_by_an_administrator(driver: Driver) -> None:
     _park("e1")
-    assert desk.refused(ListParked(), CASEWORKER).code == "RoleMissing"
-    assert desk.refused(ReplayParked(event_id="e1"), CASEWORKER).code == "RoleMissing"
-    assert [e.event_id for e in desk.ask(ListParked(), ADMINISTRATOR).items] == ["e1"]
-    desk.ask(ReplayParked(event_id="e1"), ADMINISTRATOR)
-    assert desk.ask(ListParked(), ADMINISTRATOR).items == []
-    again = desk.refused(ReplayParked(event_id="e1"), ADMINISTRATOR)
+    assert driver.refused(ListParked(), CASEWORKER).code == "RoleMissing"
+    assert driver.refused(ReplayParked(event_id="e1"), CASEWORKER).code == "RoleMissing"
+    assert [e.event_id for e in driver.request(ListParked(), ADMINISTRATOR).items] == ["e1"]
+    driver.request(ReplayParked(event_id="e1"), ADMINISTRATOR)
+    assert driver.request(ListParked(), ADMINISTRATOR).items == []
+    again = driver.refused(ReplayParked(event_id="e1"), ADMINISTRATOR)
     assert again.code == "NoSuchParkedEvent"
 
 
-def test_another_utility_s_parked_event_is_neither_seen_nor_replayed(desk: Desk) -> None:
+def test_another_utility_s_parked_event_is_neither_seen_nor_replayed(driver: Driver) -> None:
     _park("theirs", "vestvik")
     _park("everybody's", "")
-    seen = desk.ask(ListParked(), ADMINISTRATOR).items
+    seen = driver.request(ListParked(), ADMINISTRATOR).items
     assert [event.event_id for event in seen] == ["everybody's"]
-    refusal = desk.refused(ReplayParked(event_id="theirs"), ADMINISTRATOR)
+    refusal = driver.refused(ReplayParked(event_id="theirs"), ADMINISTRATOR)
     assert refusal.code == "NoSuchParkedEvent"
 
 
-def test_an_ended_session_is_remembered(desk: Desk) -> None:
+def test_an_ended_session_is_remembered(driver: Driver) -> None:
     event = SessionEnded(person_id="p", session_id="s", portal="contractor", why="logged_out")
-    desk.hear(event)
-    desk.hear(event)
+    driver.consume(event)
+    driver.consume(event)
     assert "s" in EndedSessions()
-    desk.later(minutes=10)
+    driver.later(minutes=10)
     assert "s" not in EndedSessions()
 
 
@@ -81,13 +81,13 @@ def _zone(code: str, gnr_from: int, gnr_to: int) -> ConfigureZone:
 
 
 def test_narrowest_zone_gets_the_case_and_zone_setup_is_idempotent(
-    desk: Desk,
+    driver: Driver,
 ) -> None:
     for zone in (_zone("vest", 1, 300), _zone("sentrum", 160, 169), _zone("sentrum", 160, 169)):
-        desk.ask(zone, SYSTEM)
-    assert desk.submitted().zone == "sentrum"
-    assert desk.submitted(properties=[{**PROPERTY, "gnr": 170}]).zone == "vest"
+        driver.request(zone, SYSTEM)
+    assert driver.submitted().zone == "sentrum"
+    assert driver.submitted(properties=[{**PROPERTY, "gnr": 170}]).zone == "vest"
     elsewhere = [{**PROPERTY, "kommunenr": "4624"}]
-    assert desk.submitted(properties=elsewhere).zone == "fordeling"
-    chains = {chain for chain, _, _ in desk.recorded("zone_configured")}
+    assert driver.submitted(properties=elsewhere).zone == "fordeling"
+    chains = {chain for chain, _, _ in driver.recorded("zone_configured")}
     assert chains == {"zone:bergen:vest", "zone:bergen:sentrum"}

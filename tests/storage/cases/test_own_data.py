@@ -26,7 +26,7 @@ from services.chassis.db import own_data, trail
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest
 from services.chassis.messages.own_data import OwnEntry
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     BERGEN,
@@ -42,11 +42,11 @@ from tests.storage.cases.people import (
 AUDITOR = CASEWORKER.model_copy(update={"user_id": "rita", "roles": frozenset({"auditor"})})
 
 
-def taken_out(desk: Desk, actor: Actor, limit: int = 200) -> list[OwnEntry]:
+def taken_out(driver: Driver, actor: Actor, limit: int = 200) -> list[OwnEntry]:
     """Return the entries from all pages of the actor's export."""
     entries, cursor = [], ""
     while True:
-        page = desk.ask(ExportMine(cursor=cursor, limit=limit), actor)
+        page = driver.request(ExportMine(cursor=cursor, limit=limit), actor)
         entries += page.items
         if page.next is None:
             return entries
@@ -62,22 +62,22 @@ def first(entries: list[OwnEntry], what: str) -> dict[str, Any]:
 
 
 @pytest.fixture
-def case(desk: Desk) -> CaseView:
+def case(driver: Driver) -> CaseView:
     """Nora's case, with a read message in each direction, and her saved settings."""
-    case = desk.assigned()
-    desk.ask(SendMessage(case_id=case.case_id, text="Vi graver torsdag"), FIRM)
-    desk.ask(SendMessage(case_id=case.case_id, text="Fint, si fra"), CASEWORKER)
-    desk.ask(ReadMessages(case_id=case.case_id, up_to=2), FIRM)
-    desk.ask(MarkCaseSeen(case_id=case.case_id), FIRM)
-    desk.ask(SaveView(name="Mine i nord", filters={"status": ["received"]}), FIRM)
-    desk.draft()
+    case = driver.assigned()
+    driver.request(SendMessage(case_id=case.case_id, text="Vi graver torsdag"), FIRM)
+    driver.request(SendMessage(case_id=case.case_id, text="Fint, si fra"), CASEWORKER)
+    driver.request(ReadMessages(case_id=case.case_id, up_to=2), FIRM)
+    driver.request(MarkCaseSeen(case_id=case.case_id), FIRM)
+    driver.request(SaveView(name="Mine i nord", filters={"status": ["received"]}), FIRM)
+    driver.draft()
     return case
 
 
 def test_export_has_the_users_messages_submissions_reads_and_settings(
-    desk: Desk, case: CaseView
+    driver: Driver, case: CaseView
 ) -> None:
-    entries = taken_out(desk, FIRM)
+    entries = taken_out(driver, FIRM)
     assert kinds(entries) == [
         "case",
         "message",
@@ -91,7 +91,7 @@ def test_export_has_the_users_messages_submissions_reads_and_settings(
     assert first(entries, "message")["text"] == "Vi graver torsdag"
     assert first(entries, "saved_view")["name"] == "Mine i nord"
     assert first(entries, "submission")["form"]
-    number = desk.look(case).number
+    number = driver.look(case).number
     assert {entry.about for entry in entries if entry.what == "message"} == {number}
     did = [entry.details["tag"] for entry in entries if entry.what == "activity"]
     assert {"case_created.v1", "case_submitted.v1", "message_sent.v1"} <= set(did)
@@ -99,100 +99,104 @@ def test_export_has_the_users_messages_submissions_reads_and_settings(
     assert "Fint, si fra" not in repr(entries)
 
 
-def test_export_has_the_users_orders_deliveries_and_answers(desk: Desk) -> None:
-    case = desk.assigned(is_urgent=True, urgent_reason="Lekkasje")
-    [duty] = desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER).duties
+def test_export_has_the_users_orders_deliveries_and_answers(driver: Driver) -> None:
+    case = driver.assigned(is_urgent=True, urgent_reason="Lekkasje")
+    [duty] = driver.request(AcceptNotice(case_id=case.case_id), CASEWORKER).duties
     described = OrderDetails(description="Det fosser")
     urgent = PlaceOrder(case_id=case.case_id, kind="shut_off", urgent=True, details=described)
-    desk.ask(urgent, FIRM)
-    desk.ask(DeliverItem(case_id=case.case_id, item="trench_photos", text="Se vedlegg"), FIRM)
+    driver.request(urgent, FIRM)
+    driver.request(DeliverItem(case_id=case.case_id, item="trench_photos", text="Se vedlegg"), FIRM)
     answer = AnswerDuty(case_id=case.case_id, duty_id=duty.duty_id, text="Sak 2026/88")
-    desk.ask(answer, FIRM)
-    entries = taken_out(desk, FIRM)
+    driver.request(answer, FIRM)
+    entries = taken_out(driver, FIRM)
     assert first(entries, "order")["details"]["description"] == "Det fosser"
     assert first(entries, "delivery")["text"] == "Se vedlegg"
     assert first(entries, "duty")["text"] == "Sak 2026/88"
     on_both_sides = CASEWORKER.model_copy(update={"user_id": FIRM.user_id})
-    assert taken_out(desk, on_both_sides) == taken_out(desk, COLLEAGUE) == []
-    assert taken_out(desk, ELSEWHERE) == [], "nor is it shown at another utility"
+    assert taken_out(driver, on_both_sides) == taken_out(driver, COLLEAGUE) == []
+    assert taken_out(driver, ELSEWHERE) == [], "nor is it shown at another utility"
 
 
-def test_export_is_the_same_for_any_page_size(desk: Desk, case: CaseView) -> None:
-    whole = taken_out(desk, FIRM)
-    assert taken_out(desk, FIRM, limit=1) == whole
-    assert taken_out(desk, FIRM, limit=3) == whole
+def test_export_is_the_same_for_any_page_size(driver: Driver, case: CaseView) -> None:
+    whole = taken_out(driver, FIRM)
+    assert taken_out(driver, FIRM, limit=1) == whole
+    assert taken_out(driver, FIRM, limit=3) == whole
 
 
 def test_large_export_page_ends_early_without_losing_entries(
-    desk: Desk, case: CaseView, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, case: CaseView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    whole = taken_out(desk, FIRM)
+    whole = taken_out(driver, FIRM)
     monkeypatch.setattr(own_data, "MAX_PAGE_BYTES", 50)
-    assert 0 < len(desk.ask(ExportMine(limit=200), FIRM).items) < len(whole)
-    assert taken_out(desk, FIRM) == whole
+    assert 0 < len(driver.request(ExportMine(limit=200), FIRM).items) < len(whole)
+    assert taken_out(driver, FIRM) == whole
 
 
-def test_export_excludes_other_users_data(desk: Desk, case: CaseView) -> None:
+def test_export_excludes_other_users_data(driver: Driver, case: CaseView) -> None:
     for other in (COLLEAGUE, STRANGER, ELSEWHERE):
-        assert taken_out(desk, other) == []
-    staff = taken_out(desk, CASEWORKER)
+        assert taken_out(driver, other) == []
+    staff = taken_out(driver, CASEWORKER)
     assert first(staff, "message")["text"] == "Fint, si fra"
     assert first(staff, "case")["part"] == "caseworker"
     assert "Vi graver torsdag" not in repr(staff)
 
 
 def test_export_excludes_the_same_persons_activity_in_the_other_portal(
-    desk: Desk, case: CaseView
+    driver: Driver, case: CaseView
 ) -> None:
     both = FIRM.model_copy(update={"user_id": CASEWORKER.user_id, "name": CASEWORKER.name})
-    assert taken_out(desk, both) == []
+    assert taken_out(driver, both) == []
     on_staff = CASEWORKER.model_copy(update={"user_id": FIRM.user_id})
-    assert not {"submission", "draft_save", "saved_view"} & {*kinds(taken_out(desk, on_staff))}
+    assert not {"submission", "draft_save", "saved_view"} & {*kinds(taken_out(driver, on_staff))}
 
 
 def test_former_member_exports_their_messages_but_not_the_firms_forms(
-    desk: Desk, case: CaseView
+    driver: Driver, case: CaseView
 ) -> None:
     left = FIRM.model_copy(update={"firm_id": "sluk", "firm_name": "Sluk AS"})
-    entries = taken_out(desk, left)
+    entries = taken_out(driver, left)
     assert first(entries, "message")["text"] == "Vi graver torsdag"
     assert first(entries, "submission")["form"] is None
     assert first(entries, "draft_save")["answers"] is None
 
 
 @pytest.mark.parametrize("cursor", ["x", "WyI5OSIsICIiXQ==", "WyJhIiwgIiJd", "W10="])
-def test_invalid_cursor_is_refused(desk: Desk, cursor: str) -> None:
-    assert isinstance(desk.refused(ExportMine(cursor=cursor), FIRM), InvalidRequest)
+def test_invalid_cursor_is_refused(driver: Driver, cursor: str) -> None:
+    assert isinstance(driver.refused(ExportMine(cursor=cursor), FIRM), InvalidRequest)
 
 
-def test_own_activity_is_listed_newest_first_without_details(desk: Desk, case: CaseView) -> None:
-    page = desk.ask(ListActivity(limit=2), FIRM)
-    rest = desk.ask(ListActivity(cursor=page.next or "", limit=100), FIRM)
+def test_own_activity_is_listed_newest_first_without_details(
+    driver: Driver, case: CaseView
+) -> None:
+    page = driver.request(ListActivity(limit=2), FIRM)
+    rest = driver.request(ListActivity(cursor=page.next or "", limit=100), FIRM)
     tags = [entry.tag for entry in [*page.items, *rest.items]]
     assert tags[-1] == "case_created.v1"
     assert "message_sent.v1" in tags
     assert "case_assigned.v1" not in tags
     assert all(entry.facts == {} for entry in [*page.items, *rest.items])
-    assert desk.ask(ListActivity(), STRANGER).items == []
-    assert desk.ask(ListDeeds(limit=2), FIRM) == page
+    assert driver.request(ListActivity(), STRANGER).items == []
+    assert driver.request(ListDeeds(limit=2), FIRM) == page
 
 
 def test_auditor_and_administrator_read_the_audit_log_of_submitted_cases(
-    desk: Desk, case: CaseView
+    driver: Driver, case: CaseView
 ) -> None:
     for reader in (AUDITOR, ADMINISTRATOR):
-        page = desk.ask(ListTrail(limit=100), reader)
+        page = driver.request(ListTrail(limit=100), reader)
         assert {entry.chain for entry in page.items} == {f"case:{case.case_id}"}
         [chain] = page.chains
-        assert (chain.name, chain.state) == (desk.look(case).number, "whole")
+        assert (chain.name, chain.state) == (driver.look(case).number, "whole")
         assert chain.length == len(page.items)
-    assert desk.refused(ListTrail(), CASEWORKER).code == "RoleMissing"
-    assert desk.refused(ListTrail(), EDITOR).code == "RoleMissing"
+    assert driver.refused(ListTrail(), CASEWORKER).code == "RoleMissing"
+    assert driver.refused(ListTrail(), EDITOR).code == "RoleMissing"
     elsewhere = AUDITOR.model_copy(update={"utility": "ovingsvann"})
-    assert desk.ask(ListTrail(), elsewhere).items == []
+    assert driver.request(ListTrail(), elsewhere).items == []
 
 
-def test_without_the_filter_the_audit_log_would_expose_drafts(desk: Desk, case: CaseView) -> None:
+def test_without_the_filter_the_audit_log_would_expose_drafts(
+    driver: Driver, case: CaseView
+) -> None:
     """Drafts are in the same audit log; only the filter hides them from the utility."""
     with begin(AUDITOR) as work:
         request = ListTrail(limit=100)
@@ -202,10 +206,10 @@ def test_without_the_filter_the_audit_log_would_expose_drafts(desk: Desk, case: 
     assert len({entry.chain for entry in unruled.items}) == 2
 
 
-def test_audit_log_filters_by_person_tag_stream_and_chain(desk: Desk, case: CaseView) -> None:
+def test_audit_log_filters_by_person_tag_stream_and_chain(driver: Driver, case: CaseView) -> None:
     def tags(**wanted: Any) -> set[str]:
         request = ListTrail(**wanted, limit=100)
-        return {entry.tag for entry in desk.ask(request, AUDITOR).items}
+        return {entry.tag for entry in driver.request(request, AUDITOR).items}
 
     assert tags(person_id=CASEWORKER.user_id) == {"case_assigned.v1", "message_sent.v1"}
     assert tags(tag="case_assigned") == {"case_assigned.v1"}
@@ -214,21 +218,21 @@ def test_audit_log_filters_by_person_tag_stream_and_chain(desk: Desk, case: Case
     assert "case_submitted.v1" in tags(stream="changes", chain=f"case:{case.case_id}")
 
 
-def test_tampered_chain_reports_where_it_breaks(desk: Desk, case: CaseView) -> None:
+def test_tampered_chain_reports_where_it_breaks(driver: Driver, case: CaseView) -> None:
     with begin(SYSTEM) as work:
         work.session.execute(text("SET LOCAL session_replication_role = replica"))
         work.session.execute(
             text("UPDATE audit SET facts = '{}' WHERE chain = :chain AND position = 3"),
             {"chain": f"case:{case.case_id}"},
         )
-    [chain] = desk.ask(ListTrail(limit=100), AUDITOR).chains
+    [chain] = driver.request(ListTrail(limit=100), AUDITOR).chains
     assert (chain.state, chain.broken_at) == ("broken", 3)
 
 
 def test_long_chains_are_verified_only_when_requested_individually(
-    desk: Desk, case: CaseView, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, case: CaseView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.chassis.db.trail.MAX_VERIFIED", 2)
-    [beside] = desk.ask(ListTrail(limit=100), AUDITOR).chains
-    [alone] = desk.ask(ListTrail(chain=f"case:{case.case_id}", limit=100), AUDITOR).chains
+    [beside] = driver.request(ListTrail(limit=100), AUDITOR).chains
+    [alone] = driver.request(ListTrail(chain=f"case:{case.case_id}", limit=100), AUDITOR).chains
     assert (beside.state, alone.state) == ("unchecked", "whole")

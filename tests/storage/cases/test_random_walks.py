@@ -69,7 +69,7 @@ from services.chassis import clock
 from services.chassis.db import audit
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Request, snake_case
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, BOTH, CASEWORKER, FIRM, READER, SYSTEM
 from tests.support.sampling import sample
 
@@ -186,48 +186,48 @@ LIFECYCLE_OF: dict[str, LifecycleName] = {
 @pytest.mark.parametrize("seed", sample(range(4), in_ci=[0]))
 @pytest.mark.parametrize("kind", ["RORM", "PASL-FETT", "FORH"])
 def test_offered_actions_match_allowed_actions_in_any_sequence(
-    desk: Desk, kind: str, seed: int
+    driver: Driver, kind: str, seed: int
 ) -> None:
     dice = Random(f"{kind}{seed}")
-    case = desk.draft(kind)
+    case = driver.draft(kind)
     for _ in range(STEPS):
-        _time_passes(desk, dice)
-        _anything(desk, case, dice)
-    _finish(desk, case)
-    _agrees(desk, case)
+        _time_passes(driver, dice)
+        _anything(driver, case, dice)
+    _finish(driver, case)
+    _agrees(driver, case)
 
 
 @pytest.mark.parametrize("seed", sample(range(6), in_ci=[0]))
 def test_appeal_case_and_decided_case_stay_consistent_in_any_sequence(
-    desk: Desk, seed: int
+    driver: Driver, seed: int
 ) -> None:
     """Random actions are applied to both cases, which must agree after every step."""
     dice = Random(f"KLAGE{seed}")
-    decided = desk.decided(outcome=dice.choice(["refused", "approved"]))
-    appeal = desk.draft("KLAGE", followed_case=decided.number)
+    decided = driver.decided(outcome=dice.choice(["refused", "approved"]))
+    appeal = driver.draft("KLAGE", followed_case=decided.number)
     if dice.random() < 0.8:
-        appeal = desk.ask(SubmitCase(case_id=appeal.case_id), FIRM)
+        appeal = driver.request(SubmitCase(case_id=appeal.case_id), FIRM)
     for _ in range(STEPS):
-        _time_passes(desk, dice, often=0.05)
-        _anything(desk, dice.choice([decided, appeal, appeal]), dice)
-        _say_the_same(desk, appeal, decided)
+        _time_passes(driver, dice, often=0.05)
+        _anything(driver, dice.choice([decided, appeal, appeal]), dice)
+        _are_equivalent(driver, appeal, decided)
     for case in (appeal, decided):
-        _finish(desk, case)
-        _agrees(desk, case)
+        _finish(driver, case)
+        _agrees(driver, case)
 
 
-def _time_passes(desk: Desk, dice: Random, often: float = 0.1) -> None:
+def _time_passes(driver: Driver, dice: Random, often: float = 0.1) -> None:
     if dice.random() < often:
-        desk.later(days=dice.choice([8, 30, 400]))
-        desk.sweep_all()
+        driver.later(days=dice.choice([8, 30, 400]))
+        driver.sweep_all()
 
 
-def _anything(desk: Desk, case: CaseView, dice: Random) -> None:
+def _anything(driver: Driver, case: CaseView, dice: Random) -> None:
     """Try a random action, and assert that it succeeds exactly when it is offered."""
     actor = dice.choice(PEOPLE)
-    if actor.audience == "operator" and desk.look(case).submitted_at is None:
+    if actor.audience == "operator" and driver.look(case).submitted_at is None:
         return
-    seen = desk.look(case, actor)
+    seen = driver.look(case, actor)
     assert seen.status in statuses(LIFECYCLE_OF[case.type])
     shown = {action.name: action.enabled for action in seen.actions}
     assert bool(shown) or actor.audience == "operator" or seen.waiting_on != "firm"
@@ -235,56 +235,58 @@ def _anything(desk: Desk, case: CaseView, dice: Random) -> None:
     likely = [name for name in requests if name != "withdraw" or dice.random() < 0.1]
     action = dice.choice(likely)
     if shown.get(action):
-        desk.ask(requests[action], actor)
-        assert desk.look(case, actor).version > seen.version
+        driver.request(requests[action], actor)
+        assert driver.look(case, actor).version > seen.version
     else:
-        refusal = desk.refused(requests[action], actor)
+        refusal = driver.refused(requests[action], actor)
         assert refusal.kind in {"conflict", "forbidden"} or action == "submit", refusal.code
-        assert desk.look(case, actor).version == seen.version
+        assert driver.look(case, actor).version == seen.version
 
 
-def _say_the_same(desk: Desk, appeal: CaseView, decided: CaseView) -> None:
+def _are_equivalent(driver: Driver, appeal: CaseView, decided: CaseView) -> None:
     """Assert that an appeal case and the appealed case agree on the state of the appeal."""
-    its, theirs = desk.look(appeal), desk.look(decided)
+    its, theirs = driver.look(appeal), driver.look(decided)
     if theirs.appeal is None or theirs.appeal.case_id != appeal.case_id:
         return
     waits = theirs.status == "appealed"
     handled = its.status in statuses("appeal") - terminal("appeal")
-    assert waits or its.status != "appealed" or _taken_up_again(desk, appeal)
+    assert waits or its.status != "appealed" or _taken_up_again(driver, appeal)
     if waits and handled:
         assert (theirs.appeal.state == "sent_on") == (its.status == "appealed")
-    own = {each.name for each in desk.look(decided, BOTH).actions if each.enabled}
+    own = {each.name for each in driver.look(decided, BOTH).actions if each.enabled}
     assert not (waits and handled and own & ENDS_AN_APPEAL), "it is handled in one place"
 
 
-def _taken_up_again(desk: Desk, appeal: CaseView) -> bool:
+def _taken_up_again(driver: Driver, appeal: CaseView) -> bool:
     """Return whether the appeal was reopened. A reopened appeal is internal to the utility."""
-    return "reopen" in [entry.action for entry in _history(desk, appeal)]
+    return "reopen" in [entry.action for entry in _history(driver, appeal)]
 
 
-def _history(desk: Desk, case: CaseView) -> list[TimelineEntry]:
-    return desk.ask(GetTimeline(case_id=case.case_id), FIRM).items
+def _history(driver: Driver, case: CaseView) -> list[TimelineEntry]:
+    return driver.request(GetTimeline(case_id=case.case_id), FIRM).items
 
 
 NO_MOVES = ("create", "refer", "issue_letter")
 """History actions that do not change the case's status."""
 
 
-def _agrees(desk: Desk, case: CaseView) -> None:
+def _agrees(driver: Driver, case: CaseView) -> None:
     """Assert that the case has ended and that history, events and audit log agree.
 
     Other services get one event for a submission, when the case is received.
     """
     lifecycle = LIFECYCLE_OF[case.type]
-    ended = desk.look(case)
+    ended = driver.look(case)
     assert ended.status in terminal(lifecycle)
-    entries = [entry for entry in _history(desk, case) if entry.action not in NO_MOVES]
+    entries = [entry for entry in _history(driver, case) if entry.action not in NO_MOVES]
     assert entries[-1].status == ended.status
     emits = {move.action: move.emits for move in LIFECYCLES[lifecycle]}
     promised = [emits[entry.action] for entry in entries if entry.action != "submit"]
-    told = [event["told"] for event in desk.told() if event["case_id"] == case.case_id]
-    told = [name for name in told if name != "files_removed.v1"]  # accompanies a draft action
-    assert told[1:] == [f"{snake_case(name)}.v1" for name in promised]
+    published = [event["told"] for event in driver.published() if event["case_id"] == case.case_id]
+    published = [
+        name for name in published if name != "files_removed.v1"
+    ]  # accompanies a draft action
+    assert published[1:] == [f"{snake_case(name)}.v1" for name in promised]
     with begin(SYSTEM) as work:
         assert audit.breaks(work.session, f"case:{case.case_id}") == []
 
@@ -311,23 +313,23 @@ FORWARD = (
 """
 
 
-def _finish(desk: Desk, case: CaseView) -> None:
+def _finish(driver: Driver, case: CaseView) -> None:
     """Bring the case to a terminal status with the ordinary actions of the side it waits for.
 
     Only an incomplete draft is withdrawn, such as an appeal of a decision that no longer exists.
     """
     for _ in range(12):
         for actor in (FIRM, CASEWORKER, APPROVER):
-            if actor is not FIRM and desk.look(case).submitted_at is None:
+            if actor is not FIRM and driver.look(case).submitted_at is None:
                 continue
-            seen = desk.look(case, actor)
+            seen = driver.look(case, actor)
             requests = _requests(seen, Random(0))
             shown = {a.name for a in seen.actions if a.enabled}
             if seen.status == "in_progress" and "propose_decision" in shown:
-                desk.ask(requests["propose_decision"], actor)
+                driver.request(requests["propose_decision"], actor)
             for action in FORWARD:
                 if action in shown and not (action == "assign" and seen.status != "received"):
-                    desk.ask(requests[action], actor)
+                    driver.request(requests[action], actor)
                     break
-    if desk.look(case).status == "draft":
-        desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
+    if driver.look(case).status == "draft":
+        driver.request(WithdrawCase(case_id=case.case_id), FIRM)

@@ -20,7 +20,7 @@ from services.chassis import clock
 from services.chassis.db import audit
 from services.chassis.db.transaction import begin
 from services.documents.contract.events import LetterIssued
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import APPROVER, BERGEN, CASEWORKER, COLLEAGUE, FIRM, SYSTEM
 
 NORTH = ConfigureZone(
@@ -35,13 +35,13 @@ NORTH = ConfigureZone(
 )
 
 
-def test_from_draft_to_decision(desk: Desk) -> None:
-    desk.ask(NORTH, SYSTEM)
-    draft = desk.draft()
+def test_from_draft_to_decision(driver: Driver) -> None:
+    driver.request(NORTH, SYSTEM)
+    draft = driver.draft()
     assert (draft.status, draft.waiting_on, draft.number) == ("draft", "firm", None)
     assert reasons(draft) == {"submit": None, "withdraw": None}
 
-    case = desk.ask(SubmitCase(case_id=draft.case_id, version=draft.version), FIRM)
+    case = driver.request(SubmitCase(case_id=draft.case_id, version=draft.version), FIRM)
     year = clock.today().year
     assert (case.number, case.status, case.waiting_on) == (
         f"VA-{year}-000001",
@@ -51,13 +51,13 @@ def test_from_draft_to_decision(desk: Desk) -> None:
     assert case.zone_contact is not None
     assert case.zone_contact.email == "nord@vann.example"
 
-    queue = desk.ask(ListCases(assignee="none", waiting_on="utility", sort="due"), CASEWORKER)
+    queue = driver.request(ListCases(assignee="none", waiting_on="utility", sort="due"), CASEWORKER)
     assert [row.number for row in queue.items] == [case.number]
-    case = desk.ask(AssignCase(case_id=case.case_id), CASEWORKER)
+    case = driver.request(AssignCase(case_id=case.case_id), CASEWORKER)
     assert reasons(case)["request_information"] is None
     assert reasons(case)["propose_decision"] is None
 
-    case = desk.ask(
+    case = driver.request(
         RequestInformation(
             case_id=case.case_id,
             missing=[MissingItem(text="Mål på skissen"), MissingItem(text="Bilde av kummen")],
@@ -70,18 +70,20 @@ def test_from_draft_to_decision(desk: Desk) -> None:
         "firm",
         None,
     )
-    first, second = desk.look(case).deficiencies[0].items
-    assert reasons(desk.look(case)) == {"supplement": None, "withdraw": None}
+    first, second = driver.look(case).deficiencies[0].items
+    assert reasons(driver.look(case)) == {"supplement": None, "withdraw": None}
 
-    answered = Answer(item_id=first.item_id, document_ids=[desk.uploaded(case, "skisse2.pdf")])
-    case = desk.ask(SupplementCase(case_id=case.case_id, answers=[answered]), FIRM)
+    answered = Answer(item_id=first.item_id, document_ids=[driver.uploaded(case, "skisse2.pdf")])
+    case = driver.request(SupplementCase(case_id=case.case_id, answers=[answered]), FIRM)
     assert (case.status, case.waiting_on) == ("information_requested", "firm")
-    answered = Answer(item_id=second.item_id, text="Se bildet", document_ids=[desk.uploaded(case)])
-    case = desk.ask(SupplementCase(case_id=case.case_id, answers=[answered]), COLLEAGUE)
+    answered = Answer(
+        item_id=second.item_id, text="Se bildet", document_ids=[driver.uploaded(case)]
+    )
+    case = driver.request(SupplementCase(case_id=case.case_id, answers=[answered]), COLLEAGUE)
     assert (case.status, case.waiting_on, case.due_at) == ("supplemented", "utility", None)
     assert case.expected_by is not None
 
-    case = desk.ask(AcceptSupplement(case_id=case.case_id), CASEWORKER)
+    case = driver.request(AcceptSupplement(case_id=case.case_id), CASEWORKER)
     assert {item.state for item in case.deficiencies[0].items} == {"accepted"}
     proposal = ProposeDecision(
         case_id=case.case_id,
@@ -89,11 +91,11 @@ def test_from_draft_to_decision(desk: Desk) -> None:
         conditions=["Meld fra før grøften fylles igjen"],
         text="Arbeidet kan utføres.",
     )
-    desk.ask(proposal, CASEWORKER)
-    assert desk.look(case).proposal is None, "the firm does not see what is not decided"
+    driver.request(proposal, CASEWORKER)
+    assert driver.look(case).proposal is None, "the firm does not see what is not decided"
 
-    decided = desk.ask(DecideCase(case_id=case.case_id), APPROVER)
-    seen = desk.look(case)
+    decided = driver.request(DecideCase(case_id=case.case_id), APPROVER)
+    seen = driver.look(case)
     assert (seen.status, seen.waiting_on) == ("approved_with_conditions", "nobody")
     assert seen.decision is not None
     assert seen.decision.conditions == ["Meld fra før grøften fylles igjen"]
@@ -114,28 +116,30 @@ def test_from_draft_to_decision(desk: Desk) -> None:
     }
 
 
-def test_every_step_is_published_and_audited(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit"), CASEWORKER)
-    desk.ask(DecideCase(case_id=case.case_id), APPROVER)
-    told = desk.told()
-    assert [event["told"] for event in told] == [
+def test_every_step_is_published_and_audited(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(
+        ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit"), CASEWORKER
+    )
+    driver.request(DecideCase(case_id=case.case_id), APPROVER)
+    published = driver.published()
+    assert [event["told"] for event in published] == [
         "case_created.v1",
         "case_received.v1",
         "case_assigned.v1",
         "decision_proposed.v1",
         "decision_recorded.v1",
     ]
-    revisions = [event["revision"] for event in told]
+    revisions = [event["revision"] for event in published]
     assert revisions == sorted(set(revisions)), "a listener can tell the newer from the older"
-    assert told[-1]["decided_by"]["name"] == APPROVER.name
+    assert published[-1]["decided_by"]["name"] == APPROVER.name
     with begin(SYSTEM) as work:
         assert audit.breaks(work.session, f"case:{case.case_id}") == []
 
 
-def test_receipt_lists_the_answers(desk: Desk) -> None:
-    desk.submitted(planned_start="2026-12-01", owner_mobile="99 99 99 99")
-    received = desk.told("case_received")[0]
+def test_receipt_lists_the_answers(driver: Driver) -> None:
+    driver.submitted(planned_start="2026-12-01", owner_mobile="99 99 99 99")
+    received = driver.published("case_received")[0]
     shown = {label["nb"]: value for label, value in received["summary"]}
     assert shown["Eiendommer"] == "Storgata 1, gnr. 164 bnr. 123"
     assert shown["Hva gjelder meldingen?"] == "Reparasjon eller fornying"
@@ -152,9 +156,9 @@ def test_receipt_lists_the_answers(desk: Desk) -> None:
     assert places["Utvendig dimensjon"] not in others, "said alike in each"
 
 
-def test_firms_timeline_shows_progress_but_no_internal_reasons(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(ProposeDecision(case_id=case.case_id, outcome="refused", text="Nei"), CASEWORKER)
+def test_firms_timeline_shows_progress_but_no_internal_reasons(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(ProposeDecision(case_id=case.case_id, outcome="refused", text="Nei"), CASEWORKER)
     letter = LetterIssued(
         case_id=case.case_id,
         document_id="letter-1",
@@ -164,9 +168,9 @@ def test_firms_timeline_shows_progress_but_no_internal_reasons(desk: Desk) -> No
         title="Foreløpig svar",
         journal_number=1,
     )
-    desk.hear(letter)
-    desk.hear(letter)
-    for_firm = desk.ask(GetTimeline(case_id=case.case_id), FIRM).items
+    driver.consume(letter)
+    driver.consume(letter)
+    for_firm = driver.request(GetTimeline(case_id=case.case_id), FIRM).items
     assert [entry.action for entry in for_firm] == [
         "create",
         "submit",
@@ -179,11 +183,11 @@ def test_firms_timeline_shows_progress_but_no_internal_reasons(desk: Desk) -> No
     assert for_firm[2].by == "", "the system has no name"
     assert for_firm[3].facts == {"letter": "receipt"}
     assert for_firm[5].facts == {}
-    for_staff = desk.ask(GetTimeline(case_id=case.case_id), CASEWORKER).items
+    for_staff = driver.request(GetTimeline(case_id=case.case_id), CASEWORKER).items
     assert for_staff[5].facts == {"outcome": "refused"}
 
 
-def test_case_numbers_are_sequential_per_utility_and_year(desk: Desk) -> None:
-    numbers = [desk.submitted().number for _ in range(3)]
+def test_case_numbers_are_sequential_per_utility_and_year(driver: Driver) -> None:
+    numbers = [driver.submitted().number for _ in range(3)]
     year = clock.today().year
     assert numbers == [f"VA-{year}-{n:06d}" for n in (1, 2, 3)]

@@ -8,7 +8,7 @@ from services.chassis.db import audit
 from services.chassis.db.tables import Audit
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import SYSTEM
 
 CHAIN = "test:chain"
@@ -32,7 +32,7 @@ def _partly_undone() -> None:
         _note(work, "kept")
 
 
-def test_entries_chain_across_transactions(desk: Desk) -> None:
+def test_entries_chain_across_transactions(driver: Driver) -> None:
     for _ in range(2):
         with begin(SYSTEM) as work:
             _note(work, "first")
@@ -40,7 +40,7 @@ def test_entries_chain_across_transactions(desk: Desk) -> None:
     assert _length() == 4
 
 
-def test_entries_rolled_back_to_a_savepoint_are_not_chained(desk: Desk) -> None:
+def test_entries_rolled_back_to_a_savepoint_are_not_chained(driver: Driver) -> None:
     _partly_undone()
     assert _length() == 1
     _partly_undone()

@@ -32,7 +32,7 @@ from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day
 from services.identity.contract.events.firms import FirmApproved, FirmMerged, FirmSuspended
 from tests.storage.cases.complete_forms import PROPERTY
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.freezes.test_freezes import _plan
 from tests.storage.cases.legacy_import.test_legacy_cases import (
     ENDED,
@@ -57,148 +57,150 @@ EVERYWHERE = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
 
 
 def test_merger_at_one_utility_exposes_no_case_or_order_at_the_other(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
-    know(desk, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
-    order = desk.ask(ordering(approved), FIRM)
+    know(driver, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
+    order = driver.request(ordering(approved), FIRM)
     merged = FirmMerged(**WHO, revision=5, into="sluk", into_orgnr=ORGNR, into_name="Sluk AS")
-    desk.hear(merged, THEIR_SYSTEM)
-    assert desk.look(approved).firm.name == FIRM.firm_name
-    assert desk.refused(GetCase(case_id=approved.case_id), PRO).code == "CaseNotFound"
-    joined(desk, approved, "contribute")
+    driver.consume(merged, THEIR_SYSTEM)
+    assert driver.look(approved).firm.name == FIRM.firm_name
+    assert driver.refused(GetCase(case_id=approved.case_id), PRO).code == "CaseNotFound"
+    joined(driver, approved, "contribute")
     change = ChangeOrder(order_id=order.order_id, wanted=WantedTime(day=FRIDAY))
-    assert desk.refused(change, PRO).code == "RoleMissing"
+    assert driver.refused(change, PRO).code == "RoleMissing"
 
 
-def test_firm_suspended_or_merged_at_one_utility_can_take_part_at_the_other(desk: Desk) -> None:
-    desk.hear(FirmSuspended(**SLUK, revision=3, reason="Mangler forsikring"), THEIR_SYSTEM)
-    case = desk.assigned()
-    joined(desk, case)
+def test_firm_suspended_or_merged_at_one_utility_can_take_part_at_the_other(driver: Driver) -> None:
+    driver.consume(FirmSuspended(**SLUK, revision=3, reason="Mangler forsikring"), THEIR_SYSTEM)
+    case = driver.assigned()
+    joined(driver, case)
     merged = FirmMerged(
         **SLUK, revision=5, into="tredje", into_orgnr="314159209", into_name="Tredje AS"
     )
-    desk.hear(merged, THEIR_SYSTEM)
-    assert desk.swept("update_cases") == 0
-    assert desk.look(case, PRO).standing == "read"
+    driver.consume(merged, THEIR_SYSTEM)
+    assert driver.run_task("update_cases") == 0
+    assert driver.look(case, PRO).standing == "read"
 
 
-def test_firms_language_is_per_utility(desk: Desk) -> None:
+def test_firms_language_is_per_utility(driver: Driver) -> None:
     def asked_for_another_map() -> str:
-        case = desk.submitted()
-        desk.rejected(case, case.values["pipe_map"][0])
-        return desk.look(case).deficiencies[0].items[0].text
+        case = driver.submitted()
+        driver.rejected(case, case.values["pipe_map"][0])
+        return driver.look(case).deficiencies[0].items[0].text
 
     in_bokmal = asked_for_another_map()
     english = FirmApproved(**WHO | {"language": "en"}, revision=1, professions=["rorlegger"])
-    desk.hear(english, THEIR_SYSTEM)
+    driver.consume(english, THEIR_SYSTEM)
     assert asked_for_another_map() == in_bokmal
 
 
-def test_a_freeze_at_one_moves_no_date_at_the_other(desk: Desk) -> None:
-    desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
+def test_a_freeze_at_one_moves_no_date_at_the_other(driver: Driver) -> None:
+    driver.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
     inside = date(2023, 3, 1)
-    before = desk.asked(due_on=inside)
-    desk.ask(_plan(), THEIR_ADMINISTRATOR)
-    after = desk.asked(due_on=inside)
-    assert [desk.look(case).due_at for case in (before, after)] == [end_of_day(inside)] * 2
+    before = driver.asked(due_on=inside)
+    driver.request(_plan(), THEIR_ADMINISTRATOR)
+    after = driver.asked(due_on=inside)
+    assert [driver.look(case).due_at for case in (before, after)] == [end_of_day(inside)] * 2
 
 
-def test_an_exemption_at_one_is_not_shown_at_the_other(desk: Desk) -> None:
-    desk.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
-    case = desk.submitted()
+def test_an_exemption_at_one_is_not_shown_at_the_other(driver: Driver) -> None:
+    driver.at(datetime(2023, 2, 1, 12, tzinfo=OSLO))
+    case = driver.submitted()
     for utility in (FIRM.utility, NEIGHBOUR):
         there = {"utility": utility}
         let_in = FirmApproved(**WHO, revision=1, professions=["rorlegger"])
-        desk.hear(let_in, THEIR_SYSTEM.model_copy(update=there))
-        freeze = desk.ask(_plan(), ADMINISTRATOR.model_copy(update=there))
+        driver.consume(let_in, THEIR_SYSTEM.model_copy(update=there))
+        freeze = driver.request(_plan(), ADMINISTRATOR.model_copy(update=there))
         exempt = GrantExemption(freeze_id=freeze.freeze_id, orgnr=FIRM.firm_orgnr, reason=utility)
-        desk.ask(exempt, APPROVER.model_copy(update=there))
-    desk.at(freeze.starts_at)
-    assert [each.reason for each in desk.look(case).exemptions] == [FIRM.utility]
+        driver.request(exempt, APPROVER.model_copy(update=there))
+    driver.at(freeze.starts_at)
+    assert [each.reason for each in driver.look(case).exemptions] == [FIRM.utility]
 
 
-def test_statistics_and_duplicate_warnings_are_per_utility(desk: Desk) -> None:
-    desk.asked()
-    counted = desk.ask(GetDeficiencyStatistics(), THEIR_CASEWORKER)
+def test_statistics_and_duplicate_warnings_are_per_utility(driver: Driver) -> None:
+    driver.asked()
+    counted = driver.request(GetDeficiencyStatistics(), THEIR_CASEWORKER)
     assert (counted.cases_received, counted.cases_asked, counted.items) == (0, 0, [])
-    same_property = desk.draft(actor=THEIR_FIRM)
-    assert desk.ask(CheckCase(case_id=same_property.case_id), THEIR_FIRM).duplicates == []
+    same_property = driver.draft(actor=THEIR_FIRM)
+    assert driver.request(CheckCase(case_id=same_property.case_id), THEIR_FIRM).duplicates == []
 
 
-def test_spelling_correction_uses_only_the_utilitys_own_streets(desk: Desk) -> None:
-    ours = desk.submitted(properties=[{**PROPERTY, "address": "Eksempelveien 14"}])
-    desk.submitted(actor=THEIR_FIRM, properties=[{**PROPERTY, "address": "Eksempelvein 14"}])
-    desk.swept("learn_place_words")
-    found = desk.ask(ListCases(q="eksempelvein 14"), CASEWORKER)
+def test_spelling_correction_uses_only_the_utilitys_own_streets(driver: Driver) -> None:
+    ours = driver.submitted(properties=[{**PROPERTY, "address": "Eksempelveien 14"}])
+    driver.submitted(actor=THEIR_FIRM, properties=[{**PROPERTY, "address": "Eksempelvein 14"}])
+    driver.run_task("learn_place_words")
+    found = driver.request(ListCases(q="eksempelvein 14"), CASEWORKER)
     assert found.searched_for == "eksempelveien 14"
     assert [row.case_id for row in found.items] == [ours.case_id]
 
 
-def test_each_has_its_own_zone_of_the_same_code(desk: Desk) -> None:
+def test_each_has_its_own_zone_of_the_same_code(driver: Driver) -> None:
     centre = SetZone(code="sentrum", name="Sentrum", ranges=EVERYWHERE, seen="nothing")
-    ours = desk.ask(centre, ADMINISTRATOR)
+    ours = driver.request(centre, ADMINISTRATOR)
     reached = SetZoneContact(code="sentrum", phone="55 50 00 77")
-    assert desk.refused(reached, THEIR_ADMINISTRATOR).code == "ZoneNotFound"
-    desk.ask(centre, THEIR_ADMINISTRATOR)
-    desk.ask(reached, THEIR_ADMINISTRATOR)
-    assert desk.ask(ListZones(), CASEWORKER).items == [ours]
+    assert driver.refused(reached, THEIR_ADMINISTRATOR).code == "ZoneNotFound"
+    driver.request(centre, THEIR_ADMINISTRATOR)
+    driver.request(reached, THEIR_ADMINISTRATOR)
+    assert driver.request(ListZones(), CASEWORKER).items == [ours]
 
 
-def test_crews_with_the_same_code_are_booked_independently(desk: Desk, approved: CaseView) -> None:
-    desk.ask(SetZone(code="sentrum", name="Sentrum", ranges=EVERYWHERE), THEIR_ADMINISTRATOR)
+def test_crews_with_the_same_code_are_booked_independently(
+    driver: Driver, approved: CaseView
+) -> None:
+    driver.request(SetZone(code="sentrum", name="Sentrum", ranges=EVERYWHERE), THEIR_ADMINISTRATOR)
     crews = SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")])
     for administrator in (ADMINISTRATOR, THEIR_ADMINISTRATOR):
-        desk.ask(crews, administrator)
-    theirs = desk.assigned_elsewhere(THEIR_FIRM, THEIR_CASEWORKER)
-    desk.ask(AcceptNotice(case_id=theirs.case_id), THEIR_CASEWORKER)
-    assert desk.ask(ordering(theirs), THEIR_FIRM).crew == "Lag 1"
-    assert desk.ask(ordering(approved), FIRM).crew == "Lag 1"
+        driver.request(crews, administrator)
+    theirs = driver.assigned_elsewhere(THEIR_FIRM, THEIR_CASEWORKER)
+    driver.request(AcceptNotice(case_id=theirs.case_id), THEIR_CASEWORKER)
+    assert driver.request(ordering(theirs), THEIR_FIRM).crew == "Lag 1"
+    assert driver.request(ordering(approved), FIRM).crew == "Lag 1"
 
 
-def test_type_versions_and_drafts_are_counted_per_utility(desk: Desk) -> None:
-    ours = desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).source
+def test_type_versions_and_drafts_are_counted_per_utility(driver: Driver) -> None:
+    ours = driver.request(GetTypeSource(code="RORM"), ADMINISTRATOR).source
     theirs = ours.replace("version: 1001", "version: 1005")
-    desk.ask(PublishTypeVersion(source=theirs), THEIR_ADMINISTRATOR)
+    driver.request(PublishTypeVersion(source=theirs), THEIR_ADMINISTRATOR)
     for firm in (FIRM, THEIR_FIRM):
-        desk.ask(CreateCase(type="RORM"), firm)
-    report = desk.ask(CheckTypeVersion(source=ours), ADMINISTRATOR)
+        driver.request(CreateCase(type="RORM"), firm)
+    report = driver.request(CheckTypeVersion(source=ours), ADMINISTRATOR)
     assert (report.faults, report.drafts) == ([], 1)
 
 
-def _stage_theirs(desk: Desk, line: str) -> None:
+def _stage_theirs(driver: Driver, line: str) -> None:
     rows = [line.split(";")]
-    asked = StageLegacyCases(upload="deres", columns=HEADER.split(";"), rows=rows, first_line=2)
-    desk.ask(asked, THEIR_ADMINISTRATOR)
+    requested = StageLegacyCases(upload="deres", columns=HEADER.split(";"), rows=rows, first_line=2)
+    driver.request(requested, THEIR_ADMINISTRATOR)
 
 
-def test_legacy_rows_are_staged_mapped_and_discarded_per_utility(desk: Desk) -> None:
+def test_legacy_rows_are_staged_mapped_and_discarded_per_utility(driver: Driver) -> None:
     word = ExplainLegacyWord(column="status", written="Ferdigattest", means="closed")
-    desk.ask(word, ADMINISTRATOR)
+    driver.request(word, ADMINISTRATOR)
     finished = ENDED.replace("Godkjent", "Ferdigattest")
-    _stage_theirs(desk, finished)
-    stage(desk, finished)
-    ours = desk.ask(GetLegacyImport(), ADMINISTRATOR)
-    assert (ours.ready, desk.ask(GetLegacyImport(), THEIR_ADMINISTRATOR).stopped) == (1, 1)
-    desk.ask(word, THEIR_ADMINISTRATOR)
-    desk.ask(DiscardLegacyRows(), THEIR_ADMINISTRATOR)
-    assert desk.ask(GetLegacyImport(), ADMINISTRATOR) == ours
+    _stage_theirs(driver, finished)
+    stage(driver, finished)
+    ours = driver.request(GetLegacyImport(), ADMINISTRATOR)
+    assert (ours.ready, driver.request(GetLegacyImport(), THEIR_ADMINISTRATOR).stopped) == (1, 1)
+    driver.request(word, THEIR_ADMINISTRATOR)
+    driver.request(DiscardLegacyRows(), THEIR_ADMINISTRATOR)
+    assert driver.request(GetLegacyImport(), ADMINISTRATOR) == ours
 
 
-def test_legacy_numbers_and_firms_are_resolved_per_utility(desk: Desk) -> None:
-    know(desk, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
-    assert brought(desk, ENDED).done == 1
-    _stage_theirs(desk, ENDED)
-    desk.ask(BringOverLegacyCases(), THEIR_ADMINISTRATOR)
-    work_on(desk)
-    assert desk.ask(GetLegacyImport(), THEIR_ADMINISTRATOR).done == 1
-    assert desk.ask(ListCases(), THEIR_FIRM).items == [], "it has not been let in there"
+def test_legacy_numbers_and_firms_are_resolved_per_utility(driver: Driver) -> None:
+    know(driver, "muffe", FIRM.firm_orgnr, name=FIRM.firm_name)
+    assert brought(driver, ENDED).done == 1
+    _stage_theirs(driver, ENDED)
+    driver.request(BringOverLegacyCases(), THEIR_ADMINISTRATOR)
+    work_on(driver)
+    assert driver.request(GetLegacyImport(), THEIR_ADMINISTRATOR).done == 1
+    assert driver.request(ListCases(), THEIR_FIRM).items == [], "it has not been let in there"
 
 
-def test_concurrent_legacy_imports_stay_separate(desk: Desk) -> None:
-    _stage_theirs(desk, ENDED)
-    stage(desk, OPEN)
+def test_concurrent_legacy_imports_stay_separate(driver: Driver) -> None:
+    _stage_theirs(driver, ENDED)
+    stage(driver, OPEN)
     for administrator in (ADMINISTRATOR, THEIR_ADMINISTRATOR):
-        desk.ask(BringOverLegacyCases(), administrator)
-    work_on(desk)
+        driver.request(BringOverLegacyCases(), administrator)
+    work_on(driver)
     for staff, number in ((CASEWORKER, "2026/88"), (THEIR_CASEWORKER, "2019/1234")):
-        assert [row.number for row in desk.ask(ListCases(), staff).items] == [number]
+        assert [row.number for row in driver.request(ListCases(), staff).items] == [number]

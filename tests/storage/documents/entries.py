@@ -10,7 +10,7 @@ from services.chassis.objects import ObjectStore
 from services.documents.contract.operations import LiftShielding, ShieldDocument
 from services.documents.contract.types import DocumentView, Entry, JournalType, Shield
 from services.documents.inspector.inspect_files import inspect_next_file
-from tests.storage.documents.stories import KARI, SIRI, ask, journal, send_in, uploaded
+from tests.storage.documents.stories import KARI, SIRI, journal, run_operation, send_in, uploaded
 from tests.support.inputs import oversized
 
 BASIS = "PERSONLIGE_FORHOLD"
@@ -45,14 +45,14 @@ def sent(store: ObjectStore, filename: str = f"{SECRET}-plan.pdf", actor: Actor 
 
 def shield(document_id: str, actor: Actor = SIRI, ends_on: date | None = None) -> DocumentView:
     """Shield the document from firms."""
-    said = {"basis": BASIS, "reason": "Gjelder naboens helse.", "ends_on": ends_on}
-    return ask(ShieldDocument(document_id=document_id, sure=True, **said), actor)
+    fields = {"basis": BASIS, "reason": "Gjelder naboens helse.", "ends_on": ends_on}
+    return run_operation(ShieldDocument(document_id=document_id, sure=True, **fields), actor)
 
 
 def lift(document_id: str, actor: Actor = SIRI) -> DocumentView:
     """Lift the document's shielding."""
-    said = LiftShielding(document_id=document_id, reason="Naboen samtykker.")
-    return ask(said, actor)
+    output = LiftShielding(document_id=document_id, reason="Naboen samtykker.")
+    return run_operation(output, actor)
 
 
 def redacted(store: ObjectStore, document_id: str, title: str = "Plan uten navn") -> str:

@@ -12,14 +12,14 @@ from services.documents.files.sweeps import clear_staging
 from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.model import Document
 from services.documents.store.files import store_content
-from tests.storage.documents.stories import SYSTEM, created, hear, send_in, submitted, uploaded
+from tests.storage.documents.stories import SYSTEM, consume, created, send_in, submitted, uploaded
 from tests.support import seeded
 from tests.support.inputs import oversized
 
 
 def keep(store: ObjectStore, *contents: bytes) -> list[str]:
     """Add one accepted document per content to a submitted case, and return the hashes."""
-    hear(created(), submitted())
+    consume(created(), submitted())
     first = uploaded(store, oversized(2048))
     inspect_next_file()
     send_in(first)

@@ -74,13 +74,13 @@ OPERATIONS = {spec.request: spec.run for spec in declared(DocumentsService, Oper
 REACTIONS = {spec.event: spec.run for spec in declared(DocumentsService, ListenerSpec)}
 
 
-def ask(request: Request[Reply], actor: Actor = KARI) -> Reply:
+def run_operation(request: Request[Reply], actor: Actor = KARI) -> Reply:
     """Run the operation in its own transaction."""
     with begin(actor) as work:
         return cast(Reply, OPERATIONS[type(request)](request, work))
 
 
-def hear(*events: Event, utility: str = UTILITY) -> None:
+def consume(*events: Event, utility: str = UTILITY) -> None:
     """Deliver each event to its handler, as the inbox does."""
     for event in events:
         with begin(Actor.system("documents", utility)) as work:
@@ -185,7 +185,7 @@ def announce(content: bytes, filename: str = "plan.pdf", **more: Any) -> UploadV
     request = StartUpload(
         **{"case_id": CASE, "filename": filename, "size": len(content), "kind": "ANNET", **more}
     )
-    return ask(request, actor)
+    return run_operation(request, actor)
 
 
 def send(store: ObjectStore, upload: UploadView, content: bytes, *numbers: int) -> None:
@@ -198,7 +198,7 @@ def send(store: ObjectStore, upload: UploadView, content: bytes, *numbers: int) 
 
 def complete(upload: UploadView, actor: Actor = KARI, sha256: str | None = None) -> DocumentView:
     request = CompleteUpload(upload_id=upload.upload_id, sha256=sha256)
-    return ask(request, actor)
+    return run_operation(request, actor)
 
 
 def uploaded(
@@ -215,11 +215,11 @@ def send_in(*documents: DocumentView) -> None:
     by = {"person_id": "kari", "name": "Kari Nordmann"}
     facts = {"message_id": "m", "kind": "notice", "side": "firm", "by": by}
     ids = [document.document_id for document in documents]
-    hear(MessageSent(**about(0, "submitted"), **facts, document_ids=ids))
+    consume(MessageSent(**about(0, "submitted"), **facts, document_ids=ids))
 
 
 def whole_journal(actor: Actor = KARI) -> list[DocumentView]:
-    return ask(ListDocuments(case_id=CASE), actor).items
+    return run_operation(ListDocuments(case_id=CASE), actor).items
 
 
 def journal(actor: Actor = KARI) -> list[DocumentView]:
@@ -227,7 +227,7 @@ def journal(actor: Actor = KARI) -> list[DocumentView]:
     return [each for each in whole_journal(actor) if each.record is None]
 
 
-def told() -> list[str]:
+def published_types() -> list[str]:
     """Return the types of the published events, in order."""
     with begin(SYSTEM) as work:
         return list(work.session.scalars(select(Outbox.type).order_by(Outbox.sequence)))
@@ -240,7 +240,7 @@ def sent_events(kind: str) -> list[dict[str, Any]]:
         return list(work.session.scalars(found))
 
 
-def trail(tag: str) -> list[Audit]:
+def audit_log(tag: str) -> list[Audit]:
     with begin(SYSTEM) as work:
         found = list(work.session.scalars(select(Audit).where(Audit.tag == tag)))
         work.session.expunge_all()

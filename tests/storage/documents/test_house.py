@@ -22,9 +22,9 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     UTILITY,
-    ask,
+    audit_log,
     later,
-    trail,
+    run_operation,
 )
 
 
@@ -49,28 +49,28 @@ def park(event_id: str) -> None:
 
 
 def test_canary_responds(store: ObjectStore) -> None:
-    assert ask(Canary(), NOBODY).service == "documents"
+    assert run_operation(Canary(), NOBODY).service == "documents"
 
 
 def test_administrator_lists_parked_events_and_replays_one_once(store: ObjectStore) -> None:
     park("e1")
-    (parked,) = ask(ListParked(), ADMINISTRATOR).items
+    (parked,) = run_operation(ListParked(), ADMINISTRATOR).items
     assert (parked.event_id, parked.problem) == ("e1", "ValueError")
 
     park("e2")
-    ask(ReplayParked(event_id="e1"), ADMINISTRATOR)
-    assert [each.event_id for each in ask(ListParked(), ADMINISTRATOR).items] == ["e2"]
-    assert len(trail("event_replayed")) == 1
+    run_operation(ReplayParked(event_id="e1"), ADMINISTRATOR)
+    assert [each.event_id for each in run_operation(ListParked(), ADMINISTRATOR).items] == ["e2"]
+    assert len(audit_log("event_replayed")) == 1
     with pytest.raises(parked_events.NoSuchParkedEvent):
-        ask(ReplayParked(event_id="e1"), ADMINISTRATOR)
+        run_operation(ReplayParked(event_id="e1"), ADMINISTRATOR)
 
 
 def test_other_roles_cannot_list_parked_events(store: ObjectStore) -> None:
     park("e1")
     with pytest.raises(RoleMissing):
-        ask(ListParked(), SIRI)
+        run_operation(ListParked(), SIRI)
     with pytest.raises(RoleMissing):
-        ask(ReplayParked(event_id="e1"), SIRI)
+        run_operation(ReplayParked(event_id="e1"), SIRI)
 
 
 def _other_type(*compared: Any) -> bool | None:

@@ -18,7 +18,7 @@ SPENT = 99
 LATER = NOON + timedelta(seconds=1)
 
 
-def heard(event_id: str, **state: Any) -> None:
+def insert_event(event_id: str, **state: Any) -> None:
     """Insert an inbox event about Kari that is due at noon, unless `state` overrides that."""
     event = {"type": "person_changed.v1", "source": "identity", "aggregate": "kari", "sequence": 1}
     times = dict.fromkeys(("received_at", "next_attempt_at"), NOON)
@@ -28,21 +28,21 @@ def heard(event_id: str, **state: Any) -> None:
 
 
 def test_only_a_due_event_with_no_recorded_outcome_counts_as_crashed() -> None:
-    heard("new")
-    heard("handled", attempts=1, handled_at=NOON)
-    heard("parked", attempts=1, parked_at=NOON)
-    heard("failed", attempts=1, problem="ValueError")
-    heard("spent", attempts=SPENT)
-    heard("under way", attempts=1, next_attempt_at=LATER)
+    insert_event("new")
+    insert_event("handled", attempts=1, handled_at=NOON)
+    insert_event("parked", attempts=1, parked_at=NOON)
+    insert_event("failed", attempts=1, problem="ValueError")
+    insert_event("spent", attempts=SPENT)
+    insert_event("under way", attempts=1, next_attempt_at=LATER)
     with begin(SYSTEM) as work:
         assert [inbox.has_crashed(work.session, at) for at in (NOON, LATER)] == [False, True]
 
 
 def test_event_is_parked_only_after_its_last_attempt_has_ended() -> None:
-    heard("new")
-    heard("handled", attempts=SPENT, handled_at=NOON)
-    heard("under way", attempts=SPENT, next_attempt_at=LATER)
-    heard("spent", attempts=SPENT)
+    insert_event("new")
+    insert_event("handled", attempts=SPENT, handled_at=NOON)
+    insert_event("under way", attempts=SPENT, next_attempt_at=LATER)
+    insert_event("spent", attempts=SPENT)
     with begin(SYSTEM) as work:
         assert [inbox.park_spent(work.session, NOON) for _ in range(2)] == [1, 0]
         parked = select(Inbox.event_id).where(Inbox.parked_at.is_not(None))
@@ -50,17 +50,17 @@ def test_event_is_parked_only_after_its_last_attempt_has_ended() -> None:
 
 
 def test_handled_event_is_neither_claimed_again_nor_parked() -> None:
-    heard("handled", attempts=SPENT, handled_at=NOON)
-    heard("waiting", attempts=SPENT)
+    insert_event("handled", attempts=SPENT, handled_at=NOON)
+    insert_event("waiting", attempts=SPENT)
     with begin(SYSTEM) as work:
         assert inbox.lock_unhandled(work.session, "handled") is None
         assert not inbox.note_failure(work.session, "handled", "ValueError", NOON)
 
 
 def test_erasure_clears_only_the_persons_handled_events() -> None:
-    heard("handled", handled_at=NOON)
-    heard("waiting")
-    heard("another's", handled_at=NOON, aggregate="ola")
+    insert_event("handled", handled_at=NOON)
+    insert_event("waiting")
+    insert_event("another's", handled_at=NOON, aggregate="ola")
     with begin(SYSTEM) as work:
         inbox.erase_payloads(work.session, "kari")
         rows = work.session.scalars(select(Inbox))

@@ -27,9 +27,9 @@ from tests.storage.documents.stories import (
     STRANGER,
     about,
     announce,
-    ask,
+    consume,
     created,
-    hear,
+    run_operation,
     send_in,
     submitted,
     uploaded,
@@ -42,18 +42,18 @@ AUDITOR = SIRI.model_copy(update={"user_id": "rita", "roles": frozenset({"audito
 @pytest.fixture
 def document_id(store: ObjectStore) -> str:
     """A plan that Kari sent and read in a submitted case, plus an abandoned upload."""
-    hear(created())
+    consume(created())
     document = uploaded(store, oversized(2048), "kumkort.pdf")
     inspect_next_file()
     announce(b"%PDF-1.7 never sent", "glemt.pdf")
-    hear(submitted())
+    consume(submitted())
     send_in(document)
-    ask(OpenContent(document_id=document.document_id), KARI)
+    run_operation(OpenContent(document_id=document.document_id), KARI)
     return document.document_id
 
 
 def test_export_has_the_files_the_user_sent_and_read(document_id: str) -> None:
-    entries = ask(ExportMine(), KARI).items
+    entries = run_operation(ExportMine(), KARI).items
     [file] = [entry for entry in entries if entry.what == "file"]
     assert (file.about, file.details["filename"]) == (NUMBER, "kumkort.pdf")
     assert file.details["sha256"]
@@ -62,55 +62,55 @@ def test_export_has_the_files_the_user_sent_and_read(document_id: str) -> None:
     did = [entry.details["tag"] for entry in entries if entry.what == "activity"]
     assert {"document_uploaded.v1", "document_read"} <= set(did)
     for other in (READER, STRANGER, ELSEWHERE, SIRI):
-        assert ask(ExportMine(), other).items == []
-    paged = ask(ExportMine(limit=1), KARI)
-    after = ask(ExportMine(cursor=paged.next or "", limit=200), KARI)
+        assert run_operation(ExportMine(), other).items == []
+    paged = run_operation(ExportMine(limit=1), KARI)
+    after = run_operation(ExportMine(cursor=paged.next or "", limit=200), KARI)
     assert [*paged.items, *after.items] == entries
 
 
 def test_export_omits_a_shielded_file_even_for_its_sender(document_id: str) -> None:
     shield(document_id)
-    entries = ask(ExportMine(), KARI).items
+    entries = run_operation(ExportMine(), KARI).items
     assert [entry for entry in entries if entry.what == "file"] == []
     assert "kumkort.pdf" not in str(entries)
     lift(document_id)
-    assert "kumkort.pdf" in str(ask(ExportMine(), KARI).items)
+    assert "kumkort.pdf" in str(run_operation(ExportMine(), KARI).items)
 
 
 def test_user_sees_their_own_activity(document_id: str) -> None:
-    found = ask(ListActivity(), KARI)
-    assert ask(ListDeeds(), KARI) == found
+    found = run_operation(ListActivity(), KARI)
+    assert run_operation(ListDeeds(), KARI) == found
     assert found.items[0].tag == "document_read"
     assert {chain.name for chain in found.chains} == {NUMBER}
-    assert ask(ListActivity(), READER).items == []
+    assert run_operation(ListActivity(), READER).items == []
 
 
 def test_audit_log_of_files_and_reads_is_for_auditor_and_administrator(document_id: str) -> None:
     for reader in (AUDITOR, ADMINISTRATOR):
-        found = ask(ListTrail(limit=100), reader)
+        found = run_operation(ListTrail(limit=100), reader)
         assert {chain.chain for chain in found.chains} == {f"case:{CASE}", f"reads:{CASE}"}
         assert {(chain.name, chain.state) for chain in found.chains} == {(NUMBER, "whole")}
-    reads = ask(ListTrail(stream="tries"), AUDITOR).items
+    reads = run_operation(ListTrail(stream="tries"), AUDITOR).items
     assert [(entry.tag, entry.actor_id) for entry in reads] == [("document_read", KARI.user_id)]
     with pytest.raises(RoleMissing):
-        ask(ListTrail(), SIRI)
+        run_operation(ListTrail(), SIRI)
 
 
 def test_drafts_files_are_not_in_the_utilitys_audit_log(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     uploaded(store, b"%PDF-1.7 plan", "hemmelig.pdf")
-    assert ask(ListTrail(limit=100), AUDITOR).items == []
-    hear(submitted())
-    found = ask(ListTrail(limit=100), AUDITOR).items
+    assert run_operation(ListTrail(limit=100), AUDITOR).items == []
+    consume(submitted())
+    found = run_operation(ListTrail(limit=100), AUDITOR).items
     assert [entry.tag for entry in found] == ["document_uploaded.v1"]
 
 
 def test_export_omits_removed_files_and_activity_in_the_other_portal(
     store: ObjectStore,
 ) -> None:
-    hear(created())
+    consume(created())
     chosen = uploaded(store, b"%PDF-1.7 plan").document_id
-    hear(FilesRemoved(**about(0, "draft"), document_ids=[chosen]))
-    assert {entry.what for entry in ask(ExportMine(), KARI).items} == {"activity"}
+    consume(FilesRemoved(**about(0, "draft"), document_ids=[chosen]))
+    assert {entry.what for entry in run_operation(ExportMine(), KARI).items} == {"activity"}
     as_staff = SIRI.model_copy(update={"user_id": KARI.user_id})
-    assert ask(ExportMine(), as_staff).items == []
+    assert run_operation(ExportMine(), as_staff).items == []

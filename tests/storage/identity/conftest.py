@@ -15,7 +15,7 @@ from services.identity.settings import identity_settings
 from services.identity.store import hashing
 from services.identity.store.enhetsregisteret import _pause
 from tests.storage.conftest import Databases
-from tests.storage.identity.desk import BERGEN, Desk
+from tests.storage.identity.driver import BERGEN, Driver
 from tests.storage.identity.provider import OPERATOR, SIRI, Provider
 from tests.unit.sandbox.outside import Sandbox
 
@@ -33,7 +33,9 @@ QUICK = PasswordHasher(memory_cost=8, time_cost=1, parallelism=1)
 
 
 @pytest.fixture
-def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -> Iterator[Desk]:
+def driver(
+    database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[Driver]:
     """A test driver with two empty utilities and production send limits."""
     for name in DEMO_LIMITS:
         monkeypatch.delenv(name, raising=False)
@@ -45,7 +47,7 @@ def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -
     signer.cache_clear()
     _pause.until = float("-inf")
     _pause.firms.clear()
-    made = Desk(databases.environment("notify")["SEAL_PRIVATE_KEY"], monkeypatch)
+    made = Driver(databases.environment("notify")["SEAL_PRIVATE_KEY"], monkeypatch)
     made.utilities()
     yield made
     identity_settings.cache_clear()
@@ -53,11 +55,11 @@ def desk(database: str, databases: Databases, monkeypatch: pytest.MonkeyPatch) -
 
 
 @pytest.fixture
-def nora(desk: Desk) -> Actor:
+def nora(driver: Driver) -> Actor:
     """The administrator of an approved firm, who has just logged in."""
-    desk.firm()
-    desk.person()
-    return desk.actor(desk.log_in())
+    driver.firm()
+    driver.person()
+    return driver.actor(driver.log_in())
 
 
 @pytest.fixture(scope="module")
@@ -69,7 +71,9 @@ def outside() -> Iterator[Sandbox]:
 
 
 @pytest.fixture
-def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> Iterator[Provider]:
+def provider(
+    driver: Driver, outside: Sandbox, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[Provider]:
     """An OIDC provider configured for one utility, with the accounts from the sandbox's file."""
     configured = {
         "utility": BERGEN,
@@ -91,7 +95,7 @@ def provider(desk: Desk, outside: Sandbox, monkeypatch: pytest.MonkeyPatch) -> I
     identity_settings.cache_clear()
     oidc_client.clear_cache()
     outside.fault("all", "none")
-    made = Provider(outside, desk)
+    made = Provider(outside, driver)
     made.change(
         SIRI,
         email="siri@fjordby.example",

@@ -8,21 +8,21 @@ from services.chassis.messages import Actor
 from services.chassis.seal import unseal
 from services.identity.contract.operations.invitations import BeginJoining, InviteUser
 from services.identity.contract.types.invitations import InvitationRow
-from tests.storage.identity.desk import PASSWORD, Desk
+from tests.storage.identity.driver import PASSWORD, Driver
 
 PER, PERS_MOBILE = "per@muffe.example", "+4799900002"
 HOURS = 3600
 
 
-def token(desk: Desk, email: str = PER) -> str:
+def token(driver: Driver, email: str = PER) -> str:
     """Return the token from the latest invitation e-mailed to an address."""
-    sent = [data for data in desk.told("invitation_sent") if data["email"] == email]
-    return unseal(sent[-1]["sealed_token"], desk.seal_key)
+    sent = [data for data in driver.published("invitation_sent") if data["email"] == email]
+    return unseal(sent[-1]["sealed_token"], driver.seal_key)
 
 
-def invited(desk: Desk, nora: Actor, email: str = PER, **more: Any) -> InvitationRow:
-    asked: dict[str, Any] = {"email": email, "roles": ["applicant"], **more}
-    return desk.ask(InviteUser(**asked), nora)
+def invited(driver: Driver, nora: Actor, email: str = PER, **more: Any) -> InvitationRow:
+    requested: dict[str, Any] = {"email": email, "roles": ["applicant"], **more}
+    return driver.request(InviteUser(**requested), nora)
 
 
 def joining(secret: str, **changes: Any) -> BeginJoining:

@@ -23,7 +23,7 @@ from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.login_provider import BackFromProvider, SentToProvider
 from services.identity.login import sweeps
 from services.identity.settings import identity_settings
-from tests.storage.identity.desk import BERGEN, Desk
+from tests.storage.identity.driver import BERGEN, Driver
 from tests.unit.sandbox.outside import Sandbox
 
 OPERATOR = "http://operator.example:8000"
@@ -35,11 +35,11 @@ class Provider:
     """The sandbox's OIDC provider, with a simulated browser that follows the redirects."""
 
     sandbox: Sandbox
-    desk: Desk
+    driver: Driver
 
     def send(self, utility: str = BERGEN) -> SentToProvider:
         """Start an SSO login and return the redirect to the provider."""
-        return self.desk.ask(BeginProviderLogin(utility=utility))
+        return self.driver.request(BeginProviderLogin(utility=utility))
 
     def choose(self, sent: SentToProvider, sub: str) -> dict[str, str]:
         """Log in at the provider as `sub` and return the callback parameters."""
@@ -63,7 +63,7 @@ class Provider:
     def log_in(self, sub: str) -> BackFromProvider:
         """Run the whole SSO flow as `sub`."""
         sent = self.send()
-        return self.desk.ask(self.back(sent, self.choose(sent, sub)))
+        return self.driver.request(self.back(sent, self.choose(sent, sub)))
 
     def opened(self, sub: str) -> OpenedSession:
         """Run the SSO flow and return the session, which must open."""
@@ -77,15 +77,17 @@ class Provider:
         if back.opened is not None:
             return back.opened
         assert back.step is not None
-        code = self.desk.code(mobile)
-        return self.desk.ask(CompleteFactor(attempt=back.step.attempt, method="sms", code=code))
+        code = self.driver.code(mobile)
+        return self.driver.request(
+            CompleteFactor(attempt=back.step.attempt, method="sms", code=code)
+        )
 
     def refuses(self, sub: str) -> Refusal:
         """Return the login's error, checking that no session opens and the attempt is consumed."""
         sent = self.send()
         request = self.back(sent, self.choose(sent, sub))
-        refusal = self.desk.refused(request)
-        assert self.desk.count("login_session") == 0
+        refusal = self.driver.refused(request)
+        assert self.driver.count("login_session") == 0
         return refusal
 
     def change(self, sub: str, **changes: object) -> None:
@@ -93,41 +95,41 @@ class Provider:
         self.sandbox.http.post("/api/people", json={"sub": sub, **changes}).raise_for_status()
 
 
-def set_secret(desk: Desk, secret: str | None) -> None:
+def set_secret(driver: Driver, secret: str | None) -> None:
     """Configure another client secret, or none."""
     secrets = {} if secret is None else {BERGEN: secret}
-    desk.monkeypatch.setenv("OIDC_CLIENT_SECRETS", json.dumps(secrets))
+    driver.monkeypatch.setenv("OIDC_CLIENT_SECRETS", json.dumps(secrets))
     identity_settings.cache_clear()
 
 
-def configure(desk: Desk, **changes: object) -> None:
+def configure(driver: Driver, **changes: object) -> None:
     """Change keys of the configured provider."""
     configured = identity_settings().oidc_providers[0].model_dump(mode="json") | changes
-    desk.monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))
+    driver.monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))
     identity_settings.cache_clear()
 
 
-def recheck(desk: Desk) -> None:
+def recheck(driver: Driver) -> None:
     """Recheck the SSO accounts at the provider now.
 
     The interval is set to zero instead of advancing the clock, which the provider does not share.
     """
-    desk.monkeypatch.setattr(sweeps, "RECHECK_INTERVAL", timedelta(0))
+    driver.monkeypatch.setattr(sweeps, "RECHECK_INTERVAL", timedelta(0))
     sweeps.recheck_provider_accounts()
 
 
-def is_open(desk: Desk, opened: OpenedSession) -> bool:
+def is_open(driver: Driver, opened: OpenedSession) -> bool:
     """Return whether the operator session is still valid."""
     try:
-        desk.ask(CheckSession(secret=opened.secret, portal="operator"))
+        driver.request(CheckSession(secret=opened.secret, portal="operator"))
     except SessionEnded:
         return False
     return True
 
 
-def published_roles(desk: Desk) -> list[str]:
+def published_roles(driver: Driver) -> list[str]:
     """Return the staff roles that identity last published to the other services."""
-    return list(desk.told("person_changed")[-1]["staff_roles"])
+    return list(driver.published("person_changed")[-1]["staff_roles"])
 
 
 def faults() -> set[str]:

@@ -10,7 +10,7 @@ from services.chassis import clock
 from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
 from services.identity.store.enhetsregisteret import look_up
-from tests.storage.identity.desk import ORGNR, OTHER_ORGNR, Desk
+from tests.storage.identity.driver import ORGNR, OTHER_ORGNR, Driver
 from tests.storage.identity.firms.test_finding_firms import _Register, register
 from tests.unit.sandbox.outside import Sandbox
 
@@ -18,8 +18,8 @@ __all__ = ["register"]
 
 
 @pytest.fixture
-def sandbox(desk: Desk, outside: Sandbox) -> Sandbox:
-    desk.monkeypatch.setenv("REGISTRY_URL", f"{outside.url}/enhetsregisteret/api")
+def sandbox(driver: Driver, outside: Sandbox) -> Sandbox:
+    driver.monkeypatch.setenv("REGISTRY_URL", f"{outside.url}/enhetsregisteret/api")
     identity_settings.cache_clear()
     outside.fault("all", "none")
     return outside
@@ -27,13 +27,13 @@ def sandbox(desk: Desk, outside: Sandbox) -> Sandbox:
 
 @pytest.mark.parametrize("odd", [(400, {}), (200, {}), (200, [])], ids=str)
 def test_an_odd_response_for_one_firm_blocks_no_other(
-    desk: Desk, register: _Register, odd: tuple[int, object]
+    driver: Driver, register: _Register, odd: tuple[int, object]
 ) -> None:
-    desk.monkeypatch.setitem(register.others, f"enheter/{ORGNR}", odd)
+    driver.monkeypatch.setitem(register.others, f"enheter/{ORGNR}", odd)
     for orgnr in (ORGNR, OTHER_ORGNR):
-        desk.firm(orgnr, status="waiting")
+        driver.firm(orgnr, status="waiting")
     assert sum(look_up_waiting() for _ in range(4)) == 1
-    assert (desk.count("registry_entry"), register.asked) == (1, 2)
+    assert (driver.count("registry_entry"), register.asked) == (1, 2)
     assert look_up(ORGNR).source == "unavailable"
     assert look_up(OTHER_ORGNR).found
 

@@ -92,8 +92,10 @@ class Life:
 
     def opinion(self):
         unit = {"unit_id": self.town.unit_id, "due_on": DAYS[0]}
-        asked = self.explain("staff", RequestOpinion, "question", "opinion", **unit)
-        self.explain("approver", AnswerOpinion, "answer", "opinion", opinion_id=asked.opinion_id)
+        requested = self.explain("staff", RequestOpinion, "question", "opinion", **unit)
+        self.explain(
+            "approver", AnswerOpinion, "answer", "opinion", opinion_id=requested.opinion_id
+        )
 
     def extend(self):
         until = self.case.expected_by.date() + timedelta(days=7)
@@ -101,9 +103,9 @@ class Life:
 
     def correct(self, field):
         model, firm = self.model, self.model.applicant
-        asked = model.write("deficiency", "staff")
-        item = MissingItem(code="correct_field", text=str(asked), target=field)
-        self.do("staff", RequestInformation(**self.on, missing=[item]), asked)
+        requested = model.write("deficiency", "staff")
+        item = MissingItem(code="correct_field", text=str(requested), target=field)
+        self.do("staff", RequestInformation(**self.on, missing=[item]), requested)
         reply, value = model.write("answer", firm), model.write(field, firm)
         item_id = self.case.deficiencies[-1].items[0].item_id
         answer = Answer(item_id=item_id, text=str(reply), value=str(value))

@@ -6,7 +6,7 @@ import itertools
 import os
 import re
 
-from tests.architecture.checks.doors import doors
+from tests.architecture.checks.routes import endpoints
 from tests.storage.lives.model import MARKER, READERS
 from tests.support.markers import text_of
 
@@ -26,7 +26,7 @@ class Reader:
 
     def __init__(self, town):
         self.town = town
-        found = (x for x in doors(town.portal.routes) if x.method == "GET")
+        found = (x for x in endpoints(town.portal.routes) if x.method == "GET")
         self.routes = sorted({x.path for x in found if not SKIPPED.search(x.path)})
         self.requests = 0
         self._checked, self._lists = set(), set()

@@ -10,18 +10,18 @@ from services.identity.contract.events.people import PersonChanged
 from services.notify.delivery import lanes
 from services.notify.settings import addresses, seal_settings, text_pace
 from tests.storage.notify.case_events import approved
-from tests.storage.notify.desk import Desk, MailClient, Telephone
+from tests.storage.notify.driver import Driver, MailClient, Telephone
 from tests.storage.notify.outside import Outside, outside
 
 
 @pytest.fixture
-def desk(database: str, monkeypatch: pytest.MonkeyPatch) -> Desk:
+def driver(database: str, monkeypatch: pytest.MonkeyPatch) -> Driver:
     """A test driver with an empty database and the real clock."""
     addresses.cache_clear()
     seal_settings.cache_clear()
     monkeypatch.setenv("TEXTS_A_MINUTE", "0")
     text_pace.cache_clear()
-    made = Desk(monkeypatch, Telephone(), MailClient())
+    made = Driver(monkeypatch, Telephone(), MailClient())
     monkeypatch.setattr(lanes, "telephone", lambda: made.telephone)
     monkeypatch.setattr(lanes, "mail_client", lambda: made.post)
     return made
@@ -43,10 +43,10 @@ def healed(world: Outside) -> Iterator[Outside]:
 
 
 @pytest.fixture
-def known(desk: Desk) -> Desk:
+def known(driver: Driver) -> Driver:
     """A test driver with Nora, her firm and a caseworker stored, and earlier messages cleared."""
-    desk.know_nora()
-    desk.hear(
+    driver.know_nora()
+    driver.consume(
         PersonChanged(
             person_id="sara",
             revision=1,
@@ -59,8 +59,8 @@ def known(desk: Desk) -> Desk:
             staff_roles=["caseworker"],
         )
     )
-    desk.hear(approved())
-    desk.deliver()
-    desk.post.mails.clear()
-    desk.post.envelopes.clear()
-    return desk
+    driver.consume(approved())
+    driver.deliver()
+    driver.post.mails.clear()
+    driver.post.envelopes.clear()
+    return driver

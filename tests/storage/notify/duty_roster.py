@@ -17,7 +17,7 @@ from services.notify.contract.operations.roster import (
 )
 from services.notify.contract.types.on_call import DutyLine, OnCall
 from services.notify.contract.types.roster import Rosters
-from tests.storage.notify.desk import UTILITY, Desk
+from tests.storage.notify.driver import UTILITY, Driver
 from tests.storage.notify.incidents.test_incidents import SEED, escalate, report
 
 ADA, BIRK, CATO = "+4799900021", "+4799900022", "+4799900023"
@@ -34,7 +34,7 @@ def officer(person: str, utility: str = UTILITY) -> Actor:
     )
 
 
-def know(desk: Desk, person: str, revision: int = 1, **own: object) -> None:
+def know(driver: Driver, person: str, revision: int = 1, **own: object) -> None:
     """Deliver identity's event for a duty officer."""
     facts = {
         "person_id": person,
@@ -46,7 +46,7 @@ def know(desk: Desk, person: str, revision: int = 1, **own: object) -> None:
         "staff_of": [UTILITY],
         "staff_roles": ["duty_officer"],
     }
-    desk.know_nora(**{**facts, **own})
+    driver.know_nora(**{**facts, **own})
 
 
 def in_hours(count: float) -> datetime:
@@ -55,30 +55,30 @@ def in_hours(count: float) -> datetime:
 
 
 @pytest.fixture
-def roster(desk: Desk) -> Desk:
+def roster(driver: Driver) -> Driver:
     """Ada and Birk alternate daily, with hand-over in an hour; Cato is the backup."""
     for person in MOBILES:
-        know(desk, person)
-    desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[RESERVE, ADA])), SEED)
+        know(driver, person)
+    driver.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[RESERVE, ADA])), SEED)
     next_hand_over = in_hours(1).astimezone(OSLO)
-    rotate(desk, "first", "ada", "birk", begins=next_hand_over - DAY)
-    rotate(desk, "second", "cato", begins=next_hand_over - 2 * DAY)
-    told(desk)
-    return desk
+    rotate(driver, "first", "ada", "birk", begins=next_hand_over - DAY)
+    rotate(driver, "second", "cato", begins=next_hand_over - 2 * DAY)
+    last_texts(driver)
+    return driver
 
 
-def told(desk: Desk) -> dict[str, str]:
+def last_texts(driver: Driver) -> dict[str, str]:
     """Return the last SMS each phone received since the previous call."""
-    desk.deliver()
-    texts = dict(desk.telephone.texts)
-    desk.telephone.texts.clear()
-    desk.post.mails.clear()
+    driver.deliver()
+    texts = dict(driver.telephone.texts)
+    driver.telephone.texts.clear()
+    driver.post.mails.clear()
     return texts
 
 
-def rotate(desk: Desk, line: DutyLine, *people: str, begins: datetime, days: int = 1) -> None:
+def rotate(driver: Driver, line: DutyLine, *people: str, begins: datetime, days: int = 1) -> None:
     """Set a rotation of these people on an on-call tier, starting at `begins`."""
-    desk.ask(
+    driver.request(
         SetRotation(
             line=line,
             begins_on=begins.date(),
@@ -90,26 +90,26 @@ def rotate(desk: Desk, line: DutyLine, *people: str, begins: datetime, days: int
     )
 
 
-def deliver(desk: Desk) -> None:
+def deliver(driver: Driver) -> None:
     """Send the due deliveries and record the provider's status callback for each."""
-    desk.deliver()
-    for sent in desk.deliveries():
+    driver.deliver()
+    for sent in driver.deliveries():
         if sent.provider_id and sent.state == "sent":
-            desk.ask(RecordDeliveryStatus(provider_id=sent.provider_id, status="delivered"))
+            driver.request(RecordDeliveryStatus(provider_id=sent.provider_id, status="delivered"))
 
 
-def ring_all_night(desk: Desk) -> list[str]:
+def call_all_night(driver: Driver) -> list[str]:
     """Report an unacknowledged incident; return the phones called in one escalation round."""
-    before = len(desk.telephone.rings)
-    desk.ask(report())
-    deliver(desk)
+    before = len(driver.telephone.rings)
+    driver.request(report())
+    deliver(driver)
     for _ in range(4):
-        desk.later(minutes=6)
-        escalate(desk)
-        deliver(desk)
-    return [phone for phone, _ in desk.telephone.rings[before:]]
+        driver.later(minutes=6)
+        escalate(driver)
+        deliver(driver)
+    return [phone for phone, _ in driver.telephone.rings[before:]]
 
 
-def first_shifts(desk: Desk) -> Rosters:
+def first_shifts(driver: Driver) -> Rosters:
     """Return the rosters for the coming week."""
-    return desk.ask(ListRosters(weeks=1), officer("ada"))
+    return driver.request(ListRosters(weeks=1), officer("ada"))

@@ -60,15 +60,15 @@ class Outside:
 
     def received(self, to: str, kind: str = "") -> list[dict[str, Any]]:
         """Return the messages that a recipient has received, newest first."""
-        asked = f"/api/messages?to={quote(to)}" + (f"&kind={kind}" if kind else "")
-        messages: list[dict[str, Any]] = self._ask(asked)
+        requested = f"/api/messages?to={quote(to)}" + (f"&kind={kind}" if kind else "")
+        messages: list[dict[str, Any]] = self._request(requested)
         return messages
 
     def fail(self, target: str, mode: str, **own: Any) -> None:
         """Inject a fault; mode `none` clears it."""
-        self._ask("/api/faults", {"target": target, "mode": mode, **own})
+        self._request("/api/faults", {"target": target, "mode": mode, **own})
 
-    def _ask(self, path: str, body: dict[str, Any] | None = None) -> Any:
+    def _request(self, path: str, body: dict[str, Any] | None = None) -> Any:
         data = json.dumps(body).encode() if body is not None else None
         headers = {"Content-Type": "application/json"}
         request = urllib.request.Request(self.url + path, data, headers)  # noqa: S310 - a loopback address

@@ -55,16 +55,16 @@ class _Hand:
         for start, end in itertools.pairwise(points):
             self._draw.line(self._shaky(start, end), fill=colour, width=width, joint="curve")
 
-    def distance(self, start: _Point, end: _Point, told: str, *, above: bool = False) -> None:
+    def distance(self, start: _Point, end: _Point, reported: str, *, above: bool = False) -> None:
         self.shape([start, end], _INK, width=2)
         for x, y in (start, end):
             self._draw.line([(x - 9, y + 9), (x + 9, y - 9)], fill=_INK, width=3)
         middle = ((start[0] + end[0]) / 2 + 10, (start[1] + end[1]) / 2 - (38 if above else 12))
-        self.words(middle, told)
+        self.words(middle, reported)
 
-    def words(self, at: _Point, told: str, colour: tuple[int, int, int] = _INK) -> None:
+    def words(self, at: _Point, reported: str, colour: tuple[int, int, int] = _INK) -> None:
         font = ImageFont.load_default(size=26)
-        self._draw.multiline_text(at, told, fill=colour, font=font, spacing=8)
+        self._draw.multiline_text(at, reported, fill=colour, font=font, spacing=8)
 
     def _shaky(self, start: _Point, end: _Point) -> list[_Point]:
         steps = 12

@@ -62,7 +62,7 @@ def test_samples_are_reproducible(name: str) -> None:
 
 def test_a_situation_plan_names_its_property_pipes_and_dimensions() -> None:
     section = Property(kommunenr="0301", gnr=7, bnr=8, snr=9, address="Prøvegata 1 Å")
-    told = words(pdf_situation_plan("Ny stikkledning #1 *utkast*", section))
+    reported = words(pdf_situation_plan("Ny stikkledning #1 *utkast*", section))
     for expected in (
         "Ny stikkledning #1 *utkast*",
         "gnr. 7 bnr. 8 (snr. 9)",
@@ -72,7 +72,7 @@ def test_a_situation_plan_names_its_property_pipes_and_dimensions() -> None:
         "SP 110 PVC SN8",
         "1:500",
     ):
-        assert expected in told
+        assert expected in reported
     (page,) = PdfReader(BytesIO(pdf_situation_plan("Plan", section))).pages
     assert [round(side * 25.4 / 72) for side in (page.mediabox.width, page.mediabox.height)] == [
         420,

@@ -17,7 +17,7 @@ from deploy.local.paths import ROOT
 CLIENT_ID = "portal"
 CLIENT_SECRET = "made+up%2Fsecret:with reserved characters"
 """Contains reserved characters, which clients must encode for HTTP Basic (RFC 6749, 2.3.1)."""
-MOST_STEPS = 10
+MAX_STEPS = 10
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class OidcServer:
         """Submit the login and consent forms; return the query of the redirect to the client."""
         prompts = iter(("login", "consent"))
         with httpx.Client(base_url=self.issuer, trust_env=False) as browser:
-            for _ in range(MOST_STEPS):
+            for _ in range(MAX_STEPS):
                 response = browser.get(address)
                 if not response.is_redirect:
                     form = {"prompt": next(prompts), "login": sub, "password": "any"}

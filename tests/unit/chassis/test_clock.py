@@ -15,9 +15,9 @@ def _plain_environment(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_now_is_the_present_in_utc() -> None:
     before = datetime.now(UTC)
-    told = clock.now()
-    assert before <= told <= datetime.now(UTC)
-    assert told.utcoffset() == timedelta(0)
+    reported = clock.now()
+    assert before <= reported <= datetime.now(UTC)
+    assert reported.utcoffset() == timedelta(0)
 
 
 def test_sandbox_clock_can_be_offset_by_a_day(monkeypatch: pytest.MonkeyPatch) -> None:

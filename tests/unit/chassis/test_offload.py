@@ -37,7 +37,7 @@ class Work:
         with self._counting:
             self.at_once -= 1
 
-    def ask(self) -> None:
+    def request(self) -> None:
         try:
             offload.outside(self.hash)
         except Busy as busy:
@@ -48,15 +48,15 @@ class Work:
 
 def test_of_200_jobs_two_run_50_wait_and_the_rest_are_refused() -> None:
     work = Work()
-    people = [threading.Thread(target=work.ask) for _ in range(200)]
+    people = [threading.Thread(target=work.request) for _ in range(200)]
     for person in people:
         person.start()
-    told = 200 - offload.MAX_PENDING
-    until(lambda: len(work.said) == told, what="those too many told at once")
+    reported = 200 - offload.MAX_PENDING
+    until(lambda: len(work.said) == reported, what="those too many told at once")
     assert work.at_once == offload.CONCURRENCY
     work.go.set()
     for person in people:
         person.join(10)
     assert work.most_at_once == offload.CONCURRENCY == 2
     assert work.said.count("done") == offload.MAX_PENDING
-    assert work.said.count("come back in 2") == told
+    assert work.said.count("come back in 2") == reported

@@ -78,10 +78,10 @@ def test_imap_is_encrypted_with_starttls_in_production(mail_server):
     ],
 )
 def test_a_misconfiguration_is_named(mail_server, check, changes, advice):
-    state, said = doctor(check, planted(mail_server, changes))
+    state, output = doctor(check, planted(mail_server, changes))
     assert state == "failed"
-    assert advice in said
-    assert not any(secret in said for secret in (PASSWORD, CLIENT_SECRET, EXPIRED_SECRET))
+    assert advice in output
+    assert not any(secret in output for secret in (PASSWORD, CLIENT_SECRET, EXPIRED_SECRET))
 
 
 def test_the_sandbox_passes_and_its_mailbox_is_left_unchanged():
@@ -96,8 +96,8 @@ def test_the_sandbox_passes_and_its_mailbox_is_left_unchanged():
 
 
 def test_a_site_without_a_mailbox_is_warned():
-    state, said = doctor("imap", {"INBOX": "{}"})
-    assert (state, "Set INBOX" in said) == ("warning", True)
+    state, output = doctor("imap", {"INBOX": "{}"})
+    assert (state, "Set INBOX" in output) == ("warning", True)
 
 
 def test_the_send_as_right_at_exchange_online_cannot_be_confirmed():

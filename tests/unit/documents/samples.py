@@ -81,11 +81,11 @@ def with_object(content: bytes) -> bytes:
     return office.docx("Se vedlegget.", beside={"word/embeddings/oleObject1.bin": content})
 
 
-def _listed_with(at: int, said: bytes) -> bytes:
-    """Build a DOCX whose first central directory entry has `said` at offset `at`."""
+def _listed_with(at: int, output: bytes) -> bytes:
+    """Build a DOCX whose first central directory entry has `output` at offset `at`."""
     content = bytearray(office.docx("x"))
     start = content.index(b"PK\x01\x02") + at
-    content[start : start + len(said)] = said
+    content[start : start + len(output)] = output
     return bytes(content)
 
 

@@ -83,9 +83,9 @@ class Bus:
 
     def of(self, request: type) -> list[Asked]:
         """Return the recorded calls of this request type."""
-        return [asked for asked in self.asked if type(asked.request) is request]
+        return [requested for requested in self.asked if type(requested.request) is request]
 
-    def tell(self, event: Event, utility: str = "fjordby", sequence: int = 1) -> None:
+    def deliver(self, event: Event, utility: str = "fjordby", sequence: int = 1) -> None:
         """Deliver an event to the listeners, as if a service had published it."""
         envelope = Envelope(
             id=seeded.identifier(),

@@ -149,10 +149,10 @@ def test_sustained_rate_does_not_grow_with_the_gateways(monkeypatch: pytest.Monk
 
 async def test_streams_resync_after_a_broker_reconnect(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
-    bus.tell(created())
+    bus.deliver(created())
     stream.taken()
     bus.connect()
-    bus.tell(uploaded())
+    bus.deliver(uploaded())
     assert [note.name for note in stream.taken()] == ["resync"]
     assert list(stream.unresolved) == ["case-1"], "the case may have changed firm meanwhile"
 

@@ -15,7 +15,7 @@ from gateway.platform.session.access import Access, access_of
 
 pytestmark = pytest.mark.anyio
 
-OPEN_TO_STRANGERS = {
+OPEN_TO_ANONYMOUS = {
     "GET /api/v1/calendar.ics",  # authenticated by the secret in the URL
     "GET /api/v1/catalogue",
     "GET /api/v1/catalogue/{code}",
@@ -105,7 +105,7 @@ async def test_only_listed_routes_allow_anonymous_access(app: FastAPI) -> None:
         for name, route in api_routes(app)
         if access_of(route.dependant)[0].audience == "public"
     }
-    assert open_routes == OPEN_TO_STRANGERS
+    assert open_routes == OPEN_TO_ANONYMOUS
 
 
 async def test_operator_routes_are_on_the_operator_portal_only(app: FastAPI) -> None:

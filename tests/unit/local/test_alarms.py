@@ -206,7 +206,9 @@ def checked(name: str, case: Case) -> dict[str, Any]:
     }
     return {
         "interval": "1m",
-        "input_series": [{"series": one, "values": told} for one, told in case.series.items()],
+        "input_series": [
+            {"series": one, "values": reported} for one, reported in case.series.items()
+        ],
         "alert_rule_test": [
             {"alertname": name, "eval_time": f"{case.quiet}m", "exp_alerts": []},
             {"alertname": name, "eval_time": f"{case.sounds}m", "exp_alerts": [sounds]},
@@ -239,21 +241,21 @@ def test_every_alarm_has_a_page_and_every_page_an_alarm() -> None:
 
 
 def test_rules_and_dashboard_use_only_exported_metrics() -> None:
-    told = {
+    reported = {
         name
         for source in python("services", "gateway")
         for name in re.findall(r"(?:Counter|Gauge|Histogram)\(\s*\"(\w+)\"", source.text)
     }
     overview = json.loads((ROOT / "deploy" / "grafana" / "overview.json").read_text())
     panels = [target["expr"] for panel in overview["panels"] for target in panel.get("targets", [])]
-    asked = {
+    requested = {
         name
         for question in [*panels, *(str(rule["expr"]) for rule in RULES.values())]
         for name in re.findall(r"(?<![\w\"])([a-zA-Z_]+)(?=\{|\[| [=<>]|\)|$)", bare(question))
     }
-    strangers = {name for name in asked if not name.startswith(FROM_OTHERS)}
+    strangers = {name for name in requested if not name.startswith(FROM_OTHERS)}
     assert len(strangers) > 20
-    assert {re.sub(r"_(total|bucket)$", "", name) for name in strangers} <= told
+    assert {re.sub(r"_(total|bucket)$", "", name) for name in strangers} <= reported
 
 
 def bare(question: str) -> str:

@@ -31,10 +31,10 @@ def test_missing_package_is_reported_to_a_non_root_user(
 @pytest.fixture
 def installed(monkeypatch: pytest.MonkeyPatch) -> list[debian.Package]:
     """Record the Debian packages requested while preparing a command."""
-    asked: list[debian.Package] = []
-    monkeypatch.setattr(debian, "install", asked.extend)
+    requested: list[debian.Package] = []
+    monkeypatch.setattr(debian, "install", requested.extend)
     monkeypatch.setattr(setup, "IN_CHECKOUT", False)
-    return asked
+    return requested
 
 
 @pytest.mark.parametrize(
@@ -94,9 +94,9 @@ def test_without_root_a_missing_optional_package_is_only_reported(
 
     debian.install_optional_in_background(tmp_path / "apt.log")
 
-    said = capsys.readouterr().out
-    assert "missing: soffice" in said
-    assert "Until then text documents and spreadsheets have no preview" in said
+    text = capsys.readouterr().out
+    assert "missing: soffice" in text
+    assert "Until then text documents and spreadsheets have no preview" in text
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from deploy.local.paths import DataFolder
 from deploy.local.supervisor import Supervisor
 
 FOR_EVER = "import signal; print('alive', flush=True); signal.pause()"
-TELLS_ITS_KILL_POINT = (
+LOGS_ITS_KILL_POINT = (
     "import os, signal; print('point', os.environ.get('FAULT_POINT'), flush=True); signal.pause()"
 )
 DEAF = """
@@ -62,9 +62,9 @@ async def until(condition: Callable[[], bool]) -> None:
         await asyncio.sleep(0.01)
 
 
-async def said(data: DataFolder, words: str) -> None:
+async def said(data: DataFolder, text: str) -> None:
     log = data.logs / "child.log"
-    await until(lambda: log.exists() and words in log.read_text())
+    await until(lambda: log.exists() and text in log.read_text())
 
 
 def lives(pid: int) -> bool:
@@ -121,7 +121,7 @@ def test_fault_point_applies_to_one_run_only(
 
     async def story(supervisor: Supervisor) -> None:
         control = Control(data.root)
-        await supervisor.run(launch(TELLS_ITS_KILL_POINT))
+        await supervisor.run(launch(LOGS_ITS_KILL_POINT))
         await asyncio.to_thread(control.stop, "child")
         await asyncio.to_thread(control.start, "child", {"FAULT_POINT": "after-commit"})
         await said(data, "point after-commit")

@@ -31,5 +31,5 @@ def test_named_containers_exist(command: str) -> None:
 
 def test_named_make_targets_exist() -> None:
     known = set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(), re.M))
-    asked = set(re.findall(r"`make ([\w-]+)", PAGE))
-    assert {"backup", "restore", "follow", "images"} <= asked <= known
+    requested = set(re.findall(r"`make ([\w-]+)", PAGE))
+    assert {"backup", "restore", "follow", "images"} <= requested <= known

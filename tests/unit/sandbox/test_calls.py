@@ -17,7 +17,7 @@ ALARM = """<Response>
 EVENTS = ["initiated", "ringing", "answered", "completed"]
 
 
-def ring(twilio: Client, portal: Portal, **more: Any) -> Any:
+def place_call(twilio: Client, portal: Portal, **more: Any) -> Any:
     wanted = {
         "to": PERSON,
         "from_": PORTAL_NUMBER,
@@ -39,7 +39,7 @@ def test_a_person_hears_the_alarm_and_acknowledges_it(
     portal.will_answer(
         "/hooks/twilio/voice/ack", "<Response><Say>Kvittert. Takk.</Say><Hangup/></Response>"
     )
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     assert (call.status, call.direction) == ("queued", "outbound-api")
     assert call.sid.startswith("CA")
 
@@ -56,15 +56,15 @@ def test_a_person_hears_the_alarm_and_acknowledges_it(
     assert (ack["Digits"], ack["CallSid"], ack["CallStatus"]) == ("1", call.sid, "in-progress")
 
     until(lambda: len(portal.at("/hooks/twilio/status")) == 4)
-    told = portal.at("/hooks/twilio/status")
-    assert [form["CallStatus"] for form in told] == [
+    reported = portal.at("/hooks/twilio/status")
+    assert [form["CallStatus"] for form in reported] == [
         "initiated",
         "ringing",
         "in-progress",
         "completed",
     ]
-    assert [form["SequenceNumber"] for form in told] == ["0", "1", "2", "3"]
-    assert "CallDuration" in told[-1]
+    assert [form["SequenceNumber"] for form in reported] == ["0", "1", "2", "3"]
+    assert "CallDuration" in reported[-1]
     assert all(each.signed for each in portal.told)
     assert twilio.calls(call.sid).fetch().status == "completed"
 
@@ -74,13 +74,13 @@ def test_a_press_just_after_dialling_waits_for_the_call_to_listen(
 ) -> None:
     portal.will_answer("/hooks/twilio/voice/start", ALARM)
     portal.will_answer("/hooks/twilio/voice/ack", "<Response><Say>Takk</Say></Response>")
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     assert sandbox.press(call.sid, "1").status_code == 200
 
 
 def test_only_completed_is_reported_by_default(twilio: Client, portal: Portal) -> None:
     portal.will_answer("/hooks/twilio/voice/start", "<Response><Say>Hei</Say></Response>")
-    ring(twilio, portal, status_callback_event=None)
+    place_call(twilio, portal, status_callback_event=None)
     until(lambda: portal.at("/hooks/twilio/status"))
     assert portal.statuses("/hooks/twilio/status", "CallStatus") == ["completed"]
 
@@ -92,10 +92,10 @@ def test_silence_falls_through_to_what_follows(
         "/hooks/twilio/voice/start",
         '<Response><Gather timeout="0"/><Say>Ingen svar.</Say></Response>',
     )
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     until(lambda: twilio.calls(call.sid).fetch().status == "completed")
-    (heard,) = sandbox.messages(PERSON)
-    assert heard["body"] == "Ingen svar."
+    (received,) = sandbox.messages(PERSON)
+    assert received["body"] == "Ingen svar."
     assert sandbox.press(call.sid, "1").status_code == 409
 
 
@@ -107,7 +107,7 @@ def test_several_digits_can_come_one_by_one_and_end_with_a_key(
         '<Response><Gather numDigits="4" action="ack" timeout="30"/></Response>',
     )
     portal.will_answer("/hooks/twilio/voice/ack", "<Response/>")
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     for key in ("1", "2"):
         sandbox.press(call.sid, key)
     assert portal.at("/hooks/twilio/voice/ack") == []
@@ -121,7 +121,7 @@ def test_redirects_are_followed_up_to_a_limit(
     portal.will_answer(
         "/hooks/twilio/voice/start", "<Response><Redirect>start</Redirect></Response>"
     )
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     until(lambda: twilio.calls(call.sid).fetch().status == "completed")
     assert len(portal.at("/hooks/twilio/voice/start")) == 50
 
@@ -139,7 +139,7 @@ def test_invalid_twiml_ends_the_call_with_an_error(
     sandbox: Sandbox, twilio: Client, portal: Portal, answer: str | tuple[int, str]
 ) -> None:
     portal.will_answer("/hooks/twilio/voice/start", answer)
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     until(lambda: twilio.calls(call.sid).fetch().status == "completed")
     assert sandbox.messages(PERSON)[0]["body"].startswith("[Feil: ")
 
@@ -151,7 +151,7 @@ def test_twiml_cannot_redirect_to_a_non_local_url(
     portal.will_answer(
         "/hooks/twilio/voice/start", f"<Response><Redirect>{address}</Redirect></Response>"
     )
-    call = ring(twilio, portal)
+    call = place_call(twilio, portal)
     until(lambda: twilio.calls(call.sid).fetch().status == "completed")
     assert "adressen er ikke på denne maskinen" in sandbox.messages(PERSON)[0]["body"]
 
@@ -161,7 +161,7 @@ def test_the_fallback_address_is_used_when_the_first_fails(
 ) -> None:
     portal.will_answer("/hooks/twilio/voice/start", (500, ""))
     portal.will_answer("/fallback", "<Response><Say>Reserve</Say></Response>")
-    ring(twilio, portal, fallback_url=f"{portal.url}/fallback")
+    place_call(twilio, portal, fallback_url=f"{portal.url}/fallback")
     until(lambda: "Reserve" in sandbox.messages(PERSON)[0]["body"])
     assert portal.at("/fallback")[0]["ErrorCode"] == "11200"
 
@@ -177,10 +177,10 @@ def test_the_caller_cancels_and_the_person_hangs_up(
     sandbox: Sandbox, twilio: Client, portal: Portal
 ) -> None:
     portal.will_answer("/hooks/twilio/voice/start", ALARM)
-    ringing = ring(twilio, portal)
+    ringing = place_call(twilio, portal)
     assert twilio.calls(ringing.sid).update(status="canceled").status == "canceled"
 
-    answered = ring(twilio, portal)
+    answered = place_call(twilio, portal)
     until(lambda: listening(sandbox, answered.sid))
     assert sandbox.http.post("/api/hangup", json={"call": answered.sid}).status_code == 200
     ended = twilio.calls(answered.sid).fetch()
@@ -192,7 +192,7 @@ def test_unanswered_call_reports_its_status(
     sandbox: Sandbox, twilio: Client, portal: Portal, mode: str
 ) -> None:
     sandbox.fault("call", mode, to=PERSON)
-    call = ring(twilio, portal, timeout=0)
+    call = place_call(twilio, portal, timeout=0)
     until(lambda: portal.statuses("/hooks/twilio/status", "CallStatus")[-1:] == [mode])
     assert twilio.calls(call.sid).fetch().status == mode
     assert portal.at("/hooks/twilio/voice/start") == []
@@ -211,6 +211,6 @@ def test_invalid_call_is_refused_with_twilios_error_code(
     sandbox: Sandbox, twilio: Client, portal: Portal, change: dict[str, Any], code: int
 ) -> None:
     with pytest.raises(TwilioRestException) as refused:
-        ring(twilio, portal, **change)
+        place_call(twilio, portal, **change)
     assert (refused.value.status, refused.value.code) == (400, code)
     assert sandbox.messages() == []

@@ -16,7 +16,7 @@ SCREEN = (
 )
 
 
-def ring(sandbox: Sandbox, **more: Any) -> str:
+def place_call(sandbox: Sandbox, **more: Any) -> str:
     """Place an incoming call and return its id."""
     answer = sandbox.http.post("/api/ring", json={"from": PERSON, **more})
     assert answer.status_code == 201, answer.text
@@ -33,16 +33,16 @@ def test_a_caller_is_put_through_to_the_first_who_accepts(sandbox: Sandbox, port
     portal.will_answer(f"{VOICE}/screen", SCREEN)
     portal.will_answer("/hooks/twilio/voice/taken", "<Response/>")
     portal.will_answer(f"{VOICE}/after", "<Response><Hangup/></Response>")
-    call = ring(sandbox)
+    call = place_call(sandbox)
     leg, other = call_to(sandbox, COLLEAGUE), call_to(sandbox, OTHER)
     assert leg["from"] == PERSON
     sandbox.press(leg["id"], "1")
     until(lambda: sandbox.http.get(f"/api/messages/{other['id']}").json()["status"] == "canceled")
     assert portal.at(f"{VOICE}/after") == []
     sandbox.http.post("/api/hangup", json={"call": leg["id"]})
-    (told,) = until(lambda: portal.at(f"{VOICE}/after"))
-    assert (told["DialBridged"], told["DialCallStatus"]) == ("true", "completed")
-    assert (told["CallSid"], told["From"], told["To"]) == (call, PERSON, PORTAL_NUMBER)
+    (reported,) = until(lambda: portal.at(f"{VOICE}/after"))
+    assert (reported["DialBridged"], reported["DialCallStatus"]) == ("true", "completed")
+    assert (reported["CallSid"], reported["From"], reported["To"]) == (call, PERSON, PORTAL_NUMBER)
     (ended,) = until(lambda: portal.at(f"{VOICE}/ended"))
     assert (ended["CallSid"], ended["Direction"]) == (call, "inbound")
     assert all(each.signed for each in portal.told)
@@ -55,9 +55,9 @@ def test_unanswered_caller_leaves_a_message(sandbox: Sandbox, portal: Portal) ->
     for person in (COLLEAGUE, OTHER):
         sandbox.fault("call", "busy", to=person, count=1)
         portal.will_answer(f"{VOICE}/screen", "<Response><Hangup/></Response>")
-    call = ring(sandbox)
-    (told,) = until(lambda: portal.at(f"{VOICE}/after"))
-    assert told["DialBridged"] == "false"
+    call = place_call(sandbox)
+    (reported,) = until(lambda: portal.at(f"{VOICE}/after"))
+    assert reported["DialBridged"] == "false"
     until(lambda: sandbox.http.get(f"/api/messages/{call}").json()["listening"])
     sandbox.http.post("/api/hangup", json={"call": call})
     (recorded,) = until(lambda: portal.at(f"{VOICE}/recorded"))
@@ -67,7 +67,7 @@ def test_unanswered_caller_leaves_a_message(sandbox: Sandbox, portal: Portal) ->
 def test_fallback_dials_while_the_portal_is_down(sandbox: Sandbox, portal: Portal) -> None:
     portal.will_answer(VOICE, (503, ""))
     portal.will_answer("/static.xml", f"<Response><Dial>{COLLEAGUE}</Dial></Response>")
-    call = ring(sandbox, fallback=f"{portal.root}/static.xml")
+    call = place_call(sandbox, fallback=f"{portal.root}/static.xml")
     leg = until(lambda: next(iter(sandbox.messages(COLLEAGUE)), None))
     until(lambda: sandbox.http.get(f"/api/messages/{leg['id']}").json()["status"] == "in-progress")
     sandbox.http.post("/api/hangup", json={"call": call})

@@ -91,12 +91,12 @@ def test_code_is_single_use_and_requires_its_pkce_verifier(sandbox: Sandbox) -> 
 
 def test_a_removed_person_gets_no_new_token(sandbox: Sandbox) -> None:
     _, answer = token(sandbox, code=code(sandbox, "sub-nils")["code"][0])
-    asked = {"grant_type": "refresh_token", "refresh_token": answer["refresh_token"]}
-    status, again = token(sandbox, **asked)
+    requested = {"grant_type": "refresh_token", "refresh_token": answer["refresh_token"]}
+    status, again = token(sandbox, **requested)
     assert status == 200
     sandbox.http.post("/api/people", json={"sub": "sub-nils", "removed": True})
-    asked["refresh_token"] = again["refresh_token"]
-    assert token(sandbox, **asked)[1]["error_codes"] == [50057]
+    requested["refresh_token"] = again["refresh_token"]
+    assert token(sandbox, **requested)[1]["error_codes"] == [50057]
     assert code(sandbox, "sub-nils")["error"] == ["access_denied"]
     sandbox.http.post("/api/people", json={"sub": "sub-nils", "removed": False})
 

@@ -28,7 +28,7 @@ def test_sms_is_accepted_delivered_and_readable(
 
     until(lambda: len(portal.told) == 2)
     assert portal.statuses("/hooks/twilio/status") == ["sent", "delivered"]
-    assert all(told.signed for told in portal.told)
+    assert all(reported.signed for reported in portal.told)
     about = portal.told[0].form
     assert about["MessageSid"] == about["SmsSid"] == sent.sid
     assert (about["To"], about["From"], about["AccountSid"]) == (PERSON, PORTAL_NUMBER, ACCOUNT)
@@ -115,9 +115,9 @@ def test_a_reply_reaches_the_portal_signed_and_its_answer_comes_back(
     sent = sandbox.http.post("/api/reply", json={"from": PERSON, "body": "JA"})
 
     assert sent.status_code == 201
-    (told,) = portal.told
-    assert told.signed
-    assert (told.form["From"], told.form["To"], told.form["Body"]) == (
+    (reported,) = portal.told
+    assert reported.signed
+    assert (reported.form["From"], reported.form["To"], reported.form["Body"]) == (
         PERSON,
         "+4759440001",
         "JA",

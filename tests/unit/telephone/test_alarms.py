@@ -54,11 +54,11 @@ def test_the_longest_report_is_read_in_full_in_norwegian(site: Site, provider: P
     site.bus.answer(HearIncident, Alarm(report=LONGEST))
     call = accepted(provider.ring(PERSON, "Kritisk. Langgata.", REFERENCE, "d1", 0))
     until(lambda: site.call(call)["listening"])
-    heard = site.sandbox.press(call, "2").json()
-    assert "[Feil" not in heard["body"]
-    assert heard["body"].startswith("Kritisk. Langgata.")
-    assert LONGEST.description in " ".join(heard["body"].split())
-    assert heard["listening"]
+    received = site.sandbox.press(call, "2").json()
+    assert "[Feil" not in received["body"]
+    assert received["body"].startswith("Kritisk. Langgata.")
+    assert LONGEST.description in " ".join(received["body"].split())
+    assert received["listening"]
     site.hang_up(call)
 
 

@@ -40,9 +40,9 @@ def test_a_caller_is_recorded_once_and_thanked(site: Site) -> None:
     call = site.ring(CALLER)
     until(lambda: site.call(call)["listening"])
     site.sandbox.press(call, "#")
-    heard = site.ended(call)["body"]
-    assert heard.count("Vi får ikke tak i vakten") == 1
-    assert heard.endswith("ring 110.")
+    received = site.ended(call)["body"]
+    assert received.count("Vi får ikke tak i vakten") == 1
+    assert received.endswith("ring 110.")
 
 
 class Proxy(SimpleHTTPRequestHandler):

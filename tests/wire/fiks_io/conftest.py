@@ -18,8 +18,8 @@ Connect = Callable[..., Archive]
 
 
 @pytest.fixture
-def fiks(bed: Description, tmp_path: Path) -> Iterator[Fiks]:
-    with Fiks(tmp_path / "fiks", bed.amqp_admin) as running:
+def fiks(testbed: Description, tmp_path: Path) -> Iterator[Fiks]:
+    with Fiks(tmp_path / "fiks", testbed.amqp_admin) as running:
         yield running
 
 

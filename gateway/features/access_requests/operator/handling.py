@@ -36,11 +36,11 @@ Handler = Annotated[Caller, access_to(DecideDisclosures)]
 @router.get("/innsyn/{request_id}")
 async def show_request(request: Request, caller: Reader, request_id: str) -> Response:
     """Show a request with a decision form for its documents, or its answer."""
-    asked, bases = await asyncio.gather(
+    requested, bases = await asyncio.gather(
         caller.call(GetAccessRequest(request_id=request_id)), caller.call(ListLegalBases())
     )
     return await page(
-        request, caller, "operator/access_request.html", asked=asked, bases=bases.items
+        request, caller, "operator/access_request.html", asked=requested, bases=bases.items
     )
 
 
@@ -50,38 +50,38 @@ async def decide(request: Request, caller: Handler, request_id: str) -> Response
     """Save every decision in the form, and continue to where the pressed button leads."""
     form = await read_form(request)
     decisions = {each: _decision(form, each) for each in form.all("documents")}
-    removed = [each for each, said in decisions.items() if said["disclosure"] == "removed"]
-    asked = await submit(
+    removed = [each for each, content in decisions.items() if content["disclosure"] == "removed"]
+    requested = await submit(
         request,
         caller,
         DecideDisclosures,
         request_id=request_id,
-        decisions={each: said for each, said in decisions.items() if each not in removed},
+        decisions={each: content for each, content in decisions.items() if each not in removed},
         removed=removed,
     )
-    return redirect(_next_page(form, asked))
+    return redirect(_next_page(form, requested))
 
 
 def _decision(form: PostedForm, document_id: str) -> dict[str, Any]:
-    said = form.texts(
+    fields = form.texts(
         "disclosure", "basis", "public_title", "confirmed", prefix=f"decisions.{document_id}."
     )
-    disclosure = said["disclosure"] or None
+    disclosure = fields["disclosure"] or None
     if form.text("redact") == document_id:
         disclosure = "redacted"
     elif form.text("then") == "release_rest" and document_id in form.all("unrestricted"):
         disclosure = disclosure or "released"
-    return {**said, "disclosure": disclosure, "confirmed": said["confirmed"] == "yes"}
+    return {**fields, "disclosure": disclosure, "confirmed": fields["confirmed"] == "yes"}
 
 
-def _next_page(form: PostedForm, asked: AccessRequestView) -> str:
-    here = f"/innsyn/{asked.request_id}"
-    for each in asked.documents:
+def _next_page(form: PostedForm, requested: AccessRequestView) -> str:
+    here = f"/innsyn/{requested.request_id}"
+    for each in requested.documents:
         if each.document and each.document_id == form.text("redact"):
             about = f"/saker/{each.case_id}/dokumenter/{each.document_id}"
             if each.document.media_type == "application/pdf":
-                return f"{about}/sladd?innsyn={asked.request_id}"
-            return f"{about}?innsyn={asked.request_id}#skjermet"
+                return f"{about}/sladd?innsyn={requested.request_id}"
+            return f"{about}?innsyn={requested.request_id}#skjermet"
     steps = {"add": f"{here}/dokumenter", "answer": f"{here}/svar"}
     return steps.get(form.text("then"), here)
 
@@ -91,12 +91,12 @@ async def show_choice(
     request: Request, caller: Handler, request_id: str, sak: str = ""
 ) -> Response:
     """Ask for a case number, and list that case's documents to choose from."""
-    asked = await caller.call(GetAccessRequest(request_id=request_id))
+    requested = await caller.call(GetAccessRequest(request_id=request_id))
     return await page(
         request,
         caller,
         "operator/access_request_choice.html",
-        asked=asked,
+        asked=requested,
         case_number=sak.strip(),
         entries=await _entries_of(caller, sak.strip()),
     )
@@ -131,10 +131,10 @@ async def add_documents(
 @router.get("/innsyn/{request_id}/svar")
 async def show_answer(request: Request, caller: Handler, request_id: str) -> Response:
     """Show what the answer will contain, or what must be done first."""
-    asked = await caller.call(GetAccessRequest(request_id=request_id))
-    if asked.answered_at:
+    requested = await caller.call(GetAccessRequest(request_id=request_id))
+    if requested.answered_at:
         return redirect(f"/innsyn/{request_id}")
-    return await page(request, caller, "operator/access_request_answer.html", asked=asked)
+    return await page(request, caller, "operator/access_request_answer.html", asked=requested)
 
 
 @router.post("/innsyn/{request_id}/svar")

@@ -54,18 +54,18 @@ async def show_new(request: Request, caller: Handler, sak: str = "") -> Response
 async def register(request: Request, caller: Handler) -> Response:
     """Register the request and continue to choosing its documents."""
     form = await read_form(request)
-    asked = await submit(request, caller, RegisterAccessRequest, **_details(form))
-    return redirect(f"/innsyn/{asked.request_id}/dokumenter?{urlencode(form.texts('sak'))}")
+    requested = await submit(request, caller, RegisterAccessRequest, **_details(form))
+    return redirect(f"/innsyn/{requested.request_id}/dokumenter?{urlencode(form.texts('sak'))}")
 
 
 @router.get("/innsyn/{request_id}/endre")
 async def show_details(request: Request, caller: Handler, request_id: str) -> Response:
-    asked = await caller.call(GetAccessRequest(request_id=request_id))
+    requested = await caller.call(GetAccessRequest(request_id=request_id))
     return await page(
         request,
         caller,
         "operator/access_request_form.html",
-        asked=asked,
+        asked=requested,
         today=clock.today().isoformat(),
     )
 

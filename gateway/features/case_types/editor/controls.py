@@ -90,7 +90,7 @@ class Controls:
             self.refuse(name, "int_parsing")
         return None if number is None else int(number)
 
-    def _decimal(self, name: str, least: int, most: int) -> Decimal | None:
+    def _decimal(self, name: str, least: int, limit: int) -> Decimal | None:
         if not self.form.text(name):
             return None
         try:
@@ -101,8 +101,8 @@ class Controls:
             return None
         if number < least:
             self.refuse(name, "greater_than_equal", ge=least)
-        elif number > most:
-            self.refuse(name, "less_than_equal", le=most)
+        elif number > limit:
+            self.refuse(name, "less_than_equal", le=limit)
         else:
             return number
         return None

@@ -28,8 +28,8 @@ COLUMN_TYPES = ("text", "number", "date", "yes_no", "choice", "orgnr", "email", 
 DEFAULT_LENGTH = {"text": 200, "long_text": 4000}
 TEXT_TYPES = frozenset(DEFAULT_LENGTH)
 LONGEST_ANSWER = 20_000
-MOST_ROWS = 100
-MOST_ITEMS = 100
+MAX_ROWS = 100
+MAX_ITEMS = 100
 """Maximum choices or columns of one question."""
 LONGEST_UNIT = 20
 TYPE_KEYS = (
@@ -170,7 +170,7 @@ def _type_settings(
             _items(field, controls, "choices", taken)
         case "rows":
             _items(field, controls, "columns", taken)
-            low, high = (controls.whole(f"q.{key}", 1, MOST_ROWS) for key in ("fewest", "most"))
+            low, high = (controls.whole(f"q.{key}", 1, MAX_ROWS) for key in ("fewest", "most"))
             _limits(field, controls, fewest=low, most=high)
         case "attachment":
             accepted = {each.kind: each.accept for each in parts.attachments}
@@ -195,8 +195,8 @@ def _items(field: Part, controls: Controls, key: str, taken: list[str]) -> None:
     for item in items:
         item["label"] = controls.texts(f"q.item.{item[identity]}")
     added = controls.lines(f"q.new_{key}")
-    if len(items) + len(added) > MOST_ITEMS:
-        controls.refuse(f"q.new_{key}", "editor_too_many", most=MOST_ITEMS)
+    if len(items) + len(added) > MAX_ITEMS:
+        controls.refuse(f"q.new_{key}", "editor_too_many", most=MAX_ITEMS)
         return
     for label in added:
         used = [*taken, *(item[identity] for item in items)]

@@ -21,7 +21,7 @@ CLASSES = {
 OPTIONAL_PARTS = ("competence",)
 """Keys without controls, which the editor can only retain or delete."""
 LONGEST_DEADLINE = {"weeks": 52, "working_days": 250}
-MOST_WEEKS = 26
+MAX_WEEKS = 26
 USUAL_WEEKS = 3
 """The default time to answer, and the time to appeal in forvaltningsloven section 29."""
 NEW_TYPE: Part = {
@@ -131,9 +131,9 @@ def _set_deadlines(content: Part, controls: Controls, parts: SharedParts) -> Non
     unit = controls.one_of("t.deadline_unit", LONGEST_DEADLINE)
     longest = LONGEST_DEADLINE.get(unit, LONGEST_DEADLINE["working_days"])
     content["deadline"] = {unit: controls.whole("t.deadline", 1, longest, required=True)}
-    content["answer_weeks"] = controls.whole("t.answer_weeks", 1, MOST_WEEKS, required=True)
+    content["answer_weeks"] = controls.whole("t.answer_weeks", 1, MAX_WEEKS, required=True)
     bodies = appeal_bodies(content, parts)
     body = bodies.get(controls.one_of("t.appeal_body", [*bodies, "none"]))
     put(content, "appeal_body", body)
-    weeks = controls.whole("t.appeal_weeks", 1, MOST_WEEKS, required=True) if body else None
+    weeks = controls.whole("t.appeal_weeks", 1, MAX_WEEKS, required=True) if body else None
     put(content, "appeal_weeks", weeks)

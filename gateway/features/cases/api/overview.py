@@ -44,10 +44,10 @@ router.forward("GET", "/saved-views", ListViews)
 async def export_cases(
     caller: Annotated[Caller, access_to(ExportCases)], filters: Annotated[CaseFilters, Query()]
 ) -> StreamingResponse:
-    asked = ExportCases.model_validate(filters.model_dump())
-    first = await caller.call(asked)  # fail before streaming; later errors abort the download
+    requested = ExportCases.model_validate(filters.model_dump())
+    first = await caller.call(requested)  # fail before streaming; later errors abort the download
     return StreamingResponse(
-        stream_cases_csv(caller, asked, first),
+        stream_cases_csv(caller, requested, first),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="saker.csv"'},
     )

@@ -46,9 +46,9 @@ async def show_cases(
     if query == ListingQuery():
         return await show_start(request, caller)
     listing = Listing.of(query, VIEWS)
-    asked = listing.request(PAGE)
+    requested = listing.request(PAGE)
     if request.headers.get("hx-request"):
-        found, others = await find_cases(caller, asked)
+        found, others = await find_cases(caller, requested)
         return fragment(
             request,
             caller,
@@ -60,7 +60,7 @@ async def show_cases(
             q=query.q,
         )
     (found, others), context, fitters = await asyncio.gather(
-        find_cases(caller, asked),
+        find_cases(caller, requested),
         list_context(caller, listing),
         or_none(caller.call(ListFitters())),
     )

@@ -36,12 +36,12 @@ async def show_start(request: Request, caller: Caller) -> Response:
     )
 
 
-async def find_cases(caller: Caller, asked: ListCases) -> tuple[CasePage, list[CaseRow]]:
+async def find_cases(caller: Caller, request: ListCases) -> tuple[CasePage, list[CaseRow]]:
     """Return a page of cases and, on the first page, a few matches shared by other firms."""
-    if asked.shared or asked.cursor or asked.status == ["draft"]:
-        return await caller.call(asked), []
-    elsewhere = asked.model_copy(update={"shared": True, "limit": FEW})
-    found, others = await asyncio.gather(caller.call(asked), or_none(caller.call(elsewhere)))
+    if request.shared or request.cursor or request.status == ["draft"]:
+        return await caller.call(request), []
+    elsewhere = request.model_copy(update={"shared": True, "limit": FEW})
+    found, others = await asyncio.gather(caller.call(request), or_none(caller.call(elsewhere)))
     return found, others.items if others else []
 
 

@@ -35,8 +35,8 @@ async def correct(request: Request, caller: Caseworker, case_id: str) -> Respons
     """Correct one party's role and rights, or replace the contact person."""
     form = await read_form(request)
     if party_id := form.text("party_id"):
-        said = form.texts("role", "right")
-        await submit(request, caller, CorrectParty, party_id=party_id, **said)
+        fields = form.texts("role", "right")
+        await submit(request, caller, CorrectParty, party_id=party_id, **fields)
     else:
         person_id = form.text("person_id")
         await submit(request, caller, ReplaceContact, case_id=case_id, person_id=person_id)

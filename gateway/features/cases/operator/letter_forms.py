@@ -31,8 +31,8 @@ async def letter_form_values(request: Request, caller: Caller, case: CaseView) -
     texts = CaseTexts()
     if any(action.enabled and action.name in _ACTIONS_WITH_TEXTS for action in case.actions):
         texts = await or_none(caller.call(GetCaseTexts(case_id=case.case_id))) or texts
-    asked = request.query_params.getlist("mangel")
-    pressed = [name for name in texts.answer_items if name in asked]
+    requested = request.query_params.getlist("mangel")
+    pressed = [name for name in texts.answer_items if name in requested]
     posted = edited_rows(await read_form(request))
     rows = posted or [row_of(item) for item in (case.prepared.missing if case.prepared else ())]
     rows += [row_of(texts.answer_items[name]) for name in pressed]

@@ -97,6 +97,6 @@ async def complete_upload(
 async def remove_file(
     caller: Annotated[Caller, access_to(RemoveFile)], case_id: PathId, document_id: PathId
 ) -> Response:
-    asked = RemoveFile(case_id=case_id, document_id=document_id)
-    await caller.call_with_retry(asked, "DocumentNotReady")
+    requested = RemoveFile(case_id=case_id, document_id=document_id)
+    await caller.call_with_retry(requested, "DocumentNotReady")
     return Response(status_code=204)

@@ -145,8 +145,8 @@ async def add_redacted(
     """Upload a redacted copy of the shielded document."""
     form = await read_form(request)
     files = form.files("file")
-    said = {"journal_type": "U", "title": form.text("redacted_title"), "redacts": document_id}
-    new = validate(NewDocument, {"entry": said, "file": files[0].filename if files else ""})
+    fields = {"journal_type": "U", "title": form.text("redacted_title"), "redacts": document_id}
+    new = validate(NewDocument, {"entry": fields, "file": files[0].filename if files else ""})
     caller = with_idempotency_key(caller, form)
     await upload_file(request, caller, files[0], case_id=case_id, entry=new.entry)
     return redirect(page_after_redaction(request, case_id, document_id))

@@ -65,5 +65,5 @@ async def show_journal(
 def _csv_url(wanted: ListJournal) -> str:
     """Return the URL of the tab's CSV export."""
     whole = wanted.model_copy(update={"cursor": ""})
-    asked = whole.model_dump(mode="json", exclude_defaults=True)
-    return f"/api/v1/operator/journal.csv?{urlencode({**asked, 'limit': 100})}"
+    requested = whole.model_dump(mode="json", exclude_defaults=True)
+    return f"/api/v1/operator/journal.csv?{urlencode({**requested, 'limit': 100})}"

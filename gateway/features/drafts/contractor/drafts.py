@@ -154,11 +154,11 @@ async def submit_case(request: Request, caller: Contractor, case_id: str) -> Res
     version = form.text("version")
     seen = int(version) if version.isdigit() else None
     confirmed = {"confirmed_warnings": form.all("confirmed_warnings")}
-    asked = validate(
+    requested = validate(
         SubmitCase, {"case_id": case_id, "version": seen, "within_area": True, **confirmed}
     )
     try:
-        await with_idempotency_key(caller, form).call_with_retry(asked, "DocumentNotReady")
+        await with_idempotency_key(caller, form).call_with_retry(requested, "DocumentNotReady")
     except FAILURES as failure:
         case = await caller.call(GetCase(case_id=case_id))
         if case.status == "draft":

@@ -29,8 +29,8 @@ async def find_firm(
     if q.strip() and not private:
         try:
             gateway_of(request).rates.searches.count(caller.address)
-            asked = {"q": q.strip(), "utility": caller.utility, "caller": caller.origin}
-            hits = await caller.call(validate(FindFirms, asked))
+            requested = {"q": q.strip(), "utility": caller.utility, "caller": caller.origin}
+            hits = await caller.call(validate(FindFirms, requested))
         except FAILURES as failure:
             problem = problem_for(caller, failure)
     return await page(

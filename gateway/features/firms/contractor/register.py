@@ -143,8 +143,8 @@ async def _look_up(request: Request, caller: Caller, form: PostedForm) -> Respon
     values: dict[str, Any] = {"status": 200}
     answer = None
     try:
-        asked = validate(LookUpFirm, {"orgnr": form.text("orgnr"), "caller": caller.origin})
-        answer = await or_none(caller.call(asked))
+        requested = validate(LookUpFirm, {"orgnr": form.text("orgnr"), "caller": caller.origin})
+        answer = await or_none(caller.call(requested))
     except FAILURES as failure:
         values["problem"] = problem_for(caller, failure)
     if answer and answer.found:
@@ -188,8 +188,8 @@ async def _progress_page(
     kept = read_json_cookie(request, PROGRESS)
     known = kept if kept.get("id") == registration_id else {}
     if len(registration_id) <= _LONGEST_ID:  # the link may have been opened on another device
-        asked = GetRegistration(registration_id=registration_id)
-        known = known | _cookie_values(await or_none(caller.call(asked)))
+        query = GetRegistration(registration_id=registration_id)
+        known = known | _cookie_values(await or_none(caller.call(query)))
     return await page(
         request,
         caller,

@@ -142,9 +142,9 @@ async def correct_row(
 
 async def _registered(caller: Caller, found: LegacyImport) -> dict[str, RegistryAnswer]:
     """Look up the missing firms in Enhetsregisteret, as some may no longer exist."""
-    asked = [firm.orgnr for firm in found.firms[:MAX_REGISTRY_LOOKUPS]]
-    looked_up = (LookUpFirm(orgnr=orgnr, caller=caller.origin) for orgnr in asked)
+    requested = [firm.orgnr for firm in found.firms[:MAX_REGISTRY_LOOKUPS]]
+    looked_up = (LookUpFirm(orgnr=orgnr, caller=caller.origin) for orgnr in requested)
     answers = await asyncio.gather(
         *(or_none(caller.call(one, step=one.orgnr), within=1.0) for one in looked_up)
     )
-    return {orgnr: answer for orgnr, answer in zip(asked, answers, strict=True) if answer}
+    return {orgnr: answer for orgnr, answer in zip(requested, answers, strict=True) if answer}

@@ -114,9 +114,9 @@ async def describe(request: Request, caller: Duty, reference: str) -> Response:
 @on_refusal(show_incident)
 async def resolve(request: Request, caller: Duty, reference: str) -> Response:
     """Close an incident with its cause and a note. The list then offers to undo this."""
-    said = (await read_form(request)).texts("cause", "note", "water")
-    water = said.pop("water") or None
-    await submit(request, caller, ResolveIncident, reference=reference, water=water, **said)
+    fields = (await read_form(request)).texts("cause", "note", "water")
+    water = fields.pop("water") or None
+    await submit(request, caller, ResolveIncident, reference=reference, water=water, **fields)
     return redirect(f"/hendelser?lukket={reference}")
 
 
@@ -137,6 +137,6 @@ async def move_incident(request: Request, caller: Duty, reference: str, move: st
     if move not in MOVES:
         raise PageNotFound
     operation, fields = MOVES[move]
-    said = (await read_form(request)).texts(*fields)
-    await submit(request, caller, operation, reference=reference, **said)
+    values = (await read_form(request)).texts(*fields)
+    await submit(request, caller, operation, reference=reference, **values)
     return redirect(f"/hendelser/{reference}")

@@ -48,8 +48,8 @@ async def show_incidents(
 
 async def _unreleased(caller: Caller) -> list[PublicNoticeView]:
     """Return the draft drinking water notices that await a second person's approval."""
-    asked = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
-    drafts = await or_none(caller.call(asked))
+    request = ListPublicNotices(utility=caller.utility, which="drafts", limit=100)
+    drafts = await or_none(caller.call(request))
     found = drafts.items if drafts else []
     return [each for each in found if each.desk and each.desk.two_persons]
 

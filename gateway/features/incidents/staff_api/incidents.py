@@ -165,10 +165,10 @@ async def get_recording(
     responses={200: {"content": {MEDIA_TYPE: {}}}},
 )
 async def export_logbook(http: Request, caller: Staff, since: Day, until: Day) -> StreamingResponse:
-    asked = ReadLogbook(since=since, until=until)
-    first = await caller.call(asked)  # fail before streaming; later errors abort the download
+    request = ReadLogbook(since=since, until=until)
+    first = await caller.call(request)  # fail before streaming; later errors abort the download
     return StreamingResponse(
-        stream_logbook_csv(caller, _portal(http, caller), asked, first),
+        stream_logbook_csv(caller, _portal(http, caller), request, first),
         media_type=MEDIA_TYPE,
         headers={"Content-Disposition": 'attachment; filename="vaktlogg.csv"'},
     )

@@ -39,13 +39,13 @@ async def change_password(request: Request, caller: SignedIn) -> Response:
 
 
 @router.get("/glemt-passord")
-async def show_forgotten(request: Request, caller: Public) -> Response:
+async def show_forgotten_password(request: Request, caller: Public) -> Response:
     """Show the form for requesting a password reset link."""
     return await page(request, caller, "shared/security/forgotten.html", asked=False)
 
 
 @router.post("/glemt-passord")
-@on_refusal(show_forgotten)
+@on_refusal(show_forgotten_password)
 async def ask_for_link(request: Request, caller: Public) -> Response:
     """Email a password reset link. The response does not reveal whether the account exists."""
     await submit(

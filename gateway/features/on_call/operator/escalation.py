@@ -39,8 +39,8 @@ async def set_plan(request: Request, caller: DutyCentre, severity: str) -> Respo
     """Save a severity's escalation plan, skipping form rows that name no on-call tier."""
     form = await read_form(request)
     steps = [_step(form, row) for row in range(MAX_STEPS) if form.text(f"line-{row}")]
-    said = {"severity": severity, "steps": steps, "times": form.text("times")}
-    await submit(request, caller, SetEscalationPlan, **said)
+    fields = {"severity": severity, "steps": steps, "times": form.text("times")}
+    await submit(request, caller, SetEscalationPlan, **fields)
     return redirect(PAGE)
 
 

@@ -66,9 +66,9 @@ async def show_rosters(
 async def set_rotation(request: Request, caller: DutyCentre) -> Response:
     """Save an on-call tier's rotation from a given date."""
     form = await read_form(request)
-    said = form.texts("line", "begins_on", "hand_over")
+    fields = form.texts("line", "begins_on", "hand_over")
     days = {"1": 1, "7": 7}.get(form.text("days"))
-    await submit(request, caller, SetRotation, **said, days=days, people=form.all("people"))
+    await submit(request, caller, SetRotation, **fields, days=days, people=form.all("people"))
     return redirect(PAGE)
 
 
@@ -76,8 +76,8 @@ async def set_rotation(request: Request, caller: DutyCentre) -> Response:
 @on_refusal(show_rosters)
 async def remove_rotation(request: Request, caller: DutyCentre) -> Response:
     """Remove a rotation, so that the previous one continues."""
-    said = (await read_form(request)).texts("line", "begins_on")
-    await submit(request, caller, RemoveRotation, **said)
+    fields = (await read_form(request)).texts("line", "begins_on")
+    await submit(request, caller, RemoveRotation, **fields)
     return redirect(PAGE)
 
 
@@ -134,8 +134,8 @@ async def answer_swap(
 async def set_phones(request: Request, caller: DutyCentre) -> Response:
     """Save the backup phones, one per line, which are called if the roster does not respond."""
     phones = (await read_form(request)).text("phones").splitlines()
-    said = {"phones": [phone for phone in phones if phone.strip()]}
-    await submit(request, caller, SetOnCall, utility=caller.utility, on_call=said)
+    fields = {"phones": [phone for phone in phones if phone.strip()]}
+    await submit(request, caller, SetOnCall, utility=caller.utility, on_call=fields)
     return redirect(PAGE)
 
 

@@ -38,14 +38,14 @@ async def show_rules(request: Request, caller: Planner) -> Response:
 async def set_rules(request: Request, caller: Planner) -> Response:
     """Save one section of the order rules: an order kind, the days closed for orders, or crews."""
     form = await read_form(request)
-    said: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     if kind := form.text("kind"):
-        said = {"kinds": {kind: _rule(form)}}
+        fields = {"kinds": {kind: _rule(form)}}
     elif "closed" in form.data:
-        said = {"closed": order_lines.days(form.text("closed"))}
+        fields = {"closed": order_lines.days(form.text("closed"))}
     else:
-        said = {"crews": order_lines.crews(form.text("crews"))}
-    await submit(request, caller, SetOrderRules, **said)
+        fields = {"crews": order_lines.crews(form.text("crews"))}
+    await submit(request, caller, SetOrderRules, **fields)
     return redirect("/bestillinger/regler")
 
 

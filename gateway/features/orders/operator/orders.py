@@ -174,17 +174,17 @@ async def move_order(request: Request, caller: Planner, order_id: str, move: str
     if move not in MOVES:
         raise PageNotFound
     form = await read_form(request)
-    said: dict[str, Any] = {} if move in MOVES_WITHOUT_REASON else form.texts("reason")
-    said["seen"] = form.text("seen") or None
+    fields: dict[str, Any] = {} if move in MOVES_WITHOUT_REASON else form.texts("reason")
+    fields["seen"] = form.text("seen") or None
     if move == "move":
-        said |= {"wanted": _wanted(form), "crew": form.text("crew")}
+        fields |= {"wanted": _wanted(form), "crew": form.text("crew")}
     if move in MOVES_WITH_NOTE:
-        said["internal_note"] = form.text("internal_note")
+        fields["internal_note"] = form.text("internal_note")
     if move in MOVES_NEEDING_CONFIRMATION:
-        said["sure"] = form.text("sure") == "yes"
+        fields["sure"] = form.text("sure") == "yes"
     if move in MOVES_WITH_TIME_CHECK:
-        said["check_time"] = True
-    await submit(request, caller, MOVES[move], order_id=order_id, **said)
+        fields["check_time"] = True
+    await submit(request, caller, MOVES[move], order_id=order_id, **fields)
     return redirect(f"/bestillinger/{order_id}")
 
 

@@ -83,8 +83,8 @@ async def register(request: Request, caller: Planner) -> Response:
 async def send_crew(request: Request, caller: Duty) -> Response:
     """Dispatch a crew through an incident, without an order, when the firm is not approved."""
     form = await read_form(request)
-    said = [form.text(name) for name in ("description", "orgnr", "on_site")]
-    words, reference = "\n".join(part for part in said if part), form.text("incident")
+    text = [form.text(name) for name in ("description", "orgnr", "on_site")]
+    words, reference = "\n".join(part for part in text if part), form.text("incident")
     if reference:
         await submit(request, caller, WriteIncidentLog, reference=reference, text=words)
     else:

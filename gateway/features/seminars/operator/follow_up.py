@@ -64,11 +64,11 @@ async def show_remark(request: Request, caller: Editor, slug: str, remark_id: st
 async def answer(request: Request, caller: Editor, slug: str, remark_id: str) -> Response:
     """Answer a participant's question or feedback, or close it without an answer."""
     form = await read_form(request)
-    said = "" if form.text("go") == "close" else form.text("answer")
-    if not said and form.text("go") != "close":
+    text = "" if form.text("go") == "close" else form.text("answer")
+    if not text and form.text("go") != "close":
         raise InvalidRequest(errors=[FieldError(field="answer", code="missing")])
     shown = form.text("is_public") == "yes"
     await submit(
-        request, caller, AnswerRemark, slug=slug, remark_id=remark_id, answer=said, is_public=shown
+        request, caller, AnswerRemark, slug=slug, remark_id=remark_id, answer=text, is_public=shown
     )
     return redirect(f"/fagdager/{slug}/innspill")

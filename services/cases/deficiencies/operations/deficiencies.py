@@ -288,12 +288,12 @@ def get_deficiency_statistics(request: GetDeficiencyStatistics, work: Work) -> D
             since=since, until=until, training=True, cases_received=0, cases_asked=0, items=[]
         )
     period = (work.session, work.actor.utility, start_of_day(since), end_of_day(until))
-    received, asked = statistics.received_and_asked(*period, request.type)
+    received, requested = statistics.received_and_requested(*period, request.type)
     return DeficiencyStatistics(
         since=since,
         until=until,
         training=False,
         cases_received=received,
-        cases_asked=asked,
+        cases_asked=requested,
         items=statistics.reasons(*period, request.type),
     )

@@ -39,13 +39,13 @@ def reasons(
     return [ReasonCount(**dict(zip(names, row, strict=True))) for row in rows]
 
 
-def received_and_asked(
+def received_and_requested(
     session: Session, utility: str, since: datetime, until: datetime, kind: str
 ) -> tuple[int, int]:
     """Count the cases received in the period, and how many of them got a deficiency letter."""
-    asked = select(Letter.case_id).where(Letter.case_id == Case.id).correlate(Case).exists()
+    requested = select(Letter.case_id).where(Letter.case_id == Case.id).correlate(Case).exists()
     row = session.execute(
-        select(func.count(), func.count().filter(asked)).where(
+        select(func.count(), func.count().filter(requested)).where(
             Case.utility == utility,
             Case.received_at >= since,
             Case.received_at < until,

@@ -55,17 +55,17 @@ def answer_time_request(request: AnswerTimeRequest, work: Work) -> FirmRequestVi
 
     Raises FirmRequestNotFound, FirmRequestSettled, InvalidRequest.
     """
-    asked, row, waiting = store.lock(work, request.firm_request_id)
-    if asked.until is None:  # a takeover
+    requested, row, waiting = store.lock(work, request.firm_request_id)
+    if requested.until is None:  # a takeover
         raise FirmRequestNotFound
-    steps.ensure_waiting(work, asked, waiting=waiting)
+    steps.ensure_waiting(work, requested, waiting=waiting)
     case = LockedCase(work, row)
     if request.grant:
-        asked.until = request.until or asked.until
-        _extend(case, asked.until)
+        requested.until = request.until or requested.until
+        _extend(case, requested.until)
     elif not request.reason:
         raise InvalidRequest(errors=[FieldError(field="reason", code="why_refused")])
-    return steps.settle(case, asked, "granted" if request.grant else "refused", request.reason)
+    return steps.settle(case, requested, "granted" if request.grant else "refused", request.reason)
 
 
 def list_time_requests(_request: ListTimeRequests, work: Work) -> FirmRequests:

@@ -22,11 +22,11 @@ def withdraw_firm_request(request: WithdrawFirmRequest, work: Work) -> FirmReque
 
     Raises FirmRequestNotFound, RoleMissing, FirmRequestSettled.
     """
-    asked, row, waiting = store.lock(work, request.firm_request_id)
-    is_takeover = asked.kind == "takeover"
-    if work.actor.firm_id != (asked.firm_id if is_takeover else row.firm.firm_id):
+    requested, row, waiting = store.lock(work, request.firm_request_id)
+    is_takeover = requested.kind == "takeover"
+    if work.actor.firm_id != (requested.firm_id if is_takeover else row.firm.firm_id):
         raise FirmRequestNotFound
     work.actor.ensure_role(*FIRM_WRITERS)
-    steps.ensure_waiting(work, asked, waiting=waiting)
+    steps.ensure_waiting(work, requested, waiting=waiting)
     case = lock_as_system(work, row) if is_takeover else LockedCase(work, row)
-    return steps.settle(case, asked, "withdrawn")
+    return steps.settle(case, requested, "withdrawn")

@@ -75,19 +75,19 @@ def answer_takeover(request: AnswerTakeover, work: Work) -> FirmRequestView:
     Raises FirmRequestNotFound, RoleMissing, FirmRequestSettled, and FirmCannotTakePart if the other
     firm is no longer eligible.
     """
-    asked, row, waiting = store.lock(work, request.firm_request_id)
-    if asked.kind != "takeover" or work.actor.firm_id != row.firm.firm_id:
+    requested, row, waiting = store.lock(work, request.firm_request_id)
+    if requested.kind != "takeover" or work.actor.firm_id != row.firm.firm_id:
         raise FirmRequestNotFound
     work.actor.ensure_role(*FIRM_WRITERS)
-    steps.ensure_waiting(work, asked, waiting=waiting)
+    steps.ensure_waiting(work, requested, waiting=waiting)
     case = LockedCase(work, row)
     if not request.consent:
-        return steps.settle(case, asked, "refused", request.reason)
-    firm = transfer.eligible_firm(case, asked.firm.orgnr)
-    settled = steps.settle(case, asked, "granted", request.reason)
+        return steps.settle(case, requested, "refused", request.reason)
+    firm = transfer.eligible_firm(case, requested.firm.orgnr)
+    settled = steps.settle(case, requested, "granted", request.reason)
     confirmations = [
         Confirmation.model_construct(side="former", by=work.actor.name, how="portal"),
-        Confirmation.model_construct(side="new", by=asked.asked_by.name, how="portal"),
+        Confirmation.model_construct(side="new", by=requested.asked_by.name, how="portal"),
     ]
-    transfer.apply(case, firm, asked.reason, confirmations)
+    transfer.apply(case, firm, requested.reason, confirmations)
     return settled

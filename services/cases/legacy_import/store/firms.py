@@ -49,7 +49,7 @@ def count_missing(session: Session, utility: str) -> Sequence[Row[Any]]:
     return session.execute(_MISSING, {"utility": utility, "most": MAX_LISTED}).all()
 
 
-def lock_unlinked_applicants(session: Session, most: int) -> Sequence[tuple[Case, KnownFirm]]:
+def lock_unlinked_applicants(session: Session, limit: int) -> Sequence[tuple[Case, KnownFirm]]:
     """Lock a batch of one utility's imported cases whose applicant has since been approved."""
     found = (
         select(Case, KnownFirm)
@@ -61,13 +61,13 @@ def lock_unlinked_applicants(session: Session, most: int) -> Sequence[tuple[Case
     if utility is None:
         return []
     rows = session.execute(
-        found.where(Case.utility == utility).limit(most).with_for_update(of=Case, skip_locked=True)
+        found.where(Case.utility == utility).limit(limit).with_for_update(of=Case, skip_locked=True)
     )
     return [(case, firm) for case, firm in rows]
 
 
 def lock_unlinked_parties(
-    session: Session, most: int
+    session: Session, limit: int
 ) -> Sequence[tuple[AwaitedParty, Case, KnownFirm]]:
     """Lock a batch of imported cases whose designer or builder has since been approved."""
     found = (
@@ -84,7 +84,7 @@ def lock_unlinked_parties(
         return []
     rows = session.execute(
         found.where(AwaitedParty.utility == utility)
-        .limit(most)
+        .limit(limit)
         .with_for_update(of=Case, skip_locked=True)
     )
     return [(awaited, case, firm) for awaited, case, firm in rows]

@@ -111,7 +111,7 @@ def stage(
 
 
 def lock_due(
-    session: Session, state: Literal["unread", "ready"], most: int
+    session: Session, state: Literal["unread", "ready"], limit: int
 ) -> Sequence[StagedCase]:
     """Lock the next batch of one utility's rows in `state`; "ready" only if its import is running.
 
@@ -130,7 +130,7 @@ def lock_due(
         select(StagedCase)
         .where(due, StagedCase.utility == utility)
         .order_by(*by_turn)
-        .limit(most)
+        .limit(limit)
         .with_for_update(skip_locked=True)
     ).all()
     for row in rows:

@@ -109,7 +109,7 @@ def list_waiting_opinions(_request: ListWaitingOpinions, work: Work) -> WaitingO
     session, actor, own_units = work.session, work.actor, _own_units(work)
     return WaitingOpinions(
         to_answer=[_row(work, *each, own_units) for each in store.list_to_answer(session, actor)],
-        asked=[_row(work, *each, own_units) for each in store.list_asked(session, actor)],
+        asked=[_row(work, *each, own_units) for each in store.list_requested(session, actor)],
     )
 
 

@@ -73,8 +73,8 @@ def _order(row: WorkOrder, window: OrderTime) -> CalendarEntry:
 
 
 def _deadline(case: Case, due_at: datetime) -> CalendarEntry:
-    asked = case.status == "information_requested"
-    return _case(case, "answer" if asked else "documentation", local_day(due_at - _INSTANT))
+    requested = case.status == "information_requested"
+    return _case(case, "answer" if requested else "documentation", local_day(due_at - _INSTANT))
 
 
 def _duty(duty: Duty, case: Case) -> CalendarEntry:

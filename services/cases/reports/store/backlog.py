@@ -48,8 +48,8 @@ ORDER BY cases DESC, name, id
 def count(session: Session, utility: str, now: datetime) -> Backlog:
     """Return the backlog by age, zone and caseworker, largest zone and caseworker first."""
     today = local_day(now)
-    asked = {"utility": utility, "now": now, "today": today, "statuses": sorted(BEING_HANDLED)}
-    rows = session.execute(_GROUPS, asked).all()
+    requested = {"utility": utility, "now": now, "today": today, "statuses": sorted(BEING_HANDLED)}
+    rows = session.execute(_GROUPS, requested).all()
     per_day = [_figures(row) for row in rows if row.dimension == "age"]
     return Backlog(
         on=today,

@@ -31,6 +31,6 @@ def report(work: Work, case_id: str, *, present: bool) -> None:
 
 def list_others(work: Work, case_id: str) -> list[PersonRef]:
     """Return the actor's colleagues who have the case open, sorted by name."""
-    asked = {"me": work.actor.user_id, "case_id": case_id, "now": work.now}
-    found = run_planned(work.session, _OTHERS, asked)
+    requested = {"me": work.actor.user_id, "case_id": case_id, "now": work.now}
+    found = run_planned(work.session, _OTHERS, requested)
     return [PersonRef(person_id=person_id, name=name) for person_id, name in found]

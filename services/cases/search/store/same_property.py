@@ -40,13 +40,13 @@ def list_on_plots(
     """Return the newest other visible cases on any of the plots, and how many there are in all."""
     if not plots:
         return [], 0
-    asked = {
+    requested = {
         **parameters(work.actor),
         **plot_parameters(plots),
         "case_id": case_id,
         "limit": limit,
     }
-    newest = work.session.execute(_newest(side_of(work.actor)), asked).all()
+    newest = work.session.execute(_newest(side_of(work.actor)), requested).all()
     return list_rows.read(work, [row.id for row in newest]), newest[0].total if newest else 0
 
 

@@ -27,8 +27,8 @@ _OWN = (
 def list_own(work: Work) -> Sequence[SavedView]:
     """Return the actor's saved views, oldest first."""
     actor = work.actor
-    asked = {"utility": actor.utility, "portal": actor.audience, "person_id": actor.user_id}
-    return work.session.scalars(_OWN, asked).all()
+    requested = {"utility": actor.utility, "portal": actor.audience, "person_id": actor.user_id}
+    return work.session.scalars(_OWN, requested).all()
 
 
 def save(work: Work, name: str, filters: CaseFilters) -> SavedView:

@@ -44,10 +44,12 @@ def find(session: Session, sha256: str, signatures: str) -> Verdict | None:
 
 def save(session: Session, sha256: str, signatures: str, verdict: Verdict, at: datetime) -> None:
     """Store a scan verdict, unless the hash has one from these or newer signatures."""
-    said = {"signatures": signatures, "checked_at": at, **verdict._asdict()}
-    row = insert(VirusCheck).values(sha256=sha256, **said)
+    fields = {"signatures": signatures, "checked_at": at, **verdict._asdict()}
+    row = insert(VirusCheck).values(sha256=sha256, **fields)
     outdated = _is_older_than(signatures)
-    session.execute(row.on_conflict_do_update(index_elements=["sha256"], set_=said, where=outdated))
+    session.execute(
+        row.on_conflict_do_update(index_elements=["sha256"], set_=fields, where=outdated)
+    )
 
 
 def find_next(session: Session, signatures: str, after: str) -> str | None:

@@ -126,14 +126,14 @@ def _view_filters(wanted: ListJournal, now: datetime) -> Sequence[ColumnElement[
     today = now.astimezone(OSLO).date()
     monday = today - timedelta(days=today.weekday())
     waits = Document.journal_type == "N", Document.followed_up_at.is_(None)
-    asked: dict[JournalView, Sequence[ColumnElement[bool]]] = {
+    requested: dict[JournalView, Sequence[ColumnElement[bool]]] = {
         "today": [Document.sent_at >= start_of_day(today)],
         "week": [Document.sent_at >= start_of_day(monday)],
         "period": _within(wanted.since, wanted.until),
         "ending": [Shielding.ends_at <= now + ENDING_WINDOW],
         "follow_up": waits,
     }
-    return asked[wanted.view]
+    return requested[wanted.view]
 
 
 def _within(since: date | None, until: date | None) -> Sequence[ColumnElement[bool]]:

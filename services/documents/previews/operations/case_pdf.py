@@ -128,9 +128,9 @@ def _count(file: BinaryIO, parts: list[Part]) -> Mapping[Part, int]:
     if len(parts) > MAX_PARTS:
         raise TooMuchForOnePdf
     file.flush()
-    said = read_isolated({"parts": [asdict(part) for part in parts], "only_count": True}, file)
+    content = read_isolated({"parts": [asdict(part) for part in parts], "only_count": True}, file)
     try:
-        return dict(zip(parts, json.loads(said), strict=True))
+        return dict(zip(parts, json.loads(content), strict=True))
     except ValueError:  # the sandboxed process crashed
         raise TooMuchForOnePdf from None
 

@@ -68,7 +68,7 @@ def on_suspension_lifted(event: SuspensionLifted, work: Work) -> None:
     _order_letter(work, event, "lifted", "")
 
 
-def _order_letter(work: Work, event: FirmEvent, decision: FirmDecision, words: str) -> None:
+def _order_letter(work: Work, event: FirmEvent, decision: FirmDecision, text: str) -> None:
     """Queue a decision letter for the firm's folder, signed by the decision maker.
 
     Firms imported by the system get no letter, as no decision was made.
@@ -78,7 +78,7 @@ def _order_letter(work: Work, event: FirmEvent, decision: FirmDecision, words: s
     folder = cases.lock_folder(work.session, event.firm_id, work.actor.utility)
     firm = FirmRef(firm_id=event.firm_id, name=event.name, orgnr=event.orgnr)
     signed_by = work.cause.actor.get("name", "")
-    content = firm_decision(firm, decision, words, signed_by=signed_by, dated=work.cause.at)
+    content = firm_decision(firm, decision, text, signed_by=signed_by, dated=work.cause.at)
     issuing.order(work, folder, content, event.revision)
 
 

@@ -59,8 +59,8 @@ def get_by_secret(
     session: Session, secret: str, portal: Portal, at: datetime
 ) -> tuple[LoginSession, Person]:
     """Return the portal's active session with this secret, and its user. Raises SessionEnded."""
-    asked = {"secret_hash": secret_hash(secret), "portal": portal, "at": at}
-    row = session.execute(_BY_SECRET, asked).one_or_none()
+    requested = {"secret_hash": secret_hash(secret), "portal": portal, "at": at}
+    row = session.execute(_BY_SECRET, requested).one_or_none()
     if row is None:
         raise SessionEnded
     return row[0], row[1]

@@ -41,12 +41,12 @@ def chain_names(session: Session, utility: str, chains: Sequence[str]) -> Mappin
     An erased person is shown as a dash.
     """
     people, firms, keys = (ids_of(chains, kind) for kind in ("person", "firm", "api_key"))
-    asked = (
+    requested = (
         select(Person.person_id, Person.name).where(Person.person_id.in_(people.values())),
         select(FirmAtUtility.firm_id, FirmAtUtility.name).where(
             FirmAtUtility.firm_id.in_(firms.values()), FirmAtUtility.utility == utility
         ),
         select(ApiKey.key_id, ApiKey.name).where(ApiKey.key_id.in_(keys.values())),
     )
-    called = {id: name for query in asked for id, name in session.execute(query)}
+    called = {id: name for query in requested for id, name in session.execute(query)}
     return {chain: called[id] for chain, id in (people | firms | keys).items() if id in called}

@@ -34,7 +34,7 @@ class FoundPlace(Place):
     """A location with at least one usable field."""
 
     @model_validator(mode="after")
-    def says_something(self) -> Self:
+    def has_content(self) -> Self:
         """Reject an empty location with the error `place_missing`."""
         point = self.lat is not None and self.lon is not None
         if not (self.address or self.text or self.gnr or point):

@@ -65,12 +65,12 @@ class Message(BaseModel):
         return "link" in self.values and not {"number", "order"}.isdisjoint(self.values)
 
     def contains(
-        self, words: Sequence[str], reworded: Mapping[Language, Mapping[str, str]]
+        self, phrases: Sequence[str], reworded: Mapping[Language, Mapping[str, str]]
     ) -> bool:
         """Return whether all the case-folded words occur in the texts of one language."""
         sent = ({**texts, **reworded.get(language, {})} for language, texts in self.texts.items())
         whole = (" ".join(texts.values()).casefold() for texts in sent)
-        return any(all(word in text for word in words) for text in whole)
+        return any(all(word in text for word in phrases) for text in whole)
 
     def problems(self) -> list[str]:
         """Return the template's validation errors, one line each."""
@@ -125,7 +125,7 @@ def message(key: str) -> Message:
 
 
 @lru_cache(maxsize=1)
-def words() -> Catalogue:
+def phrases() -> Catalogue:
     """Return the catalogue of shared phrases and e-mail layout texts (cached).
 
     Raises ValueError if the languages are inconsistent.
@@ -138,7 +138,7 @@ def words() -> Catalogue:
 
 def word(key: str, language: str, /, **values: object) -> str:
     """Return a shared phrase in the given language. Raises KeyError for an unknown key."""
-    return words().text(key, as_language(language), **values)
+    return phrases().text(key, as_language(language), **values)
 
 
 def in_language(texts: Mapping[Any, str], language: Language) -> str:

@@ -134,5 +134,5 @@ def call_opening(values: Mapping[str, str]) -> str:
     """
     if "severity" not in values:
         return ""
-    asked = f"{word('page.asked', 'nb', by=values['by'])} " if "by" in values else ""
-    return f"{asked}{values['severity'].capitalize()}. {values['place']}."
+    requested = f"{word('page.asked', 'nb', by=values['by'])} " if "by" in values else ""
+    return f"{requested}{values['severity'].capitalize()}. {values['place']}."

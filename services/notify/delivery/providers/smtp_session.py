@@ -58,7 +58,9 @@ def send_envelope(
     if with_data:
         commands["data"] = "DATA"
     try:
-        for stage, (code, text) in zip(commands, _ask(server, *commands.values()), strict=True):
+        for stage, (code, text) in zip(
+            commands, _send_commands(server, *commands.values()), strict=True
+        ):
             if code >= 400:
                 return classify_reply(stage, code, _text(text))
     except OSError:
@@ -66,7 +68,7 @@ def send_envelope(
     return None
 
 
-def _ask(server: smtplib.SMTP, *commands: str) -> Iterator[tuple[int, bytes]]:
+def _send_commands(server: smtplib.SMTP, *commands: str) -> Iterator[tuple[int, bytes]]:
     """Send SMTP commands, pipelined if the server supports it, and yield their replies.
 
     Replies are read one by one, because a server may disconnect after a refusal (RFC 2920).

@@ -78,7 +78,7 @@ class Telephone:
         valid_for: int | None = None,
     ) -> Outcome:
         """Send an SMS. If `urgent`, a lost response also fails over, at the risk of a duplicate."""
-        return self._ask(
+        return self._request(
             "text", urgent, attempt, lambda by: by.text(to, body, delivery_id, valid_for)
         )
 
@@ -96,7 +96,7 @@ class Telephone:
 
         `words` are sent with the request, so they are spoken even if the gateway is down.
         """
-        return self._ask(
+        return self._request(
             "call", True, attempt, lambda by: by.ring(to, words, reference, delivery_id, more)
         )
 
@@ -119,7 +119,7 @@ class Telephone:
         awake = [each for each in self._providers if self._rests_until[each.name] <= now]
         return _found([each.end_ringing(provider_id) for each in awake])
 
-    def _ask(
+    def _request(
         self, kind: str, urgent: bool, attempt: int, request: Callable[[Provider], Outcome]
     ) -> Outcome:
         outcomes: list[Outcome] = []

@@ -98,16 +98,16 @@ class Twilio:
         """
         about = urlencode({"ref": reference, **({"more": more} if more else {})})
         url = f"{self._public_url}/hooks/twilio/voice/announce?{about}"
-        said = VoiceResponse()
+        content = VoiceResponse()
         if words:
-            said.say(words, **TWILIO_VOICE)
-        said.redirect(url, method="POST")
+            content.say(words, **TWILIO_VOICE)
+        content.redirect(url, method="POST")
         return _attempt(
             to,
             lambda: self._client.calls.create(
                 to=to,
                 from_=self._from,
-                twiml=str(said),
+                twiml=str(content),
                 timeout=RING_SECONDS,
                 status_callback=self._callback(delivery_id),
                 status_callback_event=CALL_EVENTS,

@@ -103,7 +103,7 @@ class Vonage:
             call = UUID(provider_id)
         except ValueError:
             return NeverSeen()
-        answer = self._ask("PUT", f"/v1/calls/{call}", {"action": "hangup"})
+        answer = self._request("PUT", f"/v1/calls/{call}", {"action": "hangup"})
         if isinstance(answer, requests.Response):
             return (
                 Accepted(provider_id, "cancelled") if answer.ok else Unknown(_problem_text(answer))
@@ -112,7 +112,7 @@ class Vonage:
 
     def check_credentials(self) -> NotTaken | Refused | Unknown | None:
         """List one call, which sends nothing. Return the error, if any."""
-        answer = self._ask("GET", "/v1/calls?page_size=1", None)
+        answer = self._request("GET", "/v1/calls?page_size=1", None)
         if not isinstance(answer, requests.Response):
             return answer
         return None if answer.ok else Unknown(_problem_text(answer))
@@ -122,7 +122,7 @@ class Vonage:
         return call_address(self._home, step, secret, **about)
 
     def _post(self, path: str, body: dict[str, Any], name: str, to: str) -> Outcome:
-        answer = self._ask("POST", path, body, to)
+        answer = self._request("POST", path, body, to)
         if not isinstance(answer, requests.Response):
             return answer
         try:
@@ -130,7 +130,7 @@ class Vonage:
         except (ValueError, KeyError, TypeError):
             return Unknown(_problem_text(answer))
 
-    def _ask(
+    def _request(
         self, method: str, path: str, body: dict[str, Any] | None, to: str = ""
     ) -> requests.Response | NotTaken | Refused | Unknown:
         """Return the response, or the outcome if the request was rejected or not answered."""

@@ -55,12 +55,12 @@ def classify_reply(stage: Stage, code: int, text: str) -> NotTaken | Refused:
     return _classify_recipient(problem, status, words)
 
 
-def _classify_recipient(problem: str, status: str, words: str) -> AccountFault | Refused:
-    if _is_bad_address(status, words):
+def _classify_recipient(problem: str, status: str, text: str) -> AccountFault | Refused:
+    if _is_bad_address(status, text):
         return Refused(problem, bad_address=True)
     # Servers defer their verdict on the client to RCPT TO. Postfix answers a client that has not
     # logged in with "Recipient address rejected: Access denied".
-    is_about_recipient = "recipient" in words and "access denied" not in words
+    is_about_recipient = "recipient" in text and "access denied" not in text
     is_about_us = status in ("5.7.0", "5.7.1") and not is_about_recipient
     return AccountFault(problem, "SMTP_USER") if is_about_us else Refused(problem)
 
@@ -89,27 +89,27 @@ def problem_of(code: int, text: str) -> str:
     return f"smtp {code} {_status(text)}".strip()
 
 
-def _our_setting(status: str, words: str) -> str | None:
-    if status in _QUOTA_STATUS or _QUOTA.search(words):
+def _our_setting(status: str, text: str) -> str | None:
+    if status in _QUOTA_STATUS or _QUOTA.search(text):
         return "SMTP_USER"
-    if status in _SEND_AS_STATUS or _SEND_AS.search(words):
+    if status in _SEND_AS_STATUS or _SEND_AS.search(text):
         return "MAIL_FROM"
-    names_domain_check = status[1:4] in ("", ".0.", ".7.") and _SENDER_DOMAIN.search(words)
+    names_domain_check = status[1:4] in ("", ".0.", ".7.") and _SENDER_DOMAIN.search(text)
     return "MAIL_FROM" if names_domain_check or _SENDER_DOMAIN_STATUS.fullmatch(status) else None
 
 
-def _is_relay_denied(status: str, words: str) -> bool:
+def _is_relay_denied(status: str, text: str) -> bool:
     """Return whether relaying was denied.
 
     Postfix's "User unknown in relay recipient table" is not that.
     """
-    return status in _RELAY_STATUS or bool(_RELAY.search(words) and not _UNKNOWN_USER.search(words))
+    return status in _RELAY_STATUS or bool(_RELAY.search(text) and not _UNKNOWN_USER.search(text))
 
 
-def _is_bad_address(status: str, words: str) -> bool:
-    if _NO_SUCH_ADDRESS.fullmatch(status) or _UNKNOWN_USER.search(words):
+def _is_bad_address(status: str, text: str) -> bool:
+    if _NO_SUCH_ADDRESS.fullmatch(status) or _UNKNOWN_USER.search(text):
         return True
-    return status in _UNSPECIFIC and not _NOT_THE_ADDRESS.search(words)
+    return status in _UNSPECIFIC and not _NOT_THE_ADDRESS.search(text)
 
 
 def _status(text: str) -> str:

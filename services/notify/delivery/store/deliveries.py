@@ -179,8 +179,8 @@ _THIS = "WITH due AS (SELECT %(id)s AS delivery_id, true AS is_ready, now() AS d
 def is_one_due(urgency: Urgency, now: datetime) -> bool:
     """Return whether the queue has a delivery that was due by `now`, ignoring paused channels."""
     with plain_connection() as connection:
-        asked = {"urgency": urgency, "now": now}
-        return bool(connection.exec_driver_sql(_IS_ONE_DUE, asked).scalar_one())
+        requested = {"urgency": urgency, "now": now}
+        return bool(connection.exec_driver_sql(_IS_ONE_DUE, requested).scalar_one())
 
 
 def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | str]:
@@ -190,8 +190,8 @@ def take_next(urgency: Urgency, now: datetime, at_once: int) -> Sequence[Task | 
     all others, including those in practice mode (whose utility code has a hyphen), only the id is
     returned, and the caller decides whether to claim them.
     """
-    asked = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
-    given = {**asked, "step": "send", "lease_ends": _lease_ends(now)}
+    requested = {"urgency": urgency, "now": now, "at_once": at_once, "rested": now - SHORTEST_PAUSE}
+    given = {**requested, "step": "send", "lease_ends": _lease_ends(now)}
     with plain_connection() as connection:
         rows = run_planned(connection, _TAKE_NEXT, given)
     return [

@@ -93,10 +93,10 @@ def acknowledge_by_text(request: AcknowledgeByText, work: Work) -> TextAnswer:
     if not paged:
         return TextAnswer(outcome="not_on_call")
     if not request.is_one:
-        said = (
+        content = (
             word("text_answer.not_understood", "nb", what=_headline(waiting[0])) if waiting else ""
         )
-        answer = TextAnswer(outcome="not_understood", said=said)
+        answer = TextAnswer(outcome="not_understood", said=content)
     elif waiting:
         _take_by_phone(work, waiting[0], request.phone, min(request.at, work.now))
         _, left = _paged_and_open(work, request.phone)
@@ -132,12 +132,12 @@ def _thanks(incident: Incident, left: list[Incident]) -> str:
     """
     if is_test(incident.reference):
         return word("test_alarm.worked", "nb")
-    said = [word("text_answer.taken", "nb", what=_headline(incident))]
+    content = [word("text_answer.taken", "nb", what=_headline(incident))]
     if phone := view(incident).reporter_phone:
-        said.append(word("text_answer.ring_back", "nb", phone=written_phone(phone)))
+        content.append(word("text_answer.ring_back", "nb", phone=written_phone(phone)))
     if left:
-        said.append(word("text_answer.more", "nb", count=len(left), what=_headline(left[0])))
-    return " ".join(said)
+        content.append(word("text_answer.more", "nb", count=len(left), what=_headline(left[0])))
+    return " ".join(content)
 
 
 def _too_late(work: Work, incident: Incident, phone: str) -> str:
@@ -150,7 +150,7 @@ def _too_late(work: Work, incident: Incident, phone: str) -> str:
     return word("text_answer.taken_by", "nb", name=_name(whole), place=view(whole).place)
 
 
-def _text_back(work: Work, phone: str, said: str, utility: str) -> None:
+def _text_back(work: Work, phone: str, output: str, utility: str) -> None:
     text = NewDelivery(
         cause=f"text_answer:{work.trace}",
         to="on_call",
@@ -160,7 +160,7 @@ def _text_back(work: Work, phone: str, said: str, utility: str) -> None:
         urgency="emergency",
         recipient=phone,
         language="nb",
-        values={"said": said},
+        values={"said": output},
         trace=work.trace,
         expires_at=work.now + ANSWER_WAITS,
     )
@@ -188,11 +188,13 @@ def _take_by_phone(work: Work, incident: Incident, phone: str, at: datetime) -> 
         cancel_calls(work, taken)
         work.session.refresh(incident)
     else:
-        asked = incidents.lock(work.session, incident.reference)
-        if asked is not None and asked.asked_phone == phone:
-            asked.asked_phone = None
-            whole = incidents.lock(work.session, asked.part_of) if asked.part_of else asked
-            LockedIncident(work, whole or asked).take_over(officer)
+        requested = incidents.lock(work.session, incident.reference)
+        if requested is not None and requested.asked_phone == phone:
+            requested.asked_phone = None
+            whole = (
+                incidents.lock(work.session, requested.part_of) if requested.part_of else requested
+            )
+            LockedIncident(work, whole or requested).take_over(officer)
 
 
 def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
@@ -201,7 +203,7 @@ def take_over_incident(request: TakeOverIncident, work: Work) -> IncidentRow:
     Raises IncidentNotFound, and IncidentMovedOn if it is unacknowledged or closed.
     """
     incident = LockedIncident.load(work, request.reference)
-    incident.take_over(Officer.who_asks(work))
+    incident.take_over(Officer.requester_of(work))
     return incident.view()
 
 
@@ -214,13 +216,13 @@ def ask_colleague(request: AskColleague, work: Work) -> IncidentRow:
     if incident.row.state == "resolved":
         raise IncidentMovedOn(state="resolved")
     colleagues = contacts.duty_officers(work.session, work.actor.utility)
-    asked = next((each for each in colleagues if each.person_id == request.person_id), None)
-    if asked is None:
+    requested = next((each for each in colleagues if each.person_id == request.person_id), None)
+    if requested is None:
         raise ColleagueNotFound
-    incident.row.asked_phone = asked.mobile
+    incident.row.asked_phone = requested.mobile
     cancel_calls(work, [incident.row.reference])  # cancel the call to any colleague asked earlier
-    incident.note("ask_colleague", asked.name)
-    ask_to_take_over(work, incident.row, asked, work.actor.name)
+    incident.note("ask_colleague", requested.name)
+    ask_to_take_over(work, incident.row, requested, work.actor.name)
     return incident.view()
 
 
@@ -247,10 +249,10 @@ def pass_on_incident(request: PassOnIncident, work: Work) -> IncidentRow:
     officer = Officer.with_phone(work, incident.utility, request.phone)
     for reference in incidents.escalate_call(work.session, incident.reference, work.now):
         write_log(work, reference, "ring_next", by=officer.name, at=work.now)
-    asked = incidents.lock(work.session, incident.reference)
-    if asked is not None and asked.asked_phone == request.phone:
-        notify_not_taken_over(work, asked.reference, request.phone, work.trace)
-        asked.asked_phone = None
+    requested = incidents.lock(work.session, incident.reference)
+    if requested is not None and requested.asked_phone == request.phone:
+        notify_not_taken_over(work, requested.reference, request.phone, work.trace)
+        requested.asked_phone = None
     return _key_press_response(work, incident)
 
 

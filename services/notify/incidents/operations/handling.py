@@ -102,5 +102,5 @@ def describe_incident(request: DescribeIncident, work: Work) -> IncidentRow:
 
 def _log_text(severity: str, found: IncidentFacts) -> str:
     """Return the log text for updated findings."""
-    said = (severity, found.streets, found.crew, found.firm, found.case_number)
-    return "\n".join(part for part in said if part)
+    content = (severity, found.streets, found.crew, found.firm, found.case_number)
+    return "\n".join(part for part in content if part)

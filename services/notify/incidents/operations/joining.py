@@ -30,7 +30,7 @@ def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
     is_part = into.row.part_of or joined.row.part_of  # merged by a concurrent request
     if into is joined or is_part or "resolved" in (into.row.state, joined.row.state):
         raise NotToBeJoined
-    _bring_along(into, joined)
+    _merge_details(into, joined)
     for part in incidents.lock_parts(work.session, joined.row.reference):
         part.part_of = into.row.reference
     joined.row.part_of = into.row.reference
@@ -39,10 +39,10 @@ def join_incidents(request: JoinIncidents, work: Work) -> IncidentRow:
     return into.view()
 
 
-def _bring_along(into: LockedIncident, joined: LockedIncident) -> None:
+def _merge_details(into: LockedIncident, joined: LockedIncident) -> None:
     whole, part = into.row, joined.row
     officers = into.officer, joined.officer
-    keeps = officers[0] or officers[1] or Officer.who_asks(into.work)
+    keeps = officers[0] or officers[1] or Officer.requester_of(into.work)
     for each in (into, joined):
         each.take(officer=keeps)
     whole.severity = min(whole.severity, part.severity)
@@ -76,5 +76,5 @@ def part_incident(request: PartIncident, work: Work) -> IncidentRow:
         incident.row.part_of = None
         incident.note("part", former)
         if incident.row.state != "resolved":
-            incident.take_over(Officer.who_asks(work))
+            incident.take_over(Officer.requester_of(work))
     return incident.view()

@@ -53,31 +53,31 @@ def write_down_report(request: WriteDownReport, work: Work) -> IncidentRow:
     A new report has no source, so it is never batched or closed with a flood. For an existing
     incident, the previous text is logged. Raises IncidentNotFound, Overtaken.
     """
-    said = {name: getattr(request, name) for name in type(request).model_fields if name != "seen"}
-    if said.pop("reference"):
+    fields = {name: getattr(request, name) for name in type(request).model_fields if name != "seen"}
+    if fields.pop("reference"):
         incident = LockedIncident.load(work, request.reference, whole=False)
         request.ensure_newest(version(incident.row))
         before = EmergencyReport.model_validate(incident.row.report)
-        report = before.model_copy(update={**said, "unwritten": False})
+        report = before.model_copy(update={**fields, "unwritten": False})
         incident.row.report = report.model_dump(mode="json")
         stood = f"{describe_place(before.place, 'nb')}. {before.description}"
         graver = incident.grade(request.severity)
         incident.take()
         incident.note("write_down", f"{stood}\n{graver}".strip())
         return incident.view()
-    incident = LockedIncident(work, _add_phoned(work, said))
+    incident = LockedIncident(work, _add_phoned(work, fields))
     incident.take()
     return incident.view()
 
 
-def _add_phoned(work: Work, said: dict[str, Any]) -> Incident:
+def _add_phoned(work: Work, fields: dict[str, Any]) -> Incident:
     """Store a phoned-in report under an unused reference."""
     while True:
         report = EmergencyReport(
             reference=new_reference(),
             utility=work.actor.utility,
             reported_at=work.now,
-            **said,
+            **fields,
         )
         if incidents.add(work.session, new_incident(work, report)):
             break

@@ -115,8 +115,8 @@ def taken_tests(session: Session) -> Sequence[Incident]:
     return session.scalars(found.limit(BATCH_SIZE)).all()
 
 
-def unbatched(session: Session, references: Collection[str], most: int) -> Sequence[Incident]:
-    """Return up to `most` of these incidents that are paged individually, not in a batch.
+def unbatched(session: Session, references: Collection[str], limit: int) -> Sequence[Incident]:
+    """Return up to `limit` of these incidents that are paged individually, not in a batch.
 
     Those whose reporter's network has sent the fewest reports come first.
     """
@@ -124,7 +124,7 @@ def unbatched(session: Session, references: Collection[str], most: int) -> Seque
         select(Incident)
         .where(Incident.reference.in_(references), ~IS_BATCHED)
         .order_by(Incident.source_count, Incident.reported_at)
-        .limit(most)
+        .limit(limit)
     ).all()
 
 

@@ -65,10 +65,10 @@ def count_news_readers(request: CountNewsReaders, work: Work) -> NewsReaders:
     utility, wanted = work.actor.utility, {*request.professions}
     firms = news_readers.professions_of_firms(work.session, utility)
     subscribers = news_readers.subscribers(work.session, utility)
-    asked = {email for email, professions in firms if not wanted.isdisjoint(professions)}
+    requested = {email for email, professions in firms if not wanted.isdisjoint(professions)}
     return NewsReaders(
         subscribers=len(subscribers),
-        firms=len(asked - subscribers),
+        firms=len(requested - subscribers),
         by_profession=Counter(each for _, professions in firms for each in {*professions}),
     )
 

@@ -137,15 +137,15 @@ def _facts(swap: DutySwap) -> dict[str, str]:
 
 def _notify(work: Work, key: str, swap: DutySwap, *, to: str) -> None:
     def values(language: Language) -> dict[str, str]:
-        said = {
+        fields = {
             "name": work.actor.name,
             "starts": show_datetime(swap.starts_at, language),
             "ends": show_datetime(swap.ends_at, language),
             "link": links.operator(PAGE),
         }
         if key == "swap_declined":
-            return said
-        return {**said, "in_return": _in_return(swap, key, work.actor.name, language)}
+            return fields
+        return {**fields, "in_return": _in_return(swap, key, work.actor.name, language)}
 
     queue_message(work, key, contacts.find(work.session, person=to), values, about=swap.id)
 

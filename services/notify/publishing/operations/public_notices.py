@@ -68,8 +68,8 @@ def get_public_notice(request: GetPublicNotice, work: Work) -> PublicNotices:
         raise PublicNoticeNotFound
     reader = work.actor if writes else None
     if reader and found[0].published_at is None:
-        asked = approval.releasers(work.session, found[0])
-        return PublicNotices(items=[_view(*found, reader, asked, alerts.count(work, found[0]))])
+        requested = approval.releasers(work.session, found[0])
+        return PublicNotices(items=[_view(*found, reader, requested, alerts.count(work, found[0]))])
     matter = store.published_of(work.session, request.utility, found[0].matter, work.now)
     return PublicNotices(items=[_view(row, holds, reader) for row, holds in matter])
 
@@ -113,7 +113,7 @@ def write_public_notice(request: WritePublicNotice, work: Work) -> PublicNoticeV
     facts = {"kind": draft.kind, "area": draft.area}
     work.record("public_notice_written", chain=chain_of(draft), facts=facts)
     if RULES[draft.kind].two_persons:
-        approval.ask(work, draft)
+        approval.request_release(work, draft)
     return _view(draft, False, work.actor)
 
 
@@ -214,11 +214,11 @@ def _view(
         advice=notice.advice,
         published_at=notice.published_at,
         holds=holds,
-        desk=_desk(notice, writer, may_release, subscribers) if writer else None,
+        desk=_editor_view(notice, writer, may_release, subscribers) if writer else None,
     )
 
 
-def _desk(
+def _editor_view(
     notice: PublicNotice, writer: Actor, may_release: Sequence[Colleague], subscribers: int | None
 ) -> NoticeDesk:
     is_last = notice.published_at is not None and notice.followed_at is None

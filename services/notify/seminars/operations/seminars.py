@@ -119,7 +119,7 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
     row.thanks = thanks["thanks"]
     row.revision, row.changed_at = row.revision + 1, work.now
     came = [each for each in seminar.sign_ups if each.seated_at and each.came != 0]
-    told = queue_message(
+    reported = queue_message(
         work,
         "seminar_thanks",
         contact_recipients(work.session, [(each.contact_id, each.firm_id) for each in came]),
@@ -131,9 +131,9 @@ def thank_for_seminar(request: ThankForSeminar, work: Work) -> SeminarView:
         about=row.seminar_id,
     )
     if is_correction:
-        seminar.record("seminar_thanks_corrected", told=told)
+        seminar.record("seminar_thanks_corrected", told=reported)
     else:
-        seminar.record("seminar_thanks", told=told)
+        seminar.record("seminar_thanks", told=reported)
     return seminar.view()
 
 

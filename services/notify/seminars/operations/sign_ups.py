@@ -37,8 +37,8 @@ def sign_up_for_seminar(request: SignUpForSeminar, work: Work) -> SeminarView:
             code = "too_high" if field == "headcount" else "too_many"
             too_many = FieldError(field=field, code=code, facts={"maximum": most})
             raise InvalidRequest(errors=[too_many])
-    said = request.model_dump(include={"names", "needs", "questions"})
-    seminar.sign_up(slot, request.headcount, said)
+    fields = request.model_dump(include={"names", "needs", "questions"})
+    seminar.sign_up(slot, request.headcount, fields)
     return seminar.view()
 
 

@@ -46,8 +46,8 @@ def unanswered(
     """Return the firms invited before `invited_before` that have neither signed up nor opted
     out.
     """
-    asked = invited(session, seminar, before=invited_before)
-    silent = {*asked} - {each.firm_id for each in sign_ups}
+    requested = invited(session, seminar, before=invited_before)
+    silent = {*requested} - {each.firm_id for each in sign_ups}
     found = select(FirmContact.firm_id).where(
         *_wants_mail(seminar.utility), FirmContact.firm_id.in_(silent)
     )

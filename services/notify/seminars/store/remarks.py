@@ -21,8 +21,8 @@ def with_questions(
 ) -> list[SeminarRemark]:
     """Return the stored remarks, plus unsaved ones for the open questions in the sign-ups."""
     known = {each.remark_id: each for each in stored_remarks(session, seminar_id)}
-    asked = [each for each in sign_ups if each.questions and each.sign_up_id not in known]
-    every = [*known.values(), *map(_question, asked)]
+    requested = [each for each in sign_ups if each.questions and each.sign_up_id not in known]
+    every = [*known.values(), *map(_question, requested)]
     return sorted(every, key=lambda each: each.remark_id)
 
 

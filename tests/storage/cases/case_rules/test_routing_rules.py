@@ -26,7 +26,7 @@ from services.cases.store import case_types
 from services.chassis.db.transaction import begin
 from tests.storage.cases.complete_forms import COMPLETE, PROPERTY
 from tests.storage.cases.conftest import shipped_types
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.parties.test_transfers import person
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, SYSTEM, TRAINING
 from tests.storage.cases.zones.test_routing import CENTRE, zone
@@ -36,25 +36,25 @@ OTHER_ADMINISTRATOR = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
 
 
 @pytest.fixture
-def town(desk: Desk) -> Desk:
+def town(driver: Driver) -> Driver:
     """The test property is in `sentrum`, which Signe handles. Sara is another caseworker."""
-    desk.hear(person("signe", "Signe Saker", 1))
-    desk.hear(person("sara", "Sara Sak", 1))
-    desk.ask(zone("sentrum", CENTRE, default_caseworker="signe"), ADMINISTRATOR)
-    desk.ask(zone("nord", ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=9)), ADMINISTRATOR)
-    return desk
+    driver.consume(person("signe", "Signe Saker", 1))
+    driver.consume(person("sara", "Sara Sak", 1))
+    driver.request(zone("sentrum", CENTRE, default_caseworker="signe"), ADMINISTRATOR)
+    driver.request(zone("nord", ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=9)), ADMINISTRATOR)
+    return driver
 
 
-def add(desk: Desk, name: str = "Regel", **terms: Any) -> CaseRuleView:
+def add(driver: Driver, name: str = "Regel", **terms: Any) -> CaseRuleView:
     rule = {"kind": "routing", "name": name, "enabled": True, **terms}
-    return desk.ask(AddCaseRule(**rule), ADMINISTRATOR)
+    return driver.request(AddCaseRule(**rule), ADMINISTRATOR)
 
 
 def routed(case: CaseView) -> tuple[str | None, str | None]:
     return case.zone, case.caseworker.person_id if case.caseworker else None
 
 
-def test_rule_routes_by_type_and_answer_and_is_recorded(town: Desk) -> None:
+def test_rule_routes_by_type_and_answer_and_is_recorded(town: Driver) -> None:
     rule = add(town, "Sprinkler", **SPRINKLER, to_caseworker="sara")
     case = town.submitted("VMAL", has_sprinkler=True)
 
@@ -69,50 +69,50 @@ def test_rule_routes_by_type_and_answer_and_is_recorded(town: Desk) -> None:
     assert (chain, facts["rule_id"], facts["version"]) == (f"case:{case.case_id}", rule.rule_id, 1)
 
 
-def test_first_enabled_rule_for_the_place_applies(town: Desk) -> None:
+def test_first_enabled_rule_for_the_place_applies(town: Driver) -> None:
     add(town, "Av", enabled=False, to_zone="fordeling")
     add(town, "Annet sted", zones=["nord"], to_zone="fordeling")
     add(town, "Til nord", zones=["sentrum"], to_zone="nord")
     last = add(town, "Til Sara", to_caseworker="sara")
     assert routed(town.submitted()) == ("nord", None)
 
-    rules = town.ask(ReorderCaseRule(rule_id=last.rule_id, position=2), ADMINISTRATOR)
+    rules = town.request(ReorderCaseRule(rule_id=last.rule_id, position=2), ADMINISTRATOR)
 
     names = [rule.terms.name for rule in rules.items if rule.kind == "routing"]
     assert names == ["Av", "Til Sara", "Annet sted", "Til nord"]
     assert routed(town.submitted()) == ("sentrum", "sara")
 
 
-def test_zone_chosen_by_a_rule_survives_a_corrected_property(town: Desk) -> None:
+def test_zone_chosen_by_a_rule_survives_a_corrected_property(town: Driver) -> None:
     add(town, to_zone="sentrum")
     case_id = town.assigned().case_id
     missing = [MissingItem(code="correct_field", target="properties", text="Feil eiendom")]
-    asked = town.ask(RequestInformation(case_id=case_id, missing=missing), CASEWORKER)
-    item_id = asked.deficiencies[0].items[0].item_id
+    requested = town.request(RequestInformation(case_id=case_id, missing=missing), CASEWORKER)
+    item_id = requested.deficiencies[0].items[0].item_id
     answer = Answer(item_id=item_id, value=[{**PROPERTY, "gnr": 5}])
-    town.ask(SupplementCase(case_id=case_id, answers=[answer]), FIRM)
+    town.request(SupplementCase(case_id=case_id, answers=[answer]), FIRM)
 
-    accepted = town.ask(AcceptSupplement(case_id=case_id), CASEWORKER)
+    accepted = town.request(AcceptSupplement(case_id=case_id), CASEWORKER)
 
     assert (accepted.properties[0].gnr, accepted.zone) == (5, "sentrum")
 
 
-def test_rule_whose_caseworker_has_left_is_skipped_and_flagged(town: Desk) -> None:
+def test_rule_whose_caseworker_has_left_is_skipped_and_flagged(town: Driver) -> None:
     rule = add(town, "Til Sara", to_zone="nord", to_caseworker="sara")
-    town.hear(person("sara", "Sara Sak", 2, active=False))
+    town.consume(person("sara", "Sara Sak", 2, active=False))
 
     case = town.look(town.submitted(), CASEWORKER)
 
     assert routed(case) == ("sentrum", "signe")
     assert case.intake_rules is not None
     assert [each.name for each in case.intake_rules.skipped] == ["Til Sara"]
-    assert town.ask(ListCaseRules(), CASEWORKER).items[0].faults == ["caseworker_left"]
-    town.ask(SwitchCaseRule(rule_id=rule.rule_id, enabled=False), ADMINISTRATOR)
+    assert town.request(ListCaseRules(), CASEWORKER).items[0].faults == ["caseworker_left"]
+    town.request(SwitchCaseRule(rule_id=rule.rule_id, enabled=False), ADMINISTRATOR)
     refusal = town.refused(SwitchCaseRule(rule_id=rule.rule_id, enabled=True), ADMINISTRATOR)
     assert [error.code for error in refusal.errors] == ["caseworker_left"]
 
 
-def test_rule_whose_question_was_removed_is_skipped_and_flagged(town: Desk) -> None:
+def test_rule_whose_question_was_removed_is_skipped_and_flagged(town: Driver) -> None:
     add(town, **SPRINKLER, to_caseworker="sara")
     source = next(each.source for each in shipped_types() if each.definition.code == "VMAL")
     steps = [
@@ -125,7 +125,7 @@ def test_rule_whose_question_was_removed_is_skipped_and_flagged(town: Desk) -> N
     town.monkeypatch.delitem(COMPLETE["VMAL"], "has_sprinkler")
 
     assert routed(town.submitted("VMAL")) == ("sentrum", "signe")
-    flagged = town.ask(ListCaseRules(), CASEWORKER).items[0]
+    flagged = town.request(ListCaseRules(), CASEWORKER).items[0]
     assert flagged.faults == ["question_missing"]
     assert flagged.conditions[0].question["nb"] == "has_sprinkler"
 
@@ -148,22 +148,24 @@ def test_rule_whose_question_was_removed_is_skipped_and_flagged(town: Desk) -> N
         ({"kind": "acceptance", "case_type": "SAN", "to_zone": ""}, "case_type", "type_not_notice"),
     ],
 )
-def test_invalid_rule_is_refused(town: Desk, terms: dict[str, Any], field: str, code: str) -> None:
+def test_invalid_rule_is_refused(
+    town: Driver, terms: dict[str, Any], field: str, code: str
+) -> None:
     rule = AddCaseRule(**{"kind": "routing", "name": "Regel", "to_zone": "nord", **terms})
     errors = town.refused(rule, ADMINISTRATOR).errors
     assert [(error.field, error.code) for error in errors] == [(field, code)]
 
 
-def test_each_change_is_a_version_that_outlives_the_rule(town: Desk) -> None:
+def test_each_change_is_a_version_that_outlives_the_rule(town: Driver) -> None:
     rule_id = add(town, to_zone="nord").rule_id
     change = SetCaseRule(rule_id=rule_id, seen="1", name="Ny", enabled=True, to_caseworker="sara")
-    assert town.ask(change, ADMINISTRATOR).version == 2
+    assert town.request(change, ADMINISTRATOR).version == 2
     assert town.refused(change, ADMINISTRATOR).code == "Overtaken"
-    assert town.ask(change.model_copy(update={"seen": "2"}), ADMINISTRATOR).version == 2
+    assert town.request(change.model_copy(update={"seen": "2"}), ADMINISTRATOR).version == 2
 
-    town.ask(DeleteCaseRule(rule_id=rule_id), ADMINISTRATOR)
+    town.request(DeleteCaseRule(rule_id=rule_id), ADMINISTRATOR)
 
-    versions = town.ask(ListCaseRuleVersions(rule_id=rule_id), CASEWORKER)
+    versions = town.request(ListCaseRuleVersions(rule_id=rule_id), CASEWORKER)
     assert versions.deleted
     assert [(each.version, each.terms.to_zone) for each in versions.items] == [(2, ""), (1, "nord")]
     assert routed(town.submitted()) == ("sentrum", "signe")
@@ -171,7 +173,7 @@ def test_each_change_is_a_version_that_outlives_the_rule(town: Desk) -> None:
     assert [facts["version"] for _, _, facts in town.recorded("case_rule_saved")] == [1, 2]
 
 
-def test_only_the_utilitys_own_administrator_changes_a_rule(town: Desk) -> None:
+def test_only_the_utilitys_own_administrator_changes_a_rule(town: Driver) -> None:
     rule_id = add(town, to_zone="nord").rule_id
     for request in (
         SetCaseRule(rule_id=rule_id, name="Ny", to_zone="fordeling"),

@@ -14,7 +14,7 @@ from services.chassis.messages import Refusal, Request
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.types.trades import ListedProfession, QualificationType, Trades
 from tests.storage.cases.case_types.editor import Editor
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR
 from tests.unit.gateway.bus import Bus
 from tests.unit.gateway.conftest import anyio_backend, app, bus, settings, staff_client
@@ -47,12 +47,14 @@ REQUESTS = (
 
 
 @pytest.fixture
-def editor(desk: Desk, bus: Bus, staff_client: AsyncClient) -> Editor:
+def editor(driver: Driver, bus: Bus, staff_client: AsyncClient) -> Editor:
     """An administrator whose requests and replies pass through JSON, as they do over the broker."""
 
     def serve(request: Request[Any]) -> Any:
         try:
-            reply = desk.ask(request.model_validate_json(request.model_dump_json()), ADMINISTRATOR)
+            reply = driver.request(
+                request.model_validate_json(request.model_dump_json()), ADMINISTRATOR
+            )
         except Refusal as refusal:
             return RemoteRefusal(refusal.code, refusal.kind, errors=refusal.errors)
         return reply.model_validate_json(reply.model_dump_json())

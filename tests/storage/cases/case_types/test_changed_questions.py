@@ -17,47 +17,47 @@ pytestmark = pytest.mark.anyio
 PUBLISH, DEPTH = address(CODE, "/publiser"), "q_dybde_pa_leira"
 
 
-def draft_with(desk, **values):
-    case = desk.ask(CreateCase(type=CODE), FIRM)
-    return desk.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
+def draft_with(driver, **values):
+    case = driver.request(CreateCase(type=CODE), FIRM)
+    return driver.request(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
 
 
-async def test_a_new_question_never_takes_a_published_name(garden, desk):
+async def test_a_new_question_never_takes_a_published_name(garden, driver):
     label = "Hva vet dere om nærmeste eksisterende offentlige"
     await garden.save(NEW_QUESTION, {"q.label.nb": f"{label} vannledning?"})
-    *_, name = fields(desk)
+    *_, name = fields(driver)
     await garden.save(PUBLISH)
-    draft = draft_with(desk, **{name: "Ingenting"})
+    draft = draft_with(driver, **{name: "Ingenting"})
     await (await garden.form(address(CODE, fjern=f"field.{name}"), "/fjern")).post()
     await garden.save(PUBLISH)
     await garden.save(NEW_QUESTION, {"q.label.nb": f"{label} høyspentkabel?"})
     await garden.save(PUBLISH)
-    assert desk.ask(RenewDraft(case_id=draft.case_id), FIRM).values == {}
+    assert driver.request(RenewDraft(case_id=draft.case_id), FIRM).values == {}
 
 
-async def test_a_rule_for_a_replaced_choice_is_flagged(garden, desk):
+async def test_a_rule_for_a_replaced_choice_is_flagged(garden, driver):
     await garden.save(GROUND, {"q.new_choices": "< 32 mm"})
     await garden.save(PUBLISH)
     terms = {"case_type": CODE, "answers": {"q_grunn": ["32_mm"]}, "to_zone": FALLBACK}
-    desk.ask(AddCaseRule(kind="routing", name="Finkornet", **terms), ADMINISTRATOR)
+    driver.request(AddCaseRule(kind="routing", name="Finkornet", **terms), ADMINISTRATOR)
     await garden.save(GROUND, {"q.item.sand.nb": "Grus"})
     assert "Finkornet" not in await garden.text(PUBLISH)
     await garden.save(GROUND, go="remove:32_mm")
     await garden.save(GROUND, {"q.new_choices": "> 32 mm"})
     assert "Finkornet</a>: Fordeling av saker" in await garden.text(PUBLISH)
     await garden.save(PUBLISH)
-    assert desk.ask(ListCaseRules(), ADMINISTRATOR).items[0].faults == ["answer_missing"]
+    assert driver.request(ListCaseRules(), ADMINISTRATOR).items[0].faults == ["answer_missing"]
 
 
-async def test_a_new_unit_is_asked_again_also_in_a_copy_and_after_a_restore(garden, desk):
+async def test_a_new_unit_is_asked_again_also_in_a_copy_and_after_a_restore(garden, driver):
     await garden.save(PUBLISH)
-    draft, kept = draft_with(desk, q_grunn="leire", **{DEPTH: 12}), {"q_grunn": "leire"}
+    draft, kept = draft_with(driver, q_grunn="leire", **{DEPTH: 12}), {"q_grunn": "leire"}
     await garden.save(address(CODE, "/sporsmal", felt=DEPTH), {"q.unit": "cm"})
     await garden.save(GROUND, {"q.label.nb": "grunn?", "q.help.nb": "Se kartet."})
     assert "<ul><li>Dybde på leira</li></ul>" in await garden.text(PUBLISH)
     await garden.save(PUBLISH)
-    assert [label["nb"] for label in desk.look(draft).newer.dropped] == ["Dybde på leira"]
-    assert desk.ask(CreateCase(type=CODE, copy_of=draft.case_id), FIRM).values == kept
-    renewed = desk.ask(RenewDraft(case_id=draft.case_id), FIRM)
+    assert [label["nb"] for label in driver.look(draft).newer.dropped] == ["Dybde på leira"]
+    assert driver.request(CreateCase(type=CODE, copy_of=draft.case_id), FIRM).values == kept
+    renewed = driver.request(RenewDraft(case_id=draft.case_id), FIRM)
     restore = RestoreDraft(case_id=draft.case_id, version=renewed.version, to=draft.version)
-    assert renewed.values == desk.ask(restore, FIRM).values == kept
+    assert renewed.values == driver.request(restore, FIRM).values == kept

@@ -11,7 +11,7 @@ from gateway.features.case_types.editor.review import address
 from services.cases.contract.operations.catalogue import GetCaseType
 from services.cases.contract.operations.type_drafts import GetTypeDraft
 from tests.storage.cases.case_types.editor import Editor
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, BERGEN
 
 pytestmark = pytest.mark.anyio
@@ -21,12 +21,12 @@ NEW_QUESTION = address(CODE, "/sporsmal", steg="details")
 GROUND = address(CODE, "/sporsmal", felt="q_grunn")
 
 
-def content(desk: Desk, code: str = CODE) -> Part:
-    return desk.ask(GetTypeDraft(code=code), ADMINISTRATOR).content
+def content(driver: Driver, code: str = CODE) -> Part:
+    return driver.request(GetTypeDraft(code=code), ADMINISTRATOR).content
 
 
-def fields(desk: Desk, code: str = CODE) -> dict[str, Part]:
-    return {field["name"]: field for field in fields_of(content(desk, code))}
+def fields(driver: Driver, code: str = CODE) -> dict[str, Part]:
+    return {field["name"]: field for field in fields_of(content(driver, code))}
 
 
 @pytest.fixture
@@ -41,9 +41,9 @@ async def garden(editor: Editor) -> Editor:
     return editor
 
 
-async def test_bokmal_is_enough_and_the_gaps_stay_listed(garden: Editor, desk: Desk) -> None:
+async def test_bokmal_is_enough_and_the_gaps_stay_listed(garden: Editor, driver: Driver) -> None:
     await garden.save(address(CODE, "/publiser"))
-    view = desk.ask(GetCaseType(utility=BERGEN, code=CODE))
+    view = driver.request(GetCaseType(utility=BERGEN, code=CODE))
     depth = view.steps[1].fields[1]
     assert depth.label == dict.fromkeys(("nb", "nn", "en"), "Dybde på leira")
     assert (depth.help, depth.minimum, depth.shown_when) == (None, 0, {"q_grunn": ["leire"]})
@@ -51,11 +51,11 @@ async def test_bokmal_is_enough_and_the_gaps_stay_listed(garden: Editor, desk: D
     assert "Utkast som ikke er publisert" not in await garden.text("/katalog")
 
 
-async def test_names_survive_new_labels(garden: Editor, desk: Desk) -> None:
+async def test_names_survive_new_labels(garden: Editor, driver: Driver) -> None:
     await garden.save(address(CODE, "/publiser"))
     await garden.save(GROUND, {"q.label.nb": "Masser", "q.item.leire.nb": "Leirjord"})
     await garden.save(NEW_QUESTION, {"q.label.nb": "Grunn"})
-    now = fields(desk)
+    now = fields(driver)
     assert now["q_grunn"]["label"] == {"nb": "Masser"}
     assert now["q_grunn"]["choices"][0] == {"value": "leire", "label": {"nb": "Leirjord"}}
     assert now["q_grunn_2"]["type"] == "text"
@@ -80,36 +80,41 @@ async def test_names_survive_new_labels(garden: Editor, desk: Desk) -> None:
     ],
 )
 async def test_errors_are_shown_at_the_control(
-    garden: Editor, desk: Desk, changes: dict[str, Any], control: str, message: str
+    garden: Editor, driver: Driver, changes: dict[str, Any], control: str, message: str
 ) -> None:
-    before, typed = content(desk), {"q.label.nb": "<b>Areal</b>", "q.label.nn": "Flate", **changes}
+    before, typed = (
+        content(driver),
+        {"q.label.nb": "<b>Areal</b>", "q.label.nn": "Flate", **changes},
+    )
     refused = await (await garden.form(NEW_QUESTION)).post(typed)
     assert refused.status_code == 422
     assert message in refused.text.split(f'id="f-{control}-wrong"')[1].partition("</p>")[0]
     assert "<b>Areal" not in refused.text
     assert garden.form_in(refused, "/sporsmal").values["q.label.nn"] == ["Flate"]
-    assert content(desk) == before
+    assert content(driver) == before
 
 
-async def test_a_question_cannot_pass_the_one_it_depends_on(garden: Editor, desk: Desk) -> None:
+async def test_a_question_cannot_pass_the_one_it_depends_on(garden: Editor, driver: Driver) -> None:
     moves = await garden.form(OUTLINE, "/flytt")
     refused = await moves.post(go="down:field.q_grunn")
     assert "«Dybde på leira» avhenger av svaret på «Grunn»" in refused.text
     assert 'id="f-field-q_grunn-wrong"' in refused.text
     assert (await moves.post(go="up:field.q_grunn")).status_code == 303
-    assert content(desk)["steps"][0]["fields"][-1]["name"] == "q_grunn"
+    assert content(driver)["steps"][0]["fields"][-1]["name"] == "q_grunn"
     assert (await moves.post(go="up:step.details")).status_code == 422
 
 
-async def test_removal_explains_what_depends_on_the_question(editor: Editor, desk: Desk) -> None:
+async def test_removal_explains_what_depends_on_the_question(
+    editor: Editor, driver: Driver
+) -> None:
     page = address("RORM", fjern="field.planned_end")
     assert "Kontrollen «Arbeidet kan ikke være ferdig før" in await editor.text(page)
     page = address("RORM", fjern="field.closes_public_line")
     assert "«Hva må stenges, når og hvor lenge?» vises alltid." in await editor.text(page)
     await (await editor.form(page, "/fjern")).post()
-    draft = desk.ask(GetTypeDraft(code="RORM"), ADMINISTRATOR)
-    assert "closes_public_line" not in fields(desk, "RORM")
-    assert "shown_when" not in fields(desk, "RORM")["closure_description"]
+    draft = driver.request(GetTypeDraft(code="RORM"), ADMINISTRATOR)
+    assert "closes_public_line" not in fields(driver, "RORM")
+    assert "shown_when" not in fields(driver, "RORM")["closure_description"]
     assert ("orders_first" in draft.content["work"], draft.faults) == (False, [])
 
 
@@ -121,45 +126,52 @@ async def test_the_property_question_stays(garden: Editor) -> None:
     assert "Det avgjør hvem som får saken" in (await form.post({"q.required": "no"})).text
 
 
-async def test_choices_are_moved_and_removed(garden: Editor, desk: Desk) -> None:
+async def test_choices_are_moved_and_removed(garden: Editor, driver: Driver) -> None:
     await garden.save(GROUND, go="up:fjell")
     await garden.save(GROUND, go="remove:sand")
-    asked = (await garden.save(GROUND, go="remove:leire")).headers["location"]
-    assert [each["value"] for each in fields(desk)["q_grunn"]["choices"]] == ["leire", "fjell"]
-    assert "«Dybde på leira» vises alltid." in await garden.text(asked)
+    requested = (await garden.save(GROUND, go="remove:leire")).headers["location"]
+    assert [each["value"] for each in fields(driver)["q_grunn"]["choices"]] == ["leire", "fjell"]
+    assert "«Dybde på leira» vises alltid." in await garden.text(requested)
     refused = await (await garden.form(GROUND)).post({"q.type": "text"})
     assert "fordi «Dybde på leira» avhenger" in refused.text
-    await garden.save(asked, go="confirm:leire")
-    assert "shown_when" not in fields(desk)["q_dybde_pa_leira"]
+    await garden.save(requested, go="confirm:leire")
+    assert "shown_when" not in fields(driver)["q_dybde_pa_leira"]
     assert "Dette er det siste" in (await (await garden.form(GROUND)).post(go="remove:fjell")).text
 
 
-async def test_a_table_gets_columns_of_any_simple_type(garden: Editor, desk: Desk) -> None:
+async def test_a_table_gets_columns_of_any_simple_type(garden: Editor, driver: Driver) -> None:
     table = {"q.label.nb": "Planter", "q.type": "rows", "q.new_columns": "Art\nAntall"}
     await garden.save(NEW_QUESTION, table)
     opened = await garden.save(address(CODE, "/sporsmal", felt="q_planter"), go="open:q_antall")
     await garden.save(opened.headers["location"], {"q.type": "number", "q.whole": "yes"})
     number = {"name": "q_antall", "type": "number", "label": {"nb": "Antall"}, "whole": True}
-    assert fields(desk)["q_planter"]["columns"][1] == number
+    assert fields(driver)["q_planter"]["columns"][1] == number
 
 
-async def test_a_block_brings_its_rules_and_can_be_adjusted(garden: Editor, desk: Desk) -> None:
+async def test_a_block_brings_its_rules_and_can_be_adjusted(garden: Editor, driver: Driver) -> None:
     page = address(CODE, "/fellesdeler", steg="details")
     await garden.save(page, {"block": "dates", "b.dates": ["planned_start", "planned_end"]})
     await garden.save(page, {"block": "owner", "b.owner": "owner_orgnr"})
-    assert list(fields(desk))[-4:] == ["planned_start", "planned_end", "owner_kind", "owner_orgnr"]
-    assert [rule["kind"] for rule in content(desk)["rules"]] == ["order"]
+    assert list(fields(driver))[-4:] == [
+        "planned_start",
+        "planned_end",
+        "owner_kind",
+        "owner_orgnr",
+    ]
+    assert [rule["kind"] for rule in content(driver)["rules"]] == ["order"]
     start = address(CODE, "/sporsmal", felt="planned_start")
     await garden.save(start, {"q.label.nb": "Gravestart"})
-    assert fields(desk)["planned_start"]["label"]["nb"] == "Gravestart"
-    assert fields(desk, "RORM")["planned_start"]["label"]["nb"] == "Ønsket oppstart"
+    assert fields(driver)["planned_start"]["label"]["nb"] == "Gravestart"
+    assert fields(driver, "RORM")["planned_start"]["label"]["nb"] == "Ønsket oppstart"
     number = await garden.form(address(CODE, "/sporsmal", felt="owner_orgnr"))
     assert "beholder typen svar" in (await number.post({"q.type": "number"})).text
     await garden.save(start, go="restore")
-    assert fields(desk)["planned_start"]["label"]["nb"] == "Ønsket oppstart"
+    assert fields(driver)["planned_start"]["label"]["nb"] == "Ønsket oppstart"
 
 
-async def test_colleagues_conflict_only_on_the_same_question(garden: Editor, desk: Desk) -> None:
+async def test_colleagues_conflict_only_on_the_same_question(
+    garden: Editor, driver: Driver
+) -> None:
     mine, step = (
         await garden.form(GROUND),
         await garden.form(address(CODE, "/steg", steg="details")),
@@ -171,20 +183,20 @@ async def test_colleagues_conflict_only_on_the_same_question(garden: Editor, des
     assert conflict.status_code == 409
     assert "Kollegaens tekst" in conflict.text.split('id="f-q-label-nb-now"')[1][:100]
     await garden.form_in(conflict, "/sporsmal").post()
-    assert fields(desk)["q_grunn"]["label"] == {"nb": "Min tekst"}
-    assert content(desk)["steps"][1]["title"]["nb"] == "Bedet"
+    assert fields(driver)["q_grunn"]["label"] == {"nb": "Min tekst"}
+    assert content(driver)["steps"][1]["title"]["nb"] == "Bedet"
     assert (await review.post()).status_code == 409
 
 
 async def test_input_survives_when_a_colleague_removes_the_question(
-    garden: Editor, desk: Desk
+    garden: Editor, driver: Driver
 ) -> None:
     mine = await garden.form(address(CODE, "/sporsmal", felt="q_dybde_pa_leira"))
     await (await garden.form(address(CODE, fjern="field.q_dybde_pa_leira"), "/fjern")).post()
     conflict = await mine.post({"q.label.nb": "Tykkelse"})
     assert conflict.status_code == 409
     await garden.form_in(conflict, "/sporsmal").post()
-    assert fields(desk)["q_tykkelse"]["unit"] == "m"
+    assert fields(driver)["q_tykkelse"]["unit"] == "m"
 
 
 async def test_the_preview_checks_answers_and_conditions(garden: Editor) -> None:
@@ -201,8 +213,10 @@ async def test_the_preview_checks_answers_and_conditions(garden: Editor) -> None
     assert 'name="properties.1.gnr"' in (await preview.post(go="add:properties")).text
 
 
-async def test_the_review_describes_changes_and_counts_drafts(editor: Editor, desk: Desk) -> None:
-    desk.draft()
+async def test_the_review_describes_changes_and_counts_drafts(
+    editor: Editor, driver: Driver
+) -> None:
+    driver.draft()
     review = address("RORM", "/publiser")
     assert "Ingen forskjell" in await editor.text(review)
     await editor.save(address("RORM", "/sporsmal", felt="description"), {"q.label.nb": "Jobben"})
@@ -223,10 +237,10 @@ async def test_the_review_describes_changes_and_counts_drafts(editor: Editor, de
 
 
 async def test_a_copy_reports_a_one_page_form_that_no_longer_fits(
-    editor: Editor, desk: Desk
+    editor: Editor, driver: Driver
 ) -> None:
     await editor.save("/katalog/ny?fra=VMAL", {"t.title.nb": "Hagemåler"})
-    copy, original = content(desk, "HAGEMALER"), content(desk, "VMAL")
+    copy, original = content(driver, "HAGEMALER"), content(driver, "VMAL")
     assert {key for key in original if copy.get(key) != original[key]} == {
         "code",
         "title",
@@ -240,13 +254,15 @@ async def test_a_copy_reports_a_one_page_form_that_no_longer_fits(
     assert "«Trasé» passer ikke på én side" in await editor.text(review)
     await editor.save(address("HAGEMALER", "/innstilling", avsnitt="quick"), go="remove")
     await editor.save(review)
-    assert desk.ask(GetCaseType(utility=BERGEN, code="HAGEMALER")).quick is None
+    assert driver.request(GetCaseType(utility=BERGEN, code="HAGEMALER")).quick is None
 
 
-async def test_a_client_of_the_utilitys_own_kind_is_a_person(editor: Editor, desk: Desk) -> None:
+async def test_a_client_of_the_utilitys_own_kind_is_a_person(
+    editor: Editor, driver: Driver
+) -> None:
     page = address("RORM", "/sporsmal", felt="owner_kind")
     await editor.save(page, {"q.new_choices": "Et sameie"})
     await editor.save(address("RORM", "/publiser"))
-    client = desk.submitted(owner_kind="et_sameie").client
+    client = driver.submitted(owner_kind="et_sameie").client
     assert client is not None
     assert client.kind == "person"

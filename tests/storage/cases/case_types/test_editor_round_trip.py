@@ -18,7 +18,7 @@ from services.cases.catalogue.shared_parts import shared_parts
 from services.cases.contract.operations.type_drafts import GetTypeDraft
 from tests.storage.cases.case_types.editor import Editor
 from tests.storage.cases.conftest import shipped_types
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR
 from tests.support.sampling import sample
 
@@ -45,7 +45,7 @@ def pages_of(source: Part) -> dict[str, Part]:
 
 @pytest.mark.anyio
 @pytest.mark.parametrize("code", sample(CODES, in_ci=["RORM", "VMAL"]))
-async def test_saving_every_form_changes_nothing(editor: Editor, desk: Desk, code: str) -> None:
+async def test_saving_every_form_changes_nothing(editor: Editor, driver: Driver, code: str) -> None:
     """A part that is identical in several types, as a block's fields are, is posted once."""
     types = {each.definition.code: each for each in shipped_types()}
     shipped, earlier = types[code], CODES[: CODES.index(code)]
@@ -53,7 +53,7 @@ async def test_saving_every_form_changes_nothing(editor: Editor, desk: Desk, cod
     for page, part in pages_of(shipped.source).items():
         if part not in covered:
             await editor.save(page)
-    draft = desk.ask(GetTypeDraft(code=code), ADMINISTRATOR)
+    draft = driver.request(GetTypeDraft(code=code), ADMINISTRATOR)
     version = {"version": shipped.definition.version}
     assert draft.saved_at is not None
     assert {**draft.content, **version} == shipped.source

@@ -23,7 +23,7 @@ from services.cases.contract.operations.publishing import (
     RenewDraft,
 )
 from services.chassis import clock
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     BERGEN,
@@ -53,9 +53,9 @@ for _ in sys.stdin:
 """
 
 
-def _source(desk: Desk, code: str = "RORM", **changes: object) -> str:
+def _source(driver: Driver, code: str = "RORM", **changes: object) -> str:
     """Return the YAML source of the type's next version, with `changes` applied."""
-    taken = desk.ask(GetTypeSource(code=code), ADMINISTRATOR)
+    taken = driver.request(GetTypeSource(code=code), ADMINISTRATOR)
     content = {**yaml.safe_load(taken.source), **changes}
     return yaml.safe_dump(content, allow_unicode=True, sort_keys=False)
 
@@ -67,75 +67,75 @@ def _without(source: str, *fields: str) -> str:
     return yaml.safe_dump(content, allow_unicode=True, sort_keys=False)
 
 
-def _version(desk: Desk, utility: str = BERGEN) -> int:
-    return desk.ask(GetCaseType(utility=utility, code="RORM")).version
+def _version(driver: Driver, utility: str = BERGEN) -> int:
+    return driver.request(GetCaseType(utility=utility, code="RORM")).version
 
 
-def test_a_version_is_published_and_new_cases_begin_with_it(desk: Desk) -> None:
-    running = desk.submitted()
-    row = desk.ask(PublishTypeVersion(source=_source(desk, appeal_weeks=5)), ADMINISTRATOR)
+def test_a_version_is_published_and_new_cases_begin_with_it(driver: Driver) -> None:
+    running = driver.submitted()
+    row = driver.request(PublishTypeVersion(source=_source(driver, appeal_weeks=5)), ADMINISTRATOR)
     assert (row.version, row.own, row.state) == (1001, True, "current")
     assert row.published_by == ADMINISTRATOR.name
-    assert _version(desk) == 1001
-    assert desk.submitted().type_version == 1001
-    assert desk.look(running).type_version == SHIPPED, "a running case keeps its own"
-    assert desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).next_version == 1002
+    assert _version(driver) == 1001
+    assert driver.submitted().type_version == 1001
+    assert driver.look(running).type_version == SHIPPED, "a running case keeps its own"
+    assert driver.request(GetTypeSource(code="RORM"), ADMINISTRATOR).next_version == 1002
 
 
-def test_version_applies_only_to_its_own_utility(desk: Desk) -> None:
-    desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR)
-    assert (_version(desk), _version(desk, TRAINING)) == (1001, SHIPPED)
+def test_version_applies_only_to_its_own_utility(driver: Driver) -> None:
+    driver.request(PublishTypeVersion(source=_source(driver)), ADMINISTRATOR)
+    assert (_version(driver), _version(driver, TRAINING)) == (1001, SHIPPED)
     hidden = GetCaseType(utility=TRAINING, code="RORM", version=1001)
-    assert desk.refused(hidden).code == "NoSuchCaseType"
-    listed = desk.ask(ListTypeVersions(), ELSEWHERE).items
+    assert driver.refused(hidden).code == "NoSuchCaseType"
+    listed = driver.request(ListTypeVersions(), ELSEWHERE).items
     assert [row.version for row in listed if row.code == "RORM"] == [SHIPPED]
-    theirs = desk.ask(GetTypeSource(code="RORM"), ELSEWHERE)
+    theirs = driver.request(GetTypeSource(code="RORM"), ELSEWHERE)
     assert theirs.next_version == 1002, "a number is never given twice"
 
 
-def test_scheduled_version_takes_effect_at_its_start_time(desk: Desk) -> None:
+def test_scheduled_version_takes_effect_at_its_start_time(driver: Driver) -> None:
     begins = clock.now() + timedelta(days=2)
-    asked = PublishTypeVersion(source=_source(desk), valid_from=begins)
-    assert desk.ask(asked, ADMINISTRATOR).state == "scheduled"
-    assert _version(desk) == SHIPPED
+    requested = PublishTypeVersion(source=_source(driver), valid_from=begins)
+    assert driver.request(requested, ADMINISTRATOR).state == "scheduled"
+    assert _version(driver) == SHIPPED
     states = {
         row.version: row.state
-        for row in desk.ask(ListTypeVersions(), ADMINISTRATOR).items
+        for row in driver.request(ListTypeVersions(), ADMINISTRATOR).items
         if row.code == "RORM"
     }
     assert states == {1001: "scheduled", SHIPPED: "current"}
-    desk.later(days=2, seconds=1)
-    assert _version(desk) == 1001
-    desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR)
-    listed = desk.ask(ListTypeVersions(), ADMINISTRATOR).items
+    driver.later(days=2, seconds=1)
+    assert _version(driver) == 1001
+    driver.request(PublishTypeVersion(source=_source(driver)), ADMINISTRATOR)
+    listed = driver.request(ListTypeVersions(), ADMINISTRATOR).items
     assert [row.state for row in listed if row.version == 1001] == ["earlier"]
 
 
-def test_a_new_type_is_added_without_a_deploy(desk: Desk) -> None:
-    source = _source(desk, "DISP").replace("code: DISP", "code: NYTYPE", 1)
-    report = desk.ask(CheckTypeVersion(source=source), ADMINISTRATOR)
+def test_a_new_type_is_added_without_a_deploy(driver: Driver) -> None:
+    source = _source(driver, "DISP").replace("code: DISP", "code: NYTYPE", 1)
+    report = driver.request(CheckTypeVersion(source=source), ADMINISTRATOR)
     assert (report.faults, report.compared_with, report.changes) == ([], None, [])
-    desk.ask(PublishTypeVersion(source=source), ADMINISTRATOR)
-    codes = [item.code for item in desk.ask(ListCaseTypes(utility=BERGEN)).items]
+    driver.request(PublishTypeVersion(source=source), ADMINISTRATOR)
+    codes = [item.code for item in driver.request(ListCaseTypes(utility=BERGEN)).items]
     assert "NYTYPE" in codes
-    assert desk.ask(CreateCase(type="NYTYPE"), FIRM).type_version == 1001
-    [(chain, by, facts)] = desk.recorded("case_type_published")
+    assert driver.request(CreateCase(type="NYTYPE"), FIRM).type_version == 1001
+    [(chain, by, facts)] = driver.recorded("case_type_published")
     assert (chain, by, facts["version"]) == ("case_type:bergen:NYTYPE", "adam", 1001)
 
 
-def test_impact_of_a_version_is_shown_before_publishing(desk: Desk) -> None:
-    desk.draft()
-    desk.draft("FORH")
-    desk.submitted()
-    changed = _without(_source(desk, deadline={"weeks": 6}), "photos")
-    report = desk.ask(CheckTypeVersion(source=changed), ADMINISTRATOR)
+def test_impact_of_a_version_is_shown_before_publishing(driver: Driver) -> None:
+    driver.draft()
+    driver.draft("FORH")
+    driver.submitted()
+    changed = _without(_source(driver, deadline={"weeks": 6}), "photos")
+    report = driver.request(CheckTypeVersion(source=changed), ADMINISTRATOR)
     assert (report.faults, report.version, report.compared_with) == ([], 1001, SHIPPED)
     kinds = {(change.kind, change.field) for change in report.changes}
     assert kinds == {("field_removed", "photos"), ("terms_changed", "deadline")}
     assert report.preview is not None
     assert report.preview.how_long["en"].startswith("Answer within 6 weeks")
     assert report.drafts == 1
-    assert _version(desk) == SHIPPED, "nothing was published"
+    assert _version(driver) == SHIPPED, "nothing was published"
 
 
 @pytest.mark.parametrize(
@@ -149,110 +149,115 @@ def test_impact_of_a_version_is_shown_before_publishing(desk: Desk) -> None:
     ],
 )
 def test_invalid_source_is_refused_with_the_error_location(
-    desk: Desk, spoil: Callable[[str], str], code: str
+    driver: Driver, spoil: Callable[[str], str], code: str
 ) -> None:
-    text = spoil(_source(desk))
-    faults = desk.ask(CheckTypeVersion(source=text), ADMINISTRATOR).faults
+    text = spoil(_source(driver))
+    faults = driver.request(CheckTypeVersion(source=text), ADMINISTRATOR).faults
     assert code in {fault.code for fault in faults}
-    refusal = desk.refused(PublishTypeVersion(source=text), ADMINISTRATOR)
+    refusal = driver.refused(PublishTypeVersion(source=text), ADMINISTRATOR)
     assert refusal.code == "CaseTypeInvalid"
     assert f"fault_{code}" in {error.code for error in refusal.errors}
     assert {fault["code"] for fault in refusal.facts["faults"]} == {f.code for f in faults}
-    assert _version(desk) == SHIPPED
+    assert _version(driver) == SHIPPED
 
 
-def test_a_published_version_never_changes_and_numbers_only_grow(desk: Desk) -> None:
-    first = _source(desk)
+def test_a_published_version_never_changes_and_numbers_only_grow(driver: Driver) -> None:
+    first = _source(driver)
     later = first.replace("version: 1001", "version: 1005")
-    desk.ask(PublishTypeVersion(source=later), ADMINISTRATOR)
-    again = desk.refused(PublishTypeVersion(source=later), ADMINISTRATOR)
+    driver.request(PublishTypeVersion(source=later), ADMINISTRATOR)
+    again = driver.refused(PublishTypeVersion(source=later), ADMINISTRATOR)
     assert again.errors[0].code == "fault_version_taken"
     other = later.replace("order: 1\n", "order: 2\n")
-    assert desk.refused(PublishTypeVersion(source=other), ADMINISTRATOR).code == "CaseTypeInvalid"
-    older = desk.refused(PublishTypeVersion(source=first), ADMINISTRATOR)
+    assert driver.refused(PublishTypeVersion(source=other), ADMINISTRATOR).code == "CaseTypeInvalid"
+    older = driver.refused(PublishTypeVersion(source=first), ADMINISTRATOR)
     assert older.errors[0].code == "fault_version_not_newer"
 
 
-def test_only_an_administrator_can_publish_and_not_retroactively(desk: Desk) -> None:
-    source = _source(desk)
+def test_only_an_administrator_can_publish_and_not_retroactively(driver: Driver) -> None:
+    source = _source(driver)
     for request in (
         ListTypeVersions(),
         GetTypeSource(code="RORM"),
         CheckTypeVersion(source=source),
         PublishTypeVersion(source=source),
     ):
-        assert desk.refused(request, CASEWORKER).code == "RoleMissing"
+        assert driver.refused(request, CASEWORKER).code == "RoleMissing"
     past = PublishTypeVersion(source=source, valid_from=clock.now() - timedelta(minutes=1))
-    refusal = desk.refused(past, ADMINISTRATOR)
+    refusal = driver.refused(past, ADMINISTRATOR)
     assert (refusal.code, refusal.errors[0].field) == ("InstantPassed", "valid_from")
 
 
-def test_outdated_draft_shows_the_changes_and_can_be_upgraded(desk: Desk) -> None:
-    draft = desk.draft(own_reference="A-1")
+def test_outdated_draft_shows_the_changes_and_can_be_upgraded(driver: Driver) -> None:
+    draft = driver.draft(own_reference="A-1")
     assert draft.newer is None
-    desk.ask(PublishTypeVersion(source=_without(_source(desk), "own_reference")), ADMINISTRATOR)
-    told = desk.look(draft, COLLEAGUE).newer
-    assert told is not None
-    assert (told.version, [change.kind for change in told.changes]) == (1001, ["field_removed"])
-    assert [label["nb"] for label in told.dropped] == ["Deres referanse"]
-    assert desk.refused(RenewDraft(case_id=draft.case_id), READER).code == "RoleMissing"
+    driver.request(
+        PublishTypeVersion(source=_without(_source(driver), "own_reference")), ADMINISTRATOR
+    )
+    reported = driver.look(draft, COLLEAGUE).newer
+    assert reported is not None
+    assert (reported.version, [change.kind for change in reported.changes]) == (
+        1001,
+        ["field_removed"],
+    )
+    assert [label["nb"] for label in reported.dropped] == ["Deres referanse"]
+    assert driver.refused(RenewDraft(case_id=draft.case_id), READER).code == "RoleMissing"
     stale = RenewDraft(case_id=draft.case_id, version=draft.version - 1)
-    assert desk.refused(stale, FIRM).code == "StaleVersion"
-    renewed = desk.ask(RenewDraft(case_id=draft.case_id, version=draft.version), FIRM)
+    assert driver.refused(stale, FIRM).code == "StaleVersion"
+    renewed = driver.request(RenewDraft(case_id=draft.case_id, version=draft.version), FIRM)
     assert (renewed.type_version, renewed.newer) == (1001, None)
     assert "own_reference" not in renewed.values
     renewal = {"before": draft.type_version, "after": 1001, "dropped": ["own_reference"]}
-    assert desk.noted(draft, "renew") == [renewal]
+    assert driver.noted(draft, "renew") == [renewal]
     assert renewed.values["description"] == draft.values["description"]
-    kept = desk.ask(ListDraftVersions(case_id=draft.case_id), FIRM).items
+    kept = driver.request(ListDraftVersions(case_id=draft.case_id), FIRM).items
     assert kept, "what was dropped can be found again"
-    assert desk.ask(SubmitCase(case_id=draft.case_id), FIRM).status == "received"
-    assert desk.refused(RenewDraft(case_id=draft.case_id), FIRM).code == "ActionNotOpen"
+    assert driver.request(SubmitCase(case_id=draft.case_id), FIRM).status == "received"
+    assert driver.refused(RenewDraft(case_id=draft.case_id), FIRM).code == "ActionNotOpen"
 
 
 @pytest.mark.parametrize(
     "changes", [{"appeal_weeks": 6}, {"professions": ["rorlegger", "entreprenor"]}]
 )
 def test_draft_must_be_upgraded_before_submission_if_the_rules_changed(
-    desk: Desk, changes: dict[str, object]
+    driver: Driver, changes: dict[str, object]
 ) -> None:
-    running, draft = desk.submitted(), desk.draft()
-    desk.ask(PublishTypeVersion(source=_source(desk, **changes)), ADMINISTRATOR)
-    told = desk.look(draft)
-    assert told.newer is not None
-    assert told.newer.binding
-    assert reasons(told)["submit"] == "draft_outdated"
-    refusal = desk.refused(SubmitCase(case_id=draft.case_id), FIRM)
+    running, draft = driver.submitted(), driver.draft()
+    driver.request(PublishTypeVersion(source=_source(driver, **changes)), ADMINISTRATOR)
+    reported = driver.look(draft)
+    assert reported.newer is not None
+    assert reported.newer.binding
+    assert reasons(reported)["submit"] == "draft_outdated"
+    refusal = driver.refused(SubmitCase(case_id=draft.case_id), FIRM)
     assert (refusal.code, refusal.facts) == ("DraftOutdated", {"version": 1001})
-    desk.ask(RenewDraft(case_id=draft.case_id), FIRM)
-    sent = desk.ask(SubmitCase(case_id=draft.case_id), FIRM)
+    driver.request(RenewDraft(case_id=draft.case_id), FIRM)
+    sent = driver.request(SubmitCase(case_id=draft.case_id), FIRM)
     assert (sent.status, sent.type_version, sent.newer) == ("received", 1001, None)
-    assert desk.look(running).type_version == SHIPPED, "what was sent in keeps its own"
+    assert driver.look(running).type_version == SHIPPED, "what was sent in keeps its own"
 
 
-def test_draft_keeps_its_version_if_only_labels_changed(desk: Desk) -> None:
-    draft = desk.draft()
+def test_draft_keeps_its_version_if_only_labels_changed(driver: Driver) -> None:
+    draft = driver.draft()
     words = {"nb": "Rørleggermelding 2", "nn": "Røyrleggjarmelding 2", "en": "Plumbing notice 2"}
-    source = _source(desk, title=words, keywords=["lekk"])
-    desk.ask(PublishTypeVersion(source=source), ADMINISTRATOR)
-    told = desk.look(draft)
-    assert told.newer is not None
-    assert not told.newer.binding
-    sent = desk.ask(SubmitCase(case_id=draft.case_id), FIRM)
+    source = _source(driver, title=words, keywords=["lekk"])
+    driver.request(PublishTypeVersion(source=source), ADMINISTRATOR)
+    reported = driver.look(draft)
+    assert reported.newer is not None
+    assert not reported.newer.binding
+    sent = driver.request(SubmitCase(case_id=draft.case_id), FIRM)
     assert (sent.status, sent.type_version, sent.newer) == ("received", SHIPPED, None)
 
 
-def test_scheduled_version_does_not_block_a_draft(desk: Desk) -> None:
-    draft = desk.draft()
+def test_scheduled_version_does_not_block_a_draft(driver: Driver) -> None:
+    draft = driver.draft()
     begins = clock.now() + timedelta(days=2)
-    asked = PublishTypeVersion(source=_source(desk, appeal_weeks=6), valid_from=begins)
-    desk.ask(asked, ADMINISTRATOR)
-    assert reasons(desk.look(draft))["submit"] is None
-    desk.later(days=2, seconds=1)
-    assert desk.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "DraftOutdated"
+    requested = PublishTypeVersion(source=_source(driver, appeal_weeks=6), valid_from=begins)
+    driver.request(requested, ADMINISTRATOR)
+    assert reasons(driver.look(draft))["submit"] is None
+    driver.later(days=2, seconds=1)
+    assert driver.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "DraftOutdated"
 
 
-def test_another_process_uses_the_new_version_without_a_restart(desk: Desk) -> None:
+def test_another_process_uses_the_new_version_without_a_restart(driver: Driver) -> None:
     with subprocess.Popen(
         [sys.executable, "-W", "ignore", "-c", ASKING],
         cwd=ROOT,
@@ -263,7 +268,7 @@ def test_another_process_uses_the_new_version_without_a_restart(desk: Desk) -> N
         bufsize=1,
     ) as other:
         assert _asked(other) == SHIPPED
-        desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR)
+        driver.request(PublishTypeVersion(source=_source(driver)), ADMINISTRATOR)
         until(lambda: _asked(other) == 1001, what="the new version, within a second")
 
 
@@ -276,8 +281,10 @@ def _asked(other: subprocess.Popen[str]) -> int:
     return int(other.stdout.readline())
 
 
-def test_own_versions_are_counted_from_one_in_each_utility(desk: Desk) -> None:
-    desk.ask(PublishTypeVersion(source=_source(desk)), ELSEWHERE)
-    assert desk.ask(CheckTypeVersion(source=_source(desk)), ADMINISTRATOR).edition == 1
-    rows = [desk.ask(PublishTypeVersion(source=_source(desk)), ADMINISTRATOR) for _ in range(2)]
+def test_own_versions_are_counted_from_one_in_each_utility(driver: Driver) -> None:
+    driver.request(PublishTypeVersion(source=_source(driver)), ELSEWHERE)
+    assert driver.request(CheckTypeVersion(source=_source(driver)), ADMINISTRATOR).edition == 1
+    rows = [
+        driver.request(PublishTypeVersion(source=_source(driver)), ADMINISTRATOR) for _ in range(2)
+    ]
     assert [(row.version, row.edition) for row in rows] == [(1002, 1), (1003, 2)]

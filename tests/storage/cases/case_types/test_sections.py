@@ -19,7 +19,7 @@ def page(section, **query):
     return address(CODE, "/innstilling", avsnitt=section, **query)
 
 
-async def test_a_new_rule_checks_the_answers(garden, desk):
+async def test_a_new_rule_checks_the_answers(garden, driver):
     await garden.save(NEW_QUESTION, {"q.label.nb": "Til fjell", "q.type": "number"})
     rule = {"p.fields.0": DEPTH, "p.says.nb": "Fjellet ligger under leira."}
     refused = await (await garden.form(page("rules", mal="order"))).post(rule)
@@ -28,25 +28,25 @@ async def test_a_new_rule_checks_the_answers(garden, desk):
     await garden.save(page("rules", mal="order"), rule)
     assert "Gjelder når «Grunn» er Leire" in await garden.text(address(CODE, "/innstillinger"))
     trial = TryTypeDraft(code=CODE, answers={"q_grunn": "leire", DEPTH: 3, "q_til_fjell": 2})
-    assert "rule_order" in [each.code for each in desk.ask(trial, ADMINISTRATOR).errors]
+    assert "rule_order" in [each.code for each in driver.request(trial, ADMINISTRATOR).errors]
 
     colleagues = await garden.form(page("rules", nr="0"))
     await garden.save(page("rules", nr="0"), go="remove")
     assert (await colleagues.post()).status_code == 409
-    assert "rules" not in content(desk)
+    assert "rules" not in content(driver)
 
 
-async def test_a_rule_cannot_compare_a_date_with_a_number(garden, desk):
+async def test_a_rule_cannot_compare_a_date_with_a_number(garden, driver):
     await garden.save(NEW_QUESTION, {"q.label.nb": "Start", "q.type": "date"})
     rule = {"p.fields.0": DEPTH, "p.fields.1": "q_start", "p.says.nb": "Feil"}
     await garden.save(page("rules", mal="order"), rule)
     review = await garden.text(address(CODE, "/publiser"))
     assert f'{page("rules", nr="0")}">Kontroller av svarene</a>: Feltet «Start»' in review
     trial = TryTypeDraft(code=CODE, answers={"q_grunn": "leire", DEPTH: 3, "q_start": "2030-01-01"})
-    assert [each.field for each in desk.ask(trial, ADMINISTRATOR).errors] == ["properties"]
+    assert [each.field for each in driver.request(trial, ADMINISTRATOR).errors] == ["properties"]
 
 
-async def test_a_one_page_form_and_finished_work_are_built_from_nothing(garden, desk):
+async def test_a_one_page_form_and_finished_work_are_built_from_nothing(garden, driver):
     await garden.save(NEW_QUESTION, {"q.label.nb": "Ventil"})
     await garden.save(NEW_QUESTION, {"q.label.nb": "Bygd", "q.type": "date"})
     await garden.save(
@@ -65,17 +65,17 @@ async def test_a_one_page_form_and_finished_work_are_built_from_nothing(garden, 
     await garden.save(page("reported_done"), done)
     await garden.save(address(CODE, "/publiser"))
 
-    assert content(desk)["quick"] == {
+    assert content(driver)["quick"] == {
         "title": {"nb": "Lite bed"},
         "ask": ["properties", "q_ventil"],
         "preset": {"q_grunn": "leire", DEPTH: 0, "q_bygd": "today"},
         "scan": {"q_ventil": {"into": "q_foto", "title": {"nb": "Ventil"}}},
     }
-    work = content(desk)["work"]
+    work = content(driver)["work"]
     assert (work["orders_first"], work["duties"][0]["every_months"]) == ({"inspection": {}}, 12)
     assert work["reported_done"][0]["documentation"] == {"trench_photos": "q_foto"}
     await garden.save(page("documentation", nr="0"), go="remove")
-    assert content(desk)["work"]["reported_done"] == [{"date": "q_bygd"}]
+    assert content(driver)["work"]["reported_done"] == [{"date": "q_bygd"}]
 
 
 @pytest.mark.parametrize(

@@ -18,86 +18,90 @@ from services.cases.contract.operations.feed import ReadFeed
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.completion import TakenAt
 from services.chassis.messages.as_built import AsBuiltBasis, PermittedPipe
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, OTHER_STAFF, STRANGER
 from tests.support.as_built import ROUTE, WATER, permit
 
 
-def basis(desk: Desk, case: CaseView) -> AsBuiltBasis:
-    return desk.ask(GetAsBuiltBasis(case_id=case.case_id), CASEWORKER)
+def basis(driver: Driver, case: CaseView) -> AsBuiltBasis:
+    return driver.request(GetAsBuiltBasis(case_id=case.case_id), CASEWORKER)
 
 
-def deliver(desk: Desk, case: CaseView, item: str) -> str:
-    file = desk.uploaded(case, f"{item}.jpg")
+def deliver(driver: Driver, case: CaseView, item: str) -> str:
+    file = driver.uploaded(case, f"{item}.jpg")
     taken = [TakenAt(document_id=file, lat=60.39, lon=5.33)]
-    desk.ask(DeliverItem(case_id=case.case_id, item=item, document_ids=[file], taken=taken), FIRM)
+    driver.request(
+        DeliverItem(case_id=case.case_id, item=item, document_ids=[file], taken=taken), FIRM
+    )
     return file
 
 
-def complete(desk: Desk, case: CaseView) -> None:
-    for item in desk.look(case).checklist.owed:
-        deliver(desk, case, item.item)
-    desk.ask(DeliverCompletion(case_id=case.case_id), FIRM)
+def complete(driver: Driver, case: CaseView) -> None:
+    for item in driver.look(case).checklist.owed:
+        deliver(driver, case, item.item)
+    driver.request(DeliverCompletion(case_id=case.case_id), FIRM)
 
 
-def announced(desk: Desk) -> list[tuple[str, str]]:
-    desk.swept("extend_feeds")
-    changes = desk.ask(ReadFeed(), CASEWORKER).items
+def announced(driver: Driver) -> list[tuple[str, str]]:
+    driver.run_task("extend_feeds")
+    changes = driver.request(ReadFeed(), CASEWORKER).items
     return [(each.type, each.as_built_url) for each in changes if each.as_built_url]
 
 
 @pytest.mark.parametrize(("kind", "is_main"), [("SAN", False), ("HOVED", True)])
-def test_the_permit_has_the_forms_pipes_and_route(desk: Desk, kind: str, is_main: bool) -> None:
-    case = desk.submitted(kind, pipes=[WATER], route=ROUTE)
-    assert basis(desk, case).permit == permit(is_main=is_main)
+def test_the_permit_has_the_forms_pipes_and_route(driver: Driver, kind: str, is_main: bool) -> None:
+    case = driver.submitted(kind, pipes=[WATER], route=ROUTE)
+    assert basis(driver, case).permit == permit(is_main=is_main)
     for actor in (STRANGER, OTHER_STAFF):
-        assert desk.refused(GetAsBuiltBasis(case_id=case.case_id), actor).code == "CaseNotFound"
+        assert driver.refused(GetAsBuiltBasis(case_id=case.case_id), actor).code == "CaseNotFound"
 
 
-def test_a_notice_gives_its_largest_dimension_and_no_route(desk: Desk) -> None:
-    found = basis(desk, desk.submitted("RORM", pipe_material="pe")).permit
+def test_a_notice_gives_its_largest_dimension_and_no_route(driver: Driver) -> None:
+    found = basis(driver, driver.submitted("RORM", pipe_material="pe")).permit
     assert (found.pipes, found.largest_only) == ([PermittedPipe.model_validate(WATER)], True)
     assert found.route == []
 
 
-def test_only_approved_revisions_replace_a_part_of_the_permit(desk: Desk) -> None:
-    case = desk.decided("SAN", "approved")
+def test_only_approved_revisions_replace_a_part_of_the_permit(driver: Driver) -> None:
+    case = driver.decided("SAN", "approved")
     revision: dict[str, Any] = {"followed_case": case.number, "changed_parts": ["route"]}
-    desk.submitted("REV", **revision)
-    desk.decided("REV", "refused", **revision)
-    assert basis(desk, case).permit.revised == {}
-    approved = desk.decided("REV", "approved", **revision)
-    assert basis(desk, case).permit.revised == {"route": approved.number}
+    driver.submitted("REV", **revision)
+    driver.decided("REV", "refused", **revision)
+    assert basis(driver, case).permit.revised == {}
+    approved = driver.decided("REV", "approved", **revision)
+    assert basis(driver, case).permit.revised == {"route": approved.number}
 
 
-def test_the_approval_announces_a_package_of_the_approved_versions(desk: Desk) -> None:
-    case = desk.decided("SAN", "approved")
-    deliver(desk, case, "survey")
+def test_the_approval_announces_a_package_of_the_approved_versions(driver: Driver) -> None:
+    case = driver.decided("SAN", "approved")
+    deliver(driver, case, "survey")
     wrong = CheckItem(case_id=case.case_id, item="survey", approved=False, reason="Feil dimensjon")
-    desk.ask(wrong, CASEWORKER)
-    corrected, photo = deliver(desk, case, "survey"), deliver(desk, case, "trench_photos")
-    complete(desk, case)
-    assert (basis(desk, case).has_package, announced(desk)) == (False, [])
+    driver.request(wrong, CASEWORKER)
+    corrected, photo = deliver(driver, case, "survey"), deliver(driver, case, "trench_photos")
+    complete(driver, case)
+    assert (basis(driver, case).has_package, announced(driver)) == (False, [])
 
-    desk.ask(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
-    approved = basis(desk, case)
+    driver.request(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
+    approved = basis(driver, case)
     assert (approved.has_package, approved.survey_ids) == (True, [corrected])
     (taken,) = [each.taken for each in approved.files if each.document_id == photo]
     assert taken is not None
     assert taken.lat == 60.39
     link = f"/api/v1/cases/{case.case_id}/as-built.zip"
-    assert announced(desk) == [("case.documentation_approved", link)]
-    pushed = [c for event in desk.told("feed_extended") for c in event["changes"].get("", [])]
+    assert announced(driver) == [("case.documentation_approved", link)]
+    pushed = [
+        c for event in driver.published("feed_extended") for c in event["changes"].get("", [])
+    ]
     assert link in [each["as_built_url"] for each in pushed]
 
-    desk.ask(ReopenCase(case_id=case.case_id, reason="Godkjent ved en feil"), APPROVER)
-    assert not basis(desk, case).has_package
-    desk.ask(CloseCase(case_id=case.case_id, reason="Foretaket er nedlagt"), APPROVER)
-    assert not basis(desk, case).has_package
+    driver.request(ReopenCase(case_id=case.case_id, reason="Godkjent ved en feil"), APPROVER)
+    assert not basis(driver, case).has_package
+    driver.request(CloseCase(case_id=case.case_id, reason="Foretaket er nedlagt"), APPROVER)
+    assert not basis(driver, case).has_package
 
 
-def test_an_approval_without_a_survey_announces_no_package(desk: Desk) -> None:
-    case = desk.decided("SAN", "approved")
-    complete(desk, case)
-    desk.ask(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
-    assert (basis(desk, case).has_package, announced(desk)) == (False, [])
+def test_an_approval_without_a_survey_announces_no_package(driver: Driver) -> None:
+    case = driver.decided("SAN", "approved")
+    complete(driver, case)
+    driver.request(ApproveDocumentation(case_id=case.case_id), CASEWORKER)
+    assert (basis(driver, case).has_package, announced(driver)) == (False, [])

@@ -21,7 +21,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.enums import Outcome
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.types.enums import StaffRole
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import APPROVER, BERGEN, BOTH, CASEWORKER, FIRM, OTHER_STAFF
 
 
@@ -40,8 +40,8 @@ def colleague(person_id: str, role: StaffRole) -> PersonChanged:
     )
 
 
-def _proposed(desk: Desk, by: object = CASEWORKER, outcome: Outcome = "approved") -> CaseView:
-    case = desk.assigned()
+def _proposed(driver: Driver, by: object = CASEWORKER, outcome: Outcome = "approved") -> CaseView:
+    case = driver.assigned()
     conditions = ["Vilkår"] if outcome == "approved_with_conditions" else []
     request = ProposeDecision(
         case_id=case.case_id,
@@ -50,36 +50,36 @@ def _proposed(desk: Desk, by: object = CASEWORKER, outcome: Outcome = "approved"
         text="Forslag",
         sure=by is BOTH,
     )
-    return desk.ask(request, by)  # type: ignore[arg-type]  # an actor of this file
+    return driver.request(request, by)  # type: ignore[arg-type]  # an actor of this file
 
 
 @pytest.mark.parametrize(
     "outcome", ["approved", "approved_with_conditions", "refused", "dismissed"]
 )
-def test_each_outcome_ends_the_case(desk: Desk, outcome: Outcome) -> None:
-    case = desk.ask(DecideCase(case_id=_proposed(desk, outcome=outcome).case_id), APPROVER)
+def test_each_outcome_ends_the_case(driver: Driver, outcome: Outcome) -> None:
+    case = driver.request(DecideCase(case_id=_proposed(driver, outcome=outcome).case_id), APPROVER)
     assert (case.status, case.waiting_on, case.expected_by) == (outcome, "nobody", None)
 
 
-def test_proposer_cannot_decide_their_own_proposal(desk: Desk) -> None:
-    case = _proposed(desk, by=BOTH)
+def test_proposer_cannot_decide_their_own_proposal(driver: Driver) -> None:
+    case = _proposed(driver, by=BOTH)
     assert reasons(case)["decide"] == "own_proposal"
-    assert desk.refused(DecideCase(case_id=case.case_id), BOTH).code == "OwnProposal"
-    assert desk.ask(DecideCase(case_id=case.case_id), APPROVER).status == "approved"
+    assert driver.refused(DecideCase(case_id=case.case_id), BOTH).code == "OwnProposal"
+    assert driver.request(DecideCase(case_id=case.case_id), APPROVER).status == "approved"
 
 
-def test_a_caseworker_does_not_decide_and_an_approver_does_not_handle(desk: Desk) -> None:
-    case = _proposed(desk)
-    refusal = desk.refused(DecideCase(case_id=case.case_id), CASEWORKER)
+def test_a_caseworker_does_not_decide_and_an_approver_does_not_handle(driver: Driver) -> None:
+    case = _proposed(driver)
+    refusal = driver.refused(DecideCase(case_id=case.case_id), CASEWORKER)
     assert (refusal.code, refusal.facts) == ("RoleMissing", {"needs": ["approver"]})
-    fresh = desk.submitted()
-    assert desk.refused(AssignCase(case_id=fresh.case_id), APPROVER).code == "RoleMissing"
-    assert reasons(desk.look(fresh, APPROVER))["assign"] == "role_missing"
+    fresh = driver.submitted()
+    assert driver.refused(AssignCase(case_id=fresh.case_id), APPROVER).code == "RoleMissing"
+    assert reasons(driver.look(fresh, APPROVER))["assign"] == "role_missing"
 
 
-def test_the_approver_may_change_the_proposal(desk: Desk) -> None:
-    case = _proposed(desk)
-    decided = desk.ask(
+def test_the_approver_may_change_the_proposal(driver: Driver) -> None:
+    case = _proposed(driver)
+    decided = driver.request(
         DecideCase(
             case_id=case.case_id,
             outcome="approved_with_conditions",
@@ -104,140 +104,143 @@ def test_the_approver_may_change_the_proposal(desk: Desk) -> None:
     ],
 )
 def test_conditions_belong_to_approval_with_conditions(
-    desk: Desk, outcome: Outcome, conditions: list[str]
+    driver: Driver, outcome: Outcome, conditions: list[str]
 ) -> None:
-    case = desk.assigned()
+    case = driver.assigned()
     request = ProposeDecision(
         case_id=case.case_id, outcome=outcome, conditions=conditions, text="Forslag"
     )
-    refusal = desk.refused(request, CASEWORKER)
-    asked = "required" if outcome == "approved_with_conditions" else "none_required"
+    refusal = driver.refused(request, CASEWORKER)
+    requested = "required" if outcome == "approved_with_conditions" else "none_required"
     assert refusal.code == "ConditionsMissing"
-    assert [(each.field, each.code) for each in refusal.errors] == [("conditions", asked)]
-    ready = _proposed(desk)
+    assert [(each.field, each.code) for each in refusal.errors] == [("conditions", requested)]
+    ready = _proposed(driver)
     decide = DecideCase(case_id=ready.case_id, outcome=outcome, conditions=conditions)
-    assert desk.refused(decide, APPROVER).code == "ConditionsMissing"
-    assert desk.look(ready).status == "awaiting_approval"
+    assert driver.refused(decide, APPROVER).code == "ConditionsMissing"
+    assert driver.look(ready).status == "awaiting_approval"
 
 
-def test_a_declined_proposal_goes_back_with_its_text_and_the_reason(desk: Desk) -> None:
-    case = _proposed(desk, outcome="approved_with_conditions")
+def test_a_declined_proposal_goes_back_with_its_text_and_the_reason(driver: Driver) -> None:
+    case = _proposed(driver, outcome="approved_with_conditions")
     request = DeclineProposal(case_id=case.case_id, reason="Mangler hjemmel")
-    assert desk.refused(request, CASEWORKER).code == "RoleMissing"
-    case = desk.ask(request, APPROVER)
+    assert driver.refused(request, CASEWORKER).code == "RoleMissing"
+    case = driver.request(request, APPROVER)
     assert case.status == "in_progress"
     assert case.proposal is not None
     assert (case.proposal.text, case.proposal.conditions) == ("Forslag", ["Vilkår"])
     assert case.proposal.returned is not None
     assert case.proposal.returned.by.name == "Grete Godkjenner"
     assert case.proposal.returned.reason == "Mangler hjemmel"
-    assert desk.look(case, FIRM).proposal is None
-    (told,) = desk.told("proposal_declined")
-    assert (told["reason"], told["proposed_by"]["person_id"]) == ("Mangler hjemmel", "signe")
+    assert driver.look(case, FIRM).proposal is None
+    (reported,) = driver.published("proposal_declined")
+    assert (reported["reason"], reported["proposed_by"]["person_id"]) == (
+        "Mangler hjemmel",
+        "signe",
+    )
 
     again = ProposeDecision(case_id=case.case_id, outcome="refused", text="Bedre forslag")
-    case = desk.ask(again, CASEWORKER)
+    case = driver.request(again, CASEWORKER)
     assert case.proposal is not None
     assert (case.proposal.text, case.proposal.returned) == ("Bedre forslag", None)
 
 
-def test_decision_from_a_stale_page_is_refused(desk: Desk) -> None:
-    read = _proposed(desk)
-    desk.ask(TakeBackProposal(case_id=read.case_id), CASEWORKER)
+def test_decision_from_a_stale_page_is_refused(driver: Driver) -> None:
+    read = _proposed(driver)
+    driver.request(TakeBackProposal(case_id=read.case_id), CASEWORKER)
     worse = ProposeDecision(case_id=read.case_id, outcome="refused", text="For nær ledningen")
-    desk.ask(worse, CASEWORKER)
+    driver.request(worse, CASEWORKER)
     old = DecideCase(case_id=read.case_id, outcome="approved", seen=read.updated_at)
-    assert desk.refused(old, APPROVER).code == "CaseChanged"
+    assert driver.refused(old, APPROVER).code == "CaseChanged"
     back = DeclineProposal(case_id=read.case_id, reason="Mangler hjemmel", seen=read.updated_at)
-    assert desk.refused(back, APPROVER).code == "CaseChanged"
-    new = old.model_copy(update={"seen": desk.look(read, APPROVER).updated_at, "outcome": None})
-    assert desk.ask(new, APPROVER).status == "refused"
+    assert driver.refused(back, APPROVER).code == "CaseChanged"
+    new = old.model_copy(update={"seen": driver.look(read, APPROVER).updated_at, "outcome": None})
+    assert driver.request(new, APPROVER).status == "refused"
 
 
 def test_message_sent_after_the_proposal_is_shown_and_still_awaits_a_reply(
-    desk: Desk,
+    driver: Driver,
 ) -> None:
-    read = _proposed(desk)
+    read = _proposed(driver)
     assert read.proposal is not None
     assert not read.proposal.news_since
-    asked = SendMessage(case_id=read.case_id, kind="question", text="Det er 160 mm, ikke 110?")
-    desk.ask(asked, FIRM)
-    case = desk.look(read, APPROVER)
+    request = SendMessage(case_id=read.case_id, kind="question", text="Det er 160 mm, ikke 110?")
+    driver.request(request, FIRM)
+    case = driver.look(read, APPROVER)
     assert case.proposal is not None
     assert case.proposal.news_since
     decide = DecideCase(case_id=read.case_id, seen=read.updated_at)
-    assert desk.refused(decide, APPROVER).code == "CaseChanged"
+    assert driver.refused(decide, APPROVER).code == "CaseChanged"
     decide = decide.model_copy(update={"seen": case.updated_at})
-    assert [error.code for error in desk.refused(decide, APPROVER).errors] == ["question_open"]
-    decided = desk.ask(decide.model_copy(update={"sure": True}), APPROVER)
+    assert [error.code for error in driver.refused(decide, APPROVER).errors] == ["question_open"]
+    decided = driver.request(decide.model_copy(update={"sure": True}), APPROVER)
     assert (decided.status, decided.waiting_on, decided.question) == ("approved", "utility", True)
 
 
-def test_what_awaits_approval_is_counted(desk: Desk) -> None:
+def test_what_awaits_approval_is_counted(driver: Driver) -> None:
     count = CountCases(status=["awaiting_approval"])
-    assert desk.ask(count, APPROVER).count == 0
-    _proposed(desk)
-    case = _proposed(desk)
-    assert desk.ask(count, APPROVER).count == 2
-    desk.ask(DecideCase(case_id=case.case_id), APPROVER)
-    assert desk.ask(count, APPROVER).count == 1
-    assert desk.ask(count, OTHER_STAFF).count == 0
+    assert driver.request(count, APPROVER).count == 0
+    _proposed(driver)
+    case = _proposed(driver)
+    assert driver.request(count, APPROVER).count == 2
+    driver.request(DecideCase(case_id=case.case_id), APPROVER)
+    assert driver.request(count, APPROVER).count == 1
+    assert driver.request(count, OTHER_STAFF).count == 0
 
 
-def test_sole_approver_must_confirm_a_proposal_that_no_one_can_decide(desk: Desk) -> None:
-    case = desk.assigned()
+def test_sole_approver_must_confirm_a_proposal_that_no_one_can_decide(driver: Driver) -> None:
+    case = driver.assigned()
     propose = ProposeDecision(case_id=case.case_id, outcome="refused", text="For nær ledningen")
-    assert [error.code for error in desk.refused(propose, BOTH).errors] == ["nobody_decides"]
-    desk.hear(colleague("grete", "approver"))
-    assert desk.ask(propose, BOTH).status == "awaiting_approval"
+    assert [error.code for error in driver.refused(propose, BOTH).errors] == ["nobody_decides"]
+    driver.consume(colleague("grete", "approver"))
+    assert driver.request(propose, BOTH).status == "awaiting_approval"
 
 
-def test_case_can_be_assigned_only_to_a_known_colleague(desk: Desk) -> None:
-    case = desk.submitted()
+def test_case_can_be_assigned_only_to_a_known_colleague(driver: Driver) -> None:
+    case = driver.submitted()
     to_ivar = AssignCase(case_id=case.case_id, person_id="ivar", person_name="Hvem som helst")
-    assert desk.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
+    assert driver.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
     ivar = colleague("ivar", "caseworker")
-    desk.hear(ivar)
-    desk.hear(ivar.model_copy(update={"revision": 1, "name": "Gammelt navn"}))
-    case = desk.ask(to_ivar, CASEWORKER)
+    driver.consume(ivar)
+    driver.consume(ivar.model_copy(update={"revision": 1, "name": "Gammelt navn"}))
+    case = driver.request(to_ivar, CASEWORKER)
     assert case.caseworker is not None
     assert case.caseworker.name == "Ivar"
-    desk.hear(ivar.model_copy(update={"revision": 3, "active": False}))
-    assert desk.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
-    assert desk.ask(AssignCase(case_id=case.case_id), CASEWORKER).caseworker is not None
-    assert desk.look(case, FIRM).caseworker is not None
+    driver.consume(ivar.model_copy(update={"revision": 3, "active": False}))
+    assert driver.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
+    assert driver.request(AssignCase(case_id=case.case_id), CASEWORKER).caseworker is not None
+    assert driver.look(case, FIRM).caseworker is not None
 
 
-def test_stale_page_cannot_take_a_case_from_a_colleague(desk: Desk) -> None:
-    case = desk.assigned()
+def test_stale_page_cannot_take_a_case_from_a_colleague(driver: Driver) -> None:
+    case = driver.assigned()
     unaware = AssignCase(case_id=case.case_id, instead_of="none")
-    refusal = desk.refused(unaware, BOTH)
+    refusal = driver.refused(unaware, BOTH)
     assert (refusal.code, refusal.facts) == ("HandledByAnother", {"name": "Signe Saker"})
     aware = unaware.model_copy(update={"instead_of": CASEWORKER.user_id})
-    taken = desk.ask(aware, BOTH)
+    taken = driver.request(aware, BOTH)
     assert taken.caseworker is not None
     assert taken.caseworker.person_id == BOTH.user_id
-    told = desk.told("case_assigned")[-1]
-    assert told["former"]["person_id"] == CASEWORKER.user_id
-    assert told["assigned_by"]["person_id"] == BOTH.user_id
+    published = driver.published("case_assigned")[-1]
+    assert published["former"]["person_id"] == CASEWORKER.user_id
+    assert published["assigned_by"]["person_id"] == BOTH.user_id
 
 
-def test_clerical_correction_leaves_the_decision_in_force(desk: Desk) -> None:
-    case = desk.decided(outcome="approved_with_conditions")
+def test_clerical_correction_leaves_the_decision_in_force(driver: Driver) -> None:
+    case = driver.decided(outcome="approved_with_conditions")
     assert case.decision is not None
-    desk.later(days=7)  # a shorter gap could give the same deadline after a weekend
+    driver.later(days=7)  # a shorter gap could give the same deadline after a weekend
     mend = CorrectDecision(
         case_id=case.case_id, conditions=["Meld fra til Sone nord"], reason="Feil sone"
     )
-    assert desk.refused(mend, CASEWORKER).code == "RoleMissing"
-    assert desk.refused(mend, OTHER_STAFF).code == "CaseNotFound"
+    assert driver.refused(mend, CASEWORKER).code == "RoleMissing"
+    assert driver.refused(mend, OTHER_STAFF).code == "CaseNotFound"
     for wrong, code in (
         ({"conditions": ["Meld fra", "Mål inn"]}, "same_number"),
         ({"conditions": ["Meld fra"]}, "unchanged"),
     ):
-        refusal = desk.refused(mend.model_copy(update=wrong), APPROVER)
+        refusal = driver.refused(mend.model_copy(update=wrong), APPROVER)
         assert [each.code for each in refusal.errors] == [code]
-    mended = desk.ask(mend, APPROVER)
+    mended = driver.request(mend, APPROVER)
     assert mended.decision is not None
     assert (mended.status, mended.lapses_at) == (case.status, case.lapses_at)
     assert mended.decision.conditions == ["Meld fra til Sone nord"]
@@ -245,41 +248,44 @@ def test_clerical_correction_leaves_the_decision_in_force(desk: Desk) -> None:
     for stands in ("text", "decided_at", "decided_by", "appeal_until"):
         assert getattr(mended.decision, stands) == getattr(case.decision, stands)
     anew = mend.model_copy(update={"conditions": ["Meld fra til Sone sør"], "appeal_anew": True})
-    later = desk.ask(anew, APPROVER).decision
+    later = driver.request(anew, APPROVER).decision
     assert later is not None
     assert case.decision.appeal_until is not None
     assert later.appeal_until is not None
     assert later.appeal_until > case.decision.appeal_until
-    assert [told["appeal_anew"] for told in desk.told("decision_corrected")] == [False, True]
+    assert [reported["appeal_anew"] for reported in driver.published("decision_corrected")] == [
+        False,
+        True,
+    ]
 
 
-def test_accepted_notice_has_no_decision_to_correct(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER)
+def test_accepted_notice_has_no_decision_to_correct(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(AcceptNotice(case_id=case.case_id), CASEWORKER)
     mend = CorrectDecision(case_id=case.case_id, text="Noe annet", reason="Skrivefeil")
-    assert desk.refused(mend, APPROVER).facts["reason"] == "no_decision"
+    assert driver.refused(mend, APPROVER).facts["reason"] == "no_decision"
 
 
-def test_case_can_be_reassigned_until_it_is_closed(desk: Desk) -> None:
-    case = desk.decided(outcome="approved")
+def test_case_can_be_reassigned_until_it_is_closed(driver: Driver) -> None:
+    case = driver.decided(outcome="approved")
     take = AssignCase(case_id=case.case_id)
     for move in (
         ReportStart(case_id=case.case_id),
         DeliverCompletion(case_id=case.case_id),
         AppealDecision(case_id=case.case_id, text="Uenig"),
     ):
-        before = desk.look(case)
-        handed_over = desk.ask(take, BOTH)
+        before = driver.look(case)
+        handed_over = driver.request(take, BOTH)
         assert handed_over.caseworker is not None
         assert handed_over.caseworker.person_id == BOTH.user_id
-        after = desk.ask(take, CASEWORKER)
+        after = driver.request(take, CASEWORKER)
         assert (after.status, after.waiting_on) == (before.status, before.waiting_on)
-        desk.ask(move, FIRM)
-    assert desk.ask(take, BOTH).status == "appealed"
+        driver.request(move, FIRM)
+    assert driver.request(take, BOTH).status == "appealed"
 
 
-def test_condition_that_needs_no_documentation_is_still_a_condition(desk: Desk) -> None:
-    case, ours = desk.assigned("SAN"), "Fjordby Vann stenger vannet"
+def test_condition_that_needs_no_documentation_is_still_a_condition(driver: Driver) -> None:
+    case, ours = driver.assigned("SAN"), "Fjordby Vann stenger vannet"
     propose = ProposeDecision(
         case_id=case.case_id,
         outcome="approved_with_conditions",
@@ -287,10 +293,10 @@ def test_condition_that_needs_no_documentation_is_still_a_condition(desk: Desk) 
         undocumented=["Vannet stenges av oss"],
         text="Vurdert",
     )
-    desk.ask(propose, CASEWORKER)
-    desk.ask(DecideCase(case_id=case.case_id, undocumented=[ours]), APPROVER)
-    assert desk.told("decision_recorded")[0]["conditions"] == ["Trykkprøv ledningen", ours]
-    conditions = [each for each in desk.look(case).checklist.items if each.condition]
+    driver.request(propose, CASEWORKER)
+    driver.request(DecideCase(case_id=case.case_id, undocumented=[ours]), APPROVER)
+    assert driver.published("decision_recorded")[0]["conditions"] == ["Trykkprøv ledningen", ours]
+    conditions = [each for each in driver.look(case).checklist.items if each.condition]
     assert [each.label["nb"] for each in conditions] == ["Trykkprøv ledningen"]
     mend = CorrectDecision(case_id=case.case_id, undocumented=[], reason="Skrivefeil")
-    assert [each.code for each in desk.refused(mend, APPROVER).errors] == ["same_number"]
+    assert [each.code for each in driver.refused(mend, APPROVER).errors] == ["same_number"]

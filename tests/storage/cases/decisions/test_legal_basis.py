@@ -15,7 +15,7 @@ from services.cases.contract.operations.decisions import (
 )
 from services.cases.contract.types.case import CaseView
 from services.chassis.db.transaction import begin
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, CASEWORKER, SYSTEM
 
 
@@ -27,51 +27,56 @@ def proposal(case: CaseView, **fields: Any) -> ProposeDecision:
     ("kind", "rule"),
     [("RORM", "abonnementsvilkår"), ("PASL-FETT", "§ 15A-4"), ("UTSL", "kapittel 12")],
 )
-def test_a_refusal_that_omits_the_basis_gets_the_default(desk: Desk, kind: str, rule: str) -> None:
-    basis = desk.look(desk.decided(kind, "refused")).decision.legal_basis
+def test_a_refusal_that_omits_the_basis_gets_the_default(
+    driver: Driver, kind: str, rule: str
+) -> None:
+    basis = driver.look(driver.decided(kind, "refused")).decision.legal_basis
     assert rule in basis
     assert "\n" not in basis
-    assert desk.told("decision_recorded")[0]["legal_basis"] == basis
+    assert driver.published("decision_recorded")[0]["legal_basis"] == basis
 
 
-def test_an_approval_needs_no_basis(desk: Desk) -> None:
-    assert desk.decided("RORM", "approved").decision.legal_basis == ""
+def test_an_approval_needs_no_basis(driver: Driver) -> None:
+    assert driver.decided("RORM", "approved").decision.legal_basis == ""
 
 
-def test_a_refusal_with_an_empty_basis_is_refused_at_each_step(desk: Desk) -> None:
-    case = desk.assigned()
+def test_a_refusal_with_an_empty_basis_is_refused_at_each_step(driver: Driver) -> None:
+    case = driver.assigned()
     empty = proposal(case, legal_basis=" ")
-    refusals = [desk.refused(each, CASEWORKER) for each in (empty, PreviewProposal(move=empty))]
-    desk.ask(proposal(case, legal_basis="VA-normen 5.4"), CASEWORKER)
-    refusals.append(desk.refused(DecideCase(case_id=case.case_id, legal_basis=""), APPROVER))
+    refusals = [driver.refused(each, CASEWORKER) for each in (empty, PreviewProposal(move=empty))]
+    driver.request(proposal(case, legal_basis="VA-normen 5.4"), CASEWORKER)
+    refusals.append(driver.refused(DecideCase(case_id=case.case_id, legal_basis=""), APPROVER))
     assert (
-        desk.ask(DecideCase(case_id=case.case_id), APPROVER).decision.legal_basis == "VA-normen 5.4"
+        driver.request(DecideCase(case_id=case.case_id), APPROVER).decision.legal_basis
+        == "VA-normen 5.4"
     )
     removal = CorrectDecision(case_id=case.case_id, legal_basis="", reason="Skrivefeil")
-    refusals.append(desk.refused(removal, APPROVER))
+    refusals.append(driver.refused(removal, APPROVER))
     assert [[error.code for error in each.errors] for each in refusals] == [
         ["legal_basis_required"]
     ] * 4
 
 
-def test_a_proposal_stored_without_a_basis_can_be_approved(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(proposal(case), CASEWORKER)
+def test_a_proposal_stored_without_a_basis_can_be_approved(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(proposal(case), CASEWORKER)
     with begin(SYSTEM) as work:
         work.session.execute(text("""UPDATE "case" SET proposal = proposal - 'legal_basis'"""))
-    assert desk.look(case, APPROVER).proposal.legal_basis == ""
-    decided = desk.ask(DecideCase(case_id=case.case_id), APPROVER)
+    assert driver.look(case, APPROVER).proposal.legal_basis == ""
+    decided = driver.request(DecideCase(case_id=case.case_id), APPROVER)
     assert "abonnementsvilkår" in decided.decision.legal_basis
 
 
-def test_another_outcome_does_not_inherit_the_basis(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(proposal(case, legal_basis="VA-normen 5.4"), CASEWORKER)
-    decided = desk.ask(DecideCase(case_id=case.case_id, outcome="approved"), APPROVER)
+def test_another_outcome_does_not_inherit_the_basis(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(proposal(case, legal_basis="VA-normen 5.4"), CASEWORKER)
+    decided = driver.request(DecideCase(case_id=case.case_id, outcome="approved"), APPROVER)
     assert decided.decision.legal_basis == ""
 
 
-def test_the_basis_alone_can_be_corrected(desk: Desk) -> None:
-    case = desk.decided()
-    desk.ask(CorrectDecision(case_id=case.case_id, legal_basis="§ 3", reason="Feil §"), APPROVER)
-    assert desk.told("decision_corrected")[0]["legal_basis"] == "§ 3"
+def test_the_basis_alone_can_be_corrected(driver: Driver) -> None:
+    case = driver.decided()
+    driver.request(
+        CorrectDecision(case_id=case.case_id, legal_basis="§ 3", reason="Feil §"), APPROVER
+    )
+    assert driver.published("decision_corrected")[0]["legal_basis"] == "§ 3"

@@ -31,7 +31,7 @@ from services.cases.contract.operations.deficiencies import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import MissingItem
 from services.chassis.messages import Actor, Event, Query
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM, OTHER_STAFF
 
 IN_PASSING = (
@@ -53,74 +53,76 @@ def said(facts: dict[str, Any]) -> dict[str, Any]:
     return {**kept, "items": items}
 
 
-def previewed(desk: Desk, case: CaseView, preview: Query[Any], actor: Actor = CASEWORKER) -> Event:
+def previewed(
+    driver: Driver, case: CaseView, preview: Query[Any], actor: Actor = CASEWORKER
+) -> Event:
     """Return the previewed event, and assert that the preview has no side effects."""
-    before, told = desk.look(case, actor), desk.told()
-    event: Event = desk.ask(preview, actor)
-    assert desk.look(case, actor) == before
-    assert desk.told() == told
+    before, reported = driver.look(case, actor), driver.published()
+    event: Event = driver.request(preview, actor)
+    assert driver.look(case, actor) == before
+    assert driver.published() == reported
     return event
 
 
-def test_deficiency_letter_preview_matches_the_sent_letter(desk: Desk) -> None:
-    case = desk.assigned()
+def test_deficiency_letter_preview_matches_the_sent_letter(driver: Driver) -> None:
+    case = driver.assigned()
     move = RequestInformation(case_id=case.case_id, missing=[MissingItem(text="Hvor dypt?")])
-    seen = previewed(desk, case, PreviewInformationRequest(move=move))
+    seen = previewed(driver, case, PreviewInformationRequest(move=move))
     for nobody, code in ((APPROVER, "RoleMissing"), (OTHER_STAFF, "CaseNotFound")):
-        assert desk.refused(PreviewInformationRequest(move=move), nobody).code == code
-    desk.ask(move, CASEWORKER)
-    assert said(seen.model_dump(mode="json")) == said(desk.told("information_requested")[0])
-    assert desk.refused(PreviewInformationRequest(move=move), CASEWORKER).code == "ActionNotOpen"
+        assert driver.refused(PreviewInformationRequest(move=move), nobody).code == code
+    driver.request(move, CASEWORKER)
+    assert said(seen.model_dump(mode="json")) == said(driver.published("information_requested")[0])
+    assert driver.refused(PreviewInformationRequest(move=move), CASEWORKER).code == "ActionNotOpen"
 
 
-def test_proposer_and_approver_can_preview_a_decision(desk: Desk) -> None:
-    case = desk.assigned()
+def test_proposer_and_approver_can_preview_a_decision(driver: Driver) -> None:
+    case = driver.assigned()
     terms = {"outcome": "approved_with_conditions", "conditions": ["Meld fra"], "text": "Vurdert"}
     propose = ProposeDecision(case_id=case.case_id, **terms)
-    proposed = previewed(desk, case, PreviewProposal(move=propose)).model_dump(mode="json")
+    proposed = previewed(driver, case, PreviewProposal(move=propose)).model_dump(mode="json")
     assert proposed["decided_by"]["name"] == "", "nobody knows yet"
     empty = propose.model_copy(update={"conditions": []})
-    assert desk.refused(PreviewProposal(move=empty), CASEWORKER).code == "ConditionsMissing"
-    assert desk.refused(PreviewProposal(move=propose), ADMINISTRATOR).code == "RoleMissing"
+    assert driver.refused(PreviewProposal(move=empty), CASEWORKER).code == "ConditionsMissing"
+    assert driver.refused(PreviewProposal(move=propose), ADMINISTRATOR).code == "RoleMissing"
 
-    desk.ask(propose, CASEWORKER)
+    driver.request(propose, CASEWORKER)
     decide = PreviewDecision(move=DecideCase(case_id=case.case_id))
-    assert desk.refused(decide, CASEWORKER).code == "RoleMissing"
-    seen = previewed(desk, case, decide, APPROVER).model_dump(mode="json")
+    assert driver.refused(decide, CASEWORKER).code == "RoleMissing"
+    seen = previewed(driver, case, decide, APPROVER).model_dump(mode="json")
     assert {name: seen[name] for name in terms} == {name: proposed[name] for name in terms} == terms
-    desk.ask(decide.move, APPROVER)
-    assert said(seen) == said(desk.told("decision_recorded")[0])
+    driver.request(decide.move, APPROVER)
+    assert said(seen) == said(driver.published("decision_recorded")[0])
 
 
-def test_statement_and_closing_letter_can_be_previewed(desk: Desk) -> None:
-    case = desk.assigned("FORH")
+def test_statement_and_closing_letter_can_be_previewed(driver: Driver) -> None:
+    case = driver.assigned("FORH")
     answer = AnswerStatement(case_id=case.case_id, text="Kan bygges.")
-    seen = previewed(desk, case, PreviewStatement(move=answer))
-    desk.ask(answer, CASEWORKER)
-    assert said(seen.model_dump(mode="json")) == said(desk.told("statement_given")[0])
+    seen = previewed(driver, case, PreviewStatement(move=answer))
+    driver.request(answer, CASEWORKER)
+    assert said(seen.model_dump(mode="json")) == said(driver.published("statement_given")[0])
 
-    silent = desk.asked("Kart")
+    silent = driver.asked("Kart")
     close = CloseUnanswered(case_id=silent.case_id, reason="Kartet kom ikke")
-    assert desk.refused(PreviewClosing(move=close), CASEWORKER).code == "ClosingNotAnnounced"
+    assert driver.refused(PreviewClosing(move=close), CASEWORKER).code == "ClosingNotAnnounced"
     assert silent.due_at is not None
     for passed in (timedelta(days=1), timedelta(days=30)):
-        desk.at(silent.due_at + passed)
-        desk.swept("remind_of_letters")
-    seen = previewed(desk, silent, PreviewClosing(move=close))
-    desk.ask(close, CASEWORKER)
-    assert said(seen.model_dump(mode="json")) == said(desk.told("case_closed_unanswered")[0])
-    assert desk.look(silent, FIRM).status == "closed_unanswered"
+        driver.at(silent.due_at + passed)
+        driver.run_task("remind_of_letters")
+    seen = previewed(driver, silent, PreviewClosing(move=close))
+    driver.request(close, CASEWORKER)
+    assert said(seen.model_dump(mode="json")) == said(driver.published("case_closed_unanswered")[0])
+    assert driver.look(silent, FIRM).status == "closed_unanswered"
 
 
-def test_correction_and_letter_to_the_appeal_body_can_be_previewed(desk: Desk) -> None:
-    case = desk.decided()
+def test_correction_and_letter_to_the_appeal_body_can_be_previewed(driver: Driver) -> None:
+    case = driver.decided()
     mend = CorrectDecision(case_id=case.case_id, text="Vurdert på nytt", reason="Skrivefeil")
-    seen = previewed(desk, case, PreviewCorrection(move=mend), APPROVER)
-    desk.ask(mend, APPROVER)
-    assert said(seen.model_dump(mode="json")) == said(desk.told("decision_corrected")[0])
+    seen = previewed(driver, case, PreviewCorrection(move=mend), APPROVER)
+    driver.request(mend, APPROVER)
+    assert said(seen.model_dump(mode="json")) == said(driver.published("decision_corrected")[0])
 
-    desk.ask(AppealDecision(case_id=case.case_id, text="Uenig"), FIRM)
+    driver.request(AppealDecision(case_id=case.case_id, text="Uenig"), FIRM)
     prepare = PrepareAppeal(case_id=case.case_id, letter="Til dere", reason="Vi står på det")
-    seen = previewed(desk, case, PreviewAppealLetter(move=prepare))
-    desk.ask(prepare, CASEWORKER)
-    assert said(seen.model_dump(mode="json")) == said(desk.told("appeal_prepared")[0])
+    seen = previewed(driver, case, PreviewAppealLetter(move=prepare))
+    driver.request(prepare, CASEWORKER)
+    assert said(seen.model_dump(mode="json")) == said(driver.published("appeal_prepared")[0])

@@ -24,7 +24,7 @@ from services.cases.contract.types.case import CaseView
 from services.chassis import clock
 from services.chassis.messages import Actor, Request
 from tests.storage.cases.case_rules.test_acceptance import REPLACEMENT, scan, switch
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.opinions.test_opinions import SONDRE, request
 from tests.storage.cases.parties.test_transfers import person
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, FIRM
@@ -35,120 +35,122 @@ KEY = CASEWORKER.model_copy(update={"user_id": "key", "roles": frozenset({"case_
 propose = partial(ProposeDecision, outcome="approved", text="Vurdert")
 
 
-def ask_unit(desk: Desk, case: CaseView) -> str:
-    desk.hear(person("sondre", SONDRE.name, 1, staff_roles=["zone_operator"]))
-    unit = desk.ask(AddUnit(name="Drift", member_ids=["sondre"]), ADMINISTRATOR)
-    return desk.ask(request(case, unit, clock.today()), CASEWORKER).opinion_id
+def request_unit_opinion(driver: Driver, case: CaseView) -> str:
+    driver.consume(person("sondre", SONDRE.name, 1, staff_roles=["zone_operator"]))
+    unit = driver.request(AddUnit(name="Drift", member_ids=["sondre"]), ADMINISTRATOR)
+    return driver.request(request(case, unit, clock.today()), CASEWORKER).opinion_id
 
 
-def say_no(desk: Desk, case: CaseView, opinion_id: str) -> None:
-    desk.ask(AnswerOpinion(case_id=case.case_id, opinion_id=opinion_id, answer=NO), SONDRE)
+def say_no(driver: Driver, case: CaseView, opinion_id: str) -> None:
+    driver.request(AnswerOpinion(case_id=case.case_id, opinion_id=opinion_id, answer=NO), SONDRE)
 
 
-def write(desk: Desk, case: CaseView, actor: Actor = FIRM) -> None:
-    desk.ask(SendMessage(case_id=case.case_id, kind="notice", text=STOP), actor)
+def write(driver: Driver, case: CaseView, actor: Actor = FIRM) -> None:
+    driver.request(SendMessage(case_id=case.case_id, kind="notice", text=STOP), actor)
 
 
-def shown(desk: Desk, case: CaseView) -> dict[str, Any]:
+def shown(driver: Driver, case: CaseView) -> dict[str, Any]:
     """Return the request fields that confirm what the case page shows now."""
-    ids = [each.objection_id for each in desk.look(case, CASEWORKER).objections]
+    ids = [each.objection_id for each in driver.look(case, CASEWORKER).objections]
     return {"case_id": case.case_id, "confirmed_objections": ids}
 
 
-def kinds(desk: Desk, case: CaseView, actor: Actor = CASEWORKER) -> list[str]:
+def kinds(driver: Driver, case: CaseView, actor: Actor = CASEWORKER) -> list[str]:
     """Return the kinds of objection, on which the list and the page must agree."""
-    [row] = [each for each in desk.ask(ListCases(), actor).items if each.case_id == case.case_id]
-    assert row.objection_kinds == [each.kind for each in desk.look(case, actor).objections]
+    [row] = [
+        each for each in driver.request(ListCases(), actor).items if each.case_id == case.case_id
+    ]
+    assert row.objection_kinds == [each.kind for each in driver.look(case, actor).objections]
     return [*row.objection_kinds]
 
 
-def codes(desk: Desk, move: Request[Any], actor: Actor = CASEWORKER) -> list[str]:
-    return [error.code for error in desk.refused(move, actor).errors]
+def codes(driver: Driver, move: Request[Any], actor: Actor = CASEWORKER) -> list[str]:
+    return [error.code for error in driver.refused(move, actor).errors]
 
 
-def test_confirming_an_open_request_does_not_cover_its_later_answer(desk: Desk) -> None:
-    case = desk.assigned()
-    opinion_id = ask_unit(desk, case)
-    assert codes(desk, propose(case_id=case.case_id, confirmed_objections=[])) == ["opinion_open"]
-    loaded = shown(desk, case)
-    desk.ask(propose(**loaded), CASEWORKER)
-    say_no(desk, case, opinion_id)
+def test_confirming_an_open_request_does_not_cover_its_later_answer(driver: Driver) -> None:
+    case = driver.assigned()
+    opinion_id = request_unit_opinion(driver, case)
+    assert codes(driver, propose(case_id=case.case_id, confirmed_objections=[])) == ["opinion_open"]
+    loaded = shown(driver, case)
+    driver.request(propose(**loaded), CASEWORKER)
+    say_no(driver, case, opinion_id)
 
-    assert codes(desk, DecideCase(**loaded, sure=True), APPROVER) == ["opinion_answered"]
-    assert [(each.by, each.text) for each in desk.look(case, APPROVER).objections] == [
+    assert codes(driver, DecideCase(**loaded, sure=True), APPROVER) == ["opinion_answered"]
+    assert [(each.by, each.text) for each in driver.look(case, APPROVER).objections] == [
         ("Drift", NO)
     ]
-    assert desk.ask(DecideCase(**shown(desk, case)), APPROVER).status == "approved"
-    assert kinds(desk, case) == []
+    assert driver.request(DecideCase(**shown(driver, case)), APPROVER).status == "approved"
+    assert kinds(driver, case) == []
 
 
-def test_answer_after_the_decision_is_an_objection_until_the_case_ends(desk: Desk) -> None:
-    case = desk.decided(outcome="approved")
-    say_no(desk, case, ask_unit(desk, case))
-    assert kinds(desk, case) == ["opinion_answered"]
-    desk.ask(CloseCase(**shown(desk, case), sure=True), CASEWORKER)
-    assert kinds(desk, case) == []
+def test_answer_after_the_decision_is_an_objection_until_the_case_ends(driver: Driver) -> None:
+    case = driver.decided(outcome="approved")
+    say_no(driver, case, request_unit_opinion(driver, case))
+    assert kinds(driver, case) == ["opinion_answered"]
+    driver.request(CloseCase(**shown(driver, case), sure=True), CASEWORKER)
+    assert kinds(driver, case) == []
 
 
 @pytest.mark.parametrize(
     ("kind", "move"),
     [("VMAL", AcceptNotice), ("VMAL", CloseCase), ("FORH", partial(AnswerStatement, text="Greit"))],
 )
-def test_each_unread_message_must_be_confirmed(desk: Desk, kind: str, move: Any) -> None:
-    case = desk.assigned(kind)
-    write(desk, case)
-    loaded = shown(desk, case)
-    write(desk, case)
-    assert codes(desk, move(**loaded)) == ["unread_message"]
-    assert desk.ask(move(**shown(desk, case)), CASEWORKER).status != "in_progress"
+def test_each_unread_message_must_be_confirmed(driver: Driver, kind: str, move: Any) -> None:
+    case = driver.assigned(kind)
+    write(driver, case)
+    loaded = shown(driver, case)
+    write(driver, case)
+    assert codes(driver, move(**loaded)) == ["unread_message"]
+    assert driver.request(move(**shown(driver, case)), CASEWORKER).status != "in_progress"
 
 
-def test_released_client_is_not_asked_to_confirm(desk: Desk) -> None:
-    case = desk.submitted()
-    write(desk, case)
-    accepted = desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER)
+def test_released_client_is_not_asked_to_confirm(driver: Driver) -> None:
+    case = driver.submitted()
+    write(driver, case)
+    accepted = driver.request(AcceptNotice(case_id=case.case_id), CASEWORKER)
     assert (accepted.status, [each.text for each in accepted.objections]) == ("approved", [STOP])
 
 
-def test_message_counts_until_the_caller_or_the_caseworker_reads_it(desk: Desk) -> None:
-    case = desk.assigned()
-    write(desk, case, APPROVER)
-    write(desk, case)
+def test_message_counts_until_the_caller_or_the_caseworker_reads_it(driver: Driver) -> None:
+    case = driver.assigned()
+    write(driver, case, APPROVER)
+    write(driver, case)
     read = ReadMessages(case_id=case.case_id, up_to=2)
-    desk.ask(read, APPROVER)
-    assert (kinds(desk, case, APPROVER), kinds(desk, case)) == ([], ["unread_message"])
-    desk.ask(read, CASEWORKER)
-    assert kinds(desk, case, SONDRE) == []
+    driver.request(read, APPROVER)
+    assert (kinds(driver, case, APPROVER), kinds(driver, case)) == ([], ["unread_message"])
+    driver.request(read, CASEWORKER)
+    assert kinds(driver, case, SONDRE) == []
 
 
-def test_only_staff_see_objections_and_a_withdrawn_request_is_none(desk: Desk) -> None:
-    case = desk.assigned()
-    opinion_id = ask_unit(desk, case)
-    write(desk, case)
-    assert kinds(desk, case) == ["opinion_open", "unread_message"]
-    assert kinds(desk, case, FIRM) == kinds(desk, case, KEY) == []
-    desk.ask(WithdrawOpinionRequest(case_id=case.case_id, opinion_id=opinion_id), CASEWORKER)
-    assert kinds(desk, case) == ["unread_message"]
+def test_only_staff_see_objections_and_a_withdrawn_request_is_none(driver: Driver) -> None:
+    case = driver.assigned()
+    opinion_id = request_unit_opinion(driver, case)
+    write(driver, case)
+    assert kinds(driver, case) == ["opinion_open", "unread_message"]
+    assert kinds(driver, case, FIRM) == kinds(driver, case, KEY) == []
+    driver.request(WithdrawOpinionRequest(case_id=case.case_id, opinion_id=opinion_id), CASEWORKER)
+    assert kinds(driver, case) == ["unread_message"]
 
 
-def test_list_reads_all_objections_in_one_query(desk: Desk) -> None:
+def test_list_reads_all_objections_in_one_query(driver: Driver) -> None:
     for _ in range(3):
-        write(desk, desk.submitted())
-    desk.ask(ListCases(), CASEWORKER)
+        write(driver, driver.submitted())
+    driver.request(ListCases(), CASEWORKER)
     one: list[str] = []
     three: list[str] = []
     with observed(one.append):
-        desk.ask(ListCases(limit=1), CASEWORKER)
+        driver.request(ListCases(limit=1), CASEWORKER)
     with observed(three.append):
-        rows = desk.ask(ListCases(), CASEWORKER).items
+        rows = driver.request(ListCases(), CASEWORKER).items
     assert [each.objection_kinds for each in rows] == [["unread_message"]] * 3
     assert len(three) <= len(one)
 
 
-def test_automatic_acceptance_skips_an_answered_opinion_and_says_why(desk: Desk) -> None:
-    switch(desk)
-    case = desk.submitted("VMAL", **REPLACEMENT)
-    say_no(desk, case, ask_unit(desk, case))
-    case = scan(desk, case)
+def test_automatic_acceptance_skips_an_answered_opinion_and_says_why(driver: Driver) -> None:
+    switch(driver)
+    case = driver.submitted("VMAL", **REPLACEMENT)
+    say_no(driver, case, request_unit_opinion(driver, case))
+    case = scan(driver, case)
     assert (case.status, case.acceptance_blocked_by) == ("received", ["opinion_answered"])
-    assert desk.look(case, FIRM).acceptance_blocked_by == []
+    assert driver.look(case, FIRM).acceptance_blocked_by == []

@@ -13,40 +13,40 @@ from services.cases.contract.operations.deficiencies import (
 from services.cases.contract.operations.sent_letters import AddToLetter, PreviewAddition
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.chassis import clock
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import CASEWORKER, FIRM
 
 MAP, SECTION = MissingItem(text="Kart"), MissingItem(text="Snitt", target="sketch")
 
 
-def test_a_file_goes_with_the_letter(desk: Desk) -> None:
-    case = desk.assigned()
-    file = desk.uploaded(case, "eksempel.pdf")
+def test_a_file_goes_with_the_letter(driver: Driver) -> None:
+    case = driver.assigned()
+    file = driver.uploaded(case, "eksempel.pdf")
     letter = RequestInformation(case_id=case.case_id, missing=[MAP], document_ids=[file, file])
-    desk.ask(letter, CASEWORKER)
-    assert desk.look(case).deficiencies[0].document_ids == [file]
-    [event] = desk.told("information_requested")
+    driver.request(letter, CASEWORKER)
+    assert driver.look(case).deficiencies[0].document_ids == [file]
+    [event] = driver.published("information_requested")
     assert (event["document_ids"], event["enclosures"]) == ([file], ["eksempel.pdf"])
 
 
-def test_a_file_goes_with_a_prepared_letter(desk: Desk) -> None:
-    case = desk.assigned()
-    file = desk.uploaded(case)
-    desk.ask(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
-    sent = desk.ask(SendLetter(case_id=case.case_id, document_ids=[file]), CASEWORKER)
+def test_a_file_goes_with_a_prepared_letter(driver: Driver) -> None:
+    case = driver.assigned()
+    file = driver.uploaded(case)
+    driver.request(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
+    sent = driver.request(SendLetter(case_id=case.case_id, document_ids=[file]), CASEWORKER)
     assert sent.deficiencies[0].document_ids == [file]
 
 
-def test_an_added_item_must_be_answered_too(desk: Desk) -> None:
-    case = desk.asked("Kart")
-    [letter] = desk.ask(
+def test_an_added_item_must_be_answered_too(driver: Driver) -> None:
+    case = driver.asked("Kart")
+    [letter] = driver.request(
         AddToLetter(case_id=case.case_id, missing=[SECTION]), CASEWORKER
     ).deficiencies
     assert [(item.number, item.text) for item in letter.items] == [(1, "Kart"), (2, "Snitt")]
-    [event] = desk.told("letter_extended")
+    [event] = driver.published("letter_extended")
     assert (event["added_items"], len(event["items"])) == ([2], 2)
     statuses = [
-        desk.ask(
+        driver.request(
             SupplementCase(
                 case_id=case.case_id, answers=[Answer(item_id=item.item_id, text="Her")]
             ),
@@ -57,37 +57,37 @@ def test_an_added_item_must_be_answered_too(desk: Desk) -> None:
     assert statuses == ["information_requested", "supplemented"]
 
 
-def test_a_new_item_extends_a_near_deadline_but_a_file_does_not(desk: Desk) -> None:
-    case = desk.asked(due_on=clock.today() + timedelta(days=1))
-    with_file = AddToLetter(case_id=case.case_id, document_ids=[desk.uploaded(case)])
-    assert desk.ask(with_file, CASEWORKER).due_at == case.due_at
-    extended = desk.ask(AddToLetter(case_id=case.case_id, missing=[SECTION]), CASEWORKER)
+def test_a_new_item_extends_a_near_deadline_but_a_file_does_not(driver: Driver) -> None:
+    case = driver.asked(due_on=clock.today() + timedelta(days=1))
+    with_file = AddToLetter(case_id=case.case_id, document_ids=[driver.uploaded(case)])
+    assert driver.request(with_file, CASEWORKER).due_at == case.due_at
+    extended = driver.request(AddToLetter(case_id=case.case_id, missing=[SECTION]), CASEWORKER)
     assert extended.due_at == extended.deficiencies[0].due_at
     assert extended.due_at > clock.now() + timedelta(days=20)
 
 
-def test_a_new_item_never_shortens_the_deadline(desk: Desk) -> None:
-    case = desk.asked(due_on=clock.today() + timedelta(weeks=10))
-    added = desk.ask(AddToLetter(case_id=case.case_id, missing=[SECTION]), CASEWORKER)
+def test_a_new_item_never_shortens_the_deadline(driver: Driver) -> None:
+    case = driver.asked(due_on=clock.today() + timedelta(weeks=10))
+    added = driver.request(AddToLetter(case_id=case.case_id, missing=[SECTION]), CASEWORKER)
     assert added.due_at == case.due_at
 
 
-def test_an_empty_or_oversized_addition_is_refused(desk: Desk) -> None:
-    case = desk.asked()
+def test_an_empty_or_oversized_addition_is_refused(driver: Driver) -> None:
+    case = driver.asked()
     for missing, code in (([], "nothing_added"), ([MAP] * 30, "too_many_items")):
-        refusal = desk.refused(AddToLetter(case_id=case.case_id, missing=missing), CASEWORKER)
+        refusal = driver.refused(AddToLetter(case_id=case.case_id, missing=missing), CASEWORKER)
         assert [error.code for error in refusal.errors] == [code]
-    assert len(desk.look(case).deficiencies[0].items) == 1
+    assert len(driver.look(case).deficiencies[0].items) == 1
 
 
-def test_nothing_is_added_without_an_open_letter(desk: Desk) -> None:
-    addition = AddToLetter(case_id=desk.assigned().case_id, missing=[MAP])
-    assert desk.refused(addition, CASEWORKER).code == "ActionNotOpen"
+def test_nothing_is_added_without_an_open_letter(driver: Driver) -> None:
+    addition = AddToLetter(case_id=driver.assigned().case_id, missing=[MAP])
+    assert driver.refused(addition, CASEWORKER).code == "ActionNotOpen"
 
 
-def test_a_preview_adds_nothing(desk: Desk) -> None:
-    case = desk.asked()
+def test_a_preview_adds_nothing(driver: Driver) -> None:
+    case = driver.asked()
     preview = PreviewAddition(move=AddToLetter(case_id=case.case_id, missing=[SECTION]))
-    assert desk.ask(preview, CASEWORKER).added_items == [2]
-    assert len(desk.look(case).deficiencies[0].items) == 1
-    assert desk.told("letter_extended") == []
+    assert driver.request(preview, CASEWORKER).added_items == [2]
+    assert len(driver.look(case).deficiencies[0].items) == 1
+    assert driver.published("letter_extended") == []

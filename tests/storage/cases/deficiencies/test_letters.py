@@ -25,7 +25,7 @@ from services.chassis import clock
 from services.chassis.db import audit
 from services.chassis.db.transaction import begin
 from services.documents.contract.events import DocumentShielded, ShieldingLifted
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, STRANGER, SYSTEM
 
 MAP = MissingItem(
@@ -39,77 +39,77 @@ DIMENSION = MissingItem(
 )
 
 
-def _asked(desk: Desk, *items: MissingItem) -> tuple[CaseView, list[ItemView]]:
-    case = desk.assigned()
-    case = desk.ask(RequestInformation(case_id=case.case_id, missing=list(items)), CASEWORKER)
+def _asked(driver: Driver, *items: MissingItem) -> tuple[CaseView, list[ItemView]]:
+    case = driver.assigned()
+    case = driver.request(RequestInformation(case_id=case.case_id, missing=list(items)), CASEWORKER)
     return case, case.deficiencies[-1].items
 
 
-def _answer(desk: Desk, case: CaseView, *answers: Answer) -> CaseView:
-    return desk.ask(SupplementCase(case_id=case.case_id, answers=list(answers)), FIRM)
+def _answer(driver: Driver, case: CaseView, *answers: Answer) -> CaseView:
+    return driver.request(SupplementCase(case_id=case.case_id, answers=list(answers)), FIRM)
 
 
-def test_several_items_are_prepared_over_days_and_sent_as_one(desk: Desk) -> None:
-    case = desk.assigned()
+def test_several_items_are_prepared_over_days_and_sent_as_one(driver: Driver) -> None:
+    case = driver.assigned()
     nothing = SendLetter(case_id=case.case_id)
-    assert desk.refused(nothing, CASEWORKER).code == "NothingPrepared"
-    desk.ask(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
-    desk.later(days=1)
+    assert driver.refused(nothing, CASEWORKER).code == "NothingPrepared"
+    driver.request(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
+    driver.later(days=1)
     due_on = clock.today() + timedelta(days=10)
     edited = PrepareLetter(
         case_id=case.case_id, missing=[MAP, DIMENSION], due_on=due_on, severity="major"
     )
-    seen = desk.ask(edited, CASEWORKER)
+    seen = driver.request(edited, CASEWORKER)
     assert seen.prepared is not None
     assert [item.text for item in seen.prepared.missing] == [MAP.text, DIMENSION.text]
-    assert desk.look(case, FIRM).prepared is None
-    assert (desk.look(case).status, desk.look(case).deficiencies) == ("in_progress", [])
-    assert not desk.told("information_requested"), "nothing is told before it is sent"
-    assert desk.refused(edited, APPROVER).code == "RoleMissing"
+    assert driver.look(case, FIRM).prepared is None
+    assert (driver.look(case).status, driver.look(case).deficiencies) == ("in_progress", [])
+    assert not driver.published("information_requested"), "nothing is told before it is sent"
+    assert driver.refused(edited, APPROVER).code == "RoleMissing"
 
-    sent = desk.ask(SendLetter(case_id=case.case_id), CASEWORKER)
+    sent = driver.request(SendLetter(case_id=case.case_id), CASEWORKER)
     (letter,) = sent.deficiencies
     assert (letter.severity, len(letter.items), sent.prepared) == ("major", 2, None)
-    assert len(desk.told("information_requested")) == 1
-    assert desk.refused(nothing, CASEWORKER).code == "ActionNotOpen"
+    assert len(driver.published("information_requested")) == 1
+    assert driver.refused(nothing, CASEWORKER).code == "ActionNotOpen"
     with begin(SYSTEM) as work:
         assert audit.breaks(work.session, f"case:{case.case_id}") == []
-    prepared = [(by, facts["items"]) for _, by, facts in desk.recorded("letter_prepared")]
+    prepared = [(by, facts["items"]) for _, by, facts in driver.recorded("letter_prepared")]
     assert prepared == [("signe", 1), ("signe", 2)]
 
 
-def test_prepared_letter_can_be_discarded_or_replaced_by_a_direct_request(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
-    assert desk.ask(PrepareLetter(case_id=case.case_id), CASEWORKER).prepared is None
-    desk.ask(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
-    asked = RequestInformation(case_id=case.case_id, missing=[DIMENSION])
-    sent = desk.ask(asked, CASEWORKER)
+def test_prepared_letter_can_be_discarded_or_replaced_by_a_direct_request(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
+    assert driver.request(PrepareLetter(case_id=case.case_id), CASEWORKER).prepared is None
+    driver.request(PrepareLetter(case_id=case.case_id, missing=[MAP]), CASEWORKER)
+    request = RequestInformation(case_id=case.case_id, missing=[DIMENSION])
+    sent = driver.request(request, CASEWORKER)
     assert [item.text for item in sent.deficiencies[0].items] == [DIMENSION.text]
     item = sent.deficiencies[0].items[0].item_id
-    _answer(desk, sent, Answer(item_id=item, text="Rettet"))
-    assert desk.look(case, CASEWORKER).prepared is None
+    _answer(driver, sent, Answer(item_id=item, text="Rettet"))
+    assert driver.look(case, CASEWORKER).prepared is None
 
 
-def test_letter_deadline_defaults_to_three_weeks(desk: Desk) -> None:
-    case, _ = _asked(desk, MAP)
+def test_letter_deadline_defaults_to_three_weeks(driver: Driver) -> None:
+    case, _ = _asked(driver, MAP)
     assert case.due_at is not None
     days = (case.due_at - clock.now()).days
     assert 21 <= days <= 26
 
 
 @pytest.mark.parametrize("target", ["not_a_field", "01a2-unknown"])
-def test_item_target_must_exist_on_the_case(desk: Desk, target: str) -> None:
-    case = desk.assigned()
+def test_item_target_must_exist_on_the_case(driver: Driver, target: str) -> None:
+    case = driver.assigned()
     wrong = [MAP, MissingItem(text="Feil sted", target=target)]
     for kind in (RequestInformation, PrepareLetter):
-        refusal = desk.refused(kind(case_id=case.case_id, missing=wrong), CASEWORKER)
+        refusal = driver.refused(kind(case_id=case.case_id, missing=wrong), CASEWORKER)
         assert (refusal.code, refusal.errors[0].field) == ("UnknownTarget", "missing.1.target")
     at_file = MissingItem(text="Feil kart", target=case.values["pipe_map"][0])
-    sent = desk.ask(RequestInformation(case_id=case.case_id, missing=[at_file]), CASEWORKER)
+    sent = driver.request(RequestInformation(case_id=case.case_id, missing=[at_file]), CASEWORKER)
     [item] = sent.deficiencies[0].items
     assert item.target == at_file.target
-    named = desk.told("information_requested")[0]["about"][item.item_id]["nb"]
+    named = driver.published("information_requested")[0]["about"][item.item_id]["nb"]
     assert named.endswith(".pdf"), "the letter says which file"
 
 
@@ -126,42 +126,42 @@ def _shielded(case: CaseView, plan: str) -> DocumentShielded:
     )
 
 
-def test_letter_does_not_name_a_file_hidden_from_the_firm(desk: Desk) -> None:
-    case = desk.assigned()
+def test_letter_does_not_name_a_file_hidden_from_the_firm(driver: Driver) -> None:
+    case = driver.assigned()
     plan, sketch = case.values["pipe_map"][0], case.values["sketch"][0]
-    desk.hear(_shielded(case, plan))
+    driver.consume(_shielded(case, plan))
     missing = [MissingItem(text="Uleselig", target=each) for each in (plan, sketch)]
-    sent = desk.ask(RequestInformation(case_id=case.case_id, missing=missing), CASEWORKER)
+    sent = driver.request(RequestInformation(case_id=case.case_id, missing=missing), CASEWORKER)
     _, seen = sent.deficiencies[0].items
-    assert list(desk.told("information_requested")[0]["about"]) == [seen.item_id]
+    assert list(driver.published("information_requested")[0]["about"]) == [seen.item_id]
 
 
-def test_item_can_mark_a_position_on_a_file_visible_to_the_firm(desk: Desk) -> None:
-    case = desk.assigned()
-    (plan,) = desk.look(case).values["pipe_map"]
+def test_item_can_mark_a_position_on_a_file_visible_to_the_firm(driver: Driver) -> None:
+    case = driver.assigned()
+    (plan,) = driver.look(case).values["pipe_map"]
     mark = PageMark(document_id=plan, page=2, x=0.25, y=0.5)
     ask = RequestInformation(case_id=case.case_id, missing=[MAP.model_copy(update={"mark": mark})])
     shielded = _shielded(case, plan)
-    desk.hear(shielded)
-    refusal = desk.refused(ask, CASEWORKER)
+    driver.consume(shielded)
+    refusal = driver.refused(ask, CASEWORKER)
     assert [(each.field, each.code) for each in refusal.errors] == [
         ("missing.0.mark", "unknown_target")
     ]
-    desk.hear(ShieldingLifted(**shielded.model_dump() | {"revision": 2, "why": "lifted"}))
-    desk.ask(ask, CASEWORKER)
-    assert desk.look(case).deficiencies[0].items[0].mark == mark
-    assert desk.told("information_requested")[0]["items"][0]["mark"] == mark.model_dump()
+    driver.consume(ShieldingLifted(**shielded.model_dump() | {"revision": 2, "why": "lifted"}))
+    driver.request(ask, CASEWORKER)
+    assert driver.look(case).deficiencies[0].items[0].mark == mark
+    assert driver.published("information_requested")[0]["items"][0]["mark"] == mark.model_dump()
 
 
-def test_answers_change_the_form_and_each_makes_a_version(desk: Desk) -> None:
-    case, (first, second) = _asked(desk, MAP, DIMENSION)
-    old, new = case.values["pipe_map"], desk.uploaded(case, "kart2.pdf")
-    case = _answer(desk, case, Answer(item_id=first.item_id, document_ids=[new]))
+def test_answers_change_the_form_and_each_makes_a_version(driver: Driver) -> None:
+    case, (first, second) = _asked(driver, MAP, DIMENSION)
+    old, new = case.values["pipe_map"], driver.uploaded(case, "kart2.pdf")
+    case = _answer(driver, case, Answer(item_id=first.item_id, document_ids=[new]))
     assert case.values["pipe_map"] == [*old, new]
-    case = _answer(desk, case, Answer(item_id=second.item_id, value="40", text="Målt på nytt"))
+    case = _answer(driver, case, Answer(item_id=second.item_id, value="40", text="Målt på nytt"))
     assert (case.status, case.values["pipe_dimension"]) == ("supplemented", 40)
 
-    versions = desk.ask(GetSubmissions(case_id=case.case_id), CASEWORKER).items
+    versions = driver.request(GetSubmissions(case_id=case.case_id), CASEWORKER).items
     assert [(each.version, each.letter, each.items) for each in versions] == [
         (1, None, []),
         (2, 1, [1]),
@@ -179,31 +179,31 @@ def test_answers_change_the_form_and_each_makes_a_version(desk: Desk) -> None:
         32,
         40,
     )
-    assert desk.ask(GetSubmissions(case_id=case.case_id), FIRM).items == versions
-    assert desk.refused(GetSubmissions(case_id=case.case_id), STRANGER).code == "CaseNotFound"
+    assert driver.request(GetSubmissions(case_id=case.case_id), FIRM).items == versions
+    assert driver.refused(GetSubmissions(case_id=case.case_id), STRANGER).code == "CaseNotFound"
 
 
 @pytest.mark.parametrize("aimed_at", ["the file", "its field"])
 def test_replacement_file_supersedes_the_old_one_and_both_stay_visible(
-    desk: Desk, aimed_at: str
+    driver: Driver, aimed_at: str
 ) -> None:
-    case = desk.assigned()
+    case = driver.assigned()
     old = case.values["sketch"][0]
     target = old if aimed_at == "the file" else "sketch"
     replace = MissingItem(
         code="replace_document", reason="illegible", text="Uleselig", target=target
     )
-    case = desk.ask(RequestInformation(case_id=case.case_id, missing=[replace]), CASEWORKER)
-    new = desk.uploaded(case, "skisse2.pdf")
+    case = driver.request(RequestInformation(case_id=case.case_id, missing=[replace]), CASEWORKER)
+    new = driver.uploaded(case, "skisse2.pdf")
     item = case.deficiencies[0].items[0].item_id
-    case = _answer(desk, case, Answer(item_id=item, document_ids=[new]))
+    case = _answer(driver, case, Answer(item_id=item, document_ids=[new]))
     assert case.values["sketch"] == [new]
-    latest = desk.ask(GetSubmissions(case_id=case.case_id), FIRM).items[-1]
+    latest = driver.request(GetSubmissions(case_id=case.case_id), FIRM).items[-1]
     assert [(file.document_id, file.change) for file in latest.files] == [
         (old, "removed"),
         (new, "added"),
     ]
-    assert desk.told("supplement_sent")[-1]["replaced"] == {old: new}
+    assert driver.published("supplement_sent")[-1]["replaced"] == {old: new}
 
 
 @pytest.mark.parametrize(
@@ -216,46 +216,46 @@ def test_replacement_file_supersedes_the_old_one_and_both_stay_visible(
     ],
 )
 def test_invalid_field_value_changes_nothing(
-    desk: Desk, target: str, value: str, code: str
+    driver: Driver, target: str, value: str, code: str
 ) -> None:
-    asked = MissingItem(code="correct_field", text="Rett dette", target=target)
-    case, (item,) = _asked(desk, asked)
+    requested = MissingItem(code="correct_field", text="Rett dette", target=target)
+    case, (item,) = _asked(driver, requested)
     wrong = SupplementCase(
         case_id=case.case_id, answers=[Answer(item_id=item.item_id, value=value, text="x")]
     )
-    refusal = desk.refused(wrong, FIRM)
+    refusal = driver.refused(wrong, FIRM)
     assert (refusal.code, refusal.errors[0].field, refusal.errors[0].code) == (
         "InvalidForm",
         "answers.0.value",
         code,
     )
-    assert desk.look(case).status == "information_requested"
-    assert len(desk.ask(GetSubmissions(case_id=case.case_id), FIRM).items) == 1
+    assert driver.look(case).status == "information_requested"
+    assert len(driver.request(GetSubmissions(case_id=case.case_id), FIRM).items) == 1
 
 
-def test_firm_can_send_an_unsolicited_supplement_at_any_open_stage(desk: Desk) -> None:
-    case = desk.submitted()
-    empty = desk.refused(SupplementCase(case_id=case.case_id), FIRM)
+def test_firm_can_send_an_unsolicited_supplement_at_any_open_stage(driver: Driver) -> None:
+    case = driver.submitted()
+    empty = driver.refused(SupplementCase(case_id=case.case_id), FIRM)
     assert (empty.code, empty.errors[0].field) == ("EmptyAnswer", "text")
-    extra = desk.uploaded(case, "mer.pdf")
+    extra = driver.uploaded(case, "mer.pdf")
     more = SupplementCase(case_id=case.case_id, text="Vi fant mer", document_ids=[extra])
-    after = desk.ask(more, FIRM)
+    after = driver.request(more, FIRM)
     assert (after.status, after.expected_by) == ("received", case.expected_by)
-    desk.ask(more.model_copy(update={"text": "Og enda mer"}), FIRM)
-    desk.ask(SupplementCase(case_id=case.case_id, document_ids=[desk.uploaded(case)]), FIRM)
-    versions = desk.ask(GetSubmissions(case_id=case.case_id), FIRM).items
+    driver.request(more.model_copy(update={"text": "Og enda mer"}), FIRM)
+    driver.request(SupplementCase(case_id=case.case_id, document_ids=[driver.uploaded(case)]), FIRM)
+    versions = driver.request(GetSubmissions(case_id=case.case_id), FIRM).items
     assert [(each.version, each.letter, each.text) for each in versions[1:]] == [
         (2, None, "Vi fant mer"),
         (3, None, "Og enda mer"),
         (4, None, ""),
     ]
     assert [(file.document_id, file.field) for file in versions[1].files] == [(extra, "")]
-    assert desk.told("supplement_sent")[0]["letter"] == 0
+    assert driver.published("supplement_sent")[0]["letter"] == 0
 
 
-def test_supplements_are_accepted_at_every_stage_until_the_decision(desk: Desk) -> None:
+def test_supplements_are_accepted_at_every_stage_until_the_decision(driver: Driver) -> None:
     """An unsolicited supplement changes neither the status nor the deadline."""
-    case = desk.submitted()
+    case = driver.submitted()
     stages: list[tuple[Any, Any]] = [
         (None, None),
         (AssignCase(case_id=case.case_id), CASEWORKER),
@@ -266,13 +266,13 @@ def test_supplements_are_accepted_at_every_stage_until_the_decision(desk: Desk) 
     ]
     seen = []
     for step, actor in stages:
-        before = desk.look(case)
+        before = driver.look(case)
         if step is not None:
-            before = desk.ask(step, actor)
+            before = driver.request(step, actor)
         elif actor is FIRM:
             item = before.deficiencies[0].items[0].item_id
-            before = _answer(desk, case, Answer(item_id=item, text="Kartet"))
-        after = desk.ask(SupplementCase(case_id=case.case_id, text="Mer"), FIRM)
+            before = _answer(driver, case, Answer(item_id=item, text="Kartet"))
+        after = driver.request(SupplementCase(case_id=case.case_id, text="Mer"), FIRM)
         assert (after.status, after.waiting_on, after.expected_by, after.due_at) == (
             before.status,
             before.waiting_on,
@@ -290,12 +290,12 @@ def test_supplements_are_accepted_at_every_stage_until_the_decision(desk: Desk) 
     ]
 
 
-def test_supplement_leaves_a_pending_proposal_unchanged(desk: Desk) -> None:
-    case = desk.assigned()
+def test_supplement_leaves_a_pending_proposal_unchanged(driver: Driver) -> None:
+    case = driver.assigned()
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit")
-    desk.ask(propose, CASEWORKER)
+    driver.request(propose, CASEWORKER)
     more = SupplementCase(case_id=case.case_id, text="Rettelse")
-    assert desk.ask(more, FIRM).status == "awaiting_approval"
-    decided = desk.decided()
+    assert driver.request(more, FIRM).status == "awaiting_approval"
+    decided = driver.decided()
     closed = SupplementCase(case_id=decided.case_id, text="For sent")
-    assert desk.refused(closed, FIRM).code == "ActionNotOpen"
+    assert driver.refused(closed, FIRM).code == "ActionNotOpen"

@@ -25,7 +25,7 @@ from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.store import due
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import (
     ADMINISTRATOR,
     APPROVER,
@@ -47,86 +47,88 @@ def _answer_to(case: CaseView) -> SupplementCase:
     return SupplementCase(case_id=case.case_id, answers=[Answer(item_id=item, text="Likevel")])
 
 
-def _answer(desk: Desk, case: CaseView) -> CaseView:
-    items = [item for item in desk.look(case).deficiencies[0].items if item.state == "open"]
+def _answer(driver: Driver, case: CaseView) -> CaseView:
+    items = [item for item in driver.look(case).deficiencies[0].items if item.state == "open"]
     answers = [Answer(item_id=item.item_id, text="Her er det") for item in items]
-    return desk.ask(SupplementCase(case_id=case.case_id, answers=answers), FIRM)
+    return driver.request(SupplementCase(case_id=case.case_id, answers=answers), FIRM)
 
 
-def test_reminder_notice_closing_and_letter_in_that_order(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    case = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
+def test_reminder_notice_closing_and_letter_in_that_order(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    case = driver.asked("Mangler kart", due_on=date(2026, 9, 28))
     close = CloseUnanswered(case_id=case.case_id, reason=REASON)
-    desk.at(_noon(2026, 9, 22))
-    assert desk.swept("remind_of_letters") == 0
-    desk.at(_noon(2026, 9, 23))
-    assert desk.swept("remind_of_letters") == 1, "three working days before"
-    assert desk.swept("remind_of_letters") == 0
-    desk.at(_noon(2026, 9, 28))
-    assert desk.swept("remind_of_letters") == 0, "the last day is the firm's to its end"
-    refusal = desk.refused(close, CASEWORKER)
+    driver.at(_noon(2026, 9, 22))
+    assert driver.run_task("remind_of_letters") == 0
+    driver.at(_noon(2026, 9, 23))
+    assert driver.run_task("remind_of_letters") == 1, "three working days before"
+    assert driver.run_task("remind_of_letters") == 0
+    driver.at(_noon(2026, 9, 28))
+    assert driver.run_task("remind_of_letters") == 0, "the last day is the firm's to its end"
+    refusal = driver.refused(close, CASEWORKER)
     assert (refusal.code, refusal.facts) == ("ClosingNotAnnounced", {"closes_after": None})
 
-    desk.at(_noon(2026, 9, 29))
-    assert desk.swept("remind_of_letters") == 1
-    told = desk.told("letter_reminded")
-    assert [each["when"] for each in told] == ["before", "overdue"]
+    driver.at(_noon(2026, 9, 29))
+    assert driver.run_task("remind_of_letters") == 1
+    published = driver.published("letter_reminded")
+    assert [each["when"] for each in published] == ["before", "overdue"]
     closes_after = end_of_day(date(2026, 10, 13))
-    assert datetime.fromisoformat(told[1]["closes_after"]) == closes_after
-    desk.at(closes_after - timedelta(seconds=1))
-    assert reasons(desk.look(case, CASEWORKER))["close_unanswered"] == "closing_not_announced"
-    desk.at(closes_after)
-    assert "close_unanswered" not in reasons(desk.look(case, FIRM))
-    assert reasons(desk.look(case, FIRM))["supplement"] is None, "an answer is still welcome"
-    closed = desk.ask(close, CASEWORKER)
+    assert datetime.fromisoformat(published[1]["closes_after"]) == closes_after
+    driver.at(closes_after - timedelta(seconds=1))
+    assert reasons(driver.look(case, CASEWORKER))["close_unanswered"] == "closing_not_announced"
+    driver.at(closes_after)
+    assert "close_unanswered" not in reasons(driver.look(case, FIRM))
+    assert reasons(driver.look(case, FIRM))["supplement"] is None, "an answer is still welcome"
+    closed = driver.request(close, CASEWORKER)
     assert (closed.status, closed.waiting_on, closed.due_at) == (
         "closed_unanswered",
         "nobody",
         None,
     )
     assert closed.deficiencies[0].items[0].state == "cancelled", "seen, and out of counts"
-    (event,) = desk.told("case_closed_unanswered")
+    (event,) = driver.published("case_closed_unanswered")
     assert (event["letter"], event["reason"]) == (1, REASON)
-    assert not {"reopen", "supplement"} & reasons(desk.look(case, FIRM)).keys(), (
+    assert not {"reopen", "supplement"} & reasons(driver.look(case, FIRM)).keys(), (
         "the firm cannot open it again: a new application is needed"
     )
 
 
-def test_a_new_application_is_based_on_the_closed_one(desk: Desk) -> None:
-    (case,) = _overdue(desk, 1)
-    desk.ask(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
-    refused = desk.refused(ReopenCase(case_id=case.case_id, reason=REASON), CASEWORKER)
+def test_a_new_application_is_based_on_the_closed_one(driver: Driver) -> None:
+    (case,) = _overdue(driver, 1)
+    driver.request(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
+    refused = driver.refused(ReopenCase(case_id=case.case_id, reason=REASON), CASEWORKER)
     assert refused.code == "RoleMissing", "a caseworker cannot open it again"
     for again in (ReopenCase(case_id=case.case_id, reason=REASON), _answer_to(case)):
-        assert desk.refused(again, FIRM).code == "ActionNotOpen", "nor can the firm, nor answer it"
-    new = desk.ask(CreateCase(type=case.type, copy_of=case.case_id), FIRM)
+        assert driver.refused(again, FIRM).code == "ActionNotOpen", (
+            "nor can the firm, nor answer it"
+        )
+    new = driver.request(CreateCase(type=case.type, copy_of=case.case_id), FIRM)
     assert (new.status, new.properties) == ("draft", case.properties)
     assert new.values["description"] == case.values["description"]
     assert not {"pipe_map", "sketch", "photos"} & new.values.keys(), "files are sent in anew"
 
 
-def test_answered_case_is_neither_reminded_nor_closed(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    case = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
-    _answer(desk, case)
-    desk.at(_noon(2026, 11, 2))
-    assert desk.swept("remind_of_letters") == 0
-    refusal = desk.refused(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
+def test_answered_case_is_neither_reminded_nor_closed(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    case = driver.asked("Mangler kart", due_on=date(2026, 9, 28))
+    _answer(driver, case)
+    driver.at(_noon(2026, 11, 2))
+    assert driver.run_task("remind_of_letters") == 0
+    refusal = driver.refused(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
     assert refusal.code == "ActionNotOpen"
 
 
-def test_short_deadline_does_not_trigger_an_immediate_reminder(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    desk.asked("Mangler kart", due_on=date(2026, 9, 9))
-    assert desk.swept("remind_of_letters") == 0
+def test_short_deadline_does_not_trigger_an_immediate_reminder(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    driver.asked("Mangler kart", due_on=date(2026, 9, 9))
+    assert driver.run_task("remind_of_letters") == 0
 
 
-def test_deadline_moved_by_a_freeze_resets_the_reminder_and_closing_notice(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    case = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
-    desk.at(_noon(2026, 9, 29))
-    desk.swept("remind_of_letters")
-    desk.ask(
+def test_deadline_moved_by_a_freeze_resets_the_reminder_and_closing_notice(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    case = driver.asked("Mangler kart", due_on=date(2026, 9, 28))
+    driver.at(_noon(2026, 9, 29))
+    driver.run_task("remind_of_letters")
+    driver.request(
         PlanFreeze(
             starts_at=_noon(2026, 9, 28),
             ends_at=_noon(2026, 10, 20),
@@ -136,34 +138,34 @@ def test_deadline_moved_by_a_freeze_resets_the_reminder_and_closing_notice(desk:
         ADMINISTRATOR,
     )
     moved = end_of_day(date(2026, 10, 23))
-    assert desk.look(case).due_at == moved
-    desk.at(_noon(2026, 10, 21))
-    assert desk.swept("remind_of_letters") == 1
-    assert desk.told("letter_reminded")[-1]["when"] == "before"
-    refusal = desk.refused(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
+    assert driver.look(case).due_at == moved
+    driver.at(_noon(2026, 10, 21))
+    assert driver.run_task("remind_of_letters") == 1
+    assert driver.published("letter_reminded")[-1]["when"] == "before"
+    refusal = driver.refused(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
     assert refusal.code == "ClosingNotAnnounced"
-    desk.at(moved)
-    assert desk.swept("remind_of_letters") == 1
-    assert desk.told("letter_reminded")[-1]["when"] == "overdue"
+    driver.at(moved)
+    assert driver.run_task("remind_of_letters") == 1
+    assert driver.published("letter_reminded")[-1]["when"] == "overdue"
 
 
-def _overdue(desk: Desk, count: int) -> list[CaseView]:
+def _overdue(driver: Driver, count: int) -> list[CaseView]:
     """Create cases whose closing notice has expired."""
-    desk.at(_noon(2026, 9, 7))
-    asked = [desk.asked("Mangler kart", due_on=date(2026, 9, 28)) for _ in range(count)]
-    desk.at(_noon(2026, 9, 29))
-    assert desk.swept("remind_of_letters") == count
-    desk.at(_noon(2026, 10, 20))
-    return asked
+    driver.at(_noon(2026, 9, 7))
+    requested = [driver.asked("Mangler kart", due_on=date(2026, 9, 28)) for _ in range(count)]
+    driver.at(_noon(2026, 9, 29))
+    assert driver.run_task("remind_of_letters") == count
+    driver.at(_noon(2026, 10, 20))
+    return requested
 
 
-def test_bulk_closing_can_be_previewed_and_then_run(desk: Desk) -> None:
-    gone, answered, young, *rest = _overdue(desk, 4)
-    _answer(desk, answered)
-    late = desk.asked("Mangler mål", due_on=date(2026, 10, 21))
-    desk.at(_noon(2026, 10, 22))
-    desk.swept("remind_of_letters")
-    desk.ask(WithdrawCase(case_id=young.case_id), FIRM)
+def test_bulk_closing_can_be_previewed_and_then_run(driver: Driver) -> None:
+    gone, answered, young, *rest = _overdue(driver, 4)
+    _answer(driver, answered)
+    late = driver.asked("Mangler mål", due_on=date(2026, 10, 21))
+    driver.at(_noon(2026, 10, 22))
+    driver.run_task("remind_of_letters")
+    driver.request(WithdrawCase(case_id=young.case_id), FIRM)
     foreign = "01a20000000000000000000000000000"
     chosen = [gone, answered, young, late, *rest]
     request = CloseUnansweredCases(
@@ -171,9 +173,9 @@ def test_bulk_closing_can_be_previewed_and_then_run(desk: Desk) -> None:
         reason=REASON,
         dry_run=True,
     )
-    assert desk.refused(request, CASEWORKER).code == "RoleMissing"
-    before = len(desk.told())
-    preview = desk.ask(request, APPROVER)
+    assert driver.refused(request, CASEWORKER).code == "RoleMissing"
+    before = len(driver.published())
+    preview = driver.request(request, APPROVER)
     expected = [
         ("would_close", None),
         ("refused", "ActionNotOpen"),
@@ -183,96 +185,98 @@ def test_bulk_closing_can_be_previewed_and_then_run(desk: Desk) -> None:
         ("refused", "CaseNotFound"),
     ]
     assert [(each.outcome, each.code) for each in preview.items] == expected
-    assert desk.look(gone).status == "information_requested", "a preview changes nothing"
-    assert len(desk.told()) == before
+    assert driver.look(gone).status == "information_requested", "a preview changes nothing"
+    assert len(driver.published()) == before
 
     real = request.model_copy(update={"dry_run": False})
-    report = desk.ask(real, APPROVER)
+    report = driver.request(real, APPROVER)
     assert [each.outcome for each in report.items] == [
         outcome.replace("would_close", "closed") for outcome, _ in expected
     ]
-    assert [event["case_id"] for event in desk.told("case_closed_unanswered")] == [
+    assert [event["case_id"] for event in driver.published("case_closed_unanswered")] == [
         case.case_id for case in sorted([gone, *rest], key=lambda case: case.case_id)
     ]
-    assert desk.look(gone).status == "closed_unanswered"
-    assert desk.look(late).status == "information_requested", "a running case stays"
+    assert driver.look(gone).status == "closed_unanswered"
+    assert driver.look(late).status == "information_requested", "a running case stays"
 
-    again = desk.ask(real, APPROVER)
+    again = driver.request(real, APPROVER)
     assert again.items[0].outcome == "already_closed"
-    assert len(desk.told("case_closed_unanswered")) == 2, "the same list again closes nothing more"
+    assert len(driver.published("case_closed_unanswered")) == 2, (
+        "the same list again closes nothing more"
+    )
 
 
-def test_overdue_list_shows_which_cases_can_be_closed_and_when(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    first = desk.asked("Mangler kart", "Mangler mål", due_on=date(2026, 9, 14))
-    second = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
-    desk.asked("Mangler kart", due_on=date(2026, 11, 20))
-    _answer(desk, desk.asked("Mangler kart", due_on=date(2026, 9, 15)))
-    desk.at(_noon(2026, 9, 15))
-    desk.swept("remind_of_letters")
-    desk.at(_noon(2026, 9, 30))
-    rows = desk.ask(ListUnanswered(), CASEWORKER).items
+def test_overdue_list_shows_which_cases_can_be_closed_and_when(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    first = driver.asked("Mangler kart", "Mangler mål", due_on=date(2026, 9, 14))
+    second = driver.asked("Mangler kart", due_on=date(2026, 9, 28))
+    driver.asked("Mangler kart", due_on=date(2026, 11, 20))
+    _answer(driver, driver.asked("Mangler kart", due_on=date(2026, 9, 15)))
+    driver.at(_noon(2026, 9, 15))
+    driver.run_task("remind_of_letters")
+    driver.at(_noon(2026, 9, 30))
+    rows = driver.request(ListUnanswered(), CASEWORKER).items
     assert [(row.case_id, row.open_items, row.closable) for row in rows] == [
         (first.case_id, 2, True),
         (second.case_id, 1, False),
     ]
     assert (rows[0].told_at is not None, rows[1].told_at) == (True, None)
-    assert rows[0].number_of_case == desk.look(first).number
-    assert desk.ask(ListUnanswered(), OTHER_STAFF).items == []
-    assert desk.refused(ListUnanswered(), EDITOR).code == "RoleMissing"
+    assert rows[0].number_of_case == driver.look(first).number
+    assert driver.request(ListUnanswered(), OTHER_STAFF).items == []
+    assert driver.refused(ListUnanswered(), EDITOR).code == "RoleMissing"
 
 
-def test_a_notice_of_closing_is_void_when_the_date_has_moved_past_it(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    case = desk.asked("Mangler kart", due_on=date(2026, 9, 28))
-    desk.at(_noon(2026, 9, 29))
-    assert desk.swept("remind_of_letters") == 1, "may be closed after 13 October"
+def test_a_notice_of_closing_is_void_when_the_date_has_moved_past_it(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    case = driver.asked("Mangler kart", due_on=date(2026, 9, 28))
+    driver.at(_noon(2026, 9, 29))
+    assert driver.run_task("remind_of_letters") == 1, "may be closed after 13 October"
     freeze = PlanFreeze(
         starts_at=_noon(2026, 9, 28),
         ends_at=_noon(2026, 10, 20),
         blocks=["supplements"],
         reason={"nb": "Ny portal", "nn": "Ny portal", "en": "New portal"},
     )
-    desk.ask(freeze, ADMINISTRATOR)
-    desk.at(_noon(2026, 10, 26))
-    (row,) = desk.ask(ListUnanswered(), CASEWORKER).items
+    driver.request(freeze, ADMINISTRATOR)
+    driver.at(_noon(2026, 10, 26))
+    (row,) = driver.request(ListUnanswered(), CASEWORKER).items
     assert (row.told_at, row.closes_after, row.closable) == (None, None, False)
     close = CloseUnanswered(case_id=case.case_id, reason=REASON)
-    assert desk.refused(close, CASEWORKER).code == "ClosingNotAnnounced"
+    assert driver.refused(close, CASEWORKER).code == "ClosingNotAnnounced"
 
 
-def test_short_deadline_triggers_no_reminder_the_next_day(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    desk.asked("Mangler kart", due_on=date(2026, 9, 9))
-    desk.at(_noon(2026, 9, 8))
-    assert desk.swept("remind_of_letters") == 0
+def test_short_deadline_triggers_no_reminder_the_next_day(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    driver.asked("Mangler kart", due_on=date(2026, 9, 9))
+    driver.at(_noon(2026, 9, 8))
+    assert driver.run_task("remind_of_letters") == 0
 
 
-def test_overdue_list_counts_open_items_of_the_pending_letter(desk: Desk) -> None:
-    desk.at(_noon(2026, 9, 7))
-    case = desk.asked("Mangler kart", due_on=date(2026, 9, 14))
-    _answer(desk, case)
-    desk.ask(AcceptSupplement(case_id=case.case_id), CASEWORKER)
+def test_overdue_list_counts_open_items_of_the_pending_letter(driver: Driver) -> None:
+    driver.at(_noon(2026, 9, 7))
+    case = driver.asked("Mangler kart", due_on=date(2026, 9, 14))
+    _answer(driver, case)
+    driver.request(AcceptSupplement(case_id=case.case_id), CASEWORKER)
     missing = [MissingItem(text="Mangler mål"), MissingItem(text="Mangler snitt")]
     again = RequestInformation(
         case_id=case.case_id, missing=missing, due_on=date(2026, 9, 28), sure=True
     )
-    item = desk.ask(again, CASEWORKER).deficiencies[-1].items[0]
+    item = driver.request(again, CASEWORKER).deficiencies[-1].items[0]
     one = Answer(item_id=item.item_id, text="To meter")
-    desk.ask(SupplementCase(case_id=case.case_id, answers=[one]), FIRM)
-    desk.at(_noon(2026, 9, 29))
-    assert desk.swept("remind_of_letters") == 1
-    rows = desk.ask(ListUnanswered(), CASEWORKER).items
+    driver.request(SupplementCase(case_id=case.case_id, answers=[one]), FIRM)
+    driver.at(_noon(2026, 9, 29))
+    assert driver.run_task("remind_of_letters") == 1
+    rows = driver.request(ListUnanswered(), CASEWORKER).items
     assert [(row.letter, row.open_items) for row in rows] == [(2, 1)]
 
 
 def test_notified_cases_do_not_starve_the_rest_of_the_batch(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(due, "BATCH_SIZE", 1)
-    desk.at(_noon(2026, 9, 7))
+    driver.at(_noon(2026, 9, 7))
     for day in (24, 25):
-        desk.asked("Mangler kart", due_on=date(2026, 9, day))
+        driver.asked("Mangler kart", due_on=date(2026, 9, day))
     for today in (23, 29):
-        desk.at(_noon(2026, 9, today))
-        assert [desk.swept("remind_of_letters") for _ in range(3)] == [1, 1, 0]
+        driver.at(_noon(2026, 9, today))
+        assert [driver.run_task("remind_of_letters") for _ in range(3)] == [1, 1, 0]

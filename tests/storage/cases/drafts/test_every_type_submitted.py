@@ -8,7 +8,7 @@ from services.cases.contract.operations.handling import ConfigureZone
 from services.cases.contract.operations.reading import ListCases
 from services.chassis.messages import Actor
 from tests.storage.cases.complete_forms import COMPLETE
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import BERGEN, CASEWORKER, FIRM, SYSTEM
 
 EVERYBODY = FIRM.model_copy(
@@ -19,9 +19,9 @@ FOLLOWING = {"ETTER", "DISP", "REV", "KLAGE"}
 
 
 @pytest.fixture
-def applicant(desk: Desk) -> Actor:
+def applicant(driver: Driver) -> Actor:
     """A firm that can submit every type, with a zone that covers its property."""
-    desk.ask(
+    driver.request(
         ConfigureZone(
             utility=BERGEN,
             code="nord",
@@ -38,23 +38,23 @@ def applicant(desk: Desk) -> Actor:
 
 
 def test_every_type_reaches_its_zone_with_a_number_and_an_expected_answer(
-    desk: Desk, applicant: Actor
+    driver: Driver, applicant: Actor
 ) -> None:
-    sent = {kind: desk.submitted(kind, applicant) for kind in sorted(set(COMPLETE) - FOLLOWING)}
+    sent = {kind: driver.submitted(kind, applicant) for kind in sorted(set(COMPLETE) - FOLLOWING)}
     assert {case.status for case in sent.values()} == {"received"}
     assert {case.zone for case in sent.values()} == {"nord"}
     assert len({case.number for case in sent.values()}) == len(sent)
     assert all(case.expected_by for case in sent.values())
-    queue = desk.ask(ListCases(limit=100), CASEWORKER).items
+    queue = driver.request(ListCases(limit=100), CASEWORKER).items
     assert {row.type for row in queue} == set(sent)
-    received = {event["type"]: event for event in desk.told("case_received")}
+    received = {event["type"]: event for event in driver.published("case_received")}
     assert set(received) == set(sent)
-    pipes = {label["nb"]: said for label, said in received["PLUG"]["summary"]}
+    pipes = {label["nb"]: output for label, output in received["PLUG"]["summary"]}
     assert pipes["Plugger"] == "Vann, En tekst, 1. desember 2026, En tekst"
 
 
-def test_working_days_are_counted_where_the_type_says_so(desk: Desk, applicant: Actor) -> None:
-    case = desk.submitted("VANNPOST", applicant)
+def test_working_days_are_counted_where_the_type_says_so(driver: Driver, applicant: Actor) -> None:
+    case = driver.submitted("VANNPOST", applicant)
     assert case.received_at is not None
     assert case.expected_by is not None
     assert 13 <= (case.expected_by - case.received_at).days <= 25, (

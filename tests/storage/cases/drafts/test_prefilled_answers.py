@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from services.cases.contract.operations.drafts import CreateCase, GetPrefilledAnswers
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import FIRM
 
 
-def test_the_prefilled_answers_are_those_of_a_new_draft(desk: Desk) -> None:
-    desk.submitted(responsible_name="Kari Rørvik")
-    prefilled = desk.ask(GetPrefilledAnswers(type="VMAL"), FIRM).values
+def test_the_prefilled_answers_are_those_of_a_new_draft(driver: Driver) -> None:
+    driver.submitted(responsible_name="Kari Rørvik")
+    prefilled = driver.request(GetPrefilledAnswers(type="VMAL"), FIRM).values
     assert prefilled["responsible_name"] == "Kari Rørvik"
-    assert prefilled == desk.ask(CreateCase(type="VMAL"), FIRM).values
+    assert prefilled == driver.request(CreateCase(type="VMAL"), FIRM).values

@@ -14,97 +14,104 @@ from services.cases.contract.operations.files import RemoveFile
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
 from services.documents.contract.events import DocumentAccepted, DocumentUploaded
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import COLLEAGUE, FIRM
 
 
-def removed(desk: Desk) -> list[str]:
+def removed(driver: Driver) -> list[str]:
     """Return the ids in the published `files_removed` events."""
-    return [each for told in desk.told("files_removed") for each in told["document_ids"]]
+    return [
+        each for reported in driver.published("files_removed") for each in reported["document_ids"]
+    ]
 
 
-def with_photos(desk: Desk, case: CaseView, *photos: str) -> CaseView:
+def with_photos(driver: Driver, case: CaseView, *photos: str) -> CaseView:
     """Save the draft with these photos."""
     values = {"photos": list(photos)}
-    return desk.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
+    return driver.request(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
 
 
-def test_file_removed_from_a_draft_is_erased_and_cannot_be_reattached(desk: Desk) -> None:
-    case = desk.draft()
-    kept, wrong = desk.uploaded(case, "a.jpg", "FOTO"), desk.uploaded(case, "b.jpg", "FOTO")
-    both = with_photos(desk, case, kept, wrong)
-    one = with_photos(desk, both, kept)
-    assert wrong in removed(desk)
-    assert kept not in removed(desk)
+def test_file_removed_from_a_draft_is_erased_and_cannot_be_reattached(driver: Driver) -> None:
+    case = driver.draft()
+    kept, wrong = driver.uploaded(case, "a.jpg", "FOTO"), driver.uploaded(case, "b.jpg", "FOTO")
+    both = with_photos(driver, case, kept, wrong)
+    one = with_photos(driver, both, kept)
+    assert wrong in removed(driver)
+    assert kept not in removed(driver)
 
     facts = {"filename": "b.jpg", "kind": "FOTO", "media_type": "image/jpeg", "size": 1}
     late = DocumentAccepted(case_id=case.case_id, document_id=wrong, sha256="0" * 64, **facts)
-    desk.hear(late)
+    driver.consume(late)
     restore = RestoreDraft(case_id=case.case_id, version=one.version, to=both.version)
-    assert desk.ask(restore, FIRM).values["photos"] == [kept]
+    assert driver.request(restore, FIRM).values["photos"] == [kept]
     again = SendMessage(case_id=case.case_id, text="Se bildet", document_ids=[wrong])
-    desk.ask(SubmitCase(case_id=case.case_id), FIRM)
-    assert desk.refused(again, FIRM).code == "DocumentNotReady"
+    driver.request(SubmitCase(case_id=case.case_id), FIRM)
+    assert driver.refused(again, FIRM).code == "DocumentNotReady"
 
 
-def test_a_refused_message_sends_no_file_and_the_next_sends_it_once(desk: Desk) -> None:
-    case = desk.submitted()
-    good, bad = desk.uploaded(case), desk.uploaded(case)
-    desk.rejected(case, bad)
+def test_a_refused_message_sends_no_file_and_the_next_sends_it_once(driver: Driver) -> None:
+    case = driver.submitted()
+    good, bad = driver.uploaded(case), driver.uploaded(case)
+    driver.rejected(case, bad)
     both = SendMessage(case_id=case.case_id, text="Se vedleggene", document_ids=[good, bad])
-    assert desk.refused(both, FIRM).code == "DocumentNotReady"
-    assert desk.told("message_sent") == []
+    assert driver.refused(both, FIRM).code == "DocumentNotReady"
+    assert driver.published("message_sent") == []
 
-    desk.ask(RemoveFile(case_id=case.case_id, document_id=bad), FIRM)
+    driver.request(RemoveFile(case_id=case.case_id, document_id=bad), FIRM)
     once_more = RemoveFile(case_id=case.case_id, document_id=bad)
-    assert desk.refused(once_more, FIRM).code == "NothingToRemove"
-    desk.ask(both.model_copy(update={"document_ids": [good]}), FIRM)
-    assert [told["document_ids"] for told in desk.told("message_sent")] == [[good]]
-    assert removed(desk) == [bad]
+    assert driver.refused(once_more, FIRM).code == "NothingToRemove"
+    driver.request(both.model_copy(update={"document_ids": [good]}), FIRM)
+    assert [reported["document_ids"] for reported in driver.published("message_sent")] == [[good]]
+    assert removed(driver) == [bad]
 
 
-def test_only_the_uploader_can_remove_a_file_and_only_if_unsent(desk: Desk) -> None:
-    case = desk.submitted()
-    file = desk.uploaded(case)
+def test_only_the_uploader_can_remove_a_file_and_only_if_unsent(driver: Driver) -> None:
+    case = driver.submitted()
+    file = driver.uploaded(case)
     remove = RemoveFile(case_id=case.case_id, document_id=file)
-    assert desk.refused(remove, COLLEAGUE).code == "NothingToRemove"
-    desk.ask(SendMessage(case_id=case.case_id, text="Her", document_ids=[file]), FIRM)
-    assert desk.refused(remove, FIRM).code == "NothingToRemove"
+    assert driver.refused(remove, COLLEAGUE).code == "NothingToRemove"
+    driver.request(SendMessage(case_id=case.case_id, text="Her", document_ids=[file]), FIRM)
+    assert driver.refused(remove, FIRM).code == "NothingToRemove"
     unknown = RemoveFile(case_id=case.case_id, document_id="not-heard-of")
-    assert desk.refused(unknown, FIRM).retry_after == 1
-    assert removed(desk) == []
+    assert driver.refused(unknown, FIRM).retry_after == 1
+    assert removed(driver) == []
 
 
-def test_unsent_files_are_erased_after_three_weeks_except_in_drafts(desk: Desk) -> None:
-    sent_in, draft = desk.submitted(), desk.draft()
-    forgotten = desk.uploaded(sent_in)
-    desk.uploaded(draft)
-    desk.later(days=20)
-    desk.uploaded(sent_in, "ny.pdf")
-    assert desk.swept("remove_forgotten_files") == 0
-    desk.later(days=2)
-    assert (desk.swept("remove_forgotten_files"), desk.swept("remove_forgotten_files")) == (1, 0)
-    assert removed(desk) == [forgotten], "the newer one has its own three weeks"
+def test_unsent_files_are_erased_after_three_weeks_except_in_drafts(driver: Driver) -> None:
+    sent_in, draft = driver.submitted(), driver.draft()
+    forgotten = driver.uploaded(sent_in)
+    driver.uploaded(draft)
+    driver.later(days=20)
+    driver.uploaded(sent_in, "ny.pdf")
+    assert driver.run_task("remove_abandoned_files") == 0
+    driver.later(days=2)
+    assert (
+        driver.run_task("remove_abandoned_files"),
+        driver.run_task("remove_abandoned_files"),
+    ) == (1, 0)
+    assert removed(driver) == [forgotten], "the newer one has its own three weeks"
 
 
-def test_deleting_a_draft_erases_its_answers_and_files(desk: Desk) -> None:
-    draft, other = desk.draft(), desk.submitted()
-    photo = desk.uploaded(draft)
-    desk.ask(DeleteDraft(case_id=draft.case_id), FIRM)
-    gone = desk.look(draft)
+def test_deleting_a_draft_erases_its_answers_and_files(driver: Driver) -> None:
+    draft, other = driver.draft(), driver.submitted()
+    photo = driver.uploaded(draft)
+    driver.request(DeleteDraft(case_id=draft.case_id), FIRM)
+    gone = driver.look(draft)
     assert (gone.status, gone.values, gone.title) == ("withdrawn", {}, "")
-    assert photo in removed(desk)
-    assert [each["case_id"] for each in desk.told("case_withdrawn")] == [draft.case_id]
-    listed = desk.ask(ListCases(), FIRM).items
+    assert photo in removed(driver)
+    assert [each["case_id"] for each in driver.published("case_withdrawn")] == [draft.case_id]
+    listed = driver.request(ListCases(), FIRM).items
     assert [case.case_id for case in listed] == [other.case_id]
-    assert desk.refused(DeleteDraft(case_id=other.case_id), FIRM).code == "ActionNotOpen"
-    desk.ask(WithdrawCase(case_id=other.case_id), FIRM)
-    assert [case.status for case in desk.ask(ListCases(), FIRM).items] == ["withdrawn"]
+    assert driver.refused(DeleteDraft(case_id=other.case_id), FIRM).code == "ActionNotOpen"
+    driver.request(WithdrawCase(case_id=other.case_id), FIRM)
+    assert [case.status for case in driver.request(ListCases(), FIRM).items] == ["withdrawn"]
 
 
-def test_file_added_directly_to_the_case_is_never_purged(desk: Desk) -> None:
-    case = desk.submitted()
+def test_file_added_directly_to_the_case_is_never_purged(driver: Driver) -> None:
+    case = driver.submitted()
     facts = {"filename": "notat.pdf", "kind": "ANNET", "size": 1, "uploader_id": "signe"}
-    desk.hear(DocumentUploaded(case_id=case.case_id, document_id="put-in", unsent=False, **facts))
-    desk.later(days=22)
-    assert (desk.swept("remove_forgotten_files"), removed(desk)) == (0, [])
+    driver.consume(
+        DocumentUploaded(case_id=case.case_id, document_id="put-in", unsent=False, **facts)
+    )
+    driver.later(days=22)
+    assert (driver.run_task("remove_abandoned_files"), removed(driver)) == (0, [])

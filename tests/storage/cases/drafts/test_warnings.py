@@ -16,108 +16,108 @@ from services.cases.model.case_indexes import METER_FIELDS
 from services.cases.store.meters import select_reports
 from services.chassis.db.transaction import begin
 from tests.storage.cases.case_rules.test_acceptance import submit_scanned, switch
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.meter_forms import day, swap
 from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER, SYSTEM
 
 
-def warnings(desk: Desk, draft: CaseView) -> list[AnswerWarning]:
-    return desk.ask(CheckCase(case_id=draft.case_id), FIRM).warnings
+def warnings(driver: Driver, draft: CaseView) -> list[AnswerWarning]:
+    return driver.request(CheckCase(case_id=draft.case_id), FIRM).warnings
 
 
-def codes(desk: Desk, answers: dict[str, Any]) -> dict[str, str]:
-    return {each.field: each.code for each in warnings(desk, desk.draft("VMAL", **answers))}
+def codes(driver: Driver, answers: dict[str, Any]) -> dict[str, str]:
+    return {each.field: each.code for each in warnings(driver, driver.draft("VMAL", **answers))}
 
 
-def test_same_meters_are_questioned_however_they_are_written(desk: Desk) -> None:
-    first = desk.submitted("VMAL", **swap("KAM-68123456", "77004521"))
-    found = warnings(desk, desk.draft("VMAL", **swap("kam 6812 3456", "007700.4521")))
+def test_same_meters_are_questioned_however_they_are_written(driver: Driver) -> None:
+    first = driver.submitted("VMAL", **swap("KAM-68123456", "77004521"))
+    found = warnings(driver, driver.draft("VMAL", **swap("kam 6812 3456", "007700.4521")))
     assert [(each.field, each.code, each.case and each.case.number) for each in found] == [
         ("old_meter_number", "meter_removed", first.number),
         ("new_meter_number", "meter_fitted", first.number),
     ]
 
 
-def test_last_times_new_meter_may_be_removed_once(desk: Desk) -> None:
-    desk.submitted("VMAL", **swap("111", "222"))
-    assert codes(desk, swap("222", "333")) == {}
-    desk.submitted("VMAL", **swap("222", "333"))
-    assert codes(desk, swap("222", "444")) == {"old_meter_number": "meter_removed"}
-    assert codes(desk, swap("333", "111")) == {"new_meter_number": "meter_removed"}
-    desk.submitted("VMAL", **swap("333", "111"))
-    assert codes(desk, swap("111", "555")) == {}, "refitted since its removal"
+def test_last_times_new_meter_may_be_removed_once(driver: Driver) -> None:
+    driver.submitted("VMAL", **swap("111", "222"))
+    assert codes(driver, swap("222", "333")) == {}
+    driver.submitted("VMAL", **swap("222", "333"))
+    assert codes(driver, swap("222", "444")) == {"old_meter_number": "meter_removed"}
+    assert codes(driver, swap("333", "111")) == {"new_meter_number": "meter_removed"}
+    driver.submitted("VMAL", **swap("333", "111"))
+    assert codes(driver, swap("111", "555")) == {}, "refitted since its removal"
 
 
-def test_moving_or_handing_in_a_meter_is_not_a_removal(desk: Desk) -> None:
-    desk.submitted("VMAL", **swap("111", meter_work="move"))
-    assert codes(desk, swap("111", "222")) == {}
-    desk.submitted("VMAL", **swap("111", "222"))
-    assert codes(desk, swap("111", meter_work="hand_in")) == {}
+def test_moving_or_handing_in_a_meter_is_not_a_removal(driver: Driver) -> None:
+    driver.submitted("VMAL", **swap("111", meter_work="move"))
+    assert codes(driver, swap("111", "222")) == {}
+    driver.submitted("VMAL", **swap("111", "222"))
+    assert codes(driver, swap("111", meter_work="hand_in")) == {}
 
 
-def test_drafts_withdrawn_cases_and_placeholders_do_not_count(desk: Desk) -> None:
-    desk.draft("VMAL", **swap())
-    desk.ask(WithdrawCase(case_id=desk.submitted("VMAL", **swap()).case_id), FIRM)
-    desk.submitted("VMAL", **swap("ukjent", "0000"))
-    assert codes(desk, swap()) == {}
-    assert codes(desk, swap("ukjent", "0000")) == {}
+def test_drafts_withdrawn_cases_and_placeholders_do_not_count(driver: Driver) -> None:
+    driver.draft("VMAL", **swap())
+    driver.request(WithdrawCase(case_id=driver.submitted("VMAL", **swap()).case_id), FIRM)
+    driver.submitted("VMAL", **swap("ukjent", "0000"))
+    assert codes(driver, swap()) == {}
+    assert codes(driver, swap("ukjent", "0000")) == {}
 
 
-def test_equal_old_and_new_number_is_questioned(desk: Desk) -> None:
-    assert codes(desk, swap("12 34", "1234")) == {"new_meter_number": "meter_same"}
+def test_equal_old_and_new_number_is_questioned(driver: Driver) -> None:
+    assert codes(driver, swap("12 34", "1234")) == {"new_meter_number": "meter_same"}
 
 
-def test_other_firms_case_is_named_to_staff_only(desk: Desk) -> None:
-    theirs = desk.submitted("VMAL", STRANGER, **swap("111", "222"))
-    draft = desk.draft("VMAL", **swap("999", "222"))
-    assert [(each.code, each.case) for each in warnings(desk, draft)] == [("meter_fitted", None)]
+def test_other_firms_case_is_named_to_staff_only(driver: Driver) -> None:
+    theirs = driver.submitted("VMAL", STRANGER, **swap("111", "222"))
+    draft = driver.draft("VMAL", **swap("999", "222"))
+    assert [(each.code, each.case) for each in warnings(driver, draft)] == [("meter_fitted", None)]
 
-    mine = desk.ask(SubmitCase(case_id=draft.case_id), FIRM)
+    mine = driver.request(SubmitCase(case_id=draft.case_id), FIRM)
 
     assert mine.meter_warnings == []
-    [shown] = desk.look(mine, CASEWORKER).meter_warnings
+    [shown] = driver.look(mine, CASEWORKER).meter_warnings
     assert shown.case is not None
     assert shown.case.number == theirs.number
-    assert desk.look(theirs, CASEWORKER).meter_warnings == [], "it came first"
+    assert driver.look(theirs, CASEWORKER).meter_warnings == [], "it came first"
 
 
-def test_other_utilitys_meters_do_not_count(desk: Desk) -> None:
-    desk.submitted("VMAL", FIRM.model_copy(update={"utility": "annen"}), **swap())
-    assert codes(desk, swap()) == {}
+def test_other_utilitys_meters_do_not_count(driver: Driver) -> None:
+    driver.submitted("VMAL", FIRM.model_copy(update={"utility": "annen"}), **swap())
+    assert codes(driver, swap()) == {}
 
 
-def test_submission_that_opts_in_needs_each_warning_confirmed(desk: Desk) -> None:
-    desk.submitted("VMAL", **swap())
-    draft = desk.draft("VMAL", **swap())
-    old, new = (each.key for each in warnings(desk, draft))
+def test_submission_that_opts_in_needs_each_warning_confirmed(driver: Driver) -> None:
+    driver.submitted("VMAL", **swap())
+    draft = driver.draft("VMAL", **swap())
+    old, new = (each.key for each in warnings(driver, draft))
 
-    refusal = desk.refused(SubmitCase(case_id=draft.case_id, confirmed_warnings=[old]), FIRM)
+    refusal = driver.refused(SubmitCase(case_id=draft.case_id, confirmed_warnings=[old]), FIRM)
 
     assert refusal.code == "WarningsUnconfirmed"
     assert [each.facts["key"] for each in refusal.errors] == [new]
-    sent = desk.ask(SubmitCase(case_id=draft.case_id, confirmed_warnings=[old, new]), FIRM)
+    sent = driver.request(SubmitCase(case_id=draft.case_id, confirmed_warnings=[old, new]), FIRM)
     assert sent.status == "received"
 
 
-def test_notice_with_a_meter_warning_is_left_to_a_caseworker(desk: Desk) -> None:
-    switch(desk)
-    assert submit_scanned(desk, **swap()).status == "closed"
-    again = submit_scanned(desk, **swap())
+def test_notice_with_a_meter_warning_is_left_to_a_caseworker(driver: Driver) -> None:
+    switch(driver)
+    assert submit_scanned(driver, **swap()).status == "closed"
+    again = submit_scanned(driver, **swap())
     assert again.status == "received"
-    refusal = desk.refused(AcceptNotice(case_id=again.case_id, check_meters=True), CASEWORKER)
+    refusal = driver.refused(AcceptNotice(case_id=again.case_id, check_meters=True), CASEWORKER)
     assert [each.code for each in refusal.errors] == ["meter_in_doubt"]
-    assert desk.ask(AcceptNotice(case_id=again.case_id), CASEWORKER).status == "closed"
+    assert driver.request(AcceptNotice(case_id=again.case_id), CASEWORKER).status == "closed"
 
 
-def test_planned_date_is_questioned_only_when_it_has_passed(desk: Desk) -> None:
-    [found] = warnings(desk, desk.draft(planned_start=day(-1)))
+def test_planned_date_is_questioned_only_when_it_has_passed(driver: Driver) -> None:
+    [found] = warnings(driver, driver.draft(planned_start=day(-1)))
     assert (found.field, found.code) == ("planned_start", "planned_date_passed")
-    assert warnings(desk, desk.draft(planned_start=day(0))) == []
+    assert warnings(driver, driver.draft(planned_start=day(0))) == []
 
 
 @pytest.mark.parametrize("field", METER_FIELDS)
-def test_look_up_seeks_the_number_in_its_index(desk: Desk, field: str) -> None:
-    draft = desk.draft("VMAL", **swap())
+def test_look_up_seeks_the_number_in_its_index(driver: Driver, field: str) -> None:
+    draft = driver.draft("VMAL", **swap())
     with begin(SYSTEM) as work:
         session = work.session
         query = select_reports(session.get_one(Case, draft.case_id), field, "1").limit(1)

@@ -25,7 +25,7 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.fees import Fee, PriceList
 from services.chassis import clock
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM, TRAINING
 
@@ -33,79 +33,82 @@ EVERYTHING = GetInvoiceBasis(since=date(2026, 1, 1))
 NEIGHBOUR = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
 
 
-def set_price(desk: Desk, item: str, ore: int, *, in_days: int = 0) -> PriceList:
-    desk.later(seconds=1)
+def set_price(driver: Driver, item: str, ore: int, *, in_days: int = 0) -> PriceList:
+    driver.later(seconds=1)
     day = clock.today() + timedelta(days=in_days)
     price = AddPrice(item=item, amount_ore=ore, vat_percent=25, applies_from=day)
-    return desk.ask(price, ADMINISTRATOR)
+    return driver.request(price, ADMINISTRATOR)
 
 
-def lines(desk: Desk) -> list[tuple[str, int]]:
-    return [(each.kind, each.amount_ore) for each in desk.ask(EVERYTHING, ADMINISTRATOR).items]
+def lines(driver: Driver) -> list[tuple[str, int]]:
+    return [
+        (each.kind, each.amount_ore) for each in driver.request(EVERYTHING, ADMINISTRATOR).items
+    ]
 
 
 @pytest.fixture(autouse=True)
-def on_monday(desk: Desk) -> None:
-    desk.at(MONDAY)
+def on_monday(driver: Driver) -> None:
+    driver.at(MONDAY)
 
 
-def test_the_firm_sees_the_current_price_before_it_submits(desk: Desk) -> None:
-    check = CheckCase(case_id=desk.draft().case_id)
-    assert desk.ask(check, FIRM).fee is None
-    set_price(desk, "case:RORM", 10_002)
-    set_price(desk, "case:RORM", 0, in_days=1)
+def test_the_firm_sees_the_current_price_before_it_submits(driver: Driver) -> None:
+    check = CheckCase(case_id=driver.draft().case_id)
+    assert driver.request(check, FIRM).fee is None
+    set_price(driver, "case:RORM", 10_002)
+    set_price(driver, "case:RORM", 0, in_days=1)
     fee = Fee(amount_ore=10_002, vat_percent=25, vat_ore=2_501, total_ore=12_503)
-    listed = desk.ask(ListCaseTypes(utility=FIRM.utility)).items
+    listed = driver.request(ListCaseTypes(utility=FIRM.utility)).items
     assert {each.code: each.fee for each in listed if each.fee} == {"RORM": fee}
-    assert desk.ask(GetCaseType(utility=FIRM.utility, code="RORM")).fee == fee
-    assert desk.ask(GetCaseType(utility=TRAINING, code="RORM")).fee is None
-    assert desk.ask(check, FIRM).fee == fee
-    desk.later(days=1)
-    assert desk.ask(check, FIRM).fee is None
+    assert driver.request(GetCaseType(utility=FIRM.utility, code="RORM")).fee == fee
+    assert driver.request(GetCaseType(utility=TRAINING, code="RORM")).fee is None
+    assert driver.request(check, FIRM).fee == fee
+    driver.later(days=1)
+    assert driver.request(check, FIRM).fee is None
 
 
-def test_a_case_has_the_price_from_when_it_was_submitted(desk: Desk) -> None:
-    before_any_price = desk.assigned()
-    set_price(desk, "case:RORM", 100_000)
-    untouched, begun = desk.submitted(), desk.assigned()
-    set_price(desk, "case:RORM", 200_000)
-    assert lines(desk) == []
+def test_a_case_has_the_price_from_when_it_was_submitted(driver: Driver) -> None:
+    before_any_price = driver.assigned()
+    set_price(driver, "case:RORM", 100_000)
+    untouched, begun = driver.submitted(), driver.assigned()
+    set_price(driver, "case:RORM", 200_000)
+    assert lines(driver) == []
     for case in (before_any_price, untouched, begun):
-        desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
-    desk.later(seconds=1)
-    refused = desk.decided()
-    assert lines(desk) == [("withdrawn_case", 100_000), ("case", 200_000)]
-    line = desk.ask(EVERYTHING, ADMINISTRATOR).items[1]
+        driver.request(WithdrawCase(case_id=case.case_id), FIRM)
+    driver.later(seconds=1)
+    refused = driver.decided()
+    assert lines(driver) == [("withdrawn_case", 100_000), ("case", 200_000)]
+    line = driver.request(EVERYTHING, ADMINISTRATOR).items[1]
     assert (line.case_number, line.firm_orgnr) == (refused.number, FIRM.firm_orgnr)
     assert line.property == refused.place
-    assert desk.ask(EVERYTHING, NEIGHBOUR).items == []
+    assert driver.request(EVERYTHING, NEIGHBOUR).items == []
 
 
 def test_orders_are_charged_when_done_and_for_each_wasted_trip(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
-    set_price(desk, "order:meter", 50_000)
-    set_price(desk, "wasted_trip", 30_000)
-    offer = desk.ask(ListOrderDays(case_id=approved.case_id, kind="meter"), FIRM)
+    set_price(driver, "order:meter", 50_000)
+    set_price(driver, "wasted_trip", 30_000)
+    offer = driver.request(ListOrderDays(case_id=approved.case_id, kind="meter"), FIRM)
     assert offer.fee
     assert offer.wasted_trip_fee
     assert (offer.fee.amount_ore, offer.wasted_trip_fee.amount_ore) == (50_000, 30_000)
     done, wasted, cancelled = (
-        desk.ask(ordering(approved, at=hour, kind="meter"), FIRM).order_id for hour in (8, 10, 12)
+        driver.request(ordering(approved, at=hour, kind="meter"), FIRM).order_id
+        for hour in (8, 10, 12)
     )
-    desk.ask(CancelOrder(order_id=cancelled), FIRM)
-    set_price(desk, "order:meter", 90_000)
-    set_price(desk, "wasted_trip", 90_000)
-    desk.later(days=3, hours=2)
+    driver.request(CancelOrder(order_id=cancelled), FIRM)
+    set_price(driver, "order:meter", 90_000)
+    set_price(driver, "wasted_trip", 90_000)
+    driver.later(days=3, hours=2)
     for action in (
         ReportWastedTrip(order_id=wasted, reason="Ingen på stedet"),
         CompleteOrder(order_id=done),
         ReopenOrder(order_id=done),
         CompleteOrder(order_id=done),
     ):
-        desk.later(seconds=1)
-        desk.ask(action, ZONE)
-    assert lines(desk) == [
+        driver.later(seconds=1)
+        driver.request(action, ZONE)
+    assert lines(driver) == [
         ("wasted_trip", 30_000),
         ("order", 50_000),
         ("credit", -50_000),
@@ -113,37 +116,39 @@ def test_orders_are_charged_when_done_and_for_each_wasted_trip(
     ]
 
 
-def test_a_waiver_adds_one_credit_in_the_current_period(desk: Desk) -> None:
-    set_price(desk, "case:RORM", 10_002)
-    desk.decided()
-    [charge] = desk.ask(GetInvoiceBasis(), ADMINISTRATOR).items
-    desk.later(days=31)
+def test_a_waiver_adds_one_credit_in_the_current_period(driver: Driver) -> None:
+    set_price(driver, "case:RORM", 10_002)
+    driver.decided()
+    [charge] = driver.request(GetInvoiceBasis(), ADMINISTRATOR).items
+    driver.later(days=31)
     waiver = WaiveInvoiceLine(line_id=charge.line_id, reason="Vår feil")
-    assert desk.refused(waiver, CASEWORKER).code == "RoleMissing"
-    assert desk.refused(waiver, NEIGHBOUR).code == "InvoiceLineNotFound"
-    credit = desk.ask(waiver, ADMINISTRATOR)
-    assert desk.ask(waiver, ADMINISTRATOR) == credit
-    assert desk.ask(GetInvoiceBasis(), ADMINISTRATOR).items == [credit]
+    assert driver.refused(waiver, CASEWORKER).code == "RoleMissing"
+    assert driver.refused(waiver, NEIGHBOUR).code == "InvoiceLineNotFound"
+    credit = driver.request(waiver, ADMINISTRATOR)
+    assert driver.request(waiver, ADMINISTRATOR) == credit
+    assert driver.request(GetInvoiceBasis(), ADMINISTRATOR).items == [credit]
     assert (credit.credits, credit.total_ore) == (charge.line_id, -charge.total_ore)
-    assert len(desk.recorded("fee_waived")) == 1
+    assert len(driver.recorded("fee_waived")) == 1
     of_credit = WaiveInvoiceLine(line_id=credit.line_id, reason="Angre")
-    assert desk.refused(of_credit, ADMINISTRATOR).code == "InvoiceLineNotFound"
-    first = desk.ask(GetInvoiceBasis(since=charge.date, limit=1), ADMINISTRATOR)
+    assert driver.refused(of_credit, ADMINISTRATOR).code == "InvoiceLineNotFound"
+    first = driver.request(GetInvoiceBasis(since=charge.date, limit=1), ADMINISTRATOR)
     assert first.items == [charge.model_copy(update={"credited_by": credit.line_id})]
     assert (first.amount_ore, first.vat_ore) == (0, 0)
-    last = desk.ask(GetInvoiceBasis(since=charge.date, cursor=first.next or ""), ADMINISTRATOR)
+    last = driver.request(
+        GetInvoiceBasis(since=charge.date, cursor=first.next or ""), ADMINISTRATOR
+    )
     assert (last.items, last.next) == ([credit], None)
 
 
-def test_only_the_future_of_the_price_list_can_change(desk: Desk) -> None:
+def test_only_the_future_of_the_price_list_can_change(driver: Driver) -> None:
     for ore, days in ((100, 0), (200, 5), (300, 5)):
-        set_price(desk, "wasted_trip", ore, in_days=days)
-    planned, current = desk.ask(GetPriceList(), ADMINISTRATOR).items[-1].prices
+        set_price(driver, "wasted_trip", ore, in_days=days)
+    planned, current = driver.request(GetPriceList(), ADMINISTRATOR).items[-1].prices
     assert (planned.state, planned.amount_ore, current.state) == ("planned", 300, "current")
     for price, actor in ((current, ADMINISTRATOR), (planned, NEIGHBOUR)):
-        assert desk.refused(RemovePrice(price_id=price.price_id), actor).code == "PriceNotFound"
-    left = desk.ask(RemovePrice(price_id=planned.price_id), ADMINISTRATOR)
+        assert driver.refused(RemovePrice(price_id=price.price_id), actor).code == "PriceNotFound"
+    left = driver.request(RemovePrice(price_id=planned.price_id), ADMINISTRATOR)
     assert left.items[-1].prices == [current]
     for item, code in (("wasted_trip", "price_backdated"), ("case:NONE", "price_item_unknown")):
         price_of = AddPrice(item=item, amount_ore=1, vat_percent=0, applies_from=date(2026, 9, 6))
-        assert [each.code for each in desk.refused(price_of, ADMINISTRATOR).errors] == [code]
+        assert [each.code for each in driver.refused(price_of, ADMINISTRATOR).errors] == [code]

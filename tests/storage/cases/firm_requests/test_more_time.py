@@ -26,7 +26,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import MissingItem
 from services.chassis.clock import OSLO
 from services.chassis.norway import end_of_day, start_of_day
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import CASEWORKER, FIRM, OTHER_STAFF, READER, STRANGER
 
 DUE, WANTED = date(2026, 9, 21), date(2026, 11, 2)
@@ -34,133 +34,135 @@ LAPSES, LATER_START = date(2029, 9, 7), date(2030, 5, 1)
 
 
 @pytest.fixture
-def case(desk: Desk) -> CaseView:
+def case(driver: Driver) -> CaseView:
     """A case whose deficiency letter is due on `DUE`."""
-    desk.at(datetime(2026, 9, 7, 9, tzinfo=OSLO))
-    return desk.asked("Kart", due_on=DUE)
+    driver.at(datetime(2026, 9, 7, 9, tzinfo=OSLO))
+    return driver.asked("Kart", due_on=DUE)
 
 
 def more_time(case: CaseView, until: date = WANTED) -> RequestMoreTime:
     return RequestMoreTime(case_id=case.case_id, until=until, reason="Landmåleren er syk")
 
 
-def ask(desk: Desk, case: CaseView, until: date = WANTED) -> str:
-    return desk.ask(more_time(case, until), FIRM).firm_request_id
+def request_time(driver: Driver, case: CaseView, until: date = WANTED) -> str:
+    return driver.request(more_time(case, until), FIRM).firm_request_id
 
 
 def answer(request_id: str, **values: Any) -> AnswerTimeRequest:
     return AnswerTimeRequest(firm_request_id=request_id, **{"grant": True, **values})
 
 
-def go_to(desk: Desk, day: date) -> None:
-    desk.at(start_of_day(day) + timedelta(hours=9))
-    desk.swept("expire_requests")
-    desk.sweep_all()
+def go_to(driver: Driver, day: date) -> None:
+    driver.at(start_of_day(day) + timedelta(hours=9))
+    driver.run_task("expire_requests")
+    driver.sweep_all()
 
 
-def test_staff_see_the_request_and_grant_it_in_one_step(desk: Desk, case: CaseView) -> None:
-    request_id = ask(desk, case)
-    [listed] = desk.ask(ListTimeRequests(), CASEWORKER).items
+def test_staff_see_the_request_and_grant_it_in_one_step(driver: Driver, case: CaseView) -> None:
+    request_id = request_time(driver, case)
+    [listed] = driver.request(ListTimeRequests(), CASEWORKER).items
     assert (listed.kind, listed.until, listed.deadline) == ("letter", WANTED, end_of_day(DUE))
     assert (
-        desk.look(case, CASEWORKER).requests == desk.ask(ListFirmRequests(), FIRM).items == [listed]
+        driver.look(case, CASEWORKER).requests
+        == driver.request(ListFirmRequests(), FIRM).items
+        == [listed]
     )
-    assert desk.ask(GetQueueCounts(), CASEWORKER).time_requests == 1
-    assert desk.refused(more_time(case), FIRM).code == "AlreadyRequested"
+    assert driver.request(GetQueueCounts(), CASEWORKER).time_requests == 1
+    assert driver.refused(more_time(case), FIRM).code == "AlreadyRequested"
 
-    assert desk.ask(answer(request_id), CASEWORKER).state == "granted"
+    assert driver.request(answer(request_id), CASEWORKER).state == "granted"
 
-    now = desk.look(case)
+    now = driver.look(case)
     assert now.due_at == now.deficiencies[0].due_at == end_of_day(WANTED)
-    assert desk.ask(GetQueueCounts(), CASEWORKER).time_requests == 0
-    assert [each["settled"] for each in desk.told("time_request_settled")] == ["granted"]
-    assert desk.refused(answer(request_id), CASEWORKER).code == "FirmRequestSettled"
+    assert driver.request(GetQueueCounts(), CASEWORKER).time_requests == 0
+    assert [each["settled"] for each in driver.published("time_request_settled")] == ["granted"]
+    assert driver.refused(answer(request_id), CASEWORKER).code == "FirmRequestSettled"
 
 
-def test_refusal_needs_a_reason_and_is_final(desk: Desk, case: CaseView) -> None:
-    request_id = ask(desk, case)
-    unexplained = desk.refused(answer(request_id, grant=False), CASEWORKER)
+def test_refusal_needs_a_reason_and_is_final(driver: Driver, case: CaseView) -> None:
+    request_id = request_time(driver, case)
+    unexplained = driver.refused(answer(request_id, grant=False), CASEWORKER)
     assert [each.code for each in unexplained.errors] == ["why_refused"]
-    desk.ask(answer(request_id, grant=False, reason="Haster"), CASEWORKER)
-    now = desk.look(case)
+    driver.request(answer(request_id, grant=False, reason="Haster"), CASEWORKER)
+    now = driver.look(case)
     assert (now.due_at, now.time_limit, now.requests[0].answer) == (end_of_day(DUE), None, "Haster")
-    assert desk.refused(more_time(case), FIRM).code == "AlreadyRequested"
+    assert driver.refused(more_time(case), FIRM).code == "AlreadyRequested"
 
 
 @pytest.mark.parametrize(
     ("until", "code"),
     [(DUE, "not_after_deadline"), (DUE + timedelta(weeks=12, days=1), "letter_extension_too_long")],
 )
-def test_new_date_is_checked(desk: Desk, case: CaseView, until: date, code: str) -> None:
-    assert [each.code for each in desk.refused(more_time(case, until), FIRM).errors] == [code]
-    granted = answer(ask(desk, case), until=until)
-    assert [each.code for each in desk.refused(granted, CASEWORKER).errors] == [code]
+def test_new_date_is_checked(driver: Driver, case: CaseView, until: date, code: str) -> None:
+    assert [each.code for each in driver.refused(more_time(case, until), FIRM).errors] == [code]
+    granted = answer(request_time(driver, case), until=until)
+    assert [each.code for each in driver.refused(granted, CASEWORKER).errors] == [code]
 
 
-def test_case_cannot_be_closed_while_a_request_waits(desk: Desk, case: CaseView) -> None:
-    go_to(desk, date(2026, 9, 22))
-    go_to(desk, date(2026, 10, 20))
-    assert desk.ask(ListUnanswered(), CASEWORKER).items[0].closable
-    request_id = ask(desk, case)
+def test_case_cannot_be_closed_while_a_request_waits(driver: Driver, case: CaseView) -> None:
+    go_to(driver, date(2026, 9, 22))
+    go_to(driver, date(2026, 10, 20))
+    assert driver.request(ListUnanswered(), CASEWORKER).items[0].closable
+    request_id = request_time(driver, case)
     close = CloseUnanswered(case_id=case.case_id, reason="Uten svar")
 
-    assert reasons(desk.look(case, CASEWORKER))["close_unanswered"] == "time_requested"
-    assert desk.refused(close, CASEWORKER).code == "ActionNotOpen"
-    assert not desk.ask(ListUnanswered(), CASEWORKER).items[0].closable
+    assert reasons(driver.look(case, CASEWORKER))["close_unanswered"] == "time_requested"
+    assert driver.refused(close, CASEWORKER).code == "ActionNotOpen"
+    assert not driver.request(ListUnanswered(), CASEWORKER).items[0].closable
 
-    desk.ask(WithdrawFirmRequest(firm_request_id=request_id), FIRM)
-    assert desk.ask(close, CASEWORKER).status == "closed_unanswered"
-
-
-def test_unanswered_request_expires_on_the_requested_day(desk: Desk, case: CaseView) -> None:
-    ask(desk, case)
-    go_to(desk, WANTED)
-    assert desk.told("letter_reminded") == []
-    go_to(desk, WANTED + timedelta(days=1))
-    assert [each["settled"] for each in desk.told("time_request_settled")] == ["expired"]
-    assert [each["when"] for each in desk.told("letter_reminded")] == ["overdue"]
+    driver.request(WithdrawFirmRequest(firm_request_id=request_id), FIRM)
+    assert driver.request(close, CASEWORKER).status == "closed_unanswered"
 
 
-def test_request_does_not_carry_over_to_the_next_letter(desk: Desk, case: CaseView) -> None:
-    request_id = ask(desk, case)
-    desk.ask(WithdrawLetter(case_id=case.case_id, reason="Trengs ikke"), CASEWORKER)
-    desk.later(minutes=1)
-    desk.ask(
+def test_unanswered_request_expires_on_the_requested_day(driver: Driver, case: CaseView) -> None:
+    request_time(driver, case)
+    go_to(driver, WANTED)
+    assert driver.published("letter_reminded") == []
+    go_to(driver, WANTED + timedelta(days=1))
+    assert [each["settled"] for each in driver.published("time_request_settled")] == ["expired"]
+    assert [each["when"] for each in driver.published("letter_reminded")] == ["overdue"]
+
+
+def test_request_does_not_carry_over_to_the_next_letter(driver: Driver, case: CaseView) -> None:
+    request_id = request_time(driver, case)
+    driver.request(WithdrawLetter(case_id=case.case_id, reason="Trengs ikke"), CASEWORKER)
+    driver.later(minutes=1)
+    driver.request(
         RequestInformation(case_id=case.case_id, missing=[MissingItem(text="Snitt")]), CASEWORKER
     )
-    assert desk.look(case).requests[0].state == "obsolete"
-    assert desk.refused(answer(request_id), CASEWORKER).code == "FirmRequestSettled"
+    assert driver.look(case).requests[0].state == "obsolete"
+    assert driver.refused(answer(request_id), CASEWORKER).code == "FirmRequestSettled"
 
 
-def test_permit_does_not_lapse_while_a_request_waits(desk: Desk, approved: CaseView) -> None:
+def test_permit_does_not_lapse_while_a_request_waits(driver: Driver, approved: CaseView) -> None:
     assert approved.lapses_at == end_of_day(LAPSES)
-    go_to(desk, date(2029, 8, 24))
-    request_id = ask(desk, approved, LATER_START)
-    go_to(desk, date(2029, 10, 1))
-    assert desk.look(approved).status == "approved"
+    go_to(driver, date(2029, 8, 24))
+    request_id = request_time(driver, approved, LATER_START)
+    go_to(driver, date(2029, 10, 1))
+    assert driver.look(approved).status == "approved"
 
-    desk.ask(answer(request_id), CASEWORKER)
+    driver.request(answer(request_id), CASEWORKER)
 
-    assert desk.look(approved).lapses_at == end_of_day(LATER_START)
-    go_to(desk, date(2030, 4, 18))
-    assert len(desk.told("lapse_warned")) == 2
-    go_to(desk, date(2030, 5, 3))
-    assert desk.look(approved).status == "lapsed"
-
-
-def test_started_work_needs_no_more_time(desk: Desk, approved: CaseView) -> None:
-    ask(desk, approved, LATER_START)
-    desk.ask(ReportStart(case_id=approved.case_id), FIRM)
-    assert desk.ask(ListTimeRequests(), CASEWORKER).items == []
-    assert (desk.swept("expire_requests"), desk.swept("expire_requests")) == (1, 0)
-    assert desk.refused(more_time(approved, LATER_START), FIRM).code == "ActionNotOpen"
+    assert driver.look(approved).lapses_at == end_of_day(LATER_START)
+    go_to(driver, date(2030, 4, 18))
+    assert len(driver.published("lapse_warned")) == 2
+    go_to(driver, date(2030, 5, 3))
+    assert driver.look(approved).status == "lapsed"
 
 
-def test_others_cannot_see_or_settle_the_request(desk: Desk, case: CaseView) -> None:
-    assert desk.refused(more_time(case), READER).code == "RoleMissing"
-    request_id = ask(desk, case)
+def test_started_work_needs_no_more_time(driver: Driver, approved: CaseView) -> None:
+    request_time(driver, approved, LATER_START)
+    driver.request(ReportStart(case_id=approved.case_id), FIRM)
+    assert driver.request(ListTimeRequests(), CASEWORKER).items == []
+    assert (driver.run_task("expire_requests"), driver.run_task("expire_requests")) == (1, 0)
+    assert driver.refused(more_time(approved, LATER_START), FIRM).code == "ActionNotOpen"
+
+
+def test_others_cannot_see_or_settle_the_request(driver: Driver, case: CaseView) -> None:
+    assert driver.refused(more_time(case), READER).code == "RoleMissing"
+    request_id = request_time(driver, case)
     withdraw = WithdrawFirmRequest(firm_request_id=request_id)
-    assert desk.refused(withdraw, STRANGER).code == "FirmRequestNotFound"
-    assert desk.refused(answer(request_id), OTHER_STAFF).code == "FirmRequestNotFound"
-    assert desk.ask(ListFirmRequests(), STRANGER).items == []
-    assert desk.ask(ListTimeRequests(), OTHER_STAFF).items == []
+    assert driver.refused(withdraw, STRANGER).code == "FirmRequestNotFound"
+    assert driver.refused(answer(request_id), OTHER_STAFF).code == "FirmRequestNotFound"
+    assert driver.request(ListFirmRequests(), STRANGER).items == []
+    assert driver.request(ListTimeRequests(), OTHER_STAFF).items == []

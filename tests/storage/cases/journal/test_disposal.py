@@ -15,7 +15,7 @@ from services.cases.model import Base, CaseHistory, DisposedCase
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.documents.contract.events import DisposalOrdered
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import CASEWORKER, FIRM, SYSTEM
 
 
@@ -36,34 +36,34 @@ def tables_naming(case: CaseView) -> set[str]:
         }
 
 
-def test_every_row_of_the_case_is_deleted_and_no_other(desk: Desk) -> None:
-    case, other = desk.asked(), desk.decided()
-    desk.ask(SendMessage(case_id=case.case_id, text="Hei"), FIRM)
-    desk.ask(SendMessage(case_id=case.case_id, text="Hei igjen"), CASEWORKER)
-    desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
+def test_every_row_of_the_case_is_deleted_and_no_other(driver: Driver) -> None:
+    case, other = driver.asked(), driver.decided()
+    driver.request(SendMessage(case_id=case.case_id, text="Hei"), FIRM)
+    driver.request(SendMessage(case_id=case.case_id, text="Hei igjen"), CASEWORKER)
+    driver.request(WithdrawCase(case_id=case.case_id), FIRM)
     before = tables_naming(other)
     assert tables_naming(case) >= {"case", "case_history", "case_message", "submission", "letter"}
 
-    desk.hear(order(case))
-    desk.hear(order(case))
+    driver.consume(order(case))
+    driver.consume(order(case))
     assert tables_naming(case) == {"disposed_case", "pending_change"}  # the feed reports it
     assert tables_naming(other) == before
-    assert [each["number"] for each in desk.told("case_disposed")] == [case.number]
-    assert isinstance(desk.refused(GetCase(case_id=case.case_id), FIRM), CaseNotFound)
+    assert [each["number"] for each in driver.published("case_disposed")] == [case.number]
+    assert isinstance(driver.refused(GetCase(case_id=case.case_id), FIRM), CaseNotFound)
 
 
-def test_a_running_case_and_a_case_that_changed_meanwhile_are_retained(desk: Desk) -> None:
-    running, ended = desk.assigned(), desk.decided()
+def test_a_running_case_and_a_case_that_changed_meanwhile_are_retained(driver: Driver) -> None:
+    running, ended = driver.assigned(), driver.decided()
     stale = order(ended)
-    desk.ask(SendMessage(case_id=ended.case_id, text="Vi vil klage"), FIRM)
-    desk.hear(order(running))
-    desk.hear(stale)
-    assert desk.told("case_disposed") == []
-    assert desk.look(ended).status == "refused"
+    driver.request(SendMessage(case_id=ended.case_id, text="Vi vil klage"), FIRM)
+    driver.consume(order(running))
+    driver.consume(stale)
+    assert driver.published("case_disposed") == []
+    assert driver.look(ended).status == "refused"
 
 
-def test_the_database_deletes_no_history_of_a_running_case(desk: Desk) -> None:
-    case = desk.assigned()
+def test_the_database_deletes_no_history_of_a_running_case(driver: Driver) -> None:
+    case = driver.assigned()
     with begin(SYSTEM) as work:
         work.session.add(DisposedCase(id=case.case_id, utility="x", number="x", at=work.now))
     with pytest.raises(DBAPIError, match="disposed case"), begin(SYSTEM) as work:

@@ -15,18 +15,18 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer
 from services.cases.model import CaseHistory, JournalBacklog, PreviousFirm
 from services.chassis.db.transaction import begin
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM, SYSTEM
 
 
-def published(desk: Desk) -> list[dict[str, Any]]:
-    return [event["record"] for event in desk.told() if event.get("record")]
+def published(driver: Driver) -> list[dict[str, Any]]:
+    return [event["record"] for event in driver.published() if event.get("record")]
 
 
-def steps_without_record(desk: Desk) -> list[str]:
+def steps_without_record(driver: Driver) -> list[str]:
     """Return the actions of people on received cases that should have a record and have none."""
-    sources = {(e["case_id"], e["record"]["source"]) for e in desk.told() if e.get("record")}
-    received = {event["case_id"] for event in desk.told("case_received")}
+    sources = {(e["case_id"], e["record"]["source"]) for e in driver.published() if e.get("record")}
+    received = {event["case_id"] for event in driver.published("case_received")}
     with begin(SYSTEM) as work:
         return [
             step.action
@@ -38,27 +38,29 @@ def steps_without_record(desk: Desk) -> list[str]:
         ]
 
 
-def restated(desk: Desk, case: CaseView) -> list[dict[str, Any]]:
+def restated(driver: Driver, case: CaseView) -> list[dict[str, Any]]:
     with begin(SYSTEM) as work:
         work.session.add(JournalBacklog(case_id=case.case_id))
-    assert [desk.swept("restate_journals") for _ in range(2)] == [1, 0]
-    return list(desk.told("journal_restated")[-1]["records"])
+    assert [driver.run_task("restate_journals") for _ in range(2)] == [1, 0]
+    return list(driver.published("journal_restated")[-1]["records"])
 
 
-def answer(desk: Desk, case: CaseView, position: int, text: str) -> None:
+def answer(driver: Driver, case: CaseView, position: int, text: str) -> None:
     item = case.deficiencies[-1].items[position]
     answers = [Answer(item_id=item.item_id, text=text)]
-    desk.ask(SupplementCase(case_id=case.case_id, answers=answers), FIRM)
+    driver.request(SupplementCase(case_id=case.case_id, answers=answers), FIRM)
 
 
-def test_answers_messages_and_outcome_are_published_and_restated_alike(desk: Desk) -> None:
-    case = desk.asked("Hvor dypt?")
-    answer(desk, case, 0, "1,8 m")
-    desk.ask(SendMessage(case_id=case.case_id, text="Vi godtar PE 32 her"), CASEWORKER)
-    desk.ask(SendMessage(case_id=case.case_id, text="Internt", kind="internal_note"), CASEWORKER)
-    desk.ask(WithdrawCase(case_id=case.case_id, reason="Kunden trakk seg"), FIRM)
+def test_answers_messages_and_outcome_are_published_and_restated_alike(driver: Driver) -> None:
+    case = driver.asked("Hvor dypt?")
+    answer(driver, case, 0, "1,8 m")
+    driver.request(SendMessage(case_id=case.case_id, text="Vi godtar PE 32 her"), CASEWORKER)
+    driver.request(
+        SendMessage(case_id=case.case_id, text="Internt", kind="internal_note"), CASEWORKER
+    )
+    driver.request(WithdrawCase(case_id=case.case_id, reason="Kunden trakk seg"), FIRM)
 
-    live = published(desk)
+    live = published(driver)
     assert [(each["subject"], each["incoming"], each["text"]) for each in live] == [
         ("answer", True, ""),
         ("message", False, "Vi godtar PE 32 her"),
@@ -67,45 +69,45 @@ def test_answers_messages_and_outcome_are_published_and_restated_alike(desk: Des
     [(question, reply)] = live[0]["rows"]
     assert (question["nb"], reply["nb"]) == ("1. Hvor dypt?", "1,8 m")
 
-    application, *later = restated(desk, case)
+    application, *later = restated(driver, case)
     assert later == live
-    [received] = desk.told("case_received")
+    [received] = driver.published("case_received")
     assert [[label, value["nb"]] for label, value in application["rows"]] == received["summary"]
 
 
-def test_a_replaced_answer_is_not_attributed_to_the_earlier_submission(desk: Desk) -> None:
-    case = desk.asked("Hvor dypt?", "Hvilket materiale?")
-    answer(desk, case, 0, "1,5 m")
-    answer(desk, case, 0, "1,8 m")
-    _, first, second = restated(desk, case)
+def test_a_replaced_answer_is_not_attributed_to_the_earlier_submission(driver: Driver) -> None:
+    case = driver.asked("Hvor dypt?", "Hvilket materiale?")
+    answer(driver, case, 0, "1,5 m")
+    answer(driver, case, 0, "1,8 m")
+    _, first, second = restated(driver, case)
     assert (first["rows"], second["rows"][0][1]["nb"]) == ([], "1,8 m")
 
 
-def test_an_appeal_and_its_outcome_have_their_texts(desk: Desk) -> None:
-    case = desk.decided()
-    desk.ask(AppealDecision(case_id=case.case_id, text="Ledningen ligger dypt nok."), FIRM)
-    desk.ask(RejectAppeal(case_id=case.case_id, reason="Ikke klagerett"), APPROVER)
-    texts = [(each["subject"], each["text"]) for each in published(desk)]
+def test_an_appeal_and_its_outcome_have_their_texts(driver: Driver) -> None:
+    case = driver.decided()
+    driver.request(AppealDecision(case_id=case.case_id, text="Ledningen ligger dypt nok."), FIRM)
+    driver.request(RejectAppeal(case_id=case.case_id, reason="Ikke klagerett"), APPROVER)
+    texts = [(each["subject"], each["text"]) for each in published(driver)]
     assert texts == [("appeal", "Ledningen ligger dypt nok."), ("reject_appeal", "Ikke klagerett")]
-    assert restated(desk, case)[1:] == published(desk)
+    assert restated(driver, case)[1:] == published(driver)
 
 
-def test_what_a_previous_firm_sent_is_restated_in_its_name(desk: Desk) -> None:
-    case = desk.submitted()
+def test_what_a_previous_firm_sent_is_restated_in_its_name(driver: Driver) -> None:
+    case = driver.submitted()
     earlier = case.model_copy(update={"firm": case.firm.model_copy(update={"name": "Forrige AS"})})
     with begin(SYSTEM) as work:
         given = {"case_id": case.case_id, "utility": SYSTEM.utility, "until": work.now}
         work.session.add(PreviousFirm(**given, firm_id="forrige", snapshot=earlier))
-    desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
-    assert [each["firm_name"] for each in restated(desk, case)] == ["Forrige AS", ""]
+    driver.request(WithdrawCase(case_id=case.case_id), FIRM)
+    assert [each["firm_name"] for each in restated(driver, case)] == ["Forrige AS", ""]
 
 
-def test_a_withdrawn_draft_has_no_record(desk: Desk) -> None:
-    desk.ask(WithdrawCase(case_id=desk.draft().case_id), FIRM)
-    assert (len(desk.told("case_withdrawn")), published(desk)) == (1, [])
+def test_a_withdrawn_draft_has_no_record(driver: Driver) -> None:
+    driver.request(WithdrawCase(case_id=driver.draft().case_id), FIRM)
+    assert (len(driver.published("case_withdrawn")), published(driver)) == (1, [])
 
 
-def test_the_audit_log_does_not_repeat_the_text(desk: Desk) -> None:
-    desk.ask(SendMessage(case_id=desk.submitted().case_id, text="Naboen er syk"), FIRM)
-    [entry] = desk.recorded("message_sent.v1")
+def test_the_audit_log_does_not_repeat_the_text(driver: Driver) -> None:
+    driver.request(SendMessage(case_id=driver.submitted().case_id, text="Naboen er syk"), FIRM)
+    [entry] = driver.recorded("message_sent.v1")
     assert "Naboen" not in str(entry)

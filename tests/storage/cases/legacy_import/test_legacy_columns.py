@@ -10,7 +10,7 @@ from services.cases.contract.operations.legacy_cases import (
     ListLegacyRows,
     StageLegacyCases,
 )
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER
 
 HEADER = ["Saksnr", "Sakstype", "Status", "Mottatt", "Orgnr", "Dato"]
@@ -25,26 +25,28 @@ def staging(*received: str, **more: Any) -> StageLegacyCases:
     return StageLegacyCases.model_validate(values)
 
 
-def test_the_mapping_is_reported_and_can_be_changed(desk: Desk) -> None:
-    assert desk.ask(staging("01.03.2024"), ADMINISTRATOR).mapping["received"] == 4
-    desk.ask(staging("01.03.2024", upload="b", mapping={"received": 6}, lines=[9]), ADMINISTRATOR)
-    (row,) = desk.ask(ListLegacyRows(), ADMINISTRATOR).items
+def test_the_mapping_is_reported_and_can_be_changed(driver: Driver) -> None:
+    assert driver.request(staging("01.03.2024"), ADMINISTRATOR).mapping["received"] == 4
+    driver.request(
+        staging("01.03.2024", upload="b", mapping={"received": 6}, lines=[9]), ADMINISTRATOR
+    )
+    (row,) = driver.request(ListLegacyRows(), ADMINISTRATOR).items
     assert (row.line, row.cells["received"]) == (9, "20.06.2024")
 
 
-def test_a_file_with_american_dates_is_refused(desk: Desk) -> None:
-    refusal = desk.refused(staging("3/1/2024", "3/25/2024"), ADMINISTRATOR)
+def test_a_file_with_american_dates_is_refused(driver: Driver) -> None:
+    refusal = driver.refused(staging("3/1/2024", "3/25/2024"), ADMINISTRATOR)
     assert refusal.facts == {"why": "month_first", "line": 3, "value": "3/25/2024"}
-    assert desk.ask(staging("25/3/2024", "3/25/2024"), ADMINISTRATOR).new == 2, "only a typo"
+    assert driver.request(staging("25/3/2024", "3/25/2024"), ADMINISTRATOR).new == 2, "only a typo"
 
 
-def test_one_upload_can_be_discarded(desk: Desk) -> None:
-    desk.ask(staging("01.03.2024", "01.03.2024"), ADMINISTRATOR)
-    desk.ask(staging("01.03.2024", upload="second"), ADMINISTRATOR)
-    desk.ask(DiscardLegacyRows(upload="first"), ADMINISTRATOR)
-    assert [row.number for row in desk.ask(ListLegacyRows(), ADMINISTRATOR).items] == ["S-0"]
+def test_one_upload_can_be_discarded(driver: Driver) -> None:
+    driver.request(staging("01.03.2024", "01.03.2024"), ADMINISTRATOR)
+    driver.request(staging("01.03.2024", upload="second"), ADMINISTRATOR)
+    driver.request(DiscardLegacyRows(upload="first"), ADMINISTRATOR)
+    assert [row.number for row in driver.request(ListLegacyRows(), ADMINISTRATOR).items] == ["S-0"]
 
 
-def test_administrators_get_the_known_headers(desk: Desk) -> None:
-    assert "mottatt" in desk.ask(GetLegacyColumns(), ADMINISTRATOR).headers["received"]
-    assert desk.refused(GetLegacyColumns(), CASEWORKER).code == "RoleMissing"
+def test_administrators_get_the_known_headers(driver: Driver) -> None:
+    assert "mottatt" in driver.request(GetLegacyColumns(), ADMINISTRATOR).headers["received"]
+    assert driver.refused(GetLegacyColumns(), CASEWORKER).code == "RoleMissing"

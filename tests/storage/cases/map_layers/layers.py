@@ -10,7 +10,7 @@ from services.cases.contract.operations.map_layers import (
     StartLayerImport,
 )
 from services.cases.contract.types.map_layers import LayerObject, MapLayerView
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR
 from tests.support.map_layers import at, corner
 
@@ -28,13 +28,13 @@ def place(east: float = 0, north: float = 0) -> list[dict[str, Any]]:
     return [{"kommunenr": "4601", "gnr": 164, "bnr": 123, **corner(east, north)}]
 
 
-def begun(desk: Desk, *objects: LayerObject, **terms: Any) -> FinishLayerImport:
+def begun(driver: Driver, *objects: LayerObject, **terms: Any) -> FinishLayerImport:
     """Store objects, and return the request that would finish their import."""
-    import_id = desk.ask(StartLayerImport(**terms), ADMINISTRATOR).import_id
-    desk.ask(AddLayerObjects(import_id=import_id, objects=list(objects)), ADMINISTRATOR)
+    import_id = driver.request(StartLayerImport(**terms), ADMINISTRATOR).import_id
+    driver.request(AddLayerObjects(import_id=import_id, objects=list(objects)), ADMINISTRATOR)
     return FinishLayerImport(import_id=import_id, filename="lag.sos", **terms)
 
 
-def imported(desk: Desk, *objects: LayerObject, **terms: Any) -> MapLayerView:
+def imported(driver: Driver, *objects: LayerObject, **terms: Any) -> MapLayerView:
     """Add or replace a layer."""
-    return desk.ask(begun(desk, *objects, **terms), ADMINISTRATOR)
+    return driver.request(begun(driver, *objects, **terms), ADMINISTRATOR)

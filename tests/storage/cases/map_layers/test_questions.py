@@ -17,7 +17,7 @@ from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.map_layers import LayerObject, MapLayerView
 from services.chassis import clock
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.map_layers.layers import AREAS, imported, place
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
 from tests.support.map_layers import corner, square
@@ -27,24 +27,24 @@ TOUCHES = "in_protection_zone"
 
 
 @pytest.fixture
-def layer(desk: Desk) -> MapLayerView:
-    zone = imported(desk, LayerObject(paths=[square(0, 0, 100), square(0, 0, 10)]), **AREAS)
-    desk.ask(PublishTypeVersion(source=SOURCE), ADMINISTRATOR)
+def layer(driver: Driver) -> MapLayerView:
+    zone = imported(driver, LayerObject(paths=[square(0, 0, 100), square(0, 0, 10)]), **AREAS)
+    driver.request(PublishTypeVersion(source=SOURCE), ADMINISTRATOR)
     return zone
 
 
-def draft(desk: Desk, **values: Any) -> CaseView:
-    case = desk.ask(CreateCase(type="GRAV"), FIRM)
-    return desk.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
+def draft(driver: Driver, **values: Any) -> CaseView:
+    case = driver.request(CreateCase(type="GRAV"), FIRM)
+    return driver.request(SaveForm(case_id=case.case_id, version=case.version, values=values), FIRM)
 
 
-def problems(desk: Desk, case: CaseView) -> list[tuple[str, str]]:
-    found = desk.ask(CheckCase(case_id=case.case_id), FIRM).problems
+def problems(driver: Driver, case: CaseView) -> list[tuple[str, str]]:
+    found = driver.request(CheckCase(case_id=case.case_id), FIRM).problems
     return [(each.field, each.code) for each in found]
 
 
 @pytest.mark.usefixtures("layer")
-def test_the_server_answers_from_the_property_and_the_route(desk: Desk) -> None:
+def test_the_server_answers_from_the_property_and_the_route(driver: Driver) -> None:
     across, beside = ([[corner(-300, north), corner(300, north)]] for north in (90, 110))
     for values, touches in (
         ({"properties": place(50)}, True),
@@ -52,38 +52,38 @@ def test_the_server_answers_from_the_property_and_the_route(desk: Desk) -> None:
         ({"properties": place(300), "route": across}, True),
         ({"properties": place(300), "route": beside}, False),
     ):
-        case = draft(desk, **values, **{TOUCHES: not touches})
+        case = draft(driver, **values, **{TOUCHES: not touches})
         assert case.values[TOUCHES] is touches
-        assert problems(desk, case) == [("spill_measures", "required")] * touches
+        assert problems(driver, case) == [("spill_measures", "required")] * touches
 
 
 def test_a_property_must_be_placed_but_a_missing_layer_blocks_nobody(
-    desk: Desk, layer: MapLayerView
+    driver: Driver, layer: MapLayerView
 ) -> None:
-    unplaced = draft(desk, properties=[{"kommunenr": "4601", "gnr": 1, "bnr": 1}])
-    assert problems(desk, unplaced) == [("properties", "place_on_map")]
-    desk.ask(RemoveMapLayer(layer_id=layer.layer_id), ADMINISTRATOR)
-    case = draft(desk, properties=place(50))
-    assert (TOUCHES in case.values, problems(desk, case)) == (False, [])
-    faults = desk.ask(CheckTypeVersion(source=SOURCE), ADMINISTRATOR).faults
+    unplaced = draft(driver, properties=[{"kommunenr": "4601", "gnr": 1, "bnr": 1}])
+    assert problems(driver, unplaced) == [("properties", "place_on_map")]
+    driver.request(RemoveMapLayer(layer_id=layer.layer_id), ADMINISTRATOR)
+    case = draft(driver, properties=place(50))
+    assert (TOUCHES in case.values, problems(driver, case)) == (False, [])
+    faults = driver.request(CheckTypeVersion(source=SOURCE), ADMINISTRATOR).faults
     assert "unknown_layer" in [fault.code for fault in faults]
 
 
 def test_a_layer_change_reaches_drafts_but_not_submitted_cases(
-    desk: Desk, layer: MapLayerView
+    driver: Driver, layer: MapLayerView
 ) -> None:
-    sent, waiting = (draft(desk, properties=place(300)) for _ in range(2))
-    desk.ask(SubmitCase(case_id=sent.case_id), FIRM)
-    desk.ask(AssignCase(case_id=sent.case_id), CASEWORKER)
-    imported(desk, LayerObject(paths=[square(300, 0, 50)]), layer_id=layer.layer_id, **AREAS)
-    refusal = desk.refused(SubmitCase(case_id=waiting.case_id), FIRM)
+    sent, waiting = (draft(driver, properties=place(300)) for _ in range(2))
+    driver.request(SubmitCase(case_id=sent.case_id), FIRM)
+    driver.request(AssignCase(case_id=sent.case_id), CASEWORKER)
+    imported(driver, LayerObject(paths=[square(300, 0, 50)]), layer_id=layer.layer_id, **AREAS)
+    refusal = driver.refused(SubmitCase(case_id=waiting.case_id), FIRM)
     assert [error.field for error in refusal.errors] == ["spill_measures"]
-    assert corrected(desk, sent, "place_description", "Bak huset").values[TOUCHES] is False
-    assert corrected(desk, sent, TOUCHES, "yes").values[TOUCHES] is False
-    assert corrected(desk, sent, "properties", place(310)).values[TOUCHES] is True
+    assert corrected(driver, sent, "place_description", "Bak huset").values[TOUCHES] is False
+    assert corrected(driver, sent, TOUCHES, "yes").values[TOUCHES] is False
+    assert corrected(driver, sent, "properties", place(310)).values[TOUCHES] is True
 
 
-def corrected(desk: Desk, case: CaseView, field: str, value: Any) -> CaseView:
+def corrected(driver: Driver, case: CaseView, field: str, value: Any) -> CaseView:
     letter = RequestInformation(
         case_id=case.case_id,
         missing=[MissingItem(code="correct_field", target=field, text="Rett svaret")],
@@ -91,6 +91,6 @@ def corrected(desk: Desk, case: CaseView, field: str, value: Any) -> CaseView:
         severity="minor",
         sure=True,
     )
-    [item] = desk.ask(letter, CASEWORKER).deficiencies[-1].items
+    [item] = driver.request(letter, CASEWORKER).deficiencies[-1].items
     answer = Answer(item_id=item.item_id, value=value)
-    return desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
+    return driver.request(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)

@@ -26,7 +26,7 @@ from services.cases.model import Unit
 from services.chassis.clock import OSLO
 from services.chassis.db.transaction import begin
 from services.identity.contract.events.privacy import PersonErased
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.parties.test_transfers import person
 from tests.storage.cases.people import (
     ADMINISTRATOR,
@@ -45,12 +45,12 @@ SONDRE = CASEWORKER.model_copy(
 
 
 @pytest.fixture
-def unit(desk: Desk) -> UnitView:
+def unit(driver: Driver) -> UnitView:
     """The unit Drift, whose only member is Sondre."""
-    desk.at(datetime(2026, 3, 2, 9, tzinfo=OSLO))
-    desk.hear(person("sondre", SONDRE.name, 1, staff_roles=["zone_operator"]))
+    driver.at(datetime(2026, 3, 2, 9, tzinfo=OSLO))
+    driver.consume(person("sondre", SONDRE.name, 1, staff_roles=["zone_operator"]))
     drift = AddUnit(name="Drift", email="drift@vann.example", member_ids=["sondre"])
-    return desk.ask(drift, ADMINISTRATOR)
+    return driver.request(drift, ADMINISTRATOR)
 
 
 def request(case: CaseView, unit: UnitView, due_on: date = DUE) -> RequestOpinion:
@@ -63,133 +63,133 @@ def answer(case: CaseView, opinion_id: str) -> AnswerOpinion:
     return AnswerOpinion(case_id=case.case_id, opinion_id=opinion_id, answer="Ja, nok av det.")
 
 
-def states(desk: Desk, case: CaseView) -> list[str]:
-    return [opinion.state for opinion in desk.look(case, CASEWORKER).opinions]
+def states(driver: Driver, case: CaseView) -> list[str]:
+    return [opinion.state for opinion in driver.look(case, CASEWORKER).opinions]
 
 
 def test_unit_is_asked_and_its_answer_reaches_the_asker_and_the_caseworker(
-    desk: Desk, unit: UnitView
+    driver: Driver, unit: UnitView
 ) -> None:
-    case = desk.assigned()
-    opinion_id = desk.ask(request(case, unit), APPROVER).opinion_id
+    case = driver.assigned()
+    opinion_id = driver.request(request(case, unit), APPROVER).opinion_id
 
-    [asked] = desk.told("opinion_requested")
-    assert (asked["recipient_ids"], asked["mailbox"]) == (["sondre"], "drift@vann.example")
-    [waiting] = desk.ask(ListWaitingOpinions(), SONDRE).to_answer
+    [requested] = driver.published("opinion_requested")
+    assert (requested["recipient_ids"], requested["mailbox"]) == (["sondre"], "drift@vann.example")
+    [waiting] = driver.request(ListWaitingOpinions(), SONDRE).to_answer
     assert (waiting.number, waiting.may_answer) == (case.number, True)
-    assert desk.ask(CountWaitingOpinions(), SONDRE).to_answer == 1
+    assert driver.request(CountWaitingOpinions(), SONDRE).to_answer == 1
     for waiter in (APPROVER, CASEWORKER):
-        lists = desk.ask(ListWaitingOpinions(), waiter)
+        lists = driver.request(ListWaitingOpinions(), waiter)
         assert (len(lists.asked), lists.to_answer) == (1, [])
-    assert desk.refused(answer(case, opinion_id), CASEWORKER).code == "NotInUnit"
+    assert driver.refused(answer(case, opinion_id), CASEWORKER).code == "NotInUnit"
 
-    desk.ask(answer(case, opinion_id), SONDRE)
+    driver.request(answer(case, opinion_id), SONDRE)
 
-    [opinion] = desk.look(case, CASEWORKER).opinions
+    [opinion] = driver.look(case, CASEWORKER).opinions
     assert (opinion.state, opinion.answer) == ("answered", "Ja, nok av det.")
-    assert desk.told("opinion_answered")[0]["recipient_ids"] == ["grete", "signe"]
-    assert desk.ask(CountWaitingOpinions(), SONDRE).to_answer == 0
-    assert desk.refused(answer(case, opinion_id), SONDRE).code == "OpinionNotOpen"
-    assert "Ja, nok av det." in desk.ask(ExportMine(), SONDRE).model_dump_json()
-    assert "kapasitet" not in str(desk.recorded("opinion_requested.v1"))
+    assert driver.published("opinion_answered")[0]["recipient_ids"] == ["grete", "signe"]
+    assert driver.request(CountWaitingOpinions(), SONDRE).to_answer == 0
+    assert driver.refused(answer(case, opinion_id), SONDRE).code == "OpinionNotOpen"
+    assert "Ja, nok av det." in driver.request(ExportMine(), SONDRE).model_dump_json()
+    assert "kapasitet" not in str(driver.recorded("opinion_requested.v1"))
 
 
-def test_nothing_that_the_firm_reads_changes(desk: Desk, unit: UnitView) -> None:
-    case = desk.assigned()
+def test_nothing_that_the_firm_reads_changes(driver: Driver, unit: UnitView) -> None:
+    case = driver.assigned()
     timeline = GetTimeline(case_id=case.case_id)
-    before = desk.look(case, FIRM), desk.ask(timeline, FIRM)
+    before = driver.look(case, FIRM), driver.request(timeline, FIRM)
 
-    opinion_id = desk.ask(request(case, unit), CASEWORKER).opinion_id
-    desk.ask(answer(case, opinion_id), SONDRE)
+    opinion_id = driver.request(request(case, unit), CASEWORKER).opinion_id
+    driver.request(answer(case, opinion_id), SONDRE)
 
-    assert (desk.look(case, FIRM), desk.ask(timeline, FIRM)) == before
+    assert (driver.look(case, FIRM), driver.request(timeline, FIRM)) == before
 
 
 def test_unit_is_reminded_once_after_the_due_date_and_can_still_answer(
-    desk: Desk, unit: UnitView
+    driver: Driver, unit: UnitView
 ) -> None:
-    case = desk.assigned()
-    opinion_id = desk.ask(request(case, unit), CASEWORKER).opinion_id
-    desk.at(datetime(2026, 3, 6, 23, 30, tzinfo=OSLO))
-    assert (desk.swept("remind_of_opinions"), states(desk, case)) == (0, ["open"])
+    case = driver.assigned()
+    opinion_id = driver.request(request(case, unit), CASEWORKER).opinion_id
+    driver.at(datetime(2026, 3, 6, 23, 30, tzinfo=OSLO))
+    assert (driver.run_task("remind_of_opinions"), states(driver, case)) == (0, ["open"])
 
-    desk.later(hours=1)
+    driver.later(hours=1)
 
-    assert [desk.swept("remind_of_opinions") for _ in "12"] == [1, 0]
-    assert states(desk, case) == ["overdue"]
-    assert desk.told("opinion_overdue")[0]["recipient_ids"] == ["sondre"]
-    assert desk.ask(answer(case, opinion_id), SONDRE).state == "answered"
+    assert [driver.run_task("remind_of_opinions") for _ in "12"] == [1, 0]
+    assert states(driver, case) == ["overdue"]
+    assert driver.published("opinion_overdue")[0]["recipient_ids"] == ["sondre"]
+    assert driver.request(answer(case, opinion_id), SONDRE).state == "answered"
 
 
-def test_withdrawn_and_lapsed_requests_wait_for_nobody(desk: Desk, unit: UnitView) -> None:
-    case = desk.assigned()
-    first, second = (desk.ask(request(case, unit), CASEWORKER).opinion_id for _ in "12")
+def test_withdrawn_and_lapsed_requests_wait_for_nobody(driver: Driver, unit: UnitView) -> None:
+    case = driver.assigned()
+    first, second = (driver.request(request(case, unit), CASEWORKER).opinion_id for _ in "12")
     withdraw = WithdrawOpinionRequest(case_id=case.case_id, opinion_id=first)
-    assert desk.refused(withdraw, SONDRE).code == "RoleMissing"
+    assert driver.refused(withdraw, SONDRE).code == "RoleMissing"
 
-    desk.ask(withdraw, CASEWORKER)
-    desk.ask(WithdrawCase(case_id=case.case_id), FIRM)
-    desk.later(days=10)
+    driver.request(withdraw, CASEWORKER)
+    driver.request(WithdrawCase(case_id=case.case_id), FIRM)
+    driver.later(days=10)
 
-    assert states(desk, case) == ["withdrawn", "lapsed"]
-    assert desk.told("opinion_request_withdrawn")[0]["recipient_ids"] == ["sondre"]
-    assert desk.ask(ListWaitingOpinions(), SONDRE).to_answer == []
-    assert desk.swept("remind_of_opinions") == 0
+    assert states(driver, case) == ["withdrawn", "lapsed"]
+    assert driver.published("opinion_request_withdrawn")[0]["recipient_ids"] == ["sondre"]
+    assert driver.request(ListWaitingOpinions(), SONDRE).to_answer == []
+    assert driver.run_task("remind_of_opinions") == 0
     for opinion_id in (first, second):
-        assert desk.refused(answer(case, opinion_id), SONDRE).code == "OpinionNotOpen"
-    assert desk.refused(request(case, unit), CASEWORKER).code == "ActionNotOpen"
+        assert driver.refused(answer(case, opinion_id), SONDRE).code == "OpinionNotOpen"
+    assert driver.refused(request(case, unit), CASEWORKER).code == "ActionNotOpen"
 
 
-def test_invalid_request_is_refused(desk: Desk, unit: UnitView) -> None:
-    case = desk.assigned()
+def test_invalid_request_is_refused(driver: Driver, unit: UnitView) -> None:
+    case = driver.assigned()
 
     def error(asked: RequestOpinion) -> str:
-        return desk.refused(asked, CASEWORKER).errors[0].code
+        return driver.refused(asked, CASEWORKER).errors[0].code
 
     assert error(request(case, unit, TODAY - timedelta(days=1))) == "date_in_the_past"
     assert error(request(case, unit, TODAY + timedelta(days=400))) == "over_a_year_ahead"
     assert error(request(case, unit.model_copy(update={"unit_id": "none"}))) == "unit_unknown"
-    assert desk.refused(request(case, unit), SONDRE).code == "RoleMissing"
-    assert desk.refused(request(case, unit), OTHER_STAFF).code == "CaseNotFound"
-    opinion_id = desk.ask(request(case, unit, TODAY), CASEWORKER).opinion_id
-    assert desk.refused(answer(desk.assigned(), opinion_id), SONDRE).code == "OpinionNotFound"
-    desk.hear(person("sondre", SONDRE.name, 2, active=False))
+    assert driver.refused(request(case, unit), SONDRE).code == "RoleMissing"
+    assert driver.refused(request(case, unit), OTHER_STAFF).code == "CaseNotFound"
+    opinion_id = driver.request(request(case, unit, TODAY), CASEWORKER).opinion_id
+    assert driver.refused(answer(driver.assigned(), opinion_id), SONDRE).code == "OpinionNotFound"
+    driver.consume(person("sondre", SONDRE.name, 2, active=False))
     assert error(request(case, unit)) == "unit_empty"
 
 
 def test_new_member_can_answer_and_the_opinion_outlives_the_unit(
-    desk: Desk, unit: UnitView
+    driver: Driver, unit: UnitView
 ) -> None:
-    case, delete = desk.assigned(), DeleteUnit(unit_id=unit.unit_id)
-    opinion_id = desk.ask(request(case, unit), CASEWORKER).opinion_id
-    assert desk.refused(delete, ADMINISTRATOR).code == "UnitHasOpenRequests"
-    desk.hear(person("grete", APPROVER.name, 1, staff_roles=["approver"]))
+    case, delete = driver.assigned(), DeleteUnit(unit_id=unit.unit_id)
+    opinion_id = driver.request(request(case, unit), CASEWORKER).opinion_id
+    assert driver.refused(delete, ADMINISTRATOR).code == "UnitHasOpenRequests"
+    driver.consume(person("grete", APPROVER.name, 1, staff_roles=["approver"]))
     change = SetUnit(unit_id=unit.unit_id, seen=unit.version, name="Nett", member_ids=["grete"])
 
-    desk.ask(change, ADMINISTRATOR)
+    driver.request(change, ADMINISTRATOR)
 
-    assert desk.refused(change, ADMINISTRATOR).code == "Overtaken"
-    assert desk.refused(answer(case, opinion_id), SONDRE).code == "NotInUnit"
-    desk.ask(answer(case, opinion_id), APPROVER)
-    assert desk.ask(delete, ADMINISTRATOR).items == []
-    assert desk.look(case, CASEWORKER).opinions[0].unit_name == "Drift"
+    assert driver.refused(change, ADMINISTRATOR).code == "Overtaken"
+    assert driver.refused(answer(case, opinion_id), SONDRE).code == "NotInUnit"
+    driver.request(answer(case, opinion_id), APPROVER)
+    assert driver.request(delete, ADMINISTRATOR).items == []
+    assert driver.look(case, CASEWORKER).opinions[0].unit_name == "Drift"
 
 
-def test_units_are_validated_and_belong_to_one_utility(desk: Desk, unit: UnitView) -> None:
-    desk.hear(person("rita", "Rita Revisor", 1, staff_roles=["auditor"]))
+def test_units_are_validated_and_belong_to_one_utility(driver: Driver, unit: UnitView) -> None:
+    driver.consume(person("rita", "Rita Revisor", 1, staff_roles=["auditor"]))
     twin, delete = AddUnit(name="drift", member_ids=["rita"]), DeleteUnit(unit_id=unit.unit_id)
     elsewhere = ADMINISTRATOR.model_copy(update={"utility": TRAINING})
 
-    errors = desk.refused(twin, ADMINISTRATOR).errors
+    errors = driver.refused(twin, ADMINISTRATOR).errors
 
     assert [error.code for error in errors] == ["unit_name_taken", "member_unknown"]
-    assert {desk.refused(each, CASEWORKER).code for each in (twin, delete)} == {"RoleMissing"}
-    assert desk.refused(delete, elsewhere).code == "UnitNotFound"
-    assert desk.ask(ListUnits(), elsewhere).items == []
+    assert {driver.refused(each, CASEWORKER).code for each in (twin, delete)} == {"RoleMissing"}
+    assert driver.refused(delete, elsewhere).code == "UnitNotFound"
+    assert driver.request(ListUnits(), elsewhere).items == []
 
 
-def test_erased_person_is_removed_from_their_units(desk: Desk, unit: UnitView) -> None:
-    desk.hear(PersonErased(person_id="sondre", revision=2))
+def test_erased_person_is_removed_from_their_units(driver: Driver, unit: UnitView) -> None:
+    driver.consume(PersonErased(person_id="sondre", revision=2))
 
     with begin(SYSTEM) as work:
         assert work.session.get_one(Unit, unit.unit_id).member_ids == []

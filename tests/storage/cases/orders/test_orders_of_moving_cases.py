@@ -18,7 +18,7 @@ from services.cases.contract.operations.zones import RouteCase, SetZone
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import Crew, OrderView, WantedTime
 from services.identity.contract.events.firms import FirmMerged
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, ZONE, ordering
 from tests.storage.cases.parties.test_parties import (
     EMAILS,
@@ -33,46 +33,48 @@ from tests.storage.cases.parties.test_transfers import transfer
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, CASEWORKER, COLLEAGUE, FIRM
 
 
-def _told_of(desk: Desk, order: OrderView) -> tuple[str, str | None]:
+def _notified_of(driver: Driver, order: OrderView) -> tuple[str, str | None]:
     """Accept the order and return the firm and contact that receive the confirmation."""
-    desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
-    about = desk.told("order_planned")[-1]["order"]
+    driver.request(AcceptOrder(order_id=order.order_id), ZONE)
+    about = driver.published("order_planned")[-1]["order"]
     return about["firm"]["firm_id"], about["contact"] and about["contact"]["person_id"]
 
 
 def test_new_firm_receives_the_order_confirmation_after_a_transfer(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
-    order = desk.ask(ordering(approved), FIRM)
-    know(desk)
-    desk.ask(transfer(approved), CASEWORKER)
-    assert _told_of(desk, order) == (PRO.firm_id, None)
-    assert desk.ask(GetOrder(order_id=order.order_id), PRO).firm.name == "Sluk AS"
+    order = driver.request(ordering(approved), FIRM)
+    know(driver)
+    driver.request(transfer(approved), CASEWORKER)
+    assert _notified_of(driver, order) == (PRO.firm_id, None)
+    assert driver.request(GetOrder(order_id=order.order_id), PRO).firm.name == "Sluk AS"
 
 
-def test_orders_of_a_firm_that_left_pass_to_the_applicant(desk: Desk, approved: CaseView) -> None:
-    party_id = joined(desk, approved, "contribute")
-    order = desk.ask(ordering(approved), PRO)
-    applicants = CancelOrder(order_id=desk.ask(ordering(approved, at=10), FIRM).order_id)
-    assert desk.refused(applicants, PRO).code == "RoleMissing", "it changes only its own"
-    given_up = desk.ask(ordering(approved, kind="meter"), PRO)
-    desk.ask(CancelOrder(order_id=given_up.order_id), PRO)
-    colleagues = desk.ask(ordering(approved, FRIDAY, kind="inspection"), COLLEAGUE)
-    other = desk.decided(outcome="approved")
-    joined(desk, other, "contribute")
-    on_another_case = desk.ask(ordering(other, FRIDAY, at=10), PRO)
-    desk.ask(EndParty(party_id=party_id), PRO)
-    assert _told_of(desk, order) == (FIRM.firm_id, FIRM.user_id)
-    assert _told_of(desk, colleagues) == (FIRM.firm_id, COLLEAGUE.user_id)
-    assert _told_of(desk, on_another_case) == (PRO.firm_id, PRO.user_id)
-    assert desk.ask(GetOrder(order_id=given_up.order_id), ZONE).firm.firm_id == PRO.firm_id
+def test_orders_of_a_firm_that_left_pass_to_the_applicant(
+    driver: Driver, approved: CaseView
+) -> None:
+    party_id = joined(driver, approved, "contribute")
+    order = driver.request(ordering(approved), PRO)
+    applicants = CancelOrder(order_id=driver.request(ordering(approved, at=10), FIRM).order_id)
+    assert driver.refused(applicants, PRO).code == "RoleMissing", "it changes only its own"
+    given_up = driver.request(ordering(approved, kind="meter"), PRO)
+    driver.request(CancelOrder(order_id=given_up.order_id), PRO)
+    colleagues = driver.request(ordering(approved, FRIDAY, kind="inspection"), COLLEAGUE)
+    other = driver.decided(outcome="approved")
+    joined(driver, other, "contribute")
+    on_another_case = driver.request(ordering(other, FRIDAY, at=10), PRO)
+    driver.request(EndParty(party_id=party_id), PRO)
+    assert _notified_of(driver, order) == (FIRM.firm_id, FIRM.user_id)
+    assert _notified_of(driver, colleagues) == (FIRM.firm_id, COLLEAGUE.user_id)
+    assert _notified_of(driver, on_another_case) == (PRO.firm_id, PRO.user_id)
+    assert driver.request(GetOrder(order_id=given_up.order_id), ZONE).firm.firm_id == PRO.firm_id
 
 
 def test_firm_can_change_the_orders_of_a_firm_merged_into_it(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
-    joined(desk, approved, "contribute")
-    order = desk.ask(ordering(approved), PRO)
+    joined(driver, approved, "contribute")
+    order = driver.request(ordering(approved), PRO)
     merged = FirmMerged(
         firm_id=PRO.firm_id,
         orgnr=ORGNR,
@@ -84,46 +86,48 @@ def test_firm_can_change_the_orders_of_a_firm_merged_into_it(
         into_orgnr="314007913",
         into_name="Tredje AS",
     )
-    applicants = desk.ask(ordering(approved, FRIDAY, kind="inspection"), FIRM)
-    desk.hear(merged, SYSTEM_OF_BERGEN)
-    assert desk.refused(CancelOrder(order_id=applicants.order_id), THIRD).code == "RoleMissing"
+    applicants = driver.request(ordering(approved, FRIDAY, kind="inspection"), FIRM)
+    driver.consume(merged, SYSTEM_OF_BERGEN)
+    assert driver.refused(CancelOrder(order_id=applicants.order_id), THIRD).code == "RoleMissing"
     fourth = PRO.model_copy(update={"user_id": "frida", "firm_id": "fjerde"})
-    know(desk, "fjerde", "313264688", name="Fjerde AS")
-    asked = InviteParty(case_id=approved.case_id, orgnr="313264688", role="UTF", right="contribute")
-    party_id = desk.ask(asked, FIRM).parties[-1].party_id or ""
-    desk.ask(AnswerInvitation(party_id=party_id, accept=True), fourth)
-    assert desk.refused(CancelOrder(order_id=order.order_id), fourth).code == "RoleMissing"
-    assert desk.ask(CancelOrder(order_id=order.order_id), THIRD).status == "cancelled"
+    know(driver, "fjerde", "313264688", name="Fjerde AS")
+    requested = InviteParty(
+        case_id=approved.case_id, orgnr="313264688", role="UTF", right="contribute"
+    )
+    party_id = driver.request(requested, FIRM).parties[-1].party_id or ""
+    driver.request(AnswerInvitation(party_id=party_id, accept=True), fourth)
+    assert driver.refused(CancelOrder(order_id=order.order_id), fourth).code == "RoleMissing"
+    assert driver.request(CancelOrder(order_id=order.order_id), THIRD).status == "cancelled"
 
 
-def test_orders_move_with_the_case_to_another_zone(desk: Desk, approved: CaseView) -> None:
+def test_orders_move_with_the_case_to_another_zone(driver: Driver, approved: CaseView) -> None:
     north = SetZone(code="nord", name="Nord", email="nord@vann.example", ranges=[])
-    desk.ask(north, ADMINISTRATOR)
+    driver.request(north, ADMINISTRATOR)
     crews = [Crew(code="1", name=f"Lag {zone}", zone=zone) for zone in ("sentrum", "nord")]
-    desk.ask(SetOrderRules(crews=crews), ZONE)
-    order = desk.ask(ordering(approved), FIRM)
-    desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
-    desk.ask(RouteCase(case_id=approved.case_id, zone="nord"), CASEWORKER)
-    [found] = desk.ask(ListOrders(zone="nord"), ZONE).items
+    driver.request(SetOrderRules(crews=crews), ZONE)
+    order = driver.request(ordering(approved), FIRM)
+    driver.request(AcceptOrder(order_id=order.order_id), ZONE)
+    driver.request(RouteCase(case_id=approved.case_id, zone="nord"), CASEWORKER)
+    [found] = driver.request(ListOrders(zone="nord"), ZONE).items
     assert (found.number, found.window, found.crew) == (order.number, order.window, "")
     assert found.status == "sent", "the new zone has promised nothing"
-    assert desk.told("order_routed")[0]["zone_email"] == "nord@vann.example"
-    assert [each["order"] for each in desk.noted(approved, "order_route")] == [order.number]
+    assert driver.published("order_routed")[0]["zone_email"] == "nord@vann.example"
+    assert [each["order"] for each in driver.noted(approved, "order_route")] == [order.number]
     accept = AcceptOrder(order_id=order.order_id)
-    assert desk.refused(accept, ZONE).facts["reason"] == "no_crew"
+    assert driver.refused(accept, ZONE).facts["reason"] == "no_crew"
     wanted = WantedTime(day=THURSDAY, from_=time(8), to=time(10))
-    planned = desk.ask(MoveOrder(order_id=order.order_id, wanted=wanted), ZONE)
+    planned = driver.request(MoveOrder(order_id=order.order_id, wanted=wanted), ZONE)
     assert (planned.status, planned.crew) == ("planned", "Lag nord")
-    assert desk.ask(ordering(approved, at=10), FIRM).zone == "nord"
+    assert driver.request(ordering(approved, at=10), FIRM).zone == "nord"
 
 
-def test_orders_are_cancelled_when_the_approval_is_overturned(desk: Desk) -> None:
-    desk.at(MONDAY)
-    case = desk.decided(outcome="approved_with_conditions")
-    order = desk.ask(ordering(case), FIRM)
-    desk.ask(AppealDecision(case_id=case.case_id, text="Vilkåret er for strengt"), FIRM)
+def test_orders_are_cancelled_when_the_approval_is_overturned(driver: Driver) -> None:
+    driver.at(MONDAY)
+    case = driver.decided(outcome="approved_with_conditions")
+    order = driver.request(ordering(case), FIRM)
+    driver.request(AppealDecision(case_id=case.case_id, text="Vilkåret er for strengt"), FIRM)
     why = "Vedtaket bygger på feil kart"
-    again = desk.ask(OverturnDecision(case_id=case.case_id, reason=why), APPROVER)
+    again = driver.request(OverturnDecision(case_id=case.case_id, reason=why), APPROVER)
     assert [each.status for each in again.orders] == ["cancelled"]
-    [told] = desk.told("order_cancelled")
-    assert (told["order"]["number"], told["called_off"]) == (order.number, True)
+    [reported] = driver.published("order_cancelled")
+    assert (reported["order"]["number"], reported["called_off"]) == (order.number, True)

@@ -19,7 +19,7 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import Crew, WantedTime
 from services.chassis.norway import at_local_time
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.ordering import FRIDAY, THURSDAY, ZONE, ordering
 from tests.storage.cases.parties.test_parties import PRO, joined
 from tests.storage.cases.people import FIRM
@@ -30,111 +30,113 @@ Pair = tuple[str, str]
 
 
 @pytest.fixture
-def pair(desk: Desk, approved: CaseView) -> Pair:
+def pair(driver: Driver, approved: CaseView) -> Pair:
     """The ids of a shut-off on Thursday at 08:00 and its turn-on at 12:00, with one crew."""
-    desk.ask(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
-    off = desk.ask(ordering(approved), FIRM)
-    return off.order_id, desk.ask(ordering(approved, at=12, kind="turn_on"), FIRM).order_id
+    driver.request(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
+    off = driver.request(ordering(approved), FIRM)
+    return off.order_id, driver.request(ordering(approved, at=12, kind="turn_on"), FIRM).order_id
 
 
 def move(order_id: str, day: date, hour: int, seen: int | None = None) -> MoveOrder:
     return MoveOrder(order_id=order_id, wanted=WantedTime(day=day, from_=time(hour)), seen=seen)
 
 
-def state(desk: Desk, order_id: str) -> tuple[str, date, int]:
-    order = desk.ask(GetOrder(order_id=order_id), ZONE)
+def state(driver: Driver, order_id: str) -> tuple[str, date, int]:
+    order = driver.request(GetOrder(order_id=order_id), ZONE)
     assert order.window
     return order.status, order.window.day, order.window.from_.hour
 
 
-def test_accepting_the_shut_off_accepts_its_turn_on(desk: Desk, pair: Pair) -> None:
+def test_accepting_the_shut_off_accepts_its_turn_on(driver: Driver, pair: Pair) -> None:
     off, on = pair
-    desk.ask(AcceptOrder(order_id=off), ZONE)
-    assert state(desk, on) == ("accepted", THURSDAY, 12)
-    assert desk.ask(AcceptOrder(order_id=on, seen=1), ZONE).status == "accepted"
-    assert desk.refused(AcceptOrder(order_id=on), FIRM).kind == "forbidden"
-    first, second = desk.told("order_planned")
+    driver.request(AcceptOrder(order_id=off), ZONE)
+    assert state(driver, on) == ("accepted", THURSDAY, 12)
+    assert driver.request(AcceptOrder(order_id=on, seen=1), ZONE).status == "accepted"
+    assert driver.refused(AcceptOrder(order_id=on), FIRM).kind == "forbidden"
+    first, second = driver.published("order_planned")
     assert first["turn_on"]["starts_at"] == second["order"]["starts_at"]
     assert (first["must_notify"], second["with_shut_off"]) == (True, True)
 
 
 @pytest.mark.parametrize("postponed", [False, True])
-def test_every_event_of_a_move_has_both_new_times(desk: Desk, pair: Pair, postponed: bool) -> None:
+def test_every_event_of_a_move_has_both_new_times(
+    driver: Driver, pair: Pair, postponed: bool
+) -> None:
     off, on = pair
     if postponed:
-        desk.ask(PostponeOrder(order_id=off, reason="Sykdom"), ZONE)
-    desk.ask(move(off, LATER, 8), ZONE)
-    assert state(desk, on) == ("planned", LATER, 12)
-    outages = [Outage(**each["outages"][0]) for each in desk.told("order_planned")]
+        driver.request(PostponeOrder(order_id=off, reason="Sykdom"), ZONE)
+    driver.request(move(off, LATER, 8), ZONE)
+    assert state(driver, on) == ("planned", LATER, 12)
+    outages = [Outage(**each["outages"][0]) for each in driver.published("order_planned")]
     assert {(each.starts_at, each.ends_at, each.end_confirmed) for each in outages} == {
         (at_local_time(LATER, time(8)), at_local_time(LATER, time(14, 30)), True)
     }
 
 
-def test_client_can_move_the_orders_one_by_one(desk: Desk, pair: Pair) -> None:
+def test_client_can_move_the_orders_one_by_one(driver: Driver, pair: Pair) -> None:
     off, on = pair
-    desk.ask(move(on, LATER, 12, seen=1), ZONE)
-    desk.ask(move(off, LATER, 8, seen=1), ZONE)
-    assert state(desk, on) == ("planned", LATER, 12)
-    desk.ask(move(off, FRIDAY, 8, seen=2), ZONE)
-    assert state(desk, on) == ("planned", FRIDAY, 12)
-    desk.ask(move(on, FRIDAY, 10, seen=2), ZONE)
-    assert state(desk, on) == ("planned", FRIDAY, 10)
-    assert desk.refused(move(on, FRIDAY, 12, seen=3), ZONE).code == "OrderMoved"
+    driver.request(move(on, LATER, 12, seen=1), ZONE)
+    driver.request(move(off, LATER, 8, seen=1), ZONE)
+    assert state(driver, on) == ("planned", LATER, 12)
+    driver.request(move(off, FRIDAY, 8, seen=2), ZONE)
+    assert state(driver, on) == ("planned", FRIDAY, 12)
+    driver.request(move(on, FRIDAY, 10, seen=2), ZONE)
+    assert state(driver, on) == ("planned", FRIDAY, 10)
+    assert driver.refused(move(on, FRIDAY, 12, seen=3), ZONE).code == "OrderMoved"
 
 
-def test_firm_asks_for_a_new_time_for_both(desk: Desk, pair: Pair) -> None:
+def test_firm_asks_for_a_new_time_for_both(driver: Driver, pair: Pair) -> None:
     off, on = pair
-    desk.ask(AcceptOrder(order_id=off), ZONE)
-    desk.ask(ChangeOrder(order_id=off, wanted=WantedTime(day=FRIDAY)), FIRM)
-    assert state(desk, on) == ("sent", FRIDAY, 12)
+    driver.request(AcceptOrder(order_id=off), ZONE)
+    driver.request(ChangeOrder(order_id=off, wanted=WantedTime(day=FRIDAY)), FIRM)
+    assert state(driver, on) == ("sent", FRIDAY, 12)
 
 
-def test_party_cannot_move_the_applicants_turn_on(desk: Desk, approved: CaseView) -> None:
-    joined(desk, approved, "contribute")
-    off = desk.ask(ordering(approved), PRO)
-    desk.ask(ordering(approved, at=12, kind="turn_on"), FIRM)
+def test_party_cannot_move_the_applicants_turn_on(driver: Driver, approved: CaseView) -> None:
+    joined(driver, approved, "contribute")
+    off = driver.request(ordering(approved), PRO)
+    driver.request(ordering(approved, at=12, kind="turn_on"), FIRM)
     change = ChangeOrder(order_id=off.order_id, wanted=WantedTime(day=FRIDAY))
-    assert [each.code for each in desk.refused(change, PRO).errors] == ["after_turn_on"]
+    assert [each.code for each in driver.refused(change, PRO).errors] == ["after_turn_on"]
 
 
-def test_turn_on_waits_if_no_crew_is_free(desk: Desk, approved: CaseView, pair: Pair) -> None:
+def test_turn_on_waits_if_no_crew_is_free(driver: Driver, approved: CaseView, pair: Pair) -> None:
     off, on = pair
-    desk.ask(AcceptOrder(order_id=off), ZONE)
-    desk.ask(ordering(approved, FRIDAY, 12, "meter"), FIRM)
-    desk.ask(move(off, FRIDAY, 8), ZONE)
-    assert state(desk, on) == ("sent", FRIDAY, 12)
-    assert desk.told("order_planned")[-1]["turn_on"] is None
-    assert desk.refused(AcceptOrder(order_id=on), ZONE).facts["reason"] == "no_crew"
+    driver.request(AcceptOrder(order_id=off), ZONE)
+    driver.request(ordering(approved, FRIDAY, 12, "meter"), FIRM)
+    driver.request(move(off, FRIDAY, 8), ZONE)
+    assert state(driver, on) == ("sent", FRIDAY, 12)
+    assert driver.published("order_planned")[-1]["turn_on"] is None
+    assert driver.refused(AcceptOrder(order_id=on), ZONE).facts["reason"] == "no_crew"
 
 
-def test_turn_on_waits_if_it_lands_on_a_day_off(desk: Desk, pair: Pair) -> None:
+def test_turn_on_waits_if_it_lands_on_a_day_off(driver: Driver, pair: Pair) -> None:
     off, on = pair
-    desk.ask(move(on, FRIDAY, 12), ZONE)
-    desk.ask(move(off, date(2026, 9, 18), 8), ZONE)
-    assert state(desk, on) == ("sent", date(2026, 9, 19), 12)
+    driver.request(move(on, FRIDAY, 12), ZONE)
+    driver.request(move(off, date(2026, 9, 18), 8), ZONE)
+    assert state(driver, on) == ("sent", date(2026, 9, 19), 12)
 
 
 def test_turn_on_that_another_shut_off_needs_stays(
-    desk: Desk, approved: CaseView, pair: Pair
+    driver: Driver, approved: CaseView, pair: Pair
 ) -> None:
-    second = desk.ask(ordering(approved, at=10), FIRM)
-    desk.ask(move(second.order_id, LATER, 8), ZONE)
-    assert state(desk, pair[1]) == ("sent", THURSDAY, 12)
+    second = driver.request(ordering(approved, at=10), FIRM)
+    driver.request(move(second.order_id, LATER, 8), ZONE)
+    assert state(driver, pair[1]) == ("sent", THURSDAY, 12)
 
 
-def test_delaying_only_the_turn_on_needs_confirmation(desk: Desk, pair: Pair) -> None:
+def test_delaying_only_the_turn_on_needs_confirmation(driver: Driver, pair: Pair) -> None:
     checked = move(pair[1], LATER, 12).model_copy(update={"check_time": True})
-    assert [each.code for each in desk.refused(checked, ZONE).errors] == ["longer_outage"]
-    desk.ask(checked.model_copy(update={"sure": True}), ZONE)
-    assert state(desk, pair[0]) == ("sent", THURSDAY, 8)
+    assert [each.code for each in driver.refused(checked, ZONE).errors] == ["longer_outage"]
+    driver.request(checked.model_copy(update={"sure": True}), ZONE)
+    assert state(driver, pair[0]) == ("sent", THURSDAY, 8)
 
 
-def test_completing_before_the_window_needs_confirmation(desk: Desk, pair: Pair) -> None:
+def test_completing_before_the_window_needs_confirmation(driver: Driver, pair: Pair) -> None:
     off, on = (
         CompleteOrder(order_id=each).model_copy(update={"check_time": True}) for each in pair
     )
-    desk.at(at_local_time(THURSDAY, time(8)))
-    assert desk.ask(off, ZONE).status == "done"
-    assert [each.code for each in desk.refused(on, ZONE).errors] == ["before_window"]
-    assert desk.ask(on.model_copy(update={"sure": True}), ZONE).status == "done"
+    driver.at(at_local_time(THURSDAY, time(8)))
+    assert driver.request(off, ZONE).status == "done"
+    assert [each.code for each in driver.refused(on, ZONE).errors] == ["before_window"]
+    assert driver.request(on.model_copy(update={"sure": True}), ZONE).status == "done"

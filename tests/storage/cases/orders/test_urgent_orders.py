@@ -24,7 +24,7 @@ from services.chassis.messages import RoleMissing
 from services.identity.contract.events.firms import FirmApproved
 from services.identity.contract.types.firms import FirmEmails
 from services.notify.contract.events.incidents import FirmHandledIncident
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, CASEWORKER, FIRM
 
 DUTY = CASEWORKER.model_copy(
@@ -52,71 +52,71 @@ def approved(professions: list[str]) -> FirmApproved:
 
 
 @pytest.fixture
-def known(desk: Desk) -> None:
+def known(driver: Driver) -> None:
     """Approve the firm at the utility."""
-    desk.hear(approved(["rorlegger"]))
+    driver.consume(approved(["rorlegger"]))
 
 
 @pytest.mark.usefixtures("known")
-def test_urgent_order_is_accepted_and_creates_a_draft_notice(desk: Desk) -> None:
-    order = desk.ask(CALL, DUTY)
+def test_urgent_order_is_accepted_and_creates_a_draft_notice(driver: Driver) -> None:
+    order = driver.request(CALL, DUTY)
     assert (order.status, order.urgent, order.case.number) == ("accepted", True, None)
-    [told] = desk.told("urgent_order_registered")
-    assert told["order"]["firm"]["firm_id"] == FIRM.firm_id
-    desk.ask(CompleteOrder(order_id=order.order_id), DUTY)
-    assert desk.ask(GetOrder(order_id=order.order_id), FIRM).status == "done"
+    [reported] = driver.published("urgent_order_registered")
+    assert reported["order"]["firm"]["firm_id"] == FIRM.firm_id
+    driver.request(CompleteOrder(order_id=order.order_id), DUTY)
+    assert driver.request(GetOrder(order_id=order.order_id), FIRM).status == "done"
 
-    draft = desk.ask(GetCase(case_id=order.case.case_id), FIRM)
+    draft = driver.request(GetCase(case_id=order.case.case_id), FIRM)
     assert (draft.status, draft.title) == ("draft", "Brudd på stikkledningen")
     assert draft.origin.urgent_order == order.number
-    kept = desk.refused(DeleteDraft(case_id=draft.case_id), FIRM)
+    kept = driver.refused(DeleteDraft(case_id=draft.case_id), FIRM)
     assert isinstance(kept, ActionNotOpen)
     assert kept.facts["reason"] == "work_was_done"
     for _ in range(3):
-        desk.later(days=200)
-        desk.sweep_all()
-    assert desk.look(draft).status == "draft", "no order hangs on nothing"
+        driver.later(days=200)
+        driver.sweep_all()
+    assert driver.look(draft).status == "draft", "no order hangs on nothing"
 
-    sent = desk.ask(SubmitCase(case_id=desk.filled(draft).case_id), FIRM)
+    sent = driver.request(SubmitCase(case_id=driver.filled(draft).case_id), FIRM)
     assert [each.number for each in sent.orders] == [order.number]
 
 
 @pytest.mark.usefixtures("known")
-def test_zone_is_set_when_the_notice_gives_the_property(desk: Desk) -> None:
+def test_zone_is_set_when_the_notice_gives_the_property(driver: Driver) -> None:
     everywhere = [ZoneRange(kommunenr="4601", gnr_from=1, gnr_to=999)]
-    desk.ask(SetZone(code="sentrum", name="Sentrum", ranges=everywhere), ADMINISTRATOR)
-    order = desk.ask(CALL, DUTY)
+    driver.request(SetZone(code="sentrum", name="Sentrum", ranges=everywhere), ADMINISTRATOR)
+    order = driver.request(CALL, DUTY)
     assert order.zone == FALLBACK
-    another, done = desk.ask(CALL, DUTY), desk.ask(CALL, DUTY)
-    desk.ask(CompleteOrder(order_id=done.order_id), DUTY)
+    another, done = driver.request(CALL, DUTY), driver.request(CALL, DUTY)
+    driver.request(CompleteOrder(order_id=done.order_id), DUTY)
     for called in (order, done):
-        draft = desk.ask(GetCase(case_id=called.case.case_id), FIRM)
-        desk.ask(SubmitCase(case_id=desk.filled(draft).case_id), FIRM)
+        draft = driver.request(GetCase(case_id=called.case.case_id), FIRM)
+        driver.request(SubmitCase(case_id=driver.filled(draft).case_id), FIRM)
     for stays in (another, done):
-        assert desk.ask(GetOrder(order_id=stays.order_id), DUTY).zone == FALLBACK
-    assert desk.ask(GetOrder(order_id=order.order_id), DUTY).zone == "sentrum"
-    assert desk.ask(CALL.model_copy(update={"zone": "sentrum"}), DUTY).zone == "sentrum"
+        assert driver.request(GetOrder(order_id=stays.order_id), DUTY).zone == FALLBACK
+    assert driver.request(GetOrder(order_id=order.order_id), DUTY).zone == "sentrum"
+    assert driver.request(CALL.model_copy(update={"zone": "sentrum"}), DUTY).zone == "sentrum"
 
 
 @pytest.mark.usefixtures("known")
-def test_urgent_order_needs_details_and_the_right_role(desk: Desk) -> None:
+def test_urgent_order_needs_details_and_the_right_role(driver: Driver) -> None:
     bare = CALL.model_copy(update={"details": OrderDetails(on_site="Nora")})
-    missing = desk.refused(bare, DUTY)
+    missing = driver.refused(bare, DUTY)
     assert isinstance(missing, AnswerMissing)
     assert [error.field for error in missing.errors] == ["details.description"]
-    assert isinstance(desk.refused(CALL, CASEWORKER), RoleMissing)
+    assert isinstance(driver.refused(CALL, CASEWORKER), RoleMissing)
     unknown = CALL.model_copy(update={"orgnr": "999999999"})
-    assert [error.code for error in desk.refused(unknown, DUTY).errors] == ["no_approved_firm"]
+    assert [error.code for error in driver.refused(unknown, DUTY).errors] == ["no_approved_firm"]
     nowhere = CALL.model_copy(update={"zone": "ukjent"})
-    assert desk.refused(nowhere, DUTY).code == "NoSuchZone"
-    assert desk.told("case_created") == []
+    assert driver.refused(nowhere, DUTY).code == "NoSuchZone"
+    assert driver.published("case_created") == []
 
 
 @pytest.mark.usefixtures("known")
-def test_orders_cannot_be_placed_on_the_draft(desk: Desk) -> None:
-    order = desk.ask(CALL, DUTY)
+def test_orders_cannot_be_placed_on_the_draft(driver: Driver) -> None:
+    order = driver.request(CALL, DUTY)
     more = PlaceOrder(case_id=order.case.case_id, kind="shut_off", urgent=True)
-    assert isinstance(desk.refused(more, FIRM), ActionNotOpen | KindNotOffered)
+    assert isinstance(driver.refused(more, FIRM), ActionNotOpen | KindNotOffered)
 
 
 HANDLED = FirmHandledIncident(
@@ -125,54 +125,56 @@ HANDLED = FirmHandledIncident(
 
 
 @pytest.mark.usefixtures("known")
-def test_emergency_work_creates_a_draft_for_the_firm(desk: Desk) -> None:
-    desk.hear(HANDLED)
-    [told] = desk.told("application_owed")
-    draft = desk.ask(GetCase(case_id=told["case_id"]), FIRM)
-    assert (told["incident"], draft.title, draft.place) == (
+def test_emergency_work_creates_a_draft_for_the_firm(driver: Driver) -> None:
+    driver.consume(HANDLED)
+    [reported] = driver.published("application_owed")
+    draft = driver.request(GetCase(case_id=reported["case_id"]), FIRM)
+    assert (reported["incident"], draft.title, draft.place) == (
         "A-7K3M9Q",
         "Brudd på ledning",
         "Storgata 1",
     )
     assert draft.values["is_urgent"] is True, "so that the digging permit is asked for afterwards"
     assert set(draft.origin.prefilled) == {"work_kind", "is_urgent", "urgent_reason"}
-    assert isinstance(desk.refused(DeleteDraft(case_id=draft.case_id), FIRM), ActionNotOpen)
+    assert isinstance(driver.refused(DeleteDraft(case_id=draft.case_id), FIRM), ActionNotOpen)
     for _ in range(3):
-        desk.later(days=200)
-        desk.sweep_all()
-    assert desk.look(draft).status == "draft"
+        driver.later(days=200)
+        driver.sweep_all()
+    assert driver.look(draft).status == "draft"
 
 
-def test_excavating_contractor_is_notified_of_the_documentation_to_provide(desk: Desk) -> None:
-    desk.hear(approved(["entreprenor"]))
-    desk.hear(HANDLED)
-    assert desk.told("application_owed") == []
-    [told] = desk.told("documentation_owed")
-    assert (told["incident"], told["firm"]["orgnr"]) == (HANDLED.reference, FIRM.firm_orgnr)
-    assert told["for_whom"]["nb"] == "Godkjente rørleggerforetak."
-    assert len(told["parts"]) == 2, "photos of the trench, and a plan of what was built"
+def test_excavating_contractor_is_notified_of_the_documentation_to_provide(driver: Driver) -> None:
+    driver.consume(approved(["entreprenor"]))
+    driver.consume(HANDLED)
+    assert driver.published("application_owed") == []
+    [reported] = driver.published("documentation_owed")
+    assert (reported["incident"], reported["firm"]["orgnr"]) == (HANDLED.reference, FIRM.firm_orgnr)
+    assert reported["for_whom"]["nb"] == "Godkjente rørleggerforetak."
+    assert len(reported["parts"]) == 2, "photos of the trench, and a plan of what was built"
 
 
-def test_unapproved_firm_gets_no_draft(desk: Desk) -> None:
-    desk.hear(HANDLED)
-    assert desk.told("case_created") == []
+def test_unapproved_firm_gets_no_draft(driver: Driver) -> None:
+    driver.consume(HANDLED)
+    assert driver.published("case_created") == []
 
 
 @pytest.mark.usefixtures("known")
-def test_urgent_order_is_refused_if_no_case_type_covers_the_work(desk: Desk) -> None:
-    source = desk.ask(GetTypeSource(code="RORM"), ADMINISTRATOR).source
+def test_urgent_order_is_refused_if_no_case_type_covers_the_work(driver: Driver) -> None:
+    source = driver.request(GetTypeSource(code="RORM"), ADMINISTRATOR).source
     content = yaml.safe_load(source)
     content["work"]["orders"].remove("flushing")
-    desk.ask(PublishTypeVersion(source=yaml.safe_dump(content, sort_keys=False)), ADMINISTRATOR)
-    refusal = desk.refused(CALL.model_copy(update={"kind": "flushing"}), DUTY)
-    assert (refusal.code, desk.told("case_created")) == ("KindNotOffered", [])
+    driver.request(
+        PublishTypeVersion(source=yaml.safe_dump(content, sort_keys=False)), ADMINISTRATOR
+    )
+    refusal = driver.refused(CALL.model_copy(update={"kind": "flushing"}), DUTY)
+    assert (refusal.code, driver.published("case_created")) == ("KindNotOffered", [])
 
 
 @pytest.mark.usefixtures("known")
-def test_a_draft_for_work_that_was_done_never_expires(desk: Desk) -> None:
-    desk.ask(CALL, DUTY)
-    desk.hear(HANDLED)
+def test_a_draft_for_work_that_was_done_never_expires(driver: Driver) -> None:
+    driver.request(CALL, DUTY)
+    driver.consume(HANDLED)
     for days in (80, 15):
-        desk.later(days=days)
-        assert desk.swept("expire_drafts") == 0
-    assert desk.told("draft_expir") == []
+        driver.later(days=days)
+        assert driver.run_task("expire_drafts") == 0
+    assert driver.published("draft_expir") == []

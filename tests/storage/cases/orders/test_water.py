@@ -28,136 +28,138 @@ from services.cases.contract.operations.orders import (
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.orders import Crew, OrderDetails, WantedTime
 from services.chassis.clock import OSLO
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.ordering import FRIDAY, MONDAY, THURSDAY, ZONE, ordering
 from tests.storage.cases.people import CASEWORKER, FIRM
 
 
-def shut_off(desk: Desk, case: CaseView) -> None:
+def shut_off(driver: Driver, case: CaseView) -> None:
     """Order a shut-off and complete it."""
-    order = desk.ask(ordering(case), FIRM)
-    desk.ask(CompleteOrder(order_id=order.order_id), ZONE)
+    order = driver.request(ordering(case), FIRM)
+    driver.request(CompleteOrder(order_id=order.order_id), ZONE)
 
 
-def test_missing_turn_on_is_flagged_until_it_is_ordered(desk: Desk, approved: CaseView) -> None:
-    assert not desk.look(approved).turn_on_missing
-    shut_off(desk, approved)
-    assert desk.told("order_progressed")[-1]["turn_on_missing"] is True
-    assert desk.look(approved).turn_on_missing
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    assert not desk.look(approved).turn_on_missing
-    desk.ask(CompleteOrder(order_id=on.order_id), ZONE)
-    assert desk.told("order_progressed")[-1]["turn_on_missing"] is False
-    assert not desk.look(approved).turn_on_missing
+def test_missing_turn_on_is_flagged_until_it_is_ordered(driver: Driver, approved: CaseView) -> None:
+    assert not driver.look(approved).turn_on_missing
+    shut_off(driver, approved)
+    assert driver.published("order_progressed")[-1]["turn_on_missing"] is True
+    assert driver.look(approved).turn_on_missing
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    assert not driver.look(approved).turn_on_missing
+    driver.request(CompleteOrder(order_id=on.order_id), ZONE)
+    assert driver.published("order_progressed")[-1]["turn_on_missing"] is False
+    assert not driver.look(approved).turn_on_missing
 
 
-def test_closing_a_case_does_not_leave_the_water_off(desk: Desk, approved: CaseView) -> None:
+def test_closing_a_case_does_not_leave_the_water_off(driver: Driver, approved: CaseView) -> None:
     close = CloseCase(case_id=approved.case_id, reason="Ferdig")
-    shut_off(desk, approved)
-    open_matters = [error.code for error in desk.refused(close, CASEWORKER).errors]
+    shut_off(driver, approved)
+    open_matters = [error.code for error in driver.refused(close, CASEWORKER).errors]
     assert open_matters == ["water_off", "work_not_done"]
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    assert [error.code for error in desk.refused(close, CASEWORKER).errors] == ["work_not_done"]
-    other = desk.ask(ordering(approved, FRIDAY, kind="inspection"), FIRM)
-    open_matters = [error.code for error in desk.refused(close, CASEWORKER).errors]
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    assert [error.code for error in driver.refused(close, CASEWORKER).errors] == ["work_not_done"]
+    other = driver.request(ordering(approved, FRIDAY, kind="inspection"), FIRM)
+    open_matters = [error.code for error in driver.refused(close, CASEWORKER).errors]
     assert open_matters == ["somebody_comes", "work_not_done"]
-    desk.ask(close.model_copy(update={"sure": True}), CASEWORKER)
-    assert desk.ask(GetOrder(order_id=other.order_id), ZONE).status == "cancelled"
-    assert desk.ask(GetOrder(order_id=on.order_id), ZONE).status == "sent"
-    assert desk.ask(CompleteOrder(order_id=on.order_id), ZONE).status == "done"
+    driver.request(close.model_copy(update={"sure": True}), CASEWORKER)
+    assert driver.request(GetOrder(order_id=other.order_id), ZONE).status == "cancelled"
+    assert driver.request(GetOrder(order_id=on.order_id), ZONE).status == "sent"
+    assert driver.request(CompleteOrder(order_id=on.order_id), ZONE).status == "done"
 
 
-def test_cancelling_a_shut_off_cancels_its_turn_on(desk: Desk, approved: CaseView) -> None:
+def test_cancelling_a_shut_off_cancels_its_turn_on(driver: Driver, approved: CaseView) -> None:
     """An open turn-on order would hide that a later shut-off has left the water off."""
-    off = desk.ask(ordering(approved, THURSDAY), FIRM)
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    desk.ask(CancelOrder(order_id=off.order_id, reason="Utsatt"), FIRM)
-    assert desk.ask(GetOrder(order_id=on.order_id), FIRM).status == "cancelled"
-    told = desk.told("order_cancelled")[-1]
-    assert (told["order"]["number"], told["nothing_to_turn_on"]) == (on.number, True)
-    shut_off(desk, approved)
-    assert desk.look(approved).turn_on_missing
+    off = driver.request(ordering(approved, THURSDAY), FIRM)
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    driver.request(CancelOrder(order_id=off.order_id, reason="Utsatt"), FIRM)
+    assert driver.request(GetOrder(order_id=on.order_id), FIRM).status == "cancelled"
+    published = driver.published("order_cancelled")[-1]
+    assert (published["order"]["number"], published["nothing_to_turn_on"]) == (on.number, True)
+    shut_off(driver, approved)
+    assert driver.look(approved).turn_on_missing
 
 
-def test_leaving_the_water_off_needs_confirmation(desk: Desk, approved: CaseView) -> None:
-    shut_off(desk, approved)
-    desk.ask(ordering(approved, FRIDAY, at=None, kind="inspection"), FIRM)
-    neighbour = desk.decided(outcome="approved")
-    desk.ask(ordering(neighbour, date(2026, 9, 14)), FIRM)
-    desk.ask(ordering(neighbour, date(2026, 9, 15), kind="turn_on"), FIRM)
+def test_leaving_the_water_off_needs_confirmation(driver: Driver, approved: CaseView) -> None:
+    shut_off(driver, approved)
+    driver.request(ordering(approved, FRIDAY, at=None, kind="inspection"), FIRM)
+    neighbour = driver.decided(outcome="approved")
+    driver.request(ordering(neighbour, date(2026, 9, 14)), FIRM)
+    driver.request(ordering(neighbour, date(2026, 9, 15), kind="turn_on"), FIRM)
     dry = ListOrders(water_off=True)
-    assert [each.kind for each in desk.ask(dry, ZONE).items] == ["shut_off"]
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    assert desk.ask(dry, ZONE).items == []
+    assert [each.kind for each in driver.request(dry, ZONE).items] == ["shut_off"]
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    assert driver.request(dry, ZONE).items == []
     reject = RejectOrder(order_id=on.order_id, reason="Bilen er på verksted")
-    refused = desk.refused(reject, ZONE)
+    refused = driver.refused(reject, ZONE)
     assert [(each.field, each.code) for each in refused.errors] == [("reason", "water_stays_off")]
-    assert desk.ask(GetOrder(order_id=on.order_id), ZONE).status == "sent"
-    desk.ask(reject.model_copy(update={"sure": True}), ZONE)
-    assert desk.told("order_rejected")[-1]["turn_on_missing"] is True
-    assert [each.kind for each in desk.ask(dry, ZONE).items] == ["shut_off"]
-    again = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    desk.ask(CompleteOrder(order_id=again.order_id), ZONE)
-    assert desk.ask(dry, ZONE).items == []
+    assert driver.request(GetOrder(order_id=on.order_id), ZONE).status == "sent"
+    driver.request(reject.model_copy(update={"sure": True}), ZONE)
+    assert driver.published("order_rejected")[-1]["turn_on_missing"] is True
+    assert [each.kind for each in driver.request(dry, ZONE).items] == ["shut_off"]
+    again = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    driver.request(CompleteOrder(order_id=again.order_id), ZONE)
+    assert driver.request(dry, ZONE).items == []
 
 
 def test_firm_that_cancels_a_turn_on_must_say_who_turns_the_water_on(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
-    shut_off(desk, approved)
+    shut_off(driver, approved)
     turn_on = ordering(approved, FRIDAY, kind="turn_on")
-    cancel = CancelOrder(order_id=desk.ask(turn_on, FIRM).order_id)
+    cancel = CancelOrder(order_id=driver.request(turn_on, FIRM).order_id)
     for slip in (cancel, cancel.model_copy(update={"sure": True})):
-        refused = desk.refused(slip, FIRM)
+        refused = driver.refused(slip, FIRM)
         assert [(each.field, each.code) for each in refused.errors] == [("reason", "who_turns_on")]
-    desk.ask(CloseCase(case_id=approved.case_id, reason="Ferdig", sure=True), CASEWORKER)
+    driver.request(CloseCase(case_id=approved.case_id, reason="Ferdig", sure=True), CASEWORKER)
     meant = {"sure": True, "reason": "Sonen, avtalt på telefon"}
-    desk.ask(cancel.model_copy(update=meant), FIRM)
-    assert desk.told("order_cancelled")[-1]["turn_on_missing"] is True
+    driver.request(cancel.model_copy(update=meant), FIRM)
+    assert driver.published("order_cancelled")[-1]["turn_on_missing"] is True
 
-    closed = desk.look(approved)
+    closed = driver.look(approved)
     assert (closed.status, closed.order_kinds, closed.turn_on_missing) == (
         "closed",
         ["turn_on"],
         True,
     )
-    assert desk.refused(ordering(approved, FRIDAY), FIRM).code == "KindNotOffered"
-    desk.ask(turn_on, FIRM)
-    assert reasons(desk.look(approved))["order_work"] == "water_is_on"
+    assert driver.refused(ordering(approved, FRIDAY), FIRM).code == "KindNotOffered"
+    driver.request(turn_on, FIRM)
+    assert reasons(driver.look(approved))["order_work"] == "water_is_on"
 
 
-def test_completion_cancels_a_pending_shut_off(desk: Desk, approved: CaseView) -> None:
-    off = desk.ask(ordering(approved, THURSDAY), FIRM)
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    desk.ask(AcceptOrder(order_id=off.order_id), ZONE)
+def test_completion_cancels_a_pending_shut_off(driver: Driver, approved: CaseView) -> None:
+    off = driver.request(ordering(approved, THURSDAY), FIRM)
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    driver.request(AcceptOrder(order_id=off.order_id), ZONE)
     done = DeliverCompletion(case_id=approved.case_id)
-    assert [each.code for each in desk.refused(done, FIRM).errors] == ["orders_stand"]
-    assert desk.look(approved).status == "approved"
+    assert [each.code for each in driver.refused(done, FIRM).errors] == ["orders_stand"]
+    assert driver.look(approved).status == "approved"
     called_off = done.model_copy(update={"orders": "cancel"})
-    desk.at(datetime(2026, 9, 9, 12, tzinfo=OSLO))
-    assert desk.refused(called_off, FIRM).code == "ChangeTooLate", "the crew may be on its way"
-    desk.at(datetime(2026, 9, 9, 11, 59, tzinfo=OSLO))
-    desk.ask(called_off, FIRM)
-    assert {desk.ask(GetOrder(order_id=each.order_id), ZONE).status for each in (off, on)} == {
-        "cancelled"
-    }
+    driver.at(datetime(2026, 9, 9, 12, tzinfo=OSLO))
+    assert driver.refused(called_off, FIRM).code == "ChangeTooLate", "the crew may be on its way"
+    driver.at(datetime(2026, 9, 9, 11, 59, tzinfo=OSLO))
+    driver.request(called_off, FIRM)
+    assert {
+        driver.request(GetOrder(order_id=each.order_id), ZONE).status for each in (off, on)
+    } == {"cancelled"}
 
 
 def test_completion_cancels_an_urgent_order_that_is_no_longer_needed(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
     details = OrderDetails(description="Røret ligger åpent")
     urgent = PlaceOrder(case_id=approved.case_id, kind="tapping", urgent=True, details=details)
-    tapping = desk.ask(urgent, FIRM)
-    meter = desk.ask(ordering(approved, kind="meter"), FIRM)
+    tapping = driver.request(urgent, FIRM)
+    meter = driver.request(ordering(approved, kind="meter"), FIRM)
     done = DeliverCompletion(case_id=approved.case_id)
-    assert [each.code for each in desk.refused(done, FIRM).errors] == ["orders_stand"]
-    desk.ask(done.model_copy(update={"orders": "cancel"}), FIRM)
-    placed = [desk.ask(GetOrder(order_id=each.order_id), ZONE).status for each in (tapping, meter)]
+    assert [each.code for each in driver.refused(done, FIRM).errors] == ["orders_stand"]
+    driver.request(done.model_copy(update={"orders": "cancel"}), FIRM)
+    placed = [
+        driver.request(GetOrder(order_id=each.order_id), ZONE).status for each in (tapping, meter)
+    ]
     assert placed == ["cancelled", "sent"], "a meter is still needed"
 
 
-def test_shut_off_and_turn_on_are_ordered_atomically(desk: Desk, approved: CaseView) -> None:
+def test_shut_off_and_turn_on_are_ordered_atomically(driver: Driver, approved: CaseView) -> None:
     on_again = WantedTime(day=FRIDAY, from_=time(12))
     both = ordering(approved, FRIDAY).model_copy(update={"turn_on": on_again})
     for day, code in (
@@ -166,103 +168,111 @@ def test_shut_off_and_turn_on_are_ordered_atomically(desk: Desk, approved: CaseV
         (MONDAY.date(), "choose_another_time"),
     ):
         wrong = both.model_copy(update={"turn_on": WantedTime(day=day)})
-        [error] = desk.refused(wrong, FIRM).errors
+        [error] = driver.refused(wrong, FIRM).errors
         assert (error.field, error.code) == ("turn_on", code)
-    assert desk.look(approved).orders == []
-    assert desk.ask(both, FIRM).kind == "shut_off"
-    ordered = {each.kind: each for each in desk.look(approved).orders}
+    assert driver.look(approved).orders == []
+    assert driver.request(both, FIRM).kind == "shut_off"
+    ordered = {each.kind: each for each in driver.look(approved).orders}
     on = ordered["turn_on"].window
     assert on is not None
     assert (on.day, on.from_) == (on_again.day, on_again.from_)
     assert ordered["turn_on"].details.affected is None, "nobody loses their water by it"
-    assert len(desk.told("order_placed")) == 2
+    assert len(driver.published("order_placed")) == 2
     meter = ordering(approved, kind="meter").model_copy(update={"turn_on": on_again})
-    assert [each.code for each in desk.refused(meter, FIRM).errors] == ["only_with_shut_off"]
+    assert [each.code for each in driver.refused(meter, FIRM).errors] == ["only_with_shut_off"]
 
 
 def test_neighbours_must_be_notified_again_when_the_time_changes(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
-    order_id = desk.ask(ordering(approved, THURSDAY), FIRM).order_id
-    desk.ask(AcceptOrder(order_id=order_id), ZONE)
+    order_id = driver.request(ordering(approved, THURSDAY), FIRM).order_id
+    driver.request(AcceptOrder(order_id=order_id), ZONE)
     tell = ReportTold(order_id=order_id)
-    desk.ask(tell, FIRM)
+    driver.request(tell, FIRM)
     same = MoveOrder(order_id=order_id, wanted=WantedTime(day=THURSDAY, from_=time(8)), reason="Is")
-    told = desk.ask(same, ZONE)
-    assert (told.status, told.told_wrong_time) == ("told", False), "they know the right time"
-    moved = desk.ask(MoveOrder(order_id=order_id, wanted=WantedTime(day=FRIDAY)), ZONE)
+    reported = driver.request(same, ZONE)
+    assert (reported.status, reported.told_wrong_time) == ("told", False), (
+        "they know the right time"
+    )
+    moved = driver.request(MoveOrder(order_id=order_id, wanted=WantedTime(day=FRIDAY)), ZONE)
     assert (moved.status, moved.told_wrong_time) == ("planned", True)
-    assert [each["told_wrong_time"] for each in desk.told("order_planned")] == [False, False, True]
-    assert not desk.ask(tell, FIRM).told_wrong_time
+    assert [each["told_wrong_time"] for each in driver.published("order_planned")] == [
+        False,
+        False,
+        True,
+    ]
+    assert not driver.request(tell, FIRM).told_wrong_time
 
 
-def test_completing_a_turn_on_by_mistake_can_be_undone(desk: Desk, approved: CaseView) -> None:
-    shut_off(desk, approved)
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    desk.ask(AcceptOrder(order_id=on.order_id), ZONE)
+def test_completing_a_turn_on_by_mistake_can_be_undone(driver: Driver, approved: CaseView) -> None:
+    shut_off(driver, approved)
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    driver.request(AcceptOrder(order_id=on.order_id), ZONE)
     done, undo = CompleteOrder(order_id=on.order_id), ReopenOrder(order_id=on.order_id)
-    desk.ask(done, ZONE)
-    assert desk.ask(undo, ZONE).status == "accepted"
-    assert desk.told("order_reopened")[-1]["order"]["number"] == on.number
-    desk.ask(done, ZONE)
-    [off] = [each for each in desk.look(approved).orders if each.kind == "shut_off"]
-    assert desk.refused(ReopenOrder(order_id=off.order_id), ZONE).facts["reason"] == "followed"
-    shut_off(desk, approved)
-    assert desk.refused(undo, ZONE).facts["reason"] == "followed"
-    desk.later(days=1, minutes=1)
-    assert desk.refused(undo, ZONE).facts["reason"] == "too_late_to_undo"
+    driver.request(done, ZONE)
+    assert driver.request(undo, ZONE).status == "accepted"
+    assert driver.published("order_reopened")[-1]["order"]["number"] == on.number
+    driver.request(done, ZONE)
+    [off] = [each for each in driver.look(approved).orders if each.kind == "shut_off"]
+    assert driver.refused(ReopenOrder(order_id=off.order_id), ZONE).facts["reason"] == "followed"
+    shut_off(driver, approved)
+    assert driver.refused(undo, ZONE).facts["reason"] == "followed"
+    driver.later(days=1, minutes=1)
+    assert driver.refused(undo, ZONE).facts["reason"] == "too_late_to_undo"
 
 
-def test_undo_does_not_double_book_a_crew(desk: Desk, approved: CaseView) -> None:
-    desk.ask(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
-    order = desk.ask(ordering(approved), FIRM)
-    desk.ask(AcceptOrder(order_id=order.order_id), ZONE)
-    desk.ask(CompleteOrder(order_id=order.order_id), ZONE)
-    desk.ask(ordering(approved), FIRM)
-    back = desk.ask(ReopenOrder(order_id=order.order_id), ZONE)
+def test_undo_does_not_double_book_a_crew(driver: Driver, approved: CaseView) -> None:
+    driver.request(SetOrderRules(crews=[Crew(code="1", name="Lag 1", zone="sentrum")]), ZONE)
+    order = driver.request(ordering(approved), FIRM)
+    driver.request(AcceptOrder(order_id=order.order_id), ZONE)
+    driver.request(CompleteOrder(order_id=order.order_id), ZONE)
+    driver.request(ordering(approved), FIRM)
+    back = driver.request(ReopenOrder(order_id=order.order_id), ZONE)
     assert (back.status, back.crew) == ("sent", "")
 
 
-def test_turn_on_cannot_be_moved_before_its_shut_off(desk: Desk, approved: CaseView) -> None:
-    desk.ask(ordering(approved, FRIDAY), FIRM)
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+def test_turn_on_cannot_be_moved_before_its_shut_off(driver: Driver, approved: CaseView) -> None:
+    driver.request(ordering(approved, FRIDAY), FIRM)
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
     early = WantedTime(day=THURSDAY, from_=time(12))
     for change, who in (
         (ChangeOrder(order_id=on.order_id, wanted=early), FIRM),
         (MoveOrder(order_id=on.order_id, wanted=early), ZONE),
     ):
-        assert [error.code for error in desk.refused(change, who).errors] == ["before_shut_off"]
-    assert desk.ask(GetOrder(order_id=on.order_id), FIRM).window == on.window
+        assert [error.code for error in driver.refused(change, who).errors] == ["before_shut_off"]
+    assert driver.request(GetOrder(order_id=on.order_id), FIRM).window == on.window
 
 
-def test_postponed_turn_on_cannot_be_moved_before_its_shut_off(desk, approved):
-    desk.ask(ordering(approved, FRIDAY), FIRM)
-    on = desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
-    desk.ask(PostponeOrder(order_id=on.order_id, reason="Sykdom"), ZONE)
+def test_postponed_turn_on_cannot_be_moved_before_its_shut_off(driver, approved):
+    driver.request(ordering(approved, FRIDAY), FIRM)
+    on = driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM)
+    driver.request(PostponeOrder(order_id=on.order_id, reason="Sykdom"), ZONE)
     early = MoveOrder(order_id=on.order_id, wanted=WantedTime(day=THURSDAY, from_=time(12)))
-    assert [error.code for error in desk.refused(early, ZONE).errors] == ["before_shut_off"]
+    assert [error.code for error in driver.refused(early, ZONE).errors] == ["before_shut_off"]
 
 
-def test_cancellation_leaves_completed_orders_unchanged(desk: Desk, approved: CaseView) -> None:
-    shut_off(desk, approved)
-    spare, on = (desk.ask(ordering(approved, FRIDAY, kind="turn_on"), FIRM) for _ in range(2))
-    desk.ask(CancelOrder(order_id=spare.order_id), FIRM)
-    assert desk.told("order_cancelled")[-1]["turn_on_missing"] is False, "the other still stands"
-    desk.ask(CompleteOrder(order_id=on.order_id), ZONE)
-    again = desk.ask(ordering(approved, FRIDAY), FIRM)
-    desk.ask(CancelOrder(order_id=again.order_id), FIRM)
-    done = desk.ask(DeliverCompletion(case_id=approved.case_id), FIRM)
+def test_cancellation_leaves_completed_orders_unchanged(driver: Driver, approved: CaseView) -> None:
+    shut_off(driver, approved)
+    spare, on = (driver.request(ordering(approved, FRIDAY, kind="turn_on"), FIRM) for _ in range(2))
+    driver.request(CancelOrder(order_id=spare.order_id), FIRM)
+    assert driver.published("order_cancelled")[-1]["turn_on_missing"] is False, (
+        "the other still stands"
+    )
+    driver.request(CompleteOrder(order_id=on.order_id), ZONE)
+    again = driver.request(ordering(approved, FRIDAY), FIRM)
+    driver.request(CancelOrder(order_id=again.order_id), FIRM)
+    done = driver.request(DeliverCompletion(case_id=approved.case_id), FIRM)
     assert sorted(each.status for each in done.orders) == ["cancelled"] * 2 + ["done"] * 2
 
 
 def test_approving_documentation_while_the_water_is_off_needs_confirmation(
-    desk: Desk, approved: CaseView
+    driver: Driver, approved: CaseView
 ) -> None:
     case_id = approved.case_id
-    shut_off(desk, approved)
-    for part in desk.look(approved).checklist.owed:
-        desk.ask(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
-    desk.ask(DeliverCompletion(case_id=case_id), FIRM)
+    shut_off(driver, approved)
+    for part in driver.look(approved).checklist.owed:
+        driver.request(DeliverItem(case_id=case_id, item=part.item, text="På papir"), FIRM)
+    driver.request(DeliverCompletion(case_id=case_id), FIRM)
     approve = ApproveDocumentation(case_id=case_id, check_water=True)
-    assert [error.code for error in desk.refused(approve, CASEWORKER).errors] == ["water_off"]
-    assert desk.ask(approve.model_copy(update={"sure": True}), CASEWORKER).status == "closed"
+    assert [error.code for error in driver.refused(approve, CASEWORKER).errors] == ["water_off"]
+    assert driver.request(approve.model_copy(update={"sure": True}), CASEWORKER).status == "closed"

@@ -13,7 +13,7 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.parties import ClientView
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, CASEWORKER, FIRM
 
 ORGNR = "312124718"
@@ -30,10 +30,10 @@ def _client(case: CaseView) -> ClientView:
 
 
 @pytest.mark.parametrize("code", PERMITS)
-def test_a_permit_is_for_the_business_and_the_firm_applies(desk: Desk, code: str) -> None:
-    case = desk.submitted(code, **PERMITS[code])
+def test_a_permit_is_for_the_business_and_the_firm_applies(driver: Driver, code: str) -> None:
+    case = driver.submitted(code, **PERMITS[code])
     for reader in (FIRM, CASEWORKER):
-        seen = desk.look(case, reader)
+        seen = driver.look(case, reader)
         assert seen.client == ClientView(
             kind="business",
             name="Fisk og Frityr AS",
@@ -47,62 +47,65 @@ def test_a_permit_is_for_the_business_and_the_firm_applies(desk: Desk, code: str
 
 @pytest.mark.parametrize("code", PERMITS)
 def test_invalid_business_orgnr_is_refused_and_not_stored_as_the_client(
-    desk: Desk, code: str
+    driver: Driver, code: str
 ) -> None:
-    draft = desk.draft(code, **PERMITS[code])
+    draft = driver.draft(code, **PERMITS[code])
     field = next(name for name in PERMITS[code] if name.endswith("orgnr"))
     wrong = SaveForm(case_id=draft.case_id, version=draft.version, values={field: "312124719"})
-    saved = desk.ask(wrong, FIRM)
+    saved = driver.request(wrong, FIRM)
     assert (saved.unfinished, _client(saved).orgnr) == ({field: "312124719"}, "")
-    (problem,) = desk.ask(CheckCase(case_id=draft.case_id), FIRM).problems
+    (problem,) = driver.request(CheckCase(case_id=draft.case_id), FIRM).problems
     assert (problem.field, problem.code) == (field, "orgnr_invalid")
 
 
 @pytest.mark.parametrize("code", PERMITS)
-def test_business_orgnr_and_contact_are_required(desk: Desk, code: str) -> None:
+def test_business_orgnr_and_contact_are_required(driver: Driver, code: str) -> None:
     for name in PERMITS[code]:
         if name.endswith(("name", "orgnr", "contact")):
-            draft = desk.draft(code, **{**PERMITS[code], name: None})
-            closed = {action.name: action.reason for action in desk.look(draft).actions}
+            draft = driver.draft(code, **{**PERMITS[code], name: None})
+            closed = {action.name: action.reason for action in driver.look(draft).actions}
             assert closed["submit"] == "form_incomplete", name
 
 
-def test_the_business_has_no_access_by_being_a_party(desk: Desk) -> None:
+def test_the_business_has_no_access_by_being_a_party(driver: Driver) -> None:
     """This holds even if the business is a registered firm with the same organisation number."""
-    case = desk.submitted("PASL-FETT", **BUSINESS)
+    case = driver.submitted("PASL-FETT", **BUSINESS)
     itself = FIRM.model_copy(
         update={"user_id": "kari", "firm_id": "fisk", "firm_orgnr": ORGNR, "firm_name": "Fisk"}
     )
-    assert desk.refused(GetCase(case_id=case.case_id), itself).code == "CaseNotFound"
+    assert driver.refused(GetCase(case_id=case.case_id), itself).code == "CaseNotFound"
 
 
-def test_client_is_in_letter_events_but_not_in_the_audit_log(desk: Desk) -> None:
-    case = desk.assigned("PASL-FETT", **BUSINESS)
+def test_client_is_in_letter_events_but_not_in_the_audit_log(driver: Driver) -> None:
+    case = driver.assigned("PASL-FETT", **BUSINESS)
     propose = ProposeDecision(case_id=case.case_id, outcome="approved", text="Greit")
-    desk.ask(propose, CASEWORKER)
-    desk.ask(DecideCase(case_id=case.case_id), APPROVER)
+    driver.request(propose, CASEWORKER)
+    driver.request(DecideCase(case_id=case.case_id), APPROVER)
     for kind in ("case_received", "decision_recorded"):
-        told = desk.told(kind)[0]
-        assert (told["client"]["name"], told["client"]["orgnr"]) == ("Fisk og Frityr AS", ORGNR)
-        assert told["firm"]["orgnr"] == FIRM.firm_orgnr
-    assert desk.told("decision_recorded")[0]["appeal_body"]["nb"]
+        published = driver.published(kind)[0]
+        assert (published["client"]["name"], published["client"]["orgnr"]) == (
+            "Fisk og Frityr AS",
+            ORGNR,
+        )
+        assert published["firm"]["orgnr"] == FIRM.firm_orgnr
+    assert driver.published("decision_recorded")[0]["appeal_body"]["nb"]
 
 
-def test_an_answer_to_a_letter_corrects_the_party(desk: Desk) -> None:
-    case = desk.assigned("PASL-FETT", **BUSINESS)
+def test_an_answer_to_a_letter_corrects_the_party(driver: Driver) -> None:
+    case = driver.assigned("PASL-FETT", **BUSINESS)
     item = MissingItem(code="correct_field", text="Feil navn", target="business_name")
-    asked = desk.ask(RequestInformation(case_id=case.case_id, missing=[item]), CASEWORKER)
-    answer = Answer(item_id=asked.deficiencies[0].items[0].item_id, value="Frityr AS")
-    desk.ask(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
-    assert _client(desk.look(case)).name == "Frityr AS"
+    requested = driver.request(RequestInformation(case_id=case.case_id, missing=[item]), CASEWORKER)
+    answer = Answer(item_id=requested.deficiencies[0].items[0].item_id, value="Frityr AS")
+    driver.request(SupplementCase(case_id=case.case_id, answers=[answer]), FIRM)
+    assert _client(driver.look(case)).name == "Frityr AS"
 
 
-def test_work_on_a_home_is_for_its_owner(desk: Desk) -> None:
-    case = desk.submitted("RORM", owner_kind="person", owner_name="Per Eier")
+def test_work_on_a_home_is_for_its_owner(driver: Driver) -> None:
+    case = driver.submitted("RORM", owner_kind="person", owner_name="Per Eier")
     assert case.client == ClientView(kind="person", name="Per Eier")
 
 
-def test_client_is_none_if_the_form_or_the_draft_names_no_client(desk: Desk) -> None:
-    first = desk.submitted()
-    assert desk.submitted("ETTER", followed_case=first.number).client is None
-    assert desk.draft("PASL-FETT", business_name=None).client is None
+def test_client_is_none_if_the_form_or_the_draft_names_no_client(driver: Driver) -> None:
+    first = driver.submitted()
+    assert driver.submitted("ETTER", followed_case=first.number).client is None
+    assert driver.draft("PASL-FETT", business_name=None).client is None

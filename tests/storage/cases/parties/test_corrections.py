@@ -10,13 +10,13 @@ from services.cases.contract.operations.corrections import (
 from services.cases.contract.operations.reading import GetTimeline
 from services.cases.contract.types.case import CaseView
 from services.identity.contract.events.people import PersonChanged
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.parties.test_parties import PRO, SYSTEM_OF_BERGEN, joined, know
 from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, EDITOR, FIRM, OTHER_STAFF
 
 
 def member(
-    desk: Desk,
+    driver: Driver,
     person_id: str,
     name: str,
     firm_id: str,
@@ -32,52 +32,52 @@ def member(
         | facts
         | {"firms": [place], "active": active}
     )
-    desk.hear(event, SYSTEM_OF_BERGEN)
+    driver.consume(event, SYSTEM_OF_BERGEN)
 
 
-def last_step(desk: Desk, case: CaseView) -> str:
-    return desk.ask(GetTimeline(case_id=case.case_id), FIRM).items[-1].action
+def last_step(driver: Driver, case: CaseView) -> str:
+    return driver.request(GetTimeline(case_id=case.case_id), FIRM).items[-1].action
 
 
-def test_contact_must_have_write_access_for_the_firm(desk: Desk) -> None:
-    case = desk.assigned()
-    member(desk, "odd", "Odd Kobling", "muffe")
-    member(desk, "liv", "Liv Leser", "muffe", "reader")
-    member(desk, "stig", "Stig Sluk", "sluk")
-    member(desk, "siv", "Siv Sluttet", "muffe", active=False)
-    people = desk.ask(ListFirmPeople(case_id=case.case_id), CASEWORKER).items
+def test_contact_must_have_write_access_for_the_firm(driver: Driver) -> None:
+    case = driver.assigned()
+    member(driver, "odd", "Odd Kobling", "muffe")
+    member(driver, "liv", "Liv Leser", "muffe", "reader")
+    member(driver, "stig", "Stig Sluk", "sluk")
+    member(driver, "siv", "Siv Sluttet", "muffe", active=False)
+    people = driver.request(ListFirmPeople(case_id=case.case_id), CASEWORKER).items
     assert [person.name for person in people] == ["Odd Kobling"]
 
-    asked = ReplaceContact(case_id=case.case_id, person_id="odd")
-    contact = desk.ask(asked, CASEWORKER).contact
+    requested = ReplaceContact(case_id=case.case_id, person_id="odd")
+    contact = driver.request(requested, CASEWORKER).contact
     assert contact is not None
-    assert (contact.name, last_step(desk, case)) == ("Odd Kobling", "take_contact")
-    assert [each["contact"]["person_id"] for each in desk.told("contact_changed")] == ["odd"]
-    stranger = ReplaceContact(case_id=case.case_id, person_id="stig")
-    assert desk.refused(stranger, CASEWORKER).code == "NotOfTheFirm"
+    assert (contact.name, last_step(driver, case)) == ("Odd Kobling", "take_contact")
+    assert [each["contact"]["person_id"] for each in driver.published("contact_changed")] == ["odd"]
+    outsider = ReplaceContact(case_id=case.case_id, person_id="stig")
+    assert driver.refused(outsider, CASEWORKER).code == "NotOfTheFirm"
     for who_sees_no_case in (EDITOR, OTHER_STAFF):
-        assert desk.refused(asked, who_sees_no_case).code == "CaseNotFound"
-    for request in (asked, ListFirmPeople(case_id=case.case_id)):
-        assert desk.refused(request, ADMINISTRATOR).code == "RoleMissing"
+        assert driver.refused(requested, who_sees_no_case).code == "CaseNotFound"
+    for request in (requested, ListFirmPeople(case_id=case.case_id)):
+        assert driver.refused(request, ADMINISTRATOR).code == "RoleMissing"
 
 
-def test_a_partys_role_and_right_are_corrected_at_once(desk: Desk) -> None:
-    case = desk.assigned()
-    know(desk)
-    party_id = joined(desk, case)
-    asked = CorrectParty(party_id=party_id, role="UTF", right="contribute")
-    view = desk.ask(asked, CASEWORKER)
-    assert (view.parties[-1].role, desk.look(case, PRO).standing) == ("UTF", "contribute")
-    assert desk.told("party_corrected")[0]["parties"] == {"sluk": "contribute"}
-    assert last_step(desk, case) == "correct_party"
-    desk.ask(asked, CASEWORKER)
-    assert len(desk.told("party_corrected")) == 1
-    assert desk.refused(asked, OTHER_STAFF).code == "CaseInvitationNotFound"
-    assert desk.refused(asked, ADMINISTRATOR).code == "RoleMissing"
+def test_a_partys_role_and_right_are_corrected_at_once(driver: Driver) -> None:
+    case = driver.assigned()
+    know(driver)
+    party_id = joined(driver, case)
+    requested = CorrectParty(party_id=party_id, role="UTF", right="contribute")
+    view = driver.request(requested, CASEWORKER)
+    assert (view.parties[-1].role, driver.look(case, PRO).standing) == ("UTF", "contribute")
+    assert driver.published("party_corrected")[0]["parties"] == {"sluk": "contribute"}
+    assert last_step(driver, case) == "correct_party"
+    driver.request(requested, CASEWORKER)
+    assert len(driver.published("party_corrected")) == 1
+    assert driver.refused(requested, OTHER_STAFF).code == "CaseInvitationNotFound"
+    assert driver.refused(requested, ADMINISTRATOR).code == "RoleMissing"
 
 
-def test_staff_cannot_correct_the_parties_of_a_draft(desk: Desk) -> None:
-    draft = desk.draft()
-    asked = CorrectParty(party_id=joined(desk, draft), role="UTF", right="contribute")
-    assert desk.refused(asked, CASEWORKER).code == "CaseNotFound"
-    assert desk.look(draft, PRO).standing == "read"
+def test_staff_cannot_correct_the_parties_of_a_draft(driver: Driver) -> None:
+    draft = driver.draft()
+    requested = CorrectParty(party_id=joined(driver, draft), role="UTF", right="contribute")
+    assert driver.refused(requested, CASEWORKER).code == "CaseNotFound"
+    assert driver.look(draft, PRO).standing == "read"

@@ -13,7 +13,7 @@ from services.cases.contract.operations.properties import GetPropertyHistory
 from services.cases.contract.types.properties import PropertyHistory
 from services.cases.properties import store
 from services.chassis.messages import Actor
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.legacy_import.test_legacy_cases import ENDED, brought
 from tests.storage.cases.meter_forms import swap
 from tests.storage.cases.ordering import MONDAY, ordering
@@ -25,8 +25,10 @@ from tests.storage.cases.search.test_case_context import plot
 HERE = [plot(16, 12, lat=60.39, lon=5.32)]
 
 
-def history(desk: Desk, actor: Actor = CASEWORKER, gnr: int = 16, bnr: int = 12) -> PropertyHistory:
-    return desk.ask(GetPropertyHistory(kommunenr="4601", gnr=gnr, bnr=bnr), actor)
+def history(
+    driver: Driver, actor: Actor = CASEWORKER, gnr: int = 16, bnr: int = 12
+) -> PropertyHistory:
+    return driver.request(GetPropertyHistory(kommunenr="4601", gnr=gnr, bnr=bnr), actor)
 
 
 def ids(found: PropertyHistory) -> list[str]:
@@ -34,45 +36,45 @@ def ids(found: PropertyHistory) -> list[str]:
 
 
 def test_every_case_that_names_the_property_is_listed_newest_first(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    section = desk.decided(
+    section = driver.decided(
         outcome="approved", properties=[plot(16, 12, snr=3, address="storgata 1")]
     )
-    desk.later(minutes=1)
-    second = desk.submitted(properties=[plot(1, 1, address="Bakgata 2", lat=61, lon=6), *HERE])
-    desk.later(minutes=1)
-    following = desk.submitted("ETTER", followed_case=section.number)
+    driver.later(minutes=1)
+    second = driver.submitted(properties=[plot(1, 1, address="Bakgata 2", lat=61, lon=6), *HERE])
+    driver.later(minutes=1)
+    following = driver.submitted("ETTER", followed_case=section.number)
     for similar in (plot(16, 123), plot(116, 12), plot(16, 12, kommunenr="4602")):
-        desk.submitted(properties=[similar])
-    desk.submitted(properties=[plot(9, 9)], description="Nabo til 4601-16/12 i nord")
-    desk.filled(desk.draft(), properties=HERE)
+        driver.submitted(properties=[similar])
+    driver.submitted(properties=[plot(9, 9)], description="Nabo til 4601-16/12 i nord")
+    driver.filled(driver.draft(), properties=HERE)
 
-    found = history(desk)
+    found = history(driver)
     assert ids(found) == [following.case_id, second.case_id, section.case_id]
     assert (found.key, found.addresses) == ("4601-16-12", ["Storgata 1"])
     assert [(at.lat, at.lon) for at in found.positions] == [(60.39, 5.32)]
     assert [case.decided_at is not None for case in found.cases] == [False, False, True]
     monkeypatch.setattr(store, "MAX_CASES", 1)
-    assert (ids(history(desk)), history(desk).total) == ([following.case_id], 3)
+    assert (ids(history(driver)), history(driver).total) == ([following.case_id], 3)
 
 
-def test_imported_cases_are_listed(desk: Desk) -> None:
-    brought(desk, ENDED)
-    [case] = history(desk, gnr=164, bnr=123).cases
+def test_imported_cases_are_listed(driver: Driver) -> None:
+    brought(driver, ENDED)
+    [case] = history(driver, gnr=164, bnr=123).cases
     assert (case.number, case.firm.name) == ("2019/1234", "Muffe")
 
 
-def test_a_meter_has_the_state_of_its_latest_report_that_counts(desk: Desk) -> None:
-    desk.submitted("VMAL", properties=HERE, **swap("1001", "AB 2002"))
-    desk.later(minutes=1)
-    desk.submitted("VMAL", properties=HERE, **swap("ab2002", "3003"))
-    desk.later(minutes=1)
-    void = desk.submitted("VMAL", properties=HERE, **swap("3003", "4004"))
-    desk.ask(WithdrawCase(case_id=void.case_id, reason="Feil adresse"), FIRM)
-    desk.filled(desk.draft("VMAL"), properties=HERE, **swap("3003", "5005"))
+def test_a_meter_has_the_state_of_its_latest_report_that_counts(driver: Driver) -> None:
+    driver.submitted("VMAL", properties=HERE, **swap("1001", "AB 2002"))
+    driver.later(minutes=1)
+    driver.submitted("VMAL", properties=HERE, **swap("ab2002", "3003"))
+    driver.later(minutes=1)
+    void = driver.submitted("VMAL", properties=HERE, **swap("3003", "4004"))
+    driver.request(WithdrawCase(case_id=void.case_id, reason="Feil adresse"), FIRM)
+    driver.filled(driver.draft("VMAL"), properties=HERE, **swap("3003", "5005"))
     for actor in (CASEWORKER, FIRM):
-        meters = history(desk, actor).meters
+        meters = history(driver, actor).meters
         assert [(each.number, each.state, len(each.reports)) for each in meters] == [
             ("3003", "fitted", 1),
             ("ab2002", "removed", 2),
@@ -80,68 +82,68 @@ def test_a_meter_has_the_state_of_its_latest_report_that_counts(desk: Desk) -> N
         ]
 
 
-def test_a_separator_comes_with_its_obligations(desk: Desk) -> None:
-    desk.decided("PASL-FETT", "refused", properties=HERE)
-    case = desk.decided("PASL-FETT", "approved", properties=HERE)
-    [separator] = history(desk).separators
+def test_a_separator_comes_with_its_obligations(driver: Driver) -> None:
+    driver.decided("PASL-FETT", "refused", properties=HERE)
+    case = driver.decided("PASL-FETT", "approved", properties=HERE)
+    [separator] = history(driver).separators
     assert (separator.case.case_id, separator.make, separator.size) == (case.case_id, "Feller 4", 4)
     assert [duty.label["en"] for duty in separator.duties] == ["Yearly report on the separator"]
 
 
-def worked_on(desk: Desk) -> tuple[str, str]:
+def worked_on(driver: Driver) -> tuple[str, str]:
     """Create a completed case with an order and a survey; return the ids of those two."""
-    desk.at(MONDAY)
-    case = desk.assigned(properties=HERE)
-    desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER)
-    order = desk.ask(ordering(case), FIRM)
-    files = {item: desk.uploaded(case, f"{item}.pdf") for item in ("survey", "as_built_plan")}
+    driver.at(MONDAY)
+    case = driver.assigned(properties=HERE)
+    driver.request(AcceptNotice(case_id=case.case_id), CASEWORKER)
+    order = driver.request(ordering(case), FIRM)
+    files = {item: driver.uploaded(case, f"{item}.pdf") for item in ("survey", "as_built_plan")}
     for item, file in files.items():
-        desk.ask(DeliverItem(case_id=case.case_id, item=item, document_ids=[file]), FIRM)
-    desk.ask(DeliverCompletion(case_id=case.case_id, orders="keep"), FIRM)
+        driver.request(DeliverItem(case_id=case.case_id, item=item, document_ids=[file]), FIRM)
+    driver.request(DeliverCompletion(case_id=case.case_id, orders="keep"), FIRM)
     return order.order_id, files["survey"]
 
 
-def test_orders_surveys_and_drawings_are_listed(desk: Desk) -> None:
+def test_orders_surveys_and_drawings_are_listed(driver: Driver) -> None:
     route = [[{"lat": 60.39, "lon": 5.32}, {"lat": 60.391, "lon": 5.32}]]
-    desk.submitted("SAN", properties=HERE, route=route)
-    [attached] = desk.submitted("PLUG", properties=HERE, survey=["plugg.pdf"]).values["survey"]
-    order_id, survey_id = worked_on(desk)
-    found = history(desk)
+    driver.submitted("SAN", properties=HERE, route=route)
+    [attached] = driver.submitted("PLUG", properties=HERE, survey=["plugg.pdf"]).values["survey"]
+    order_id, survey_id = worked_on(driver)
+    found = history(driver)
     assert [(each.order_id, each.kind) for each in found.orders] == [(order_id, "shut_off")]
     assert sorted(each.document_ids for each in found.surveys) == sorted([[attached], [survey_id]])
     assert found.drawings[0].geometry.coordinates == [(5.32, 60.39), (5.32, 60.391)]
     assert date(2026, 9, 7) in [case.completed_on for case in found.cases]
 
 
-def test_others_see_the_same_as_on_a_property_without_cases(desk: Desk) -> None:
-    worked_on(desk)
-    desk.submitted("VMAL", properties=HERE, **swap())
-    desk.submitted("PASL-FETT", properties=HERE)
+def test_others_see_the_same_as_on_a_property_without_cases(driver: Driver) -> None:
+    worked_on(driver)
+    driver.submitted("VMAL", properties=HERE, **swap())
+    driver.submitted("PASL-FETT", properties=HERE)
     empty = PropertyHistory(key="4601-16-12", kommunenr="4601", gnr=16, bnr=12)
-    assert history(desk, FIRM).total == 3
-    assert history(desk, STRANGER) == history(desk, OTHER_STAFF) == empty
-    asked = GetPropertyHistory(kommunenr="4601", gnr=16, bnr=12)
-    assert desk.refused(asked, EDITOR).code == "RoleMissing"
+    assert history(driver, FIRM).total == 3
+    assert history(driver, STRANGER) == history(driver, OTHER_STAFF) == empty
+    request = GetPropertyHistory(kommunenr="4601", gnr=16, bnr=12)
+    assert driver.refused(request, EDITOR).code == "RoleMissing"
 
 
-def test_a_party_sees_only_the_case_that_it_has_joined(desk: Desk) -> None:
-    shared, offered = desk.assigned(properties=HERE), desk.assigned(properties=HERE)
-    joined(desk, shared)
-    invited(desk, offered)
-    found = history(desk, PRO)
+def test_a_party_sees_only_the_case_that_it_has_joined(driver: Driver) -> None:
+    shared, offered = driver.assigned(properties=HERE), driver.assigned(properties=HERE)
+    joined(driver, shared)
+    invited(driver, offered)
+    found = history(driver, PRO)
     assert (ids(found), found.total) == ([shared.case_id], 1)
 
 
-def test_a_former_applicant_sees_the_case_as_it_was_at_the_transfer(desk: Desk) -> None:
-    desk.at(MONDAY)
-    case = desk.assigned(properties=HERE)
-    know(desk)
-    desk.ask(transfer(case), CASEWORKER)
-    desk.ask(AcceptNotice(case_id=case.case_id), CASEWORKER)
-    desk.ask(ordering(case), PRO)
-    assert len(history(desk, PRO).orders) == 1
-    found = history(desk, FIRM)
+def test_a_former_applicant_sees_the_case_as_it_was_at_the_transfer(driver: Driver) -> None:
+    driver.at(MONDAY)
+    case = driver.assigned(properties=HERE)
+    know(driver)
+    driver.request(transfer(case), CASEWORKER)
+    driver.request(AcceptNotice(case_id=case.case_id), CASEWORKER)
+    driver.request(ordering(case), PRO)
+    assert len(history(driver, PRO).orders) == 1
+    found = history(driver, FIRM)
     [seen] = found.cases
     assert (seen.status, seen.firm.name, found.orders) == ("in_progress", FIRM.firm_name, [])
     assert seen.former_until is not None
-    assert history(desk, FIRM, bnr=13).cases == []
+    assert history(driver, FIRM, bnr=13).cases == []

@@ -21,7 +21,7 @@ from services.cases.contract.operations.sent_letters import AcceptSupplement, Wi
 from services.cases.contract.operations.zones import RouteCase, SetZone
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.zones import ZoneRange
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import ADMINISTRATOR, APPROVER, BOTH, CASEWORKER, FIRM
 from tests.storage.cases.reports.oracle import LIMITS, Handling, is_working_day
 
@@ -38,27 +38,27 @@ class HistoryEndedError(Exception):
     """The next step would be today or later, so the case stays as it is."""
 
 
-def generate(desk: Desk, seed: int, cases: int) -> list[Handling]:
+def generate(driver: Driver, seed: int, cases: int) -> list[Handling]:
     """Run the histories of `cases` cases from the 400 days before `TODAY`, then go to `NOON`."""
     for code, gnr in ZONES.items():
         ranges = [ZoneRange(kommunenr="4601", gnr_from=gnr, gnr_to=gnr)]
-        desk.ask(SetZone(code=code, name=code.title(), ranges=ranges), ADMINISTRATOR)
+        driver.request(SetZone(code=code, name=code.title(), ranges=ranges), ADMINISTRATOR)
     dice, handlings = Random(seed), list[Handling]()
     for number in range(cases):
         age = dice.randint(1, 400 if number % 3 else 45)
-        history = History(desk, dice, TODAY - timedelta(days=age))
+        history = History(driver, dice, TODAY - timedelta(days=age))
         with suppress(HistoryEndedError):
             history.run(dice.choice(["RORM", *LIMITS]))
         handlings += history.handlings
-    desk.at(NOON)
+    driver.at(NOON)
     return handlings
 
 
 class History:
     """One case's random way from submission on."""
 
-    def __init__(self, desk: Desk, dice: Random, first_day: date) -> None:
-        self.desk, self.dice, self.day = desk, dice, first_day
+    def __init__(self, driver: Driver, dice: Random, first_day: date) -> None:
+        self.driver, self.dice, self.day = driver, dice, first_day
         self.handlings: list[Handling] = []
         self.worker = dice.choice([CASEWORKER, BOTH])
         self._set_clock()
@@ -69,11 +69,13 @@ class History:
 
     def run(self, kind: str) -> None:
         """Submit a case, handle it, and sometimes have it handled once more."""
-        case_id, zone = self.desk.submitted(kind).case_id, self.dice.choice(list(ZONES))
-        self.desk.ask(RouteCase(case_id=case_id, zone=zone, reason="Riktig sone"), self.worker)
+        case_id, zone = self.driver.submitted(kind).case_id, self.dice.choice(list(ZONES))
+        self.driver.request(
+            RouteCase(case_id=case_id, zone=zone, reason="Riktig sone"), self.worker
+        )
         self.handlings.append(Handling(case_id, kind, zone, self.day))
         self._wait(0, 1, 4)
-        self.desk.ask(AssignCase(case_id=case_id), self.worker)
+        self.driver.request(AssignCase(case_id=case_id), self.worker)
         self.current.person = self.worker.user_id
         self._handle()
         if self.dice.random() < 0.3 and self._reopen():
@@ -95,8 +97,8 @@ class History:
 
     def _extend(self) -> None:
         until = self.current.deadline + timedelta(days=self.dice.randint(1, 12))
-        asked = ExtendCase(case_id=self.current.case_id, until=until, reason="Mange saker")
-        self.desk.ask(asked, self.worker)
+        requested = ExtendCase(case_id=self.current.case_id, until=until, reason="Mange saker")
+        self.driver.request(requested, self.worker)
         while not is_working_day(until):
             until += timedelta(days=1)
         self.current.limit = until
@@ -111,41 +113,43 @@ class History:
             severity="major" if major else "minor",
             sure=True,
         )
-        items = self.desk.ask(letter, self.worker).deficiencies[-1].items
+        items = self.driver.request(letter, self.worker).deficiencies[-1].items
         self.current.asked = self.day
         self._wait(0, 1, 5, 17, 40)
         choice = self.dice.random()
         if choice < 0.15:
-            self.desk.ask(WithdrawCase(case_id=case_id), FIRM)
+            self.driver.request(WithdrawCase(case_id=case_id), FIRM)
             self.current.resume(self.day)
             self.current.ended = self.day
         elif choice < 0.3:  # a withdrawn letter only pauses the clock, even a major one
-            self.desk.ask(WithdrawLetter(case_id=case_id, reason="Ikke nødvendig"), self.worker)
+            self.driver.request(
+                WithdrawLetter(case_id=case_id, reason="Ikke nødvendig"), self.worker
+            )
             self.current.resume(self.day)
         else:
             for item in items:
                 self._wait(0, 0, 2)
                 answers = [Answer(item_id=item.item_id, text="Vedlagt")]
-                self.desk.ask(SupplementCase(case_id=case_id, answers=answers), FIRM)
+                self.driver.request(SupplementCase(case_id=case_id, answers=answers), FIRM)
             self.current.resume(self.day)
             if major:
                 self.current.restart(self.day)
             self._wait(0, 1)
-            self.desk.ask(AcceptSupplement(case_id=case_id), self.worker)
+            self.driver.request(AcceptSupplement(case_id=case_id), self.worker)
 
     def _answer(self) -> None:
         case_id, kind = self.current.case_id, self.current.type
         if kind == "RORM":
-            self.desk.ask(AcceptNotice(case_id=case_id), self.worker)
+            self.driver.request(AcceptNotice(case_id=case_id), self.worker)
         elif kind in DECIDED:
             proposal = ProposeDecision(
                 case_id=case_id, outcome="approved", text="Vurdert", sure=True
             )
-            self.desk.ask(proposal, self.worker)
+            self.driver.request(proposal, self.worker)
             self._wait(0, 0, 1)
-            self.desk.ask(DecideCase(case_id=case_id), APPROVER)
+            self.driver.request(DecideCase(case_id=case_id), APPROVER)
         else:
-            self.desk.ask(AnswerStatement(case_id=case_id, text="Uttalelse"), self.worker)
+            self.driver.request(AnswerStatement(case_id=case_id, text="Uttalelse"), self.worker)
 
     def _reopen(self) -> bool:
         """Reopen the case or overturn its decision; an acknowledged notice allows neither."""
@@ -154,13 +158,13 @@ class History:
             return False
         self._wait(0, 9)
         if self.current.answered and kind in DECIDED:
-            self.desk.ask(AppealDecision(case_id=case_id, text="Feil vilkår"), FIRM)
+            self.driver.request(AppealDecision(case_id=case_id, text="Feil vilkår"), FIRM)
             self._wait(1, 12)
-            self.desk.ask(
+            self.driver.request(
                 OverturnDecision(case_id=case_id, reason="Klagen tas til følge"), APPROVER
             )
         else:
-            self.desk.ask(ReopenCase(case_id=case_id, reason="Nye opplysninger"), APPROVER)
+            self.driver.request(ReopenCase(case_id=case_id, reason="Nye opplysninger"), APPROVER)
         return True
 
     def _wait(self, *days: int) -> None:
@@ -172,4 +176,4 @@ class History:
             self._set_clock()
 
     def _set_clock(self) -> None:
-        self.desk.at(datetime.combine(self.day, self.dice.choice(TIMES), NOON.tzinfo))
+        self.driver.at(datetime.combine(self.day, self.dice.choice(TIMES), NOON.tzinfo))

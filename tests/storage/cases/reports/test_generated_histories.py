@@ -9,7 +9,7 @@ import pytest
 
 from services.cases.contract.operations.catalogue import GetCaseType, ListCaseTypes
 from services.cases.contract.operations.reports import GetCaseReport, GetCaseTimings
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import APPROVER, BERGEN
 from tests.storage.cases.reports import oracle, rounds
 from tests.storage.cases.reports.histories import TODAY, generate
@@ -20,14 +20,14 @@ AGES = ((0, 7), (8, 14), (15, 30), (31, 60), (61, 90), (91, None))
 
 
 @pytest.mark.proof
-def test_report_matches_the_oracle_live_after_migration_and_after_replay(desk: Desk) -> None:
-    handlings = generate(desk, seed=32, cases=60)
+def test_report_matches_the_oracle_live_after_migration_and_after_replay(driver: Driver) -> None:
+    handlings = generate(driver, seed=32, cases=60)
     _assert_varied(handlings)
     for since, until in PERIODS:
-        _compare_period(desk, handlings, since, until)
-    _compare_backlog(desk, handlings)
-    _compare_timings(desk, handlings)
-    _compare_catalogue(desk, handlings)
+        _compare_period(driver, handlings, since, until)
+    _compare_backlog(driver, handlings)
+    _compare_timings(driver, handlings)
+    _compare_catalogue(driver, handlings)
 
     recorded = rounds.stored()
     assert len(recorded) == len(handlings)
@@ -47,8 +47,10 @@ def _assert_varied(handlings: Sequence[Handling]) -> None:
     assert all(oracle.backlog(handlings, TODAY).values())
 
 
-def _compare_period(desk: Desk, handlings: Sequence[Handling], since: date, until: date) -> None:
-    report = desk.ask(GetCaseReport(since=since, until=until), APPROVER)
+def _compare_period(
+    driver: Driver, handlings: Sequence[Handling], since: date, until: date
+) -> None:
+    report = driver.request(GetCaseReport(since=since, until=until), APPROVER)
     assert report.total.model_dump() == oracle.figures(handlings, since, until)
     by_type = {row.type: row.model_dump(exclude={"type", "type_title"}) for row in report.by_type}
     assert by_type == {
@@ -64,8 +66,8 @@ def _compare_period(desk: Desk, handlings: Sequence[Handling], since: date, unti
     ]
 
 
-def _compare_backlog(desk: Desk, handlings: Sequence[Handling]) -> None:
-    backlog = desk.ask(GetCaseReport(), APPROVER).backlog
+def _compare_backlog(driver: Driver, handlings: Sequence[Handling]) -> None:
+    backlog = driver.request(GetCaseReport(), APPROVER).backlog
     waiting = [each for each in handlings if each.ended is None]
     assert backlog.total.model_dump() == oracle.backlog(waiting, TODAY)
     for rows, name in ((backlog.by_zone, "zone"), (backlog.by_person, "person")):
@@ -79,9 +81,9 @@ def _compare_backlog(desk: Desk, handlings: Sequence[Handling]) -> None:
         assert row.model_dump() == expected
 
 
-def _compare_timings(desk: Desk, handlings: Sequence[Handling]) -> None:
+def _compare_timings(driver: Driver, handlings: Sequence[Handling]) -> None:
     latest = {each.case_id: each for each in handlings}
-    timings = desk.ask(GetCaseTimings(case_ids=list(latest)), APPROVER).items
+    timings = driver.request(GetCaseTimings(case_ids=list(latest)), APPROVER).items
     for case_id, each in latest.items():
         answered_on = each.ended if each.answered else None
         assert timings[case_id].model_dump() == {
@@ -93,19 +95,20 @@ def _compare_timings(desk: Desk, handlings: Sequence[Handling]) -> None:
         }
 
 
-def _compare_catalogue(desk: Desk, handlings: Sequence[Handling]) -> None:
+def _compare_catalogue(driver: Driver, handlings: Sequence[Handling]) -> None:
     expected = {}
     for kind in oracle.LIMITS:
         of_type = [each for each in handlings if each.type == kind]
         year = oracle.figures(of_type, TODAY - timedelta(days=364), TODAY)
         if year["answered"] >= 10:
             expected[kind] = (year["answered"], year["median_days"], year["p90_days"])
-    desk.swept("publish_handling_times")
+    driver.run_task("publish_handling_times")
     listed = {
-        each.code: each.handling_time for each in desk.ask(ListCaseTypes(utility=BERGEN)).items
+        each.code: each.handling_time
+        for each in driver.request(ListCaseTypes(utility=BERGEN)).items
     }
     assert {
         code: (time.cases, time.median_days, time.p90_days) for code, time in listed.items() if time
     } == expected
     assert listed["RORM"]
-    assert desk.ask(GetCaseType(utility=BERGEN, code="RORM")).handling_time == listed["RORM"]
+    assert driver.request(GetCaseType(utility=BERGEN, code="RORM")).handling_time == listed["RORM"]

@@ -24,102 +24,104 @@ FOREMAN = {"responsible_name": "Bas Áilu", "responsible_mobile": "+4790000051"}
 
 
 @pytest.fixture(autouse=True)
-def monday(desk):
-    desk.at(MONDAY)
+def monday(driver):
+    driver.at(MONDAY)
 
 
-def permitted(desk, *places, kind="RORM", **answers):
+def permitted(driver, *places, kind="RORM", **answers):
     work = {"work_kind": "repair"} if kind == "RORM" else {}
     answers = {**work, **LATER, **FOREMAN, **answers}
-    return desk.decided(kind, "approved", properties=list(places), **answers)
+    return driver.decided(kind, "approved", properties=list(places), **answers)
 
 
-def started(desk, *places, **answers):
-    case = permitted(desk, *places, **answers)
-    desk.ask(ReportStart(case_id=case.case_id), FIRM)
+def started(driver, *places, **answers):
+    case = permitted(driver, *places, **answers)
+    driver.request(ReportStart(case_id=case.case_id), FIRM)
     return case
 
 
-def sites(desk, actor=DUTY):
-    return [(each.case.case_id, each.trench, each.metres) for each in desk.ask(QUERY, actor).sites]
+def sites(driver, actor=DUTY):
+    return [
+        (each.case.case_id, each.trench, each.metres) for each in driver.request(QUERY, actor).sites
+    ]
 
 
 def morning_of(day):
     return datetime.combine(day, time(3), OSLO)
 
 
-def test_started_trenches_within_the_radius_are_listed_nearest_first(desk):
-    far = started(desk, place(-290))
-    by_second_property = started(desk, place(2000), place(40, bnr=124))
-    started(desk, place(310))
-    started(desk, place(250, lon=HERE[1] + 0.005))  # in the corner of the square
-    started(desk, place(5), work_kind="water_meter", meter_work="new", meter_size="dn32")
-    permitted(desk, place(10))
-    desk.submitted(properties=[place(10)])
-    assert sites(desk) == [
+def test_started_trenches_within_the_radius_are_listed_nearest_first(driver):
+    far = started(driver, place(-290))
+    by_second_property = started(driver, place(2000), place(40, bnr=124))
+    started(driver, place(310))
+    started(driver, place(250, lon=HERE[1] + 0.005))  # in the corner of the square
+    started(driver, place(5), work_kind="water_meter", meter_work="new", meter_size="dn32")
+    permitted(driver, place(10))
+    driver.submitted(properties=[place(10)])
+    assert sites(driver) == [
         (by_second_property.case_id, "started", 40),
         (far.case_id, "started", 290),
     ]
-    [contact] = desk.ask(QUERY, DUTY).sites[0].contacts
+    [contact] = driver.request(QUERY, DUTY).sites[0].contacts
     assert (contact.name, contact.phone) == ("Bas Áilu", "+4790000051")
 
 
-def test_a_route_that_passes_counts_although_its_property_and_corners_are_far_away(desk):
+def test_a_route_that_passes_counts_although_its_property_and_corners_are_far_away(driver):
     north = HERE[0] + 25 / METRES_PER_DEGREE
     route = [[{"lat": north, "lon": HERE[1] - 0.02}, {"lat": north, "lon": HERE[1] + 0.02}]]
-    case = permitted(desk, place(3000), kind="SAN", route=route, adk1_date="2026-01-05")
-    desk.at(datetime(2026, 11, 2, 3, tzinfo=OSLO))
-    assert sites(desk) == [(case.case_id, "planned", 25)]
+    case = permitted(driver, place(3000), kind="SAN", route=route, adk1_date="2026-01-05")
+    driver.at(datetime(2026, 11, 2, 3, tzinfo=OSLO))
+    assert sites(driver) == [(case.case_id, "planned", 25)]
 
 
 @pytest.mark.parametrize(("day", "shown"), [(1, False), (2, True), (20, True), (21, False)])
-def test_approved_work_is_shown_during_its_planned_dates_and_some_overrun(desk, day, shown):
-    permitted(desk, place(10))
-    desk.at(datetime(2026, 11, day, 0, 30, tzinfo=OSLO))
-    assert bool(sites(desk)) is shown
+def test_approved_work_is_shown_during_its_planned_dates_and_some_overrun(driver, day, shown):
+    permitted(driver, place(10))
+    driver.at(datetime(2026, 11, day, 0, 30, tzinfo=OSLO))
+    assert bool(sites(driver)) is shown
 
 
-def test_a_shut_off_is_shown_on_its_day_and_until_the_water_is_back(desk):
-    case = permitted(desk, place(10))
+def test_a_shut_off_is_shown_on_its_day_and_until_the_water_is_back(driver):
+    case = permitted(driver, place(10))
     details = TOLD.model_copy(update={"on_site": "Formann Kari, tlf 900 00 052"})
-    off = desk.ask(ordering(case).model_copy(update={"details": details}), FIRM)
-    dropped = desk.ask(ordering(permitted(desk, place(20)), at=None), FIRM)
-    desk.ask(CancelOrder(order_id=dropped.order_id, reason="Utsatt"), FIRM)
-    on = desk.ask(ordering(case, FRIDAY, kind="turn_on"), FIRM)
-    assert sites(desk) == []
+    off = driver.request(ordering(case).model_copy(update={"details": details}), FIRM)
+    dropped = driver.request(ordering(permitted(driver, place(20)), at=None), FIRM)
+    driver.request(CancelOrder(order_id=dropped.order_id, reason="Utsatt"), FIRM)
+    on = driver.request(ordering(case, FRIDAY, kind="turn_on"), FIRM)
+    assert sites(driver) == []
 
-    desk.at(morning_of(THURSDAY))
-    [site] = desk.ask(QUERY, DUTY).sites
+    driver.at(morning_of(THURSDAY))
+    [site] = driver.request(QUERY, DUTY).sites
     assert [(each.number, each.water_is_off) for each in site.shut_offs] == [(off.number, False)]
     assert [each.phone for each in site.contacts] == ["+4790000052", "+4790000051"]
-    desk.later(hours=6)
-    desk.ask(CompleteOrder(order_id=off.order_id), ZONE)
-    desk.later(days=4)
-    assert [each.water_is_off for each in desk.ask(QUERY, DUTY).sites[0].shut_offs] == [True]
-    desk.ask(CompleteOrder(order_id=on.order_id), ZONE)
-    assert sites(desk) == []
+    driver.later(hours=6)
+    driver.request(CompleteOrder(order_id=off.order_id), ZONE)
+    driver.later(days=4)
+    assert [each.water_is_off for each in driver.request(QUERY, DUTY).sites[0].shut_offs] == [True]
+    driver.request(CompleteOrder(order_id=on.order_id), ZONE)
+    assert sites(driver) == []
 
 
-def test_completed_work_is_no_trench_and_its_survey_is_shown_for_two_years(desk):
-    case = started(desk, place(60))
+def test_completed_work_is_no_trench_and_its_survey_is_shown_for_two_years(driver):
+    case = started(driver, place(60))
     for item in ("survey", "trench_photos", "as_built_plan"):
-        file = desk.uploaded(case, f"{item}.jpg")
-        desk.ask(DeliverItem(case_id=case.case_id, item=item, document_ids=[file]), FIRM)
-    desk.ask(DeliverCompletion(case_id=case.case_id), FIRM)
-    found = desk.ask(QUERY, DUTY)
+        file = driver.uploaded(case, f"{item}.jpg")
+        driver.request(DeliverItem(case_id=case.case_id, item=item, document_ids=[file]), FIRM)
+    driver.request(DeliverCompletion(case_id=case.case_id), FIRM)
+    found = driver.request(QUERY, DUTY)
     assert found.sites == []
     assert [(each.metres, each.approved) for each in found.surveys] == [(60, False)]
-    desk.later(days=731)
-    assert desk.ask(QUERY, DUTY).surveys == []
+    driver.later(days=731)
+    assert driver.request(QUERY, DUTY).surveys == []
 
 
-def test_only_the_utilitys_own_staff_see_the_work(desk):
-    started(desk, place(10))
-    assert len(sites(desk)) == 1
-    assert sites(desk, DUTY.model_copy(update={"utility": "nabo"})) == []
+def test_only_the_utilitys_own_staff_see_the_work(driver):
+    started(driver, place(10))
+    assert len(sites(driver)) == 1
+    assert sites(driver, DUTY.model_copy(update={"utility": "nabo"})) == []
     editor = DUTY.model_copy(update={"roles": frozenset({"editor"})})
-    assert desk.refused(QUERY, editor).code == "RoleMissing"
-    assert desk.refused(QUERY, FIRM).code == "RoleMissing"
+    assert driver.refused(QUERY, editor).code == "RoleMissing"
+    assert driver.refused(QUERY, FIRM).code == "RoleMissing"
 
 
 @pytest.mark.parametrize(

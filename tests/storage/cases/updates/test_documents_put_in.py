@@ -17,7 +17,7 @@ from services.documents.contract.events import (
     LetterIssued,
     ShieldingLifted,
 )
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import CASEWORKER, FIRM
 
 FILE = {"filename": "kvikksølvfunnet.pdf", "kind": "ANNET"}
@@ -28,9 +28,9 @@ def published(case: CaseView) -> DocumentPublished:
 
 
 def letter(case: CaseView) -> LetterIssued:
-    said = {"letter": "statement", "title": "Uttalelse om kvikksølvfunnet", "journal_number": 4}
+    fields = {"letter": "statement", "title": "Uttalelse om kvikksølvfunnet", "journal_number": 4}
     return LetterIssued.model_validate(
-        {"case_id": case.case_id, "document_id": "brev", **FILE, **said}
+        {"case_id": case.case_id, "document_id": "brev", **FILE, **fields}
     )
 
 
@@ -58,50 +58,50 @@ def lifted(case: CaseView, document_id: str, revision: int = 2) -> ShieldingLift
     )
 
 
-def put_in(desk: Desk, case: CaseView, actor: Actor) -> list[str]:
+def put_in(driver: Driver, case: CaseView, actor: Actor) -> list[str]:
     """Return the ids of the documents that the actor's timeline mentions."""
-    entries = desk.ask(GetTimeline(case_id=case.case_id), actor).items
+    entries = driver.request(GetTimeline(case_id=case.case_id), actor).items
     named = [str(entry.facts.get("document_id", "")) for entry in entries]
     return [document_id for document_id in named if document_id]
 
 
-def test_added_document_is_on_the_timeline_once_and_unread_for_the_firm(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.ask(MarkCaseSeen(case_id=case.case_id), FIRM)
-    desk.later(minutes=1)
-    desk.hear(published(case))
-    desk.hear(published(case))
-    assert put_in(desk, case, FIRM) == put_in(desk, case, CASEWORKER) == ["rapport"]
-    [row] = desk.ask(ListCases(), FIRM).items
+def test_added_document_is_on_the_timeline_once_and_unread_for_the_firm(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.request(MarkCaseSeen(case_id=case.case_id), FIRM)
+    driver.later(minutes=1)
+    driver.consume(published(case))
+    driver.consume(published(case))
+    assert put_in(driver, case, FIRM) == put_in(driver, case, CASEWORKER) == ["rapport"]
+    [row] = driver.request(ListCases(), FIRM).items
     assert row.news
-    [told] = desk.told("document_put_in")
-    assert told["document_id"] == "rapport"
-    assert "filename" not in told
+    [reported] = driver.published("document_put_in")
+    assert reported["document_id"] == "rapport"
+    assert "filename" not in reported
 
 
-def test_shielded_document_is_absent_from_the_firms_timeline(desk: Desk) -> None:
-    case = desk.assigned()
+def test_shielded_document_is_absent_from_the_firms_timeline(driver: Driver) -> None:
+    case = driver.assigned()
     for event in (published(case), letter(case), shielded(case, "rapport"), shielded(case, "brev")):
-        desk.hear(event)
-    assert put_in(desk, case, CASEWORKER) == ["rapport", "brev"]
-    assert put_in(desk, case, FIRM) == []
-    assert "kvikksølv" not in str(desk.ask(GetTimeline(case_id=case.case_id), FIRM))
-    desk.hear(lifted(case, "brev"))
-    assert put_in(desk, case, FIRM) == ["brev"]
+        driver.consume(event)
+    assert put_in(driver, case, CASEWORKER) == ["rapport", "brev"]
+    assert put_in(driver, case, FIRM) == []
+    assert "kvikksølv" not in str(driver.request(GetTimeline(case_id=case.case_id), FIRM))
+    driver.consume(lifted(case, "brev"))
+    assert put_in(driver, case, FIRM) == ["brev"]
 
 
 def test_without_the_filter_the_timeline_would_expose_the_title(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    case = desk.assigned()
-    desk.hear(letter(case))
-    desk.hear(shielded(case, "brev"))
+    case = driver.assigned()
+    driver.consume(letter(case))
+    driver.consume(shielded(case, "brev"))
     monkeypatch.setattr(documents, "list_shielded", lambda *_: frozenset())
-    assert "kvikksølv" in str(desk.ask(GetTimeline(case_id=case.case_id), FIRM))
+    assert "kvikksølv" in str(driver.request(GetTimeline(case_id=case.case_id), FIRM))
 
 
-def test_an_older_change_never_overwrites_a_newer(desk: Desk) -> None:
-    case = desk.assigned()
+def test_an_older_change_never_overwrites_a_newer(driver: Driver) -> None:
+    case = driver.assigned()
     accepted = DocumentAccepted(
         case_id=case.case_id,
         document_id="rapport",
@@ -111,15 +111,17 @@ def test_an_older_change_never_overwrites_a_newer(desk: Desk) -> None:
         sha256="",
     )
     for event in (lifted(case, "rapport", 2), shielded(case, "rapport", 1), published(case)):
-        desk.hear(event)
-    assert put_in(desk, case, FIRM) == ["rapport"]
+        driver.consume(event)
+    assert put_in(driver, case, FIRM) == ["rapport"]
     for event in (shielded(case, "rapport", 3), lifted(case, "rapport", 2), accepted):
-        desk.hear(event)
-    assert put_in(desk, case, FIRM) == []
+        driver.consume(event)
+    assert put_in(driver, case, FIRM) == []
 
 
-def test_unopened_decision_is_published_with_the_cases_firm(desk: Desk) -> None:
-    case = desk.assigned()
-    desk.hear(DecisionUnopened(case_id=case.case_id, document_id="brev", issued_at=case.created_at))
-    [reminded] = desk.told("decision_reminded")
+def test_unopened_decision_is_published_with_the_cases_firm(driver: Driver) -> None:
+    case = driver.assigned()
+    driver.consume(
+        DecisionUnopened(case_id=case.case_id, document_id="brev", issued_at=case.created_at)
+    )
+    [reminded] = driver.published("decision_reminded")
     assert (reminded["number"], reminded["firm"]["firm_id"]) == (case.number, FIRM.firm_id)

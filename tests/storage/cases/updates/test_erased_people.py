@@ -17,12 +17,12 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Envelope
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.events.privacy import PersonErased
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import BERGEN, CASEWORKER, COLLEAGUE, FIRM
 
 
-def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(desk: Desk) -> None:
-    case = desk.submitted()
+def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(driver: Driver) -> None:
+    case = driver.submitted()
     ivar = PersonChanged(
         person_id="ivar",
         revision=2,
@@ -34,35 +34,35 @@ def test_erased_caseworker_cannot_be_assigned_and_stays_on_old_cases(desk: Desk)
         staff_of=[BERGEN],
         staff_roles=["caseworker"],
     )
-    desk.hear(ivar)
+    driver.consume(ivar)
     to_ivar = AssignCase(case_id=case.case_id, person_id="ivar")
-    desk.ask(to_ivar, CASEWORKER)
-    desk.hear(PersonErased(person_id="ivar", revision=3))
-    desk.hear(ivar)
+    driver.request(to_ivar, CASEWORKER)
+    driver.consume(PersonErased(person_id="ivar", revision=3))
+    driver.consume(ivar)
     with begin(Actor.system("test")) as work:
         known = work.session.scalars(select(KnownPerson)).one()
         assert (known.name, known.active, known.revision) == ("", False, 3)
-    assert desk.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
-    kept = desk.look(case, CASEWORKER).caseworker
+    assert driver.refused(to_ivar, CASEWORKER).code == "NoSuchCaseworker"
+    kept = driver.look(case, CASEWORKER).caseworker
     assert kept is not None
     assert kept.name == "Ivar Innlegg"
 
 
-def test_erased_person_leaves_no_trace_outside_submitted_cases(desk: Desk) -> None:
+def test_erased_person_leaves_no_trace_outside_submitted_cases(driver: Driver) -> None:
     """The erased name must disappear from drafts, saved views, read receipts and inbox events."""
     marked = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
-    draft = desk.draft(actor=marked)
-    anothers = desk.draft()
+    draft = driver.draft(actor=marked)
+    anothers = driver.draft()
     for writer in (marked, COLLEAGUE):
         values = {"description": f"Skrevet av {writer.user_id}"}
         save = SaveForm(case_id=anothers.case_id, version=anothers.version, values=values)
-        anothers = desk.ask(save, writer)
-    sent = desk.submitted()
-    desk.ask(SendMessage(case_id=sent.case_id, text="Spørsmål fra verket"), CASEWORKER)
-    desk.ask(ReadMessages(case_id=sent.case_id, up_to=1), marked)
-    desk.ask(SaveView(name="Visning", filters={"status": ["received"]}), marked)
-    desk.ask(MarkCaseSeen(case_id=sent.case_id), marked)
-    told = Envelope(
+        anothers = driver.request(save, writer)
+    sent = driver.submitted()
+    driver.request(SendMessage(case_id=sent.case_id, text="Spørsmål fra verket"), CASEWORKER)
+    driver.request(ReadMessages(case_id=sent.case_id, up_to=1), marked)
+    driver.request(SaveView(name="Visning", filters={"status": ["received"]}), marked)
+    driver.request(MarkCaseSeen(case_id=sent.case_id), marked)
+    envelope = Envelope(
         id="heard",
         type="person_changed.v1",
         source="identity",
@@ -75,39 +75,41 @@ def test_erased_person_leaves_no_trace_outside_submitted_cases(desk: Desk) -> No
         data={"name": marked.name, "email": "mona@muffe.example"},
     )
     with begin(Actor.system("test")) as work:
-        inbox.store(work.session, told, work.now)
+        inbox.store(work.session, envelope, work.now)
         work.session.execute(update(Inbox).values(handled_at=work.now))
-    desk.hear(PersonErased(person_id="mona", revision=9))
+    driver.consume(PersonErased(person_id="mona", revision=9))
 
     assert places_of(marked.name) <= KEEPS_NAMES
     assert places_of("mona@muffe.example") == set()
-    assert desk.look(draft, FIRM).contact.name == "–"
-    kept = desk.look(anothers)
+    assert driver.look(draft, FIRM).contact.name == "–"
+    kept = driver.look(anothers)
     assert (kept.contact, kept.edited) == (anothers.contact, anothers.edited)
-    assert desk.ask(ListViews(), marked).items == []
-    [message] = desk.ask(ListMessages(case_id=sent.case_id), CASEWORKER).items
+    assert driver.request(ListViews(), marked).items == []
+    [message] = driver.request(ListMessages(case_id=sent.case_id), CASEWORKER).items
     assert [(mark.person.person_id, mark.person.name) for mark in message.read_by] == [
         ("mona", "–")
     ]
     with begin(Actor.system("test")) as work:
-        heard = work.session.get(Inbox, "heard")
-        assert heard is not None
-        assert (heard.envelope["data"], heard.envelope["type"]) == ({}, "person_changed.v1")
+        received = work.session.get(Inbox, "heard")
+        assert received is not None
+        assert (received.envelope["data"], received.envelope["type"]) == ({}, "person_changed.v1")
 
 
-def test_erasure_removes_the_name_and_mobile_that_a_draft_was_prefilled_with(desk: Desk) -> None:
+def test_erasure_removes_the_name_and_mobile_that_a_draft_was_prefilled_with(
+    driver: Driver,
+) -> None:
     mona = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
-    draft = desk.ask(CreateCase(type="RORM", applicant=Applicant(mobile="+4790000001")), mona)
+    draft = driver.request(CreateCase(type="RORM", applicant=Applicant(mobile="+4790000001")), mona)
     assert draft.values == {"responsible_name": mona.name, "responsible_mobile": "+4790000001"}
-    desk.hear(PersonErased(person_id="mona", revision=9))
-    assert desk.look(draft).values == {}
+    driver.consume(PersonErased(person_id="mona", revision=9))
+    assert driver.look(draft).values == {}
 
 
-def test_a_sent_case_keeps_the_name_it_was_sent_under(desk: Desk) -> None:
+def test_a_sent_case_keeps_the_name_it_was_sent_under(driver: Driver) -> None:
     marked = FIRM.model_copy(update={"user_id": "mona", "name": "Merkenavn Mona"})
-    case = desk.submitted(actor=marked)
-    desk.hear(PersonErased(person_id="mona", revision=9))
-    assert desk.look(case, CASEWORKER).contact.name == marked.name
+    case = driver.submitted(actor=marked)
+    driver.consume(PersonErased(person_id="mona", revision=9))
+    assert driver.look(case, CASEWORKER).contact.name == marked.name
     assert "case_history" in places_of(marked.name)
 
 

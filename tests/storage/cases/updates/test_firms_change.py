@@ -17,7 +17,7 @@ from services.identity.contract.events.firms import (
     SuspensionLifted,
 )
 from services.identity.contract.types.firms import FirmEmails
-from tests.storage.cases.desk import Desk, reasons
+from tests.storage.cases.driver import Driver, reasons
 from tests.storage.cases.people import FIRM, STRANGER
 
 WHO: dict[str, Any] = {
@@ -39,59 +39,59 @@ def merged() -> FirmMerged:
 
 
 def test_merger_moves_open_cases_and_their_history_to_the_other_firm(
-    desk: Desk, merged: FirmMerged
+    driver: Driver, merged: FirmMerged
 ) -> None:
-    case = desk.assigned()
-    ended = desk.submitted()
-    desk.ask(WithdrawCase(case_id=ended.case_id), FIRM)
-    assert desk.refused(GetCase(case_id=case.case_id), SLUK).code == "CaseNotFound"
+    case = driver.assigned()
+    ended = driver.submitted()
+    driver.request(WithdrawCase(case_id=ended.case_id), FIRM)
+    assert driver.refused(GetCase(case_id=case.case_id), SLUK).code == "CaseNotFound"
 
-    desk.hear(merged)
-    now = desk.look(case, SLUK)
+    driver.consume(merged)
+    now = driver.look(case, SLUK)
     assert (now.firm.name, now.firm.orgnr, now.status) == ("Sluk AS", "312124718", "in_progress")
-    assert desk.refused(GetCase(case_id=case.case_id), FIRM).code == "CaseNotFound"
-    timeline = desk.ask(GetTimeline(case_id=case.case_id), SLUK).items
+    assert driver.refused(GetCase(case_id=case.case_id), FIRM).code == "CaseNotFound"
+    timeline = driver.request(GetTimeline(case_id=case.case_id), SLUK).items
     actions = [entry.action for entry in timeline]
     assert {"create", "submit", "assign", "firm_merged"} <= set(actions)
-    assert desk.look(ended, SLUK).firm.name == FIRM.firm_name, "it ended under its own name"
+    assert driver.look(ended, SLUK).firm.name == FIRM.firm_name, "it ended under its own name"
 
-    told = desk.told("firm_replaced")
-    assert {entry["case_id"] for entry in told} == {case.case_id, ended.case_id}
-    assert {entry["firm"]["firm_id"] for entry in told} == {SLUK.firm_id}
-    assert {entry["before"]["firm_id"] for entry in told} == {FIRM.firm_id}
+    published = driver.published("firm_replaced")
+    assert {entry["case_id"] for entry in published} == {case.case_id, ended.case_id}
+    assert {entry["firm"]["firm_id"] for entry in published} == {SLUK.firm_id}
+    assert {entry["before"]["firm_id"] for entry in published} == {FIRM.firm_id}
 
-    desk.hear(merged)
-    assert len(desk.told("firm_replaced")) == 2, "told once"
-
-
-def test_old_token_of_the_merged_firm_cannot_submit(desk: Desk, merged: FirmMerged) -> None:
-    desk.hear(merged)
-    draft = desk.draft()
-    assert desk.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "FirmNotApproved"
+    driver.consume(merged)
+    assert len(driver.published("firm_replaced")) == 2, "told once"
 
 
-def test_open_cases_get_the_firms_new_name(desk: Desk) -> None:
-    case = desk.submitted()
+def test_old_token_of_the_merged_firm_cannot_submit(driver: Driver, merged: FirmMerged) -> None:
+    driver.consume(merged)
+    draft = driver.draft()
+    assert driver.refused(SubmitCase(case_id=draft.case_id), FIRM).code == "FirmNotApproved"
+
+
+def test_open_cases_get_the_firms_new_name(driver: Driver) -> None:
+    case = driver.submitted()
     renamed = FirmChanged(
         **{**WHO, "name": "Muffe Nord AS"}, revision=4, status="approved", professions=["rorlegger"]
     )
-    desk.hear(renamed)
-    assert desk.look(case).firm.name == "Muffe Nord AS"
-    assert desk.told("firm_replaced") == []
+    driver.consume(renamed)
+    assert driver.look(case).firm.name == "Muffe Nord AS"
+    assert driver.published("firm_replaced") == []
     older = FirmChanged(**WHO, revision=3, status="approved", professions=["rorlegger"])
-    desk.hear(older)
-    assert desk.look(case).firm.name == "Muffe Nord AS"
+    driver.consume(older)
+    assert driver.look(case).firm.name == "Muffe Nord AS"
 
 
-def test_suspended_firm_cannot_answer_until_it_is_reinstated(desk: Desk) -> None:
-    case = desk.asked()
-    desk.hear(FirmSuspended(**WHO, revision=6, reason="Ubetalte gebyr"))
-    look = desk.look(case)
+def test_suspended_firm_cannot_answer_until_it_is_reinstated(driver: Driver) -> None:
+    case = driver.asked()
+    driver.consume(FirmSuspended(**WHO, revision=6, reason="Ubetalte gebyr"))
+    look = driver.look(case)
     assert reasons(look)["supplement"] == "firm_not_approved"
     assert look.status == "information_requested", "it reads on"
     [item] = look.deficiencies[0].items
     words = Answer(item_id=item.item_id, text="Kommer")
     answer = SupplementCase(case_id=case.case_id, answers=[words])
-    assert desk.refused(answer, FIRM).code == "FirmNotApproved"
-    desk.hear(SuspensionLifted(**WHO, revision=7))
-    assert reasons(desk.look(case))["supplement"] is None
+    assert driver.refused(answer, FIRM).code == "FirmNotApproved"
+    driver.consume(SuspensionLifted(**WHO, revision=7))
+    assert reasons(driver.look(case))["supplement"] is None

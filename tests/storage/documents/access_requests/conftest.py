@@ -6,10 +6,10 @@ import pytest
 
 from services.chassis.objects import ObjectStore
 from tests.storage.documents.letters.test_letters import utility
-from tests.storage.documents.stories import created, hear, received
+from tests.storage.documents.stories import consume, created, received
 
 
 @pytest.fixture
 def store(store: ObjectStore) -> ObjectStore:
-    hear(utility(), created(), received())
+    consume(utility(), created(), received())
     return store

@@ -22,7 +22,7 @@ from services.documents.contract.operations.access_requests import (
     RegisterAccessRequest,
 )
 from tests.storage.documents.entries import ARCHIVIST, BASIS
-from tests.storage.documents.stories import ask
+from tests.storage.documents.stories import run_operation
 
 RELEASED = {"disclosure": "released"}
 CONFIRMED = {**RELEASED, "confirmed": True}
@@ -33,14 +33,16 @@ WITHHELD = {"disclosure": "withheld", "basis": "ORGANINTERNT"}
 def register(*document_ids: str, **details: Any) -> str:
     """Register a request for the documents and return its id."""
     request = RegisterAccessRequest(**{"subject": "Alt i saken", **details})
-    request_id = ask(request, ARCHIVIST).request_id
+    request_id = run_operation(request, ARCHIVIST).request_id
     if document_ids:
-        ask(AddRequestedDocuments(request_id=request_id, document_ids=document_ids), ARCHIVIST)
+        run_operation(
+            AddRequestedDocuments(request_id=request_id, document_ids=document_ids), ARCHIVIST
+        )
     return request_id
 
 
 def get(request_id: str) -> AccessRequestView:
-    return ask(GetAccessRequest(request_id=request_id), ARCHIVIST)
+    return run_operation(GetAccessRequest(request_id=request_id), ARCHIVIST)
 
 
 def obstacles(request_id: str) -> list[str | None]:
@@ -48,16 +50,18 @@ def obstacles(request_id: str) -> list[str | None]:
 
 
 def decide(request_id: str, decisions: dict[str, Any], **more: Any) -> AccessRequestView:
-    return ask(DecideDisclosures(request_id=request_id, decisions=decisions, **more), ARCHIVIST)
+    return run_operation(
+        DecideDisclosures(request_id=request_id, decisions=decisions, **more), ARCHIVIST
+    )
 
 
 def answer(request_id: str, **more: Any) -> AccessRequestView:
-    return ask(AnswerAccessRequest(request_id=request_id, **more), ARCHIVIST)
+    return run_operation(AnswerAccessRequest(request_id=request_id, **more), ARCHIVIST)
 
 
 def download(store: ObjectStore, request_id: str) -> ZipFile:
     """Return the answer's ZIP as the gateway builds it."""
-    opened = ask(OpenAccessAnswer(request_id=request_id), ARCHIVIST)
+    opened = run_operation(OpenAccessAnswer(request_id=request_id), ARCHIVIST)
     return ZipFile(io.BytesIO(b"".join(stream_zip(zip_entries(store, opened)))))
 
 

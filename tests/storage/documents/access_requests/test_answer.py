@@ -50,9 +50,9 @@ from tests.storage.documents.stories import (
     NUMBER,
     SIRI,
     SYSTEM,
-    ask,
+    audit_log,
     journal,
-    trail,
+    run_operation,
     uploaded,
 )
 
@@ -89,7 +89,7 @@ def test_shielded_words_appear_nowhere_in_the_answer(store: ObjectStore) -> None
     to_redact, withheld, unshielded = (secret_entry(store, each) for each in (terms, terms, None))
     receipt = next(each for each in journal(SIRI) if each.letter == "receipt")
     request_id = register(receipt.document_id, to_redact, withheld, unshielded)
-    ask(RedactDocument(document_id=to_redact, phrases=[MARKER], title=MARKER), ARCHIVIST)
+    run_operation(RedactDocument(document_id=to_redact, phrases=[MARKER], title=MARKER), ARCHIVIST)
     inspect_next_file()
     decisions = {to_redact: REDACTED, withheld: WITHHELD, unshielded: WITHHELD}
     with pytest.raises(InvalidRequest):  # the receipt has the address of those concerned
@@ -128,7 +128,9 @@ def test_shielded_words_appear_nowhere_in_the_answer(store: ObjectStore) -> None
 
 
 def letter_of(request_id: str, note: str = "") -> bytes:
-    return base64.b64decode(ask(OpenAccessLetter(request_id=request_id, note=note), AUDITOR).pdf)
+    return base64.b64decode(
+        run_operation(OpenAccessLetter(request_id=request_id, note=note), AUDITOR).pdf
+    )
 
 
 @pytest.mark.parametrize(
@@ -172,7 +174,7 @@ def test_audit_log_has_every_step_and_nothing_about_the_requester(store: ObjectS
     kept, dropped = sent(store), sent(store)
     personal = dict.fromkeys(("requester", "contact", "subject"), MARKER)
     request_id = register(kept, dropped, **personal)
-    ask(UpdateAccessRequest(request_id=request_id, **personal), ARCHIVIST)
+    run_operation(UpdateAccessRequest(request_id=request_id, **personal), ARCHIVIST)
     decide(request_id, {kept: RELEASED}, removed=[dropped])
     answer(request_id, note=MARKER)
     letter_of(request_id)
@@ -191,4 +193,4 @@ def test_audit_log_has_every_step_and_nothing_about_the_requester(store: ObjectS
         "access_letter_read",
         "access_answer_read",
     }
-    assert [each.facts["document_id"] for each in trail("document_read")] == [kept]
+    assert [each.facts["document_id"] for each in audit_log("document_read")] == [kept]

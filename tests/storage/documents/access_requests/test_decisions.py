@@ -41,7 +41,7 @@ from tests.storage.documents.entries import (
 from tests.storage.documents.journal.test_shielded_letters import receipt_naming_again
 from tests.storage.documents.journal.test_shielding_scope import scope_of, shield
 from tests.storage.documents.stories import (
-    ask,
+    run_operation,
     uploaded,
 )
 from tests.support.inputs import oversized
@@ -126,7 +126,9 @@ def test_confirmation_lapses_with_the_shielding_and_the_party_status(store: Obje
     assert obstacles(request_id) == ["changed"]
     decide(request_id, {document_id: CONFIRMED})
     assert obstacles(request_id) == [None]
-    ask(UpdateAccessRequest(request_id=request_id, subject="Alt", is_party=False), ARCHIVIST)
+    run_operation(
+        UpdateAccessRequest(request_id=request_id, subject="Alt", is_party=False), ARCHIVIST
+    )
     assert obstacles(request_id) == ["changed"]
 
 

@@ -54,9 +54,9 @@ from tests.storage.documents.stories import (
     OTHER_UTILITY,
     SIRI,
     SYSTEM,
-    ask,
-    hear,
+    consume,
     received,
+    run_operation,
     uploaded,
 )
 from tests.support.inputs import oversized
@@ -71,12 +71,12 @@ def test_deadline_is_three_working_days_and_open_requests_are_listed_by_it(
     done = register()
     answer(done, note="Dokumentet finnes ikke.")
 
-    first = ask(ListAccessRequests(limit=2), AUDITOR)
-    second = ask(ListAccessRequests(limit=2, cursor=first.next or ""), AUDITOR)
+    first = run_operation(ListAccessRequests(limit=2), AUDITOR)
+    second = run_operation(ListAccessRequests(limit=2, cursor=first.next or ""), AUDITOR)
     listed = [(each.request_id, each.overdue) for each in first.items + second.items]
     assert (listed, second.next) == ([(easter, True), (today, False), (later, False)], None)
     assert first.items[0].due_on == date(2023, 4, 12)
-    [answered] = ask(ListAccessRequests(answered=True), AUDITOR).items
+    [answered] = run_operation(ListAccessRequests(answered=True), AUDITOR).items
     assert (answered.reference, answered.overdue) == (f"INN-{clock.today().year}-4", False)
 
 
@@ -105,20 +105,22 @@ def test_other_roles_and_utilities_are_refused(store: ObjectStore) -> None:
     ]
     for request in [*changes, RegisterAccessRequest(subject="Alt")]:
         with pytest.raises(RoleMissing):
-            ask(request, AUDITOR)
+            run_operation(request, AUDITOR)
     for request in [*reads, ListAccessRequests()]:
         with pytest.raises(RoleMissing):
-            ask(request, ADMINISTRATOR)
+            run_operation(request, ADMINISTRATOR)
     for request in changes + reads:
         with pytest.raises(AccessRequestNotFound):
-            ask(request, OTHER_UTILITY)
+            run_operation(request, OTHER_UTILITY)
 
-    assert ask(ListAccessRequests(), OTHER_UTILITY).items == []
+    assert run_operation(ListAccessRequests(), OTHER_UTILITY).items == []
     with pytest.raises(InvalidRequest):
-        ask(ListRequestableDocuments(case_number=NUMBER), OTHER_UTILITY)
-    theirs = ask(RegisterAccessRequest(subject="Alt"), OTHER_UTILITY).request_id
+        run_operation(ListRequestableDocuments(case_number=NUMBER), OTHER_UTILITY)
+    theirs = run_operation(RegisterAccessRequest(subject="Alt"), OTHER_UTILITY).request_id
     with pytest.raises(DocumentNotFound):
-        ask(AddRequestedDocuments(request_id=theirs, document_ids=[document_id]), OTHER_UTILITY)
+        run_operation(
+            AddRequestedDocuments(request_id=theirs, document_ids=[document_id]), OTHER_UTILITY
+        )
 
 
 def test_only_accepted_entries_can_be_requested(store: ObjectStore) -> None:
@@ -130,7 +132,7 @@ def test_only_accepted_entries_can_be_requested(store: ObjectStore) -> None:
     entry = Entry(journal_type="U", title="Ikke kontrollert")
     quarantined = uploaded(store, oversized(2048), actor=SIRI, entry=entry).document_id
 
-    listed = ask(ListRequestableDocuments(case_number=NUMBER.lower()), ARCHIVIST).items
+    listed = run_operation(ListRequestableDocuments(case_number=NUMBER.lower()), ARCHIVIST).items
     ids = {each.document_id for each in listed}
     assert ids & {original, copy, unsent, quarantined} == {original}
     for other in (copy, unsent, quarantined):
@@ -144,8 +146,10 @@ def test_open_request_holds_its_cases_until_removal_or_answer(store: ObjectStore
             return set(work.session.scalars(select(CaseAccess.case_id).where(has_open_request())))
 
     other = {"case_id": "case-2", "number": "VA-2023-000124"}
-    hear(received().model_copy(update=other))
-    second = ask(ListRequestableDocuments(case_number=other["number"]), ARCHIVIST).items[0]
+    consume(received().model_copy(update=other))
+    second = run_operation(ListRequestableDocuments(case_number=other["number"]), ARCHIVIST).items[
+        0
+    ]
     first = sent(store)
     assert held() == set()
     request_id = register(first, second.document_id)
@@ -159,15 +163,17 @@ def test_open_request_holds_its_cases_until_removal_or_answer(store: ObjectStore
 def test_requests_are_erased_with_a_practice_utility(store: ObjectStore) -> None:
     practice = "ovingsvann-0123456789ab"
     trainee = ARCHIVIST.model_copy(update={"utility": practice})
-    hear(received().model_copy(update={"case_id": "case-2"}), utility=practice)
+    consume(received().model_copy(update={"case_id": "case-2"}), utility=practice)
     entry = Entry(journal_type="U", title="Skisse")
     file = uploaded(store, oversized(2048), actor=trainee, case_id="case-2", entry=entry)
     inspect_next_file()
-    theirs = ask(RegisterAccessRequest(subject="Alt"), trainee).request_id
-    ask(AddRequestedDocuments(request_id=theirs, document_ids=[file.document_id]), trainee)
+    theirs = run_operation(RegisterAccessRequest(subject="Alt"), trainee).request_id
+    run_operation(
+        AddRequestedDocuments(request_id=theirs, document_ids=[file.document_id]), trainee
+    )
     real = register(sent(store))
 
-    hear(PracticeErased(utility_id=practice), utility=practice)
+    consume(PracticeErased(utility_id=practice), utility=practice)
     with begin(SYSTEM) as work:
         for column in (AccessRequest.id, RequestedDocument.request_id):
             assert work.session.scalars(select(column)).all() == [real]

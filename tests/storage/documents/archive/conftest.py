@@ -9,15 +9,15 @@ import pytest
 from services.cases.contract.events.life import CaseAssigned
 from services.chassis.objects import ObjectStore
 from services.identity.contract.events.utilities import UtilityConfigured
-from tests.storage.documents.archive.desk import Desk
-from tests.storage.documents.stories import UTILITY, about, created, hear
+from tests.storage.documents.archive.driver import Driver
+from tests.storage.documents.stories import UTILITY, about, consume, created
 
 
 @pytest.fixture
-def desk(store: ObjectStore, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Desk:
+def driver(store: ObjectStore, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Driver:
     """An open case without entries. The hand-over is off."""
     names = {"name": "Nordvik vann", "short_name": "Nordvik", "duty_phone": "+4712345678"}
-    hear(UtilityConfigured(utility_id=UTILITY, training=False, **names), created())
-    hear(CaseAssigned(**about(4, "in_progress")))
+    consume(UtilityConfigured(utility_id=UTILITY, training=False, **names), created())
+    consume(CaseAssigned(**about(4, "in_progress")))
     (tmp_path / "archive").mkdir()
-    return Desk(store, tmp_path / "archive", monkeypatch)
+    return Driver(store, tmp_path / "archive", monkeypatch)

@@ -12,15 +12,15 @@ import pytest
 from services.cases.contract.events.life import CaseAssigned
 from services.chassis.objects import content_key
 from services.documents.export_archive import main
-from tests.storage.documents.archive.desk import Desk
+from tests.storage.documents.archive.driver import Driver
 from tests.storage.documents.entries import shield
 from tests.storage.documents.stories import (
     SIRI,
     UTILITY,
     about,
-    hear,
+    audit_log,
+    consume,
     received,
-    trail,
     whole_journal,
 )
 from tests.support.arkivmelding import checked_folder
@@ -42,10 +42,10 @@ def verified(folder: Path) -> Any:
     return json.loads((folder / "manifest.json").read_text())
 
 
-def test_every_entry_is_exported_with_its_file(desk: Desk, tmp_path: Path) -> None:
-    shield(desk.file_new())
-    hear(received())
-    hear(CaseAssigned(**about(4, "in_progress", case_id="other")), utility="utility-2")
+def test_every_entry_is_exported_with_its_file(driver: Driver, tmp_path: Path) -> None:
+    shield(driver.file_new())
+    consume(received())
+    consume(CaseAssigned(**about(4, "in_progress", case_id="other")), utility="utility-2")
     folder = tmp_path / "export"
     assert export(folder) == 0
     manifest = verified(folder)
@@ -56,12 +56,12 @@ def test_every_entry_is_exported_with_its_file(desk: Desk, tmp_path: Path) -> No
     assert {xml["sjekksum"] for xml in xmls} == {each.sha256 for each in whole_journal(SIRI)}
     assert xmls[0]["registrering/offentligTittel"] == "Avskjermet"
     assert manifest["totals"] == {"cases": 1, "entries": len(whole_journal(SIRI)), "missing": 0}
-    assert len(trail("archive_exported")) == 1
+    assert len(audit_log("archive_exported")) == 1
 
 
-def test_a_rerun_completes_an_interrupted_export(desk: Desk, tmp_path: Path) -> None:
-    desk.add()
-    desk.add()
+def test_a_rerun_completes_an_interrupted_export(driver: Driver, tmp_path: Path) -> None:
+    driver.add()
+    driver.add()
     folder = tmp_path / "export"
     export(folder)
     whole, cut = (folder / each["file"] for each in verified(folder)["cases"][0]["entries"])
@@ -73,16 +73,16 @@ def test_a_rerun_completes_an_interrupted_export(desk: Desk, tmp_path: Path) -> 
 
 
 def test_a_missing_file_is_reported(
-    desk: Desk, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    driver: Driver, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    desk.add()
-    desk.store.delete(content_key(whole_journal(SIRI)[0].sha256))
+    driver.add()
+    driver.store.delete(content_key(whole_journal(SIRI)[0].sha256))
     assert export(tmp_path / "export") == 1
     assert "VA-2023-000123-1: file missing or damaged" in capsys.readouterr().out
     assert verified(tmp_path / "export")["cases"][0]["entries"][0]["file"] is None
 
 
-@pytest.mark.usefixtures("desk")
+@pytest.mark.usefixtures("driver")
 def test_a_wrong_folder_or_utility_is_refused(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -27,16 +27,16 @@ from services.documents.contract.operations.archive import (
 )
 from services.documents.inspector.hand_over import measure_backlog
 from services.documents.model import ArchiveReply
-from tests.storage.documents.archive.desk import Desk, case_is_confirmed, handover, listed
+from tests.storage.documents.archive.driver import Driver, case_is_confirmed, handover, listed
 from tests.storage.documents.entries import ARCHIVIST
 from tests.storage.documents.stories import (
     CASE,
     NOON,
     SIRI,
     SYSTEM,
-    ask,
-    hear,
+    consume,
     received,
+    run_operation,
     whole_journal,
 )
 from tests.support.arkivmelding import error, receipt
@@ -69,11 +69,11 @@ def stored_replies() -> int | None:
         return work.session.scalar(select(func.count()).select_from(ArchiveReply))
 
 
-def test_an_entry_is_filed_and_the_case_gets_the_archives_number(desk: Desk) -> None:
-    desk.switch_on(archive_part="VA", unit="Vann", classification_system="K", class_id="M30")
-    document_id = desk.add()
+def test_an_entry_is_filed_and_the_case_gets_the_archives_number(driver: Driver) -> None:
+    driver.switch_on(archive_part="VA", unit="Vann", classification_system="K", class_id="M30")
+    document_id = driver.add()
     assert not case_is_confirmed(), "the entry has no running number yet"
-    id, xml = desk.take_one()
+    id, xml = driver.take_one()
     assert xml["mappe/referanseEksternNoekkel/noekkel"] == CASE
     assert xml["registrering/referanseEksternNoekkel/noekkel"] == document_id
     assert xml["mappe/tittel"] == "Rørleggermelding – Eksempelveien 14"
@@ -81,68 +81,68 @@ def test_an_entry_is_filed_and_the_case_gets_the_archives_number(desk: Desk) -> 
     placement = xml["arkivdel/kode"], xml["administrativEnhet/navn"], xml["klasseID"]
     assert placement == ("VA", "Vann", "M30")
     assert (xml["korrespondansepartNavn"], xml["organisasjonid"]) == ("Fjell Rør AS", "310529915")
-    desk.reply(id, "mottatt")
+    driver.reply(id, "mottatt")
     assert not case_is_confirmed()
-    desk.reply(id, xml=receipt(3))
-    assert ask(GetCaseArchive(case_id=CASE), SIRI).archive_number == "2026/4711"
+    driver.reply(id, xml=receipt(3))
+    assert run_operation(GetCaseArchive(case_id=CASE), SIRI).archive_number == "2026/4711"
     assert (handover().state, handover().archive_number) == ("filed", "2026/4711-3")
     assert case_is_confirmed()
-    desk.wait(days=30)
-    assert desk.take() == {}
+    driver.wait(days=30)
+    assert driver.take() == {}
 
 
-def test_entries_without_a_pdf_are_rendered_first(desk: Desk) -> None:
-    ask(SetArchiveSettings(since=NOON.date()), ARCHIVIST)
-    hear(received())
+def test_entries_without_a_pdf_are_rendered_first(driver: Driver) -> None:
+    run_operation(SetArchiveSettings(since=NOON.date()), ARCHIVIST)
+    consume(received())
     assert not all(each.sha256 for each in whole_journal(SIRI))
-    sent = {xml["sjekksum"] for xml in desk.take().values()}
+    sent = {xml["sjekksum"] for xml in driver.take().values()}
     assert sent == {each.sha256 for each in whole_journal(SIRI)}
 
 
-def test_only_entries_from_the_first_day_are_sent(desk: Desk) -> None:
-    desk.add("Gammelt brev")
-    assert desk.take() == {}
-    desk.wait(days=2)
-    desk.file_new(title="Nytt brev")
+def test_only_entries_from_the_first_day_are_sent(driver: Driver) -> None:
+    driver.add("Gammelt brev")
+    assert driver.take() == {}
+    driver.wait(days=2)
+    driver.file_new(title="Nytt brev")
     assert not case_is_confirmed(), "the older entry is not in the archive"
-    desk.switch_on(days_ago=2)
-    assert desk.take_one()[1]["registrering/tittel"] == "Gammelt brev"
+    driver.switch_on(days_ago=2)
+    assert driver.take_one()[1]["registrering/tittel"] == "Gammelt brev"
 
 
-def test_a_later_first_day_takes_back_what_is_unsent(desk: Desk) -> None:
-    desk.add()
-    desk.work()
-    desk.wait(days=2)
-    desk.switch_on(days_ago=2)
+def test_a_later_first_day_takes_back_what_is_unsent(driver: Driver) -> None:
+    driver.add()
+    driver.work()
+    driver.wait(days=2)
+    driver.switch_on(days_ago=2)
     with begin(SYSTEM) as work:
         assert queue.add_entries(work.session, work.now) == 1
-    desk.switch_on()
-    assert desk.take() == {}
+    driver.switch_on()
+    assert driver.take() == {}
 
 
-def test_the_queue_is_filled_in_batches(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_queue_is_filled_in_batches(driver: Driver, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(queue, "BATCH_SIZE", 2)
-    ids = {desk.add() for _ in range(3)}
-    desk.switch_on()
+    ids = {driver.add() for _ in range(3)}
+    driver.switch_on()
     assert {
-        xml["registrering/referanseEksternNoekkel/noekkel"] for xml in desk.take().values()
+        xml["registrering/referanseEksternNoekkel/noekkel"] for xml in driver.take().values()
     } == ids
 
 
-def test_switching_off_pauses_resending(desk: Desk) -> None:
-    desk.send_new()
-    ask(SetArchiveSettings(), ARCHIVIST)
-    desk.wait(days=2)
-    assert desk.take() == {}
+def test_switching_off_pauses_resending(driver: Driver) -> None:
+    driver.send_new()
+    run_operation(SetArchiveSettings(), ARCHIVIST)
+    driver.wait(days=2)
+    assert driver.take() == {}
 
 
-def test_an_unanswered_message_is_resent_under_its_id_and_then_listed(desk: Desk) -> None:
-    _, id = desk.send_new()
-    desk.wait(minutes=59)
-    assert desk.take() == {}
-    desk.wait(minutes=2)
-    assert (desk.take_one()[0], listed()) == (id, [])
-    desk.wait(hours=24)
+def test_an_unanswered_message_is_resent_under_its_id_and_then_listed(driver: Driver) -> None:
+    _, id = driver.send_new()
+    driver.wait(minutes=59)
+    assert driver.take() == {}
+    driver.wait(minutes=2)
+    assert (driver.take_one()[0], listed()) == (id, [])
+    driver.wait(hours=24)
     assert listed() == [("sent", None)]
     measure_backlog()
     age = REGISTRY.get_sample_value("archive_handover_oldest_seconds", {"state": "sent"})
@@ -150,74 +150,77 @@ def test_an_unanswered_message_is_resent_under_its_id_and_then_listed(desk: Desk
 
 
 @pytest.mark.parametrize(("kind", "is_resent"), [("mottatt", False), ("tidsavbrudd", True)])
-def test_a_notice_changes_when_to_resend(desk: Desk, kind: str, is_resent: bool) -> None:
-    _, id = desk.send_new()
-    desk.reply(id, kind)
-    desk.wait(minutes=1 if is_resent else 120)
-    assert list(desk.take()) == [id] * is_resent
+def test_a_notice_changes_when_to_resend(driver: Driver, kind: str, is_resent: bool) -> None:
+    _, id = driver.send_new()
+    driver.reply(id, kind)
+    driver.wait(minutes=1 if is_resent else 120)
+    assert list(driver.take()) == [id] * is_resent
 
 
-def test_a_killed_worker_is_replaced_when_its_lease_ends(desk: Desk) -> None:
-    folder, desk.archive = desk.archive, Hooked(desk.root, raising(SystemExit()))
+def test_a_killed_worker_is_replaced_when_its_lease_ends(driver: Driver) -> None:
+    folder, driver.archive = driver.archive, Hooked(driver.root, raising(SystemExit()))
     with pytest.raises(SystemExit):
-        desk.send_new()
-    desk.archive = folder
-    id, _ = desk.take_one()
-    assert desk.take() == {}
-    desk.wait(seconds=61)
-    assert desk.take_one()[0] == id
+        driver.send_new()
+    driver.archive = folder
+    id, _ = driver.take_one()
+    assert driver.take() == {}
+    driver.wait(seconds=61)
+    assert driver.take_one()[0] == id
 
 
-def test_an_outage_is_listed_and_retried(desk: Desk) -> None:
-    folder, desk.archive = desk.archive, Hooked(desk.root, raising(ArchiveUnavailableError("503")))
-    _, id = desk.send_new()
+def test_an_outage_is_listed_and_retried(driver: Driver) -> None:
+    folder, driver.archive = (
+        driver.archive,
+        Hooked(driver.root, raising(ArchiveUnavailableError("503"))),
+    )
+    _, id = driver.send_new()
     assert (listed(), handover().detail) == ([("waiting", "unavailable")], "503")
-    desk.archive = folder
-    desk.wait(seconds=11)
-    assert (desk.take_one()[0], listed()) == (id, [])
+    driver.archive = folder
+    driver.wait(seconds=11)
+    assert (driver.take_one()[0], listed()) == (id, [])
 
 
-def test_a_refusal_by_the_transport_waits_for_a_person(desk: Desk) -> None:
-    desk.archive = Hooked(desk.root, raising(ArchiveRefusedError("credentials", "401\x00")))
-    desk.send_new()
-    desk.wait(days=3)
-    assert (desk.take(), listed(), handover().detail) == ({}, [("refused", "credentials")], "401")
+def test_a_refusal_by_the_transport_waits_for_a_person(driver: Driver) -> None:
+    driver.archive = Hooked(driver.root, raising(ArchiveRefusedError("credentials", "401\x00")))
+    driver.send_new()
+    driver.wait(days=3)
+    assert (driver.take(), listed(), handover().detail) == ({}, [("refused", "credentials")], "401")
 
 
 @pytest.mark.parametrize("content", [None, b"damaged"])
-def test_a_missing_or_damaged_file_is_not_sent(desk: Desk, content: bytes | None) -> None:
-    desk.add()
+def test_a_missing_or_damaged_file_is_not_sent(driver: Driver, content: bytes | None) -> None:
+    driver.add()
     key = content_key(whole_journal(SIRI)[0].sha256)
-    desk.store.delete(key)
+    driver.store.delete(key)
     if content:
-        desk.store.put(key, [content], len(content))
-    desk.switch_on()
-    assert (desk.take(), listed()) == ({}, [("refused", "file_missing")])
+        driver.store.put(key, [content], len(content))
+    driver.switch_on()
+    assert (driver.take(), listed()) == ({}, [("refused", "file_missing")])
 
 
 @pytest.mark.parametrize("names_message", [True, False])
-def test_a_reply_may_overtake_the_senders_record(desk: Desk, names_message: bool) -> None:
+def test_a_reply_may_overtake_the_senders_record(driver: Driver, names_message: bool) -> None:
     def answer(message: OutgoingMessage) -> None:
         id = message.id if names_message else None
         receiving.handle_reply(Reply("opprett.kvittering", "transport-1", id, receipt()))
 
-    desk.archive = Hooked(desk.root, answer)
-    desk.send_new()
+    driver.archive = Hooked(driver.root, answer)
+    driver.send_new()
     assert (handover().state, stored_replies()) == ("filed", 0)
 
 
-def test_repeated_late_and_unknown_replies_change_nothing(desk: Desk) -> None:
-    _, id = desk.send_new()
-    desk.reply(id, xml=receipt(1))
+def test_repeated_late_and_unknown_replies_change_nothing(driver: Driver) -> None:
+    _, id = driver.send_new()
+    driver.reply(id, xml=receipt(1))
     filed = handover()
-    desk.reply(id, xml=receipt(2))
-    desk.reply(id, "mottatt")
-    desk.reply(id, "ugyldigforespoersel", error("ugyldigforespoersel"))
-    desk.reply(id, "noe.annet")
-    desk.reply(UNKNOWN, xml=receipt(9))
+    driver.reply(id, xml=receipt(2))
+    driver.reply(id, "mottatt")
+    driver.reply(id, "ugyldigforespoersel", error("ugyldigforespoersel"))
+    driver.reply(id, "noe.annet")
+    driver.reply(UNKNOWN, xml=receipt(9))
     assert (handover(), stored_replies()) == (filed, 1)
-    desk.wait(days=2)
-    assert (desk.take(), stored_replies()) == ({}, 0)
+    driver.wait(days=2)
+    assert (driver.take(), stored_replies()) == ({}, 0)
 
 
 @pytest.mark.parametrize(
@@ -232,46 +235,48 @@ def test_repeated_late_and_unknown_replies_change_nothing(desk: Desk) -> None:
     ids=range(5),
 )
 def test_a_refusal_names_its_cause(
-    desk: Desk, kind: str, xml: bytes, cause: str, detail: str
+    driver: Driver, kind: str, xml: bytes, cause: str, detail: str
 ) -> None:
-    document_id, id = desk.send_new()
-    desk.reply(id, kind, xml)
+    document_id, id = driver.send_new()
+    driver.reply(id, kind, xml)
     assert (listed(), handover().detail) == ([("refused", cause)], detail)
     assert not case_is_confirmed()
-    ask(ResendHandover(document_id=document_id), ARCHIVIST)
-    again, _ = desk.take_one()
-    desk.reply(id, kind, xml)
+    run_operation(ResendHandover(document_id=document_id), ARCHIVIST)
+    again, _ = driver.take_one()
+    driver.reply(id, kind, xml)
     assert listed() == [], "a repeat of the old refusal does not answer the new message"
-    desk.reply(again, xml=receipt())
+    driver.reply(again, xml=receipt())
     assert case_is_confirmed()
 
 
-def test_server_errors_are_retried_before_they_are_listed(desk: Desk) -> None:
-    _, id = desk.send_new()
+def test_server_errors_are_retried_before_they_are_listed(driver: Driver) -> None:
+    _, id = driver.send_new()
     for _ in range(4):
-        desk.reply(id, "serverfeil", error("serverfeil"))
-        assert (desk.take(), listed()) == ({}, [])
-        desk.wait(minutes=3)
-        id, _xml = desk.take_one()
-    desk.reply(id, "serverfeil", error("serverfeil"))
+        driver.reply(id, "serverfeil", error("serverfeil"))
+        assert (driver.take(), listed()) == ({}, [])
+        driver.wait(minutes=3)
+        id, _xml = driver.take_one()
+    driver.reply(id, "serverfeil", error("serverfeil"))
     assert listed() == [("refused", "server_error")]
 
 
-def test_an_unanswered_message_is_sent_three_times_and_a_late_receipt_counts(desk):
-    _, id = desk.send_new()
+def test_an_unanswered_message_is_sent_three_times_and_a_late_receipt_counts(driver):
+    _, id = driver.send_new()
     copies = 1
     for _ in range(6):
-        desk.wait(days=4)
-        copies += len(desk.take())
+        driver.wait(days=4)
+        copies += len(driver.take())
     assert (copies, listed()) == (3, [("refused", "no_receipt")])
-    desk.reply(id, xml=receipt())
+    driver.reply(id, xml=receipt())
     assert handover().state == "filed"
 
 
-def test_the_folder_has_the_cadastral_number(desk):
-    hear(received().model_copy(update={"revision": 9, "cadastral_numbers": ["0301-164/123/0/4"]}))
-    desk.switch_on()
-    desk.add()
-    [xml, *_] = desk.take().values()
+def test_the_folder_has_the_cadastral_number(driver):
+    consume(
+        received().model_copy(update={"revision": 9, "cadastral_numbers": ["0301-164/123/0/4"]})
+    )
+    driver.switch_on()
+    driver.add()
+    [xml, *_] = driver.take().values()
     parts = ("kommunenummer", "gardsnummer", "bruksnummer", "seksjonsnummer")
     assert [xml[f"mappe/matrikkelnummer/{part}"] for part in parts] == ["0301", "164", "123", "4"]

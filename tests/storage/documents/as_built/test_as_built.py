@@ -26,14 +26,14 @@ from tests.storage.documents.stories import (
     OTHER_UTILITY,
     SIRI,
     STRANGER,
-    ask,
+    audit_log,
+    consume,
     created,
-    hear,
     received,
+    run_operation,
     send_in,
     sent_events,
     sha256,
-    trail,
     uploaded,
 )
 from tests.support.as_built import permit, survey
@@ -46,7 +46,7 @@ PHOTO = "grøft med posisjon.jpg"
 
 @pytest.fixture(autouse=True)
 def _case(store: ObjectStore) -> None:
-    hear(created(), received())
+    consume(created(), received())
 
 
 def delivered(store: ObjectStore, files: dict[str, bytes], *, inspect: bool = True) -> AsBuiltBasis:
@@ -74,27 +74,31 @@ def delivered(store: ObjectStore, files: dict[str, bytes], *, inspect: bool = Tr
 
 
 def package(store: ObjectStore, basis: AsBuiltBasis, actor: Actor = SIRI) -> dict[str, bytes]:
-    content = b"".join(zipped(store, ask(OpenAsBuiltPackage(basis=basis), actor)))
+    content = b"".join(zipped(store, run_operation(OpenAsBuiltPackage(basis=basis), actor)))
     with ZipFile(io.BytesIO(content)) as opened:
         return {name: opened.read(name) for name in opened.namelist()}
 
 
 def test_the_firm_and_the_checker_get_the_comparison_and_nobody_else(store: ObjectStore) -> None:
-    asked = CompareSurvey(basis=delivered(store, {"a.sos": survey(dimension="40", displaced=6)}))
+    requested = CompareSurvey(
+        basis=delivered(store, {"a.sos": survey(dimension="40", displaced=6)})
+    )
     for actor in (KARI, SIRI):
-        differing = [e.aspect for e in ask(asked, actor).aspects if e.outcome == "difference"]
+        differing = [
+            e.aspect for e in run_operation(requested, actor).aspects if e.outcome == "difference"
+        ]
         assert differing == ["dimension", "connection"]
     for actor in (STRANGER, OTHER_UTILITY):
-        hidden = ask(asked, actor)
+        hidden = run_operation(requested, actor)
         assert [each.problem for each in hidden.files] == ["unavailable"]
         assert {each.findings[0].reason for each in hidden.aspects} == {"no_survey"}
         with pytest.raises(NoAsBuiltData):
-            package(store, asked.basis, actor)
+            package(store, requested.basis, actor)
 
 
 def test_the_cases_service_gets_the_aspects_that_differ(store: ObjectStore) -> None:
     ids = delivered(store, {"a.sos": survey(dimension="40", displaced=6)}).survey_ids
-    hear(
+    consume(
         SurveyComparisonRequested(case_id=CASE, fingerprint="f", permit=permit(), document_ids=ids)
     )
     [result] = sent_events("survey_compared.v1")
@@ -103,12 +107,12 @@ def test_the_cases_service_gets_the_aspects_that_differ(store: ObjectStore) -> N
 
 def test_a_file_in_quarantine_is_neither_read_nor_left_out_silently(store: ObjectStore) -> None:
     basis = delivered(store, {"a.sos": survey()}, inspect=False)
-    waiting = ask(CompareSurvey(basis=basis))
+    waiting = run_operation(CompareSurvey(basis=basis))
     assert (waiting.outcome, waiting.files[0].problem) == ("not_comparable", "pending")
     with pytest.raises(NotAccepted):
         package(store, basis)
     inspect_next_file()
-    assert ask(CompareSurvey(basis=basis)).outcome == "match"
+    assert run_operation(CompareSurvey(basis=basis)).outcome == "match"
 
 
 def test_the_package_has_every_object_the_originals_and_checksums(store: ObjectStore) -> None:
@@ -130,7 +134,7 @@ def test_the_package_has_every_object_the_originals_and_checksums(store: ObjectS
     assert photo["geometry"]["coordinates"] == [5.3291, 60.3941]
     assert photo["properties"]["taken_at"] == "2023-03-13T11:00:00Z"
     assert found[photo["properties"]["path"]] == files[PHOTO]
-    assert len(trail("document_read")) == 3
+    assert len(audit_log("document_read")) == 3
 
 
 def test_a_survey_that_cannot_be_converted_is_included_and_named(store: ObjectStore) -> None:
@@ -146,7 +150,9 @@ def test_a_survey_that_cannot_be_converted_is_included_and_named(store: ObjectSt
 def test_a_shielded_photo_is_marked_for_staff_and_left_out_for_the_firm(store: ObjectStore) -> None:
     basis = delivered(store, {"a.sos": survey(), PHOTO: INPUTS[PHOTO]()})
     photo = basis.files[1].document_id
-    ask(ShieldDocument(document_id=photo, basis="SIKRING", reason="Viser anlegg", sure=True), SIRI)
+    run_operation(
+        ShieldDocument(document_id=photo, basis="SIKRING", reason="Viser anlegg", sure=True), SIRI
+    )
     assert json.loads(package(store, basis)["manifest.json"])["files"][-1]["shielded"]
     found = package(store, basis, KARI)
     assert not [name for name in found if name.startswith("photos/")]

@@ -33,12 +33,12 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     UTILITY,
-    ask,
     complete,
+    consume,
     created,
-    hear,
+    published_types,
+    run_operation,
     send,
-    told,
 )
 
 PAPER = b"%PDF-1.7 bevis"
@@ -48,8 +48,8 @@ ADMIN = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
 
 def proof(store: ObjectStore, filename: str = "adk1.pdf") -> DocumentView:
     """Upload a certificate and leave it in quarantine."""
-    asked = StartFirmUpload(filename=filename, size=len(PAPER))
-    upload = ask(asked, ADMIN)
+    request = StartFirmUpload(filename=filename, size=len(PAPER))
+    upload = run_operation(request, ADMIN)
     send(store, upload, PAPER)
     return complete(upload, ADMIN)
 
@@ -59,54 +59,54 @@ def test_firm_document_is_inspected_and_gets_no_journal_number(store: ObjectStor
     assert (document.state, document.journal_number) == ("quarantined", None)
     assert document.case_id == firm_folder("firm-1", UTILITY)
     assert is_firm_folder(document.case_id)
-    assert told() == ["document_uploaded.v1"]
+    assert published_types() == ["document_uploaded.v1"]
     with pytest.raises(NotAccepted):
-        ask(OpenContent(document_id=document.document_id), REGISTRAR)
+        run_operation(OpenContent(document_id=document.document_id), REGISTRAR)
 
 
 def test_only_the_firm_and_the_registrar_can_see_a_firm_document(store: ObjectStore) -> None:
     look = GetDocument(document_id=proof(store).document_id)
     for actor in (ADMIN, REGISTRAR):
-        assert ask(look, actor).filename == "adk1.pdf"
+        assert run_operation(look, actor).filename == "adk1.pdf"
     elsewhere = REGISTRAR.model_copy(update={"utility": "utility-2"})
     for actor in (STRANGER, ELSEWHERE, SIRI, elsewhere, OTHER_UTILITY, NOBODY):
         with pytest.raises(DocumentNotFound):
-            ask(look, actor)
+            run_operation(look, actor)
 
 
 @pytest.mark.parametrize("actor", [KARI, REGISTRAR, NOBODY])
 def test_only_the_firms_administrator_can_upload(store: ObjectStore, actor: Actor) -> None:
     del store
     with pytest.raises(RoleMissing):
-        ask(StartFirmUpload(filename="a.pdf", size=1), actor)
+        run_operation(StartFirmUpload(filename="a.pdf", size=1), actor)
 
 
 @pytest.mark.parametrize("actor", [KARI, ADMIN])
 def test_case_operations_cannot_access_the_firms_folder(store: ObjectStore, actor: Actor) -> None:
     folder = proof(store).case_id
-    asked = StartUpload(case_id=folder, filename="a.pdf", size=9, kind="ANNET")
+    request = StartUpload(case_id=folder, filename="a.pdf", size=9, kind="ANNET")
     with pytest.raises(RoleMissing):
-        ask(asked, actor)
+        run_operation(request, actor)
     with pytest.raises(CaseUnknown):
-        ask(asked, STRANGER)
+        run_operation(request, STRANGER)
 
 
 def test_another_firm_cannot_complete_the_upload_and_executables_are_refused(
     store: ObjectStore,
 ) -> None:
     del store
-    upload = ask(StartFirmUpload(filename="a.pdf", size=9), ADMIN)
+    upload = run_operation(StartFirmUpload(filename="a.pdf", size=9), ADMIN)
     with pytest.raises(UploadNotFound):
         complete(upload, STRANGER)
     with pytest.raises(FileTypeNotAllowed):
-        ask(StartFirmUpload(filename="a.exe", size=9), ADMIN)
+        run_operation(StartFirmUpload(filename="a.exe", size=9), ADMIN)
 
 
 def test_merged_firms_documents_pass_to_the_surviving_firm(store: ObjectStore) -> None:
     look = GetDocument(document_id=proof(store).document_id)
-    hear(created())
+    consume(created())
     third = ADMIN.model_copy(update={"firm_id": "firm-3"})
-    theirs = ask(StartFirmUpload(filename="a.pdf", size=9), third)
+    theirs = run_operation(StartFirmUpload(filename="a.pdf", size=9), third)
     merged = FirmMerged(
         firm_id="firm-1",
         orgnr="310529915",
@@ -118,12 +118,12 @@ def test_merged_firms_documents_pass_to_the_surviving_firm(store: ObjectStore) -
         emails=FirmEmails(post="post@sluk.example"),
         language="nb",
     )
-    hear(merged, utility="utility-2")
-    assert ask(look, ADMIN).document_id == look.document_id
-    hear(merged)
-    assert ask(look, STRANGER).document_id == look.document_id
+    consume(merged, utility="utility-2")
+    assert run_operation(look, ADMIN).document_id == look.document_id
+    consume(merged)
+    assert run_operation(look, STRANGER).document_id == look.document_id
     with pytest.raises(DocumentNotFound):
-        ask(look, ADMIN)
+        run_operation(look, ADMIN)
     for folder in (CASE, theirs.case_id):
         with pytest.raises(CaseUnknown):
-            ask(ListDocuments(case_id=folder), STRANGER)
+            run_operation(ListDocuments(case_id=folder), STRANGER)

@@ -39,10 +39,10 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     UTILITY,
-    ask,
     complete,
-    hear,
+    consume,
     later,
+    run_operation,
     send,
     sent_events,
 )
@@ -64,7 +64,7 @@ def photo(**more: Any) -> StartPhoto:
 
 def taken(store: ObjectStore, request: StartPhoto, sender: Actor = NOBODY) -> DocumentView:
     """Upload and inspect a photo."""
-    upload = ask(request, sender)
+    upload = run_operation(request, sender)
     send(store, upload, PHOTO)
     document = complete(upload, sender)
     assert document.state == "quarantined"
@@ -77,23 +77,23 @@ def test_anonymous_photo_is_inspected_and_visible_only_to_the_duty_centre(
 ) -> None:
     at = Taken(at=NOON, lat=60.39, lon=5.32)
     document = taken(store, photo(taken=at))
-    [told] = sent_events("photo_accepted.v1")
-    assert (told["reference"], told["document_id"]) == (REFERENCE, document.document_id)
-    assert (told["by"], Taken.model_validate(told["taken"])) == ("", at)
+    [reported] = sent_events("photo_accepted.v1")
+    assert (reported["reference"], reported["document_id"]) == (REFERENCE, document.document_id)
+    assert (reported["by"], Taken.model_validate(reported["taken"])) == ("", at)
     look = OpenContent(document_id=document.document_id)
     for reader in (VERA, ADMINISTRATOR):
-        assert ask(look, reader).media_type == "image/jpeg"
-        assert ask(DrawPage(document_id=document.document_id), reader).key
+        assert run_operation(look, reader).media_type == "image/jpeg"
+        assert run_operation(DrawPage(document_id=document.document_id), reader).key
     of_no_firm = KARI.model_copy(update={"firm_id": ""})
-    for stranger in (SIRI, KARI, of_no_firm, ELSEWHERE, NOBODY):
+    for outsider in (SIRI, KARI, of_no_firm, ELSEWHERE, NOBODY):
         with pytest.raises(DocumentNotFound):
-            ask(look, stranger)
+            run_operation(look, outsider)
     with pytest.raises(CaseUnknown):
-        ask(ListDocuments(case_id=REFERENCE), of_no_firm)
+        run_operation(ListDocuments(case_id=REFERENCE), of_no_firm)
 
 
 def test_invalid_photo_is_reported_and_an_unwanted_one_is_erased(store: ObjectStore) -> None:
-    upload = ask(photo(), NOBODY)
+    upload = run_operation(photo(), NOBODY)
     send(store, upload, bytes(len(PHOTO)))
     complete(upload, NOBODY)
     assert inspect_next_file() == 1
@@ -101,10 +101,10 @@ def test_invalid_photo_is_reported_and_an_unwanted_one_is_erased(store: ObjectSt
     assert (refused["reference"], refused["by"]) == (REFERENCE, "")
     kept, unwanted = (taken(store, photo()).document_id for _ in range(2))
     gone = IncidentPhotoRemoved(reference=REFERENCE, document_id=unwanted, by="Vera Vakt")
-    hear(gone)
-    assert ask(OpenContent(document_id=kept), VERA)
+    consume(gone)
+    assert run_operation(OpenContent(document_id=kept), VERA)
     with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=unwanted), VERA)
+        run_operation(OpenContent(document_id=unwanted), VERA)
     with begin(SYSTEM) as work:
         assert [each.id for each in documents.lock_removed(work.session, 9)] == [unwanted]
 
@@ -113,23 +113,25 @@ def test_duty_officers_photo_is_attributed_and_stays_in_their_utility(store: Obj
     taken(store, photo(utility="utility-2"), VERA)
     assert [each["by"] for each in sent_events("photo_accepted.v1")] == ["Vera Vakt"]
     with pytest.raises(CaseUnknown):
-        ask(photo(utility=UTILITY), ELSEWHERE)
+        run_operation(photo(utility=UTILITY), ELSEWHERE)
     for other in (SIRI, KARI):
         with pytest.raises(RoleMissing):
-            ask(photo(), other)
+            run_operation(photo(), other)
 
 
 def test_photo_uploads_are_limited_by_type_size_and_entry_point(
     store: ObjectStore,
 ) -> None:
     with pytest.raises(FileTypeNotAllowed):
-        ask(photo(filename="plan.pdf"), NOBODY)
+        run_operation(photo(filename="plan.pdf"), NOBODY)
     with pytest.raises(FileTooLarge):
-        ask(photo(size=MOST_PHOTO_BYTES + 1), NOBODY)
+        run_operation(photo(size=MOST_PHOTO_BYTES + 1), NOBODY)
     taken(store, photo())
     everything = VERA.model_copy(update={"roles": frozenset({"duty_officer", "caseworker"})})
     with pytest.raises(RoleMissing):
-        ask(StartUpload(case_id=REFERENCE, filename="a.jpg", size=1, kind="FOTO"), everything)
+        run_operation(
+            StartUpload(case_id=REFERENCE, filename="a.jpg", size=1, kind="FOTO"), everything
+        )
 
 
 @pytest.mark.parametrize(
@@ -149,16 +151,16 @@ def test_anonymous_uploads_are_subject_to_quotas(
 ) -> None:
     del store
     monkeypatch.setattr(anonymous_quota, limit, most)
-    ask(photo(), VERA)  # duty officers' photos do not count
+    run_operation(photo(), VERA)  # duty officers' photos do not count
     for _ in range(2):
-        ask(photo(), NOBODY)
+        run_operation(photo(), NOBODY)
     with pytest.raises(EnoughPhotos):
-        ask(photo(**next_one), NOBODY)
-    ask(photo(utility="utility-2", reference="A-333333", source="third"), NOBODY)
-    ask(photo(), VERA)
+        run_operation(photo(**next_one), NOBODY)
+    run_operation(photo(utility="utility-2", reference="A-333333", source="third"), NOBODY)
+    run_operation(photo(), VERA)
     tomorrow = later(hours=25)
     monkeypatch.setattr("services.chassis.clock.now", lambda: tomorrow)
-    ask(photo(**next_one), NOBODY)
+    run_operation(photo(**next_one), NOBODY)
 
 
 def test_fault_screenshot_is_for_administrators_until_the_report_is_purged(
@@ -167,11 +169,11 @@ def test_fault_screenshot_is_for_administrators_until_the_report_is_purged(
     document = taken(store, photo(reference="F-7K3M9Q"))
     assert sent_events("photo_accepted.v1") == []
     look = OpenContent(document_id=document.document_id)
-    assert ask(look, ADMINISTRATOR).media_type == "image/jpeg"
-    assert ask(ListDocuments(case_id="F-7K3M9Q"), ADMINISTRATOR).items
+    assert run_operation(look, ADMINISTRATOR).media_type == "image/jpeg"
+    assert run_operation(ListDocuments(case_id="F-7K3M9Q"), ADMINISTRATOR).items
     for other in (VERA, SIRI, KARI, NOBODY, ADMINISTRATOR.model_copy(update={"utility": "x"})):
         with pytest.raises(DocumentNotFound):
-            ask(look, other)
-    hear(IssueForgotten(reference="F-7K3M9Q"))
+            run_operation(look, other)
+    consume(IssueForgotten(reference="F-7K3M9Q"))
     with begin(SYSTEM) as work:
         assert len(documents.lock_removed(work.session, 9)) == 1

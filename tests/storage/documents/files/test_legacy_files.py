@@ -12,7 +12,15 @@ from services.chassis.objects import ObjectStore
 from services.documents.bring_files import main
 from services.documents.contract.operations import ListDocuments, StartFirmUpload
 from services.documents.inspector.inspect_files import inspect_next_file
-from tests.storage.documents.stories import KARI, NUMBER, SIRI, UTILITY, ask, hear, submitted
+from tests.storage.documents.stories import (
+    KARI,
+    NUMBER,
+    SIRI,
+    UTILITY,
+    consume,
+    run_operation,
+    submitted,
+)
 from tests.support.inputs import oversized
 
 CASE = "gammel"
@@ -44,7 +52,7 @@ def folder(tmp_path: Path) -> Path:
 
 
 def titles(actor: Actor) -> list[str]:
-    listed = ask(ListDocuments(case_id=CASE), actor)
+    listed = run_operation(ListDocuments(case_id=CASE), actor)
     return sorted(document.title for document in listed.items)
 
 
@@ -52,14 +60,14 @@ def test_each_file_is_imported_once_and_internal_ones_stay_internal(
     store: ObjectStore, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     del store
-    hear(brought())
+    consume(brought())
     assert main([str(folder), "--utility", "utility-2"]) == 0
     assert "2019-1234: no such case" in capsys.readouterr().out, "the number is another utility's"
     assert main([str(folder), "--utility", UTILITY]) == 0
-    said = capsys.readouterr().out
-    assert "1998-1: no such case" in said
-    assert "program.exe: FileTypeNotAllowed" in said
-    assert "2 imported, 0 already imported, 1 rejected" in said
+    text = capsys.readouterr().out
+    assert "1998-1: no such case" in text
+    assert "program.exe: FileTypeNotAllowed" in text
+    assert "2 imported, 0 already imported, 1 rejected" in text
     while inspect_next_file():
         pass
     assert titles(SIRI) == ["notat", "tegning"]
@@ -71,7 +79,7 @@ def test_each_file_is_imported_once_and_internal_ones_stay_internal(
 
 def test_legacy_case_follows_its_newest_revision(store: ObjectStore) -> None:
     del store
-    hear(brought(2), brought(1, firm_id="another"))
+    consume(brought(2), brought(1, firm_id="another"))
     assert titles(KARI) == []
 
 
@@ -79,9 +87,9 @@ def test_import_skips_firm_folders_and_cases_not_yet_received(
     store: ObjectStore, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     del store
-    hear(submitted())
+    consume(submitted())
     administrator = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
-    ask(StartFirmUpload(filename="adk1.pdf", size=9), administrator)
+    run_operation(StartFirmUpload(filename="adk1.pdf", size=9), administrator)
     for name in (NUMBER, "foretak"):
         (tmp_path / "gamle" / name).mkdir(parents=True)
         (tmp_path / "gamle" / name / "kart.pdf").write_bytes(oversized(2048))

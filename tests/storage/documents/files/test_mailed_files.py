@@ -16,10 +16,10 @@ from tests.storage.documents.stories import (
     CASE,
     KARI,
     SIRI,
-    ask,
-    hear,
+    consume,
     journal,
     received,
+    run_operation,
     sent_events,
 )
 from tests.support.inputs import pdf_fdv_separator
@@ -38,16 +38,16 @@ def mailed(document_id: str, filename: str, content: bytes, case_id: str = CASE)
 
 def test_emailed_file_is_inspected_like_an_upload(store: ObjectStore) -> None:
     del store
-    hear(received())
+    consume(received())
     file, virus = mailed("d1", "fdv.pdf", pdf_fdv_separator()), mailed("d2", "a.exe", b"MZ")
-    hear(file, file, virus)
+    consume(file, file, virus)
     while inspect_next_file():
         continue
-    assert ask(GetDocument(document_id="d1"), KARI).state == "accepted"
+    assert run_operation(GetDocument(document_id="d1"), KARI).state == "accepted"
     assert [each["document_id"] for each in sent_events("document_rejected.v1")] == ["d2"]
     assert "d1" not in [each.document_id for each in journal(SIRI)]
     with pytest.raises(CaseNotKnownYet):
-        hear(mailed("d3", "a.pdf", b"%PDF", case_id="unheard"))
+        consume(mailed("d3", "a.pdf", b"%PDF", case_id="unheard"))
 
 
 @pytest.mark.parametrize("order", [(1, 1, 2), (2, 1, 2)])
@@ -55,13 +55,13 @@ def test_a_file_in_parts_is_inspected_once_it_is_whole(
     store: ObjectStore, order: tuple[int, ...]
 ) -> None:
     del store
-    hear(received())
+    consume(received())
     content = b"Subject: Svar\n\n".ljust(PART_SIZE + 10, b"x")
     for number in order:
         piece = content[(number - 1) * PART_SIZE : number * PART_SIZE]
         place = {"part": number, "size": len(content)}
-        hear(mailed("d1", "svar.eml", piece).model_copy(update=place))
+        consume(mailed("d1", "svar.eml", piece).model_copy(update=place))
     while inspect_next_file():
         continue
-    document = ask(GetDocument(document_id="d1"), KARI)
+    document = run_operation(GetDocument(document_id="d1"), KARI)
     assert (document.state, document.size) == ("accepted", len(content))

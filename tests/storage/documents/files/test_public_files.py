@@ -30,10 +30,10 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     UTILITY,
-    ask,
     complete,
+    consume,
     created,
-    hear,
+    run_operation,
     send,
     sent_events,
     uploaded,
@@ -52,7 +52,7 @@ BYTES: dict[PublicFileKind, tuple[str, bytes]] = {
 def inspected(store: ObjectStore, kind: PublicFileKind) -> DocumentView:
     """Upload a file as an editor and pass it through inspection."""
     filename, content = BYTES[kind]
-    upload = ask(StartPublicFile(kind=kind, filename=filename, size=len(content)), EDITOR)
+    upload = run_operation(StartPublicFile(kind=kind, filename=filename, size=len(content)), EDITOR)
     send(store, upload, content)
     document = complete(upload, EDITOR)
     assert inspect_next_file() == 1
@@ -61,7 +61,7 @@ def inspected(store: ObjectStore, kind: PublicFileKind) -> DocumentView:
 
 def on_page(*files: DocumentView, public: bool, removed: tuple[DocumentView, ...] = ()) -> None:
     """Deliver the notify service's event with a news article's files and visibility."""
-    hear(
+    consume(
         PublicFilesChanged(
             shown_on="news:fagdag",
             document_ids=[file.document_id for file in files],
@@ -73,60 +73,62 @@ def on_page(*files: DocumentView, public: bool, removed: tuple[DocumentView, ...
 
 def test_file_is_public_while_its_page_is_public(store: ObjectStore) -> None:
     picture, attachment = inspected(store, "picture"), inspected(store, "attachment")
-    told = {each["document_id"]: each["reason"] for each in sent_events("public_file_inspected.v1")}
-    assert told == {picture.document_id: None, attachment.document_id: None}
+    reported = {
+        each["document_id"]: each["reason"] for each in sent_events("public_file_inspected.v1")
+    }
+    assert reported == {picture.document_id: None, attachment.document_id: None}
     seen, read = (
         DrawPage(document_id=picture.document_id),
         OpenContent(document_id=attachment.document_id),
     )
     on_page(picture, attachment, public=False)
-    assert ask(seen, EDITOR).key
-    for stranger in (NOBODY, KARI, SIRI, NEIGHBOUR):
+    assert run_operation(seen, EDITOR).key
+    for outsider in (NOBODY, KARI, SIRI, NEIGHBOUR):
         for request in (seen, read):
             with pytest.raises(DocumentNotFound):
-                ask(request, stranger)
+                run_operation(request, outsider)
     on_page(picture, attachment, public=True)
     for reader in (NOBODY, KARI, NEIGHBOUR):
-        assert ask(OpenPage(document_id=picture.document_id), reader).key
-        assert ask(read, reader).filename == "program.pdf"
+        assert run_operation(OpenPage(document_id=picture.document_id), reader).key
+        assert run_operation(read, reader).filename == "program.pdf"
     with pytest.raises(DocumentNotFound):  # the original may hold a location
-        ask(OpenContent(document_id=picture.document_id), NOBODY)
+        run_operation(OpenContent(document_id=picture.document_id), NOBODY)
     on_page(picture, attachment, public=False)
     with pytest.raises(DocumentNotFound):
-        ask(read, NOBODY)
+        run_operation(read, NOBODY)
     with begin(SYSTEM) as work:
         for since, revision in ((None, 9), (work.now, 8)):
             public_files.set_public(
                 work.session, UTILITY, [attachment.document_id], since, revision
             )
     with pytest.raises(DocumentNotFound):  # a stale event, delivered late
-        ask(read, NOBODY)
+        run_operation(read, NOBODY)
 
 
 def test_a_file_of_a_case_never_becomes_public(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     secret = uploaded(store, PDF)
     assert inspect_next_file() == 1
     on_page(secret, public=True)
     with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=secret.document_id), NOBODY)
+        run_operation(OpenContent(document_id=secret.document_id), NOBODY)
     on_page(secret, public=True, removed=(secret,))
     with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=secret.document_id), NOBODY)
-    assert ask(GetDocument(document_id=secret.document_id)).state == "accepted"
+        run_operation(OpenContent(document_id=secret.document_id), NOBODY)
+    assert run_operation(GetDocument(document_id=secret.document_id)).state == "accepted"
 
 
 def test_file_removed_from_its_page_or_never_used_is_erased(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    hear(utility())
+    consume(utility())
     kept, removed, forgotten = (inspected(store, "attachment") for _ in range(3))
     on_page(kept, removed, public=True)
     on_page(kept, public=True, removed=(removed,))
     on_page(removed, public=True)  # a stale event, delivered late
     for hidden in (removed, forgotten):
         with pytest.raises(DocumentNotFound):
-            ask(OpenContent(document_id=hidden.document_id), NOBODY)
+            run_operation(OpenContent(document_id=hidden.document_id), NOBODY)
     began = clock.now()
     for hours, unused in ((23, 0), (25, 1)):
         moment = began + timedelta(hours=hours)
@@ -137,16 +139,19 @@ def test_file_removed_from_its_page_or_never_used_is_erased(
         assert files_sweeps.erase_removed(work) == 2
     for gone in (removed, forgotten):
         with pytest.raises(DocumentNotFound):
-            ask(GetDocument(document_id=gone.document_id), EDITOR)
-    assert ask(OpenContent(document_id=kept.document_id), NOBODY).size == len(PDF)
+            run_operation(GetDocument(document_id=gone.document_id), EDITOR)
+    assert run_operation(OpenContent(document_id=kept.document_id), NOBODY).size == len(PDF)
 
 
 def test_editors_upload_pictures_and_pdfs(store: ObjectStore) -> None:
     del store
     film = StartPublicFile(kind="attachment", filename="film.mp4", size=1)
     with pytest.raises(FileTypeNotAllowed):
-        ask(film, EDITOR)
+        run_operation(film, EDITOR)
     for other in (SIRI, KARI):
         with pytest.raises(RoleMissing):
-            ask(film, other)
-    assert ask(film.model_copy(update={"filename": "a.pdf"}), EDITOR).case_id == f"public:{UTILITY}"
+            run_operation(film, other)
+    assert (
+        run_operation(film.model_copy(update={"filename": "a.pdf"}), EDITOR).case_id
+        == f"public:{UTILITY}"
+    )

@@ -23,12 +23,12 @@ from tests.storage.documents.stories import (
     SYSTEM,
     about,
     announce,
-    ask,
     complete,
+    consume,
     created,
-    hear,
     journal,
     received,
+    run_operation,
     send,
     sent_events,
     sha256,
@@ -56,27 +56,27 @@ def answered(*document_ids: str) -> SupplementSent:
 
 @pytest.mark.parametrize("actor", [SIRI, COLLEAGUE])
 def test_unsent_file_is_visible_only_to_its_uploader(store: ObjectStore, actor: Actor) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
     document_id = chosen(store)
 
     assert [each.journal_number for each in journal(actor) if not each.letter] == []
     for look in (GetDocument(document_id=document_id), OpenContent(document_id=document_id)):
         with pytest.raises(DocumentNotFound):
-            ask(look, actor)
-    assert ask(OpenContent(document_id=document_id)).size == 2048
+            run_operation(look, actor)
+    assert run_operation(OpenContent(document_id=document_id)).size == 2048
 
 
 def test_drafts_files_are_visible_to_the_whole_firm(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     document_id = chosen(store)
     assert [each.document_id for each in journal(COLLEAGUE)] == [document_id]
-    assert ask(OpenContent(document_id=document_id), COLLEAGUE).size == 2048
+    assert run_operation(OpenContent(document_id=document_id), COLLEAGUE).size == 2048
 
 
 def test_file_not_in_the_submitted_form_is_not_a_case_document(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     kept, removed = chosen(store), chosen(store)
-    hear(received().model_copy(update={"document_ids": [kept]}))
+    consume(received().model_copy(update={"document_ids": [kept]}))
 
     numbers = {each.document_id: each.journal_number for each in journal(SIRI)}
     assert numbers.get(kept) == 2
@@ -84,22 +84,22 @@ def test_file_not_in_the_submitted_form_is_not_a_case_document(store: ObjectStor
 
 
 def test_file_gets_its_journal_number_once_when_it_is_sent(store: ObjectStore) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
     first, second = chosen(store), chosen(store)
-    hear(answered(second), answered(second), answered(second, first))
+    consume(answered(second), answered(second), answered(second, first))
 
     numbers = {each.document_id: each.journal_number for each in journal(SIRI)}
     assert (numbers[second], numbers[first]) == (2, 3)
-    assert ask(GetDocument(document_id=second), COLLEAGUE).case_id == CASE
+    assert run_operation(GetDocument(document_id=second), COLLEAGUE).case_id == CASE
     entered = sent_events("documents_entered.v1")
     assert [each["document_ids"] for each in entered] == [[second], [second, first]]
 
 
 def test_replaced_file_links_to_its_next_version(store: ObjectStore) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
     first, second = chosen(store), chosen(store)
-    hear(answered(first))
-    hear(answered(second).model_copy(update={"replaced": {first: second}}))
+    consume(answered(first))
+    consume(answered(second).model_copy(update={"replaced": {first: second}}))
 
     versions = {each.document_id: each.replaced_by for each in journal(COLLEAGUE)}
     assert (versions[first], versions[second]) == (second, None)
@@ -127,46 +127,46 @@ def rows() -> tuple[int, int]:
 def test_removed_file_is_hidden_at_once_and_erased_by_the_next_task_run(
     store: ObjectStore,
 ) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
     document_id = chosen(store)
-    hear(removed(document_id), removed(document_id))
-    hear(answered(document_id))
+    consume(removed(document_id), removed(document_id))
+    consume(answered(document_id))
     assert sent_events("documents_entered.v1") == [], "it cannot be sent any more"
     assert [each.document_id for each in journal() if not each.letter] == []
     with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=document_id))
+        run_operation(OpenContent(document_id=document_id))
     assert (erased(), erased()) == (1, 0)
     assert store.head(content_key(sha256(PHOTO))) is None
     assert rows() == (0, 0)
 
 
 def test_shared_content_is_kept_until_its_last_document_is_removed(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     first, second = chosen(store), chosen(store)
     uploaded(store, oversized(4096))
     inspect_next_file()
-    hear(removed(first))
+    consume(removed(first))
     erased()
-    assert ask(OpenContent(document_id=second)).sha256 == sha256(PHOTO)
+    assert run_operation(OpenContent(document_id=second)).sha256 == sha256(PHOTO)
     assert store.head(content_key(sha256(PHOTO))) is not None
     uploaded(store, PHOTO, sha256=sha256(PHOTO))  # its checksum is not verified yet
-    hear(removed(second))
+    consume(removed(second))
     erased()
     assert store.head(content_key(sha256(PHOTO))) is None
 
 
 def test_no_event_removes_a_sent_file(store: ObjectStore) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
     document_id = chosen(store)
-    hear(answered(document_id), removed(document_id))
+    consume(answered(document_id), removed(document_id))
     assert erased() == 0
     assert document_id in [each.document_id for each in journal(SIRI)]
 
 
 def test_a_file_removed_during_inspection_leaves_no_bytes(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     document_id = uploaded(store, PHOTO).document_id
-    hear(removed(document_id))
+    consume(removed(document_id))
     assert erased() == 0, "the inspector may be storing them"
     inspect_next_file()
     assert erased() == 1
@@ -176,7 +176,7 @@ def test_a_file_removed_during_inspection_leaves_no_bytes(store: ObjectStore) ->
 def test_content_erased_while_an_identical_file_is_accepted_is_stored_again(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    hear(created())
+    consume(created())
     document_id = uploaded(store, PHOTO).document_id
     accept = quarantine.accept
 
@@ -187,27 +187,27 @@ def test_content_erased_while_an_identical_file_is_accepted_is_stored_again(
     with monkeypatch.context() as patched:
         patched.setattr(quarantine, "accept", lose_them_first)
         inspect_next_file()
-    assert ask(GetDocument(document_id=document_id)).state == "quarantined"
+    assert run_operation(GetDocument(document_id=document_id)).state == "quarantined"
     with begin(SYSTEM) as work:
         work.session.get_one(Document, document_id).leased_until = work.now
     inspect_next_file()
-    assert ask(OpenContent(document_id=document_id)).sha256 == sha256(PHOTO)
+    assert run_operation(OpenContent(document_id=document_id)).sha256 == sha256(PHOTO)
 
 
 def test_removing_a_file_also_removes_its_upload(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(PHOTO)
     send(store, upload, PHOTO)
-    hear(removed(complete(upload).document_id))
+    consume(removed(complete(upload).document_id))
     with pytest.raises(UploadNotFound):
-        ask(GetUpload(upload_id=upload.upload_id))
+        run_operation(GetUpload(upload_id=upload.upload_id))
 
 
 def test_no_event_sends_removes_or_replaces_a_file_of_another_case(store: ObjectStore) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
     document_id = chosen(store)
     replacing = answered(document_id).model_copy(update={"replaced": {document_id: document_id}})
     for event in (created(), removed(document_id), replacing):
-        hear(event.model_copy(update={"case_id": "case-2"}))
-    assert ask(GetDocument(document_id=document_id)).replaced_by is None
+        consume(event.model_copy(update={"case_id": "case-2"}))
+    assert run_operation(GetDocument(document_id=document_id)).replaced_by is None
     assert document_id not in [each.document_id for each in journal(SIRI)]

@@ -11,7 +11,7 @@ from services.chassis.db.tidying import tidy
 from services.chassis.db.transaction import begin
 from services.chassis.objects import ObjectStore
 from tests.storage.documents.letters.test_letters import utility
-from tests.storage.documents.stories import NOON, SYSTEM, created, hear, received
+from tests.storage.documents.stories import NOON, SYSTEM, consume, created, received
 
 
 def left_after(days: float) -> list[int]:
@@ -23,7 +23,7 @@ def left_after(days: float) -> list[int]:
 
 
 def test_each_table_is_purged_after_its_retention_period(store: ObjectStore) -> None:
-    hear(utility(), created(), received())
+    consume(utility(), created(), received())
     event = {"type": "case_created.v1", "source": "cases", "aggregate": "case-1", "sequence": 1}
     times = dict.fromkeys(("received_at", "next_attempt_at", "handled_at"), NOON)
     with begin(SYSTEM) as work:

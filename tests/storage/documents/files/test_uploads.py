@@ -30,18 +30,18 @@ from tests.storage.documents.stories import (
     STRANGER,
     about,
     announce,
-    ask,
     complete,
+    consume,
     created,
-    hear,
     journal,
     later,
+    published_types,
     received,
+    run_operation,
     send,
     send_in,
     sha256,
     submitted,
-    told,
     uploaded,
 )
 from tests.support.inputs import oversized
@@ -51,11 +51,11 @@ TWO_AND_A_HALF_PARTS = b"v" * (2 * PART_SIZE + PART_SIZE // 2)
 
 
 def look(upload: UploadView) -> UploadView:
-    return ask(GetUpload(upload_id=upload.upload_id))
+    return run_operation(GetUpload(upload_id=upload.upload_id))
 
 
 def test_a_file_arrives_in_parts_and_is_put_in_quarantine(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(TWO_AND_A_HALF_PARTS, "..\\Situasjonsplan å.pdf", kind="SITUASJONSPLAN")
     assert (upload.filename, upload.parts, upload.arrived) == ("Situasjonsplan å.pdf", 3, [])
 
@@ -66,11 +66,11 @@ def test_a_file_arrives_in_parts_and_is_put_in_quarantine(store: ObjectStore) ->
     assert (document.title, document.kind) == ("Situasjonsplan", "SITUASJONSPLAN")
     assert (document.direction, document.uploaded_by) == ("incoming", "Kari Nordmann")
     assert journal() == [document]
-    assert told() == ["document_uploaded.v1"]
+    assert published_types() == ["document_uploaded.v1"]
 
 
 def test_interrupted_upload_can_be_resumed(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(TWO_AND_A_HALF_PARTS)
     send(store, upload, TWO_AND_A_HALF_PARTS, 1, 3)
 
@@ -85,7 +85,7 @@ def test_interrupted_upload_can_be_resumed(store: ObjectStore) -> None:
 
 
 def test_part_of_the_wrong_size_counts_as_missing(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(PAPER)
     store.put(part_key(upload.upload_id, 1), [PAPER, b"for mye"])
 
@@ -95,18 +95,18 @@ def test_part_of_the_wrong_size_counts_as_missing(store: ObjectStore) -> None:
 
 
 def test_completing_twice_makes_one_document(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(PAPER)
     send(store, upload, PAPER)
 
     assert complete(upload) == complete(upload)
     assert look(upload).document_id == journal()[0].document_id
     assert len(journal()) == 1
-    assert told() == ["document_uploaded.v1"]
+    assert published_types() == ["document_uploaded.v1"]
 
 
 def test_conflicting_checksums_are_refused(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(PAPER, sha256=sha256(PAPER))
     send(store, upload, PAPER)
 
@@ -122,20 +122,20 @@ def test_case_is_unknown_until_its_event_is_received(store: ObjectStore) -> None
     with pytest.raises(CaseUnknown):
         announce(PAPER)
 
-    hear(created())
+    consume(created())
     announce(PAPER)
 
 
 @pytest.mark.parametrize("actor", [STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY, NOBODY])
 def test_a_draft_is_unknown_to_all_but_its_firm(store: ObjectStore, actor: Actor) -> None:
-    hear(created())
+    consume(created())
 
     with pytest.raises(CaseUnknown):
         announce(PAPER, actor=actor)
 
 
 def test_reader_cannot_upload(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
 
     with pytest.raises(RoleMissing):
         announce(PAPER, actor=READER)
@@ -143,7 +143,7 @@ def test_reader_cannot_upload(store: ObjectStore) -> None:
 
 @pytest.mark.parametrize("actor", [STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY, NOBODY])
 def test_upload_is_private_to_its_firm(store: ObjectStore, actor: Actor) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     upload = announce(PAPER)
     send(store, upload, PAPER)
 
@@ -152,7 +152,7 @@ def test_upload_is_private_to_its_firm(store: ObjectStore, actor: Actor) -> None
 
 
 def test_a_caseworkers_file_goes_out_to_the_firm(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     document = uploaded(store, oversized(2048), actor=SIRI)
     send_in(document)
 
@@ -163,7 +163,7 @@ def test_a_caseworkers_file_goes_out_to_the_firm(store: ObjectStore) -> None:
 
 
 def test_colleague_can_complete_an_upload(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     upload = announce(PAPER)
     send(store, upload, PAPER)
 
@@ -172,14 +172,14 @@ def test_colleague_can_complete_an_upload(store: ObjectStore) -> None:
 
 
 def test_a_closed_case_takes_no_files(store: ObjectStore) -> None:
-    hear(created(), CaseAssigned(**about(7, "closed", "nobody")))
+    consume(created(), CaseAssigned(**about(7, "closed", "nobody")))
 
     with pytest.raises(UploadNotOpen):
         announce(PAPER)
 
 
 def test_a_file_over_its_limit_is_refused_before_it_is_sent(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     limit = 30 * 1024 * 1024
 
     announce(b"", "grøft.jpg", size=limit)
@@ -190,7 +190,7 @@ def test_a_file_over_its_limit_is_refused_before_it_is_sent(store: ObjectStore) 
 
 @pytest.mark.parametrize(("filename", "kind"), [("a.exe", "ANNET"), ("a.mp4", "FOTO"), ("a", "X")])
 def test_disallowed_file_type_is_refused(store: ObjectStore, filename: str, kind: str) -> None:
-    hear(created())
+    consume(created())
 
     with pytest.raises(FileTypeNotAllowed) as refused:
         announce(PAPER, filename, kind=kind)
@@ -198,14 +198,14 @@ def test_disallowed_file_type_is_refused(store: ObjectStore, filename: str, kind
 
 
 def test_malformed_kind_falls_back_to_annet(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
 
     assert uploaded(store, PAPER, kind="<b>plan</b>").kind == "ANNET"
     assert uploaded(store, PAPER, kind="NY_TYPE").kind == "NY_TYPE"
 
 
 def test_an_upload_expires_after_a_day(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> None:
-    hear(created())
+    consume(created())
     begun, finished = announce(PAPER), announce(PAPER)
     send(store, begun, PAPER)
     send(store, finished, PAPER)
@@ -219,11 +219,11 @@ def test_an_upload_expires_after_a_day(store: ObjectStore, monkeypatch: pytest.M
 
 
 def test_journal_numbers_files_sent_before_and_after_the_receipt(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     first, second = uploaded(store, PAPER), uploaded(store, PAPER)
     assert first.journal_number is None
 
-    hear(submitted(), received(first, second))
+    consume(submitted(), received(first, second))
     third = uploaded(store, PAPER)
     send_in(third)
 
@@ -232,15 +232,15 @@ def test_journal_numbers_files_sent_before_and_after_the_receipt(store: ObjectSt
 
 
 def test_the_file_of_an_answer_names_its_item(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     document = uploaded(store, PAPER, answers="item-7")
 
     assert document.state == "quarantined"
-    assert told() == ["document_uploaded.v1"]
+    assert published_types() == ["document_uploaded.v1"]
 
 
 def test_empty_file_is_refused(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     with pytest.raises(FileEmpty):
         announce(b"", "bilde.jpg")
     assert journal() == []

@@ -31,7 +31,7 @@ from tests.storage.documents.stories import (
     STRANGER,
     SYSTEM,
     about,
-    hear,
+    consume,
     send,
     uploaded,
 )
@@ -104,8 +104,8 @@ def test_valid_files_are_not_delayed_by_malicious_ones(
     store: ObjectStore, capsys: pytest.CaptureFixture[str]
 ) -> None:
     theirs = {"case_id": "case-2", "firm": {"firm_id": "firm-2", "name": "B", "orgnr": "1"}}
-    hear(CaseCreated(**about(1, "draft", "firm")))
-    hear(CaseCreated(**{**about(1, "draft", "firm"), **theirs}))
+    consume(CaseCreated(**about(1, "draft", "firm")))
+    consume(CaseCreated(**{**about(1, "draft", "firm"), **theirs}))
     originals = {**GOOD, "progressiv.jpg": progressive_jpeg()}
     hostile, honest = HostileFiles(originals, Random(SEED)), Random(SEED)
     with inspecting():

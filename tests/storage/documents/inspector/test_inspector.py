@@ -28,15 +28,15 @@ from tests.storage.documents.stories import (
     SYSTEM,
     announce,
     complete,
+    consume,
     created,
-    hear,
     information_requested,
     journal,
     later,
+    published_types,
     send,
     sha256,
     submitted,
-    told,
     uploaded,
 )
 from tests.support.inputs import exe_named_pdf, oversized
@@ -53,7 +53,7 @@ class Killed(BaseException):
 @pytest.fixture(autouse=True)
 def draft(store: ObjectStore) -> Iterator[None]:
     """Create a case that accepts uploads."""
-    hear(created())
+    consume(created())
     yield
     assert not documents_settings().staging_dir.exists() or not any(
         documents_settings().staging_dir.iterdir()
@@ -84,7 +84,7 @@ def test_valid_file_is_accepted_and_stored_under_its_hash(store: ObjectStore) ->
     assert (document.state, document.media_type) == ("accepted", "application/pdf")
     assert document.sha256 == sha256(PAPER)
     assert b"".join(store.get(content_key(sha256(PAPER)))) == PAPER
-    assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+    assert published_types() == ["document_uploaded.v1", "document_accepted.v1"]
 
 
 @pytest.mark.parametrize("case", list(TYPE_CONFUSION)[:4])
@@ -96,7 +96,7 @@ def test_disguised_file_is_rejected_with_the_reason(store: ObjectStore, case: st
     (document,) = journal()
     assert (document.state, document.reason) == ("rejected", reason)
     assert store.head(content_key(sha256(content))) is None
-    assert told()[-1] == "document_rejected.v1"
+    assert published_types()[-1] == "document_rejected.v1"
 
 
 def test_checksum_mismatch_is_rejected(store: ObjectStore) -> None:
@@ -158,7 +158,7 @@ def test_file_is_inspected_again_after_a_crash_at_any_step(
     due_again()
     assert inspect_next_file() == 1
     assert journal()[0].state == "accepted"
-    assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+    assert published_types() == ["document_uploaded.v1", "document_accepted.v1"]
 
 
 def test_lease_lasts_65_seconds_plus_one_per_4_megabytes(
@@ -207,7 +207,7 @@ def test_failing_step_counts_as_an_attempt(
 
 def test_slow_files_of_one_sender_do_not_block_others(store: ObjectStore) -> None:
     theirs = [uploaded(store, SMALL, f"{n}.pdf").document_id for n in range(3)]
-    hear(submitted())
+    consume(submitted())
     other = uploaded(store, SMALL, "other.pdf", actor=SIRI).document_id
     claims = [quarantine.claim_next() for _ in range(4)]
 
@@ -259,7 +259,7 @@ def test_two_inspectors_of_one_file_give_one_verdict(store: ObjectStore) -> None
     assert quarantine.reject(slow, "unreadable") is False
     quarantine.release(slow, counted=False)
     assert journal()[0].state == "accepted"
-    assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+    assert published_types() == ["document_uploaded.v1", "document_accepted.v1"]
     due_again()
     assert quarantine.claim_next() is None
 
@@ -270,7 +270,7 @@ def test_a_file_whose_bytes_were_erased_meanwhile_is_inspected_again(store: Obje
     assert claim is not None
     with pytest.raises(NoSuchObject):
         quarantine.accept(claim, sha256(SMALL), None)
-    assert (journal()[0].state, told()) == ("quarantined", ["document_uploaded.v1"])
+    assert (journal()[0].state, published_types()) == ("quarantined", ["document_uploaded.v1"])
 
     due_again()
     inspect_next_file()
@@ -302,7 +302,7 @@ def test_inspector_is_woken_when_a_file_or_letter_is_queued(store: ObjectStore) 
         uploaded(store, SMALL)
         calls.get(timeout=10)
         is_over.set()
-        hear(information_requested())
+        consume(information_requested())
         assert isinstance(listening.exception(timeout=10), Killed)
 
 

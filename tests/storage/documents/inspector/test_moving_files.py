@@ -23,11 +23,11 @@ from tests.storage.documents.kept_files import keep, path_of
 from tests.storage.documents.stories import (
     ADMINISTRATOR,
     announce,
-    ask,
     complete,
+    consume,
     created,
-    hear,
     journal,
+    run_operation,
     send,
 )
 from tests.support import seeded
@@ -140,7 +140,7 @@ def test_upload_started_before_the_move_can_be_completed_after_it(
 ) -> None:
     folder, bucket = addresses
     content = oversized(PART + 5000)
-    hear(created())
+    consume(created())
     upload = announce(content)
     send(store, upload, content, 1)
 
@@ -164,13 +164,13 @@ def test_staff_see_the_progress_and_a_damaged_file_is_not_moved(
     folder, bucket = addresses
     damaged, *others = keep(store, b"plan", b"snitt", b"notat")
     path_of(tmp_path / "objects", damaged).write_bytes(b"plam")
-    assert ask(GetStoredFiles(), ADMINISTRATOR).to_move is None
+    assert run_operation(GetStoredFiles(), ADMINISTRATOR).to_move is None
 
     moving = use(f"{bucket} then {folder}")
     assert isinstance(moving, MovingStore)
     mover, left = Mover(moving), []
     while mover.move_next():
-        left.append(ask(GetStoredFiles(), ADMINISTRATOR).to_move)
+        left.append(run_operation(GetStoredFiles(), ADMINISTRATOR).to_move)
 
     assert left[-1] == 1
     assert sorted(left, reverse=True) == left

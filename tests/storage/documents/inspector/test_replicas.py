@@ -15,8 +15,8 @@ from services.documents.inspector.inspect_files import inspect_next_file
 from services.documents.inspector.rescan import Rescanner
 from services.documents.inspector.virus_checks import check_content
 from tests.storage.documents.stories import (
+    consume,
     created,
-    hear,
     journal,
     send_in,
     sha256,
@@ -53,7 +53,7 @@ def scanners(store: ObjectStore, monkeypatch: pytest.MonkeyPatch) -> Scanners:
     made = Scanners()
     monkeypatch.setattr(virus_scanner, "signatures", lambda: made.in_use)
     monkeypatch.setattr(virus_scanner, "scan", made.scan)
-    hear(created(), submitted())
+    consume(created(), submitted())
     send_in(uploaded(store, CONTENT, "a.pdf"))
     assert inspect_next_file() == 1
     made.scans = 0

@@ -28,8 +28,8 @@ from tests.storage.documents.stories import (
     OTHER_UTILITY,
     SIRI,
     SYSTEM,
-    ask,
-    trail,
+    audit_log,
+    run_operation,
 )
 
 Night = Callable[[float], StoredFiles]
@@ -53,13 +53,13 @@ def night(monkeypatch: pytest.MonkeyPatch) -> Night:
     began = clock.now()
     monkeypatch.setattr(check_store, "BATCH_SIZE", 7)
 
-    def pass_by(days: float) -> StoredFiles:
+    def advance_days(days: float) -> StoredFiles:
         monkeypatch.setattr("services.chassis.clock.now", lambda: began + timedelta(days=days))
         while check_next_files():
             pass
-        return ask(GetStoredFiles(), ADMINISTRATOR)
+        return run_operation(GetStoredFiles(), ADMINISTRATOR)
 
-    return pass_by
+    return advance_days
 
 
 def grow_old(path: Path) -> None:
@@ -84,7 +84,7 @@ def test_every_flipped_bit_is_found_within_one_full_cycle(
     found = [{each.document.sha256 for each in night(days).faulty} for days in (0, 1, 2)]
 
     assert found[0] < found[1] < found[2] == {*hashes[:50]}
-    assert len(trail("file_damaged")) == 50
+    assert len(audit_log("file_damaged")) == 50
 
 
 def test_missing_file_is_reported_to_its_utility_until_it_is_restored(
@@ -96,15 +96,15 @@ def test_missing_file_is_reported_to_its_utility_until_it_is_restored(
 
     [faulty] = night(0).faulty
     assert (faulty.document.sha256, faulty.fault) == (lost, "missing")
-    assert [entry.utility for entry in trail("file_missing")] == [ADMINISTRATOR.utility]
+    assert [entry.utility for entry in audit_log("file_missing")] == [ADMINISTRATOR.utility]
     elsewhere = ADMINISTRATOR.model_copy(update={"utility": OTHER_UTILITY.utility})
-    assert ask(GetStoredFiles(), elsewhere).faulty == []
+    assert run_operation(GetStoredFiles(), elsewhere).faulty == []
     with pytest.raises(RoleMissing):
-        ask(GetStoredFiles(), SIRI)
+        run_operation(GetStoredFiles(), SIRI)
 
     store_content(content)
     assert night(1).faulty == []
-    assert len(trail("file_missing")) == len(trail("file_whole_again")) == 1
+    assert len(audit_log("file_missing")) == len(audit_log("file_whole_again")) == 1
 
 
 def test_unsent_files_are_counted_but_not_named(
@@ -119,10 +119,12 @@ def test_unsent_files_are_counted_but_not_named(
     found = night(0)
     assert (found.faulty, found.unsent) == ([], 1)
     elsewhere = ADMINISTRATOR.model_copy(update={"utility": OTHER_UTILITY.utility})
-    assert ask(GetStoredFiles(), elsewhere).unsent == 0
+    assert run_operation(GetStoredFiles(), elsewhere).unsent == 0
     with begin(SYSTEM) as work:
         work.session.execute(unsent.values(state="rejected"))
-    assert ask(GetStoredFiles(), ADMINISTRATOR).unsent == 0, "nobody misses a rejected file"
+    assert run_operation(GetStoredFiles(), ADMINISTRATOR).unsent == 0, (
+        "nobody misses a rejected file"
+    )
 
 
 def test_orphaned_files_are_reported_and_erased_after_a_month(
@@ -138,7 +140,7 @@ def test_orphaned_files_are_reported_and_erased_after_a_month(
     store_content(b"kommer akkurat inn")
 
     assert night(0).unclaimed == 2
-    noted = {entry.facts["sha256"]: entry.facts["size"] for entry in trail("file_unclaimed")}
+    noted = {entry.facts["sha256"]: entry.facts["size"] for entry in audit_log("file_unclaimed")}
     assert noted == {nobodys: 6, again: 28}
     assert night(29).unclaimed == 3
     with begin(SYSTEM) as work:
@@ -149,8 +151,8 @@ def test_orphaned_files_are_reported_and_erased_after_a_month(
     assert not path_of(folder, nobodys).exists()
     assert path_of(folder, again).exists()
     assert path_of(folder, rejected).exists()
-    assert [entry.facts["sha256"] for entry in trail("file_erased")] == [nobodys]
-    assert trail("file_whole_again") == [], "what was claimed again was never broken"
+    assert [entry.facts["sha256"] for entry in audit_log("file_erased")] == [nobodys]
+    assert audit_log("file_whole_again") == [], "what was claimed again was never broken"
 
 
 def test_check_resumes_after_a_crash(
@@ -189,7 +191,7 @@ def test_a_file_that_the_key_may_not_read_is_not_reported_as_damaged(
     with pytest.raises(StoreFailed):
         check_store.verify_file(sha256)
 
-    assert trail("file_damaged") == []
+    assert audit_log("file_damaged") == []
 
 
 def test_store_outage_is_not_reported_as_data_loss(
@@ -211,7 +213,7 @@ def test_store_outage_is_not_reported_as_data_loss(
             night(0)
 
     assert night(1).faulty == []
-    assert trail("file_damaged") == []
+    assert audit_log("file_damaged") == []
 
 
 def test_next_check_starts_at_one_the_following_night() -> None:

@@ -14,7 +14,7 @@ from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Refusal
 from services.chassis.objects import ObjectStore, content_key
 from services.documents.contract.operations import OpenContent
-from services.documents.files.sweeps import forget_virus_checks
+from services.documents.files.sweeps import purge_virus_checks
 from services.documents.inspection import virus_scanner
 from services.documents.inspector import quarantine
 from services.documents.inspector.inspect_files import inspect_next_file
@@ -29,17 +29,17 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     SYSTEM,
-    ask,
+    audit_log,
+    consume,
     created,
-    hear,
     information_requested,
     journal,
     later,
+    published_types,
+    run_operation,
     send_in,
     sha256,
     submitted,
-    told,
-    trail,
     uploaded,
 )
 from tests.support.infected import INFECTED, nested, pdf_with, zipped
@@ -54,7 +54,7 @@ LATE = b"harmless today, known tomorrow"
 @pytest.fixture(autouse=True)
 def case(store: ObjectStore) -> None:
     """Create a case that accepts uploads."""
-    hear(created(), submitted())
+    consume(created(), submitted())
 
 
 @pytest.fixture
@@ -81,7 +81,7 @@ def served(document_id: str) -> list[Actor]:
     given = []
     for actor in (KARI, READER, SIRI, STRANGER):
         try:
-            ask(OpenContent(document_id=document_id), actor)
+            run_operation(OpenContent(document_id=document_id), actor)
         except Refusal:
             continue
         given.append(actor)
@@ -139,7 +139,7 @@ def test_scanner_outage_delays_files_but_not_letters(
 ) -> None:
     own_scanner.stop()
     document = uploaded(store, PAPER)
-    hear(utility(), information_requested())
+    consume(utility(), information_requested())
 
     assert inspect_next_file() == 0
     assert write_next_letter() == 1
@@ -222,7 +222,7 @@ def test_a_slow_scanner_holds_up_one_file_and_one_inspector(
         assert inspect_next_file() == 1
 
     assert meanwhile == [{slow.document_id: "quarantined", other.document_id: "accepted"}]
-    assert told().count("document_accepted.v1") == 2
+    assert published_types().count("document_accepted.v1") == 2
 
 
 def test_file_that_crashes_the_scanner_is_retried_with_backoff(
@@ -282,8 +282,10 @@ def test_file_found_by_new_signatures_is_withdrawn_from_every_case(
         "d.pdf": None,
     }
     assert served(sent[0].document_id) == served(sent[1].document_id) == []
-    assert told()[-4:] == ["document_withdrawn.v1", "document_rejected.v1"] * 2
-    found = {entry.facts["document_id"]: entry.facts for entry in trail("document_withdrawn.v1")}
+    assert published_types()[-4:] == ["document_withdrawn.v1", "document_rejected.v1"] * 2
+    found = {
+        entry.facts["document_id"]: entry.facts for entry in audit_log("document_withdrawn.v1")
+    }
     assert [found[each.document_id]["sent_to_firm"] for each in sent[:2]] == [False, True]
     assert "Late.Finding" in found[sent[0].document_id]["finding"]
 
@@ -304,7 +306,7 @@ def test_false_positive_is_reverted_by_newer_signatures(
         }
 
     assert served(sent.document_id) == [KARI, READER, SIRI]
-    assert told()[-1] == "document_accepted.v1"
+    assert published_types()[-1] == "document_accepted.v1"
 
 
 def test_unpublished_finding_is_published_by_the_next_run(store: ObjectStore) -> None:
@@ -337,9 +339,9 @@ def test_scan_results_without_a_document_are_purged(
     uploaded(store, INFECTED["a ZIP"], "b.pdf")
     inspect_all()
     with begin(SYSTEM) as work:
-        assert forget_virus_checks(work) == 0, "it is remembered for a day"
+        assert purge_virus_checks(work) == 0, "it is remembered for a day"
     moment = later(hours=25)
     monkeypatch.setattr("services.chassis.clock.now", lambda: moment)
     with begin(SYSTEM) as work:
-        assert forget_virus_checks(work) == 1
+        assert purge_virus_checks(work) == 1
         assert work.session.scalars(select(VirusCheck.sha256)).all() == [sha256(PAPER)]

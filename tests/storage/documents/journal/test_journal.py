@@ -43,13 +43,13 @@ from tests.storage.documents.stories import (
     STRANGER,
     SYSTEM,
     about,
-    ask,
+    consume,
     created,
-    hear,
     journal,
+    published_types,
     received,
+    run_operation,
     submitted,
-    told,
     uploaded,
 )
 from tests.support.inputs import exe_named_pdf, oversized
@@ -62,7 +62,7 @@ PER = STRANGER
 
 def opened_case() -> None:
     """Create a received case, which has a journal."""
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
 
 
 def of_every_kind(store: ObjectStore) -> None:
@@ -80,13 +80,13 @@ def of_every_kind(store: ObjectStore) -> None:
 def on_the_case(right: str) -> None:
     """Add the other firm as a party with the given right."""
     facts = about(20, "in_progress", parties={"firm-2": right})
-    hear(PartyAnswered(**facts, party=FJORD, role="PRO", accepted=True))
+    consume(PartyAnswered(**facts, party=FJORD, role="PRO", accepted=True))
 
 
 def given_to_another() -> None:
     """Transfer the case to the other firm."""
     facts = about(20, "in_progress", previous_firms=["firm-1"])
-    hear(FirmChangedOnCase(**{**facts, "firm": FJORD}, former=FJELL, reason="Byttet"))
+    consume(FirmChangedOnCase(**{**facts, "firm": FJORD}, former=FJELL, reason="Byttet"))
 
 
 def less_internal_and_shielded() -> list[str]:
@@ -145,7 +145,7 @@ def reached_by(actor: Actor, document_id: str) -> list[str]:
     ways = [each.document_id for each in journal(actor) if each.document_id == document_id]
     for look in (GetDocument(document_id=document_id), OpenContent(document_id=document_id)):
         try:
-            ask(look, actor)
+            run_operation(look, actor)
         except DocumentNotFound:
             continue
         ways.append(look.operation())
@@ -196,40 +196,44 @@ def test_paper_document_is_incoming_and_visible_to_its_firm(store: ObjectStore) 
         refused = Outbox.type == "document_rejected.v1"
         [data] = work.session.scalars(select(Outbox.data).where(refused))
     assert data["direction"] == "outgoing", "the firm did not choose the file and is not told"
-    assert "document_published.v1" not in told(), "it is no news from the utility"
+    assert "document_published.v1" not in published_types(), "it is no news from the utility"
 
 
 def test_document_is_published_once_after_inspection(store: ObjectStore) -> None:
     opened_case()
     entry = Entry(journal_type="U", title="Befaringsrapport")
     uploaded(store, oversized(2048), actor=SIRI, entry=entry)
-    assert told() == ["document_uploaded.v1"]
+    assert published_types() == ["document_uploaded.v1"]
     assert journal(KARI) == []
     inspect_next_file()
     inspect_next_file()
-    assert told() == ["document_uploaded.v1", "document_accepted.v1", "document_published.v1"]
+    assert published_types() == [
+        "document_uploaded.v1",
+        "document_accepted.v1",
+        "document_published.v1",
+    ]
 
 
 def test_message_attachment_is_not_published_separately(store: ObjectStore) -> None:
     opened_case()
     uploaded(store, oversized(2048), actor=SIRI)
     inspect_next_file()
-    assert told() == ["document_uploaded.v1", "document_accepted.v1"]
+    assert published_types() == ["document_uploaded.v1", "document_accepted.v1"]
 
 
 def test_the_utilitys_rejected_file_is_shown_to_no_firm(store: ObjectStore) -> None:
     opened_case()
     uploaded(store, exe_named_pdf(), actor=SIRI, entry=Entry(journal_type="U", title="Rapport"))
     inspect_next_file()
-    assert told() == ["document_uploaded.v1", "document_rejected.v1"]
+    assert published_types() == ["document_uploaded.v1", "document_rejected.v1"]
     assert journal(KARI) == []
     [shown] = journal(SIRI)
     assert shown.state == "rejected"
     with begin(SYSTEM) as work:
-        said = work.session.scalars(
+        output = work.session.scalars(
             select(Outbox.data).where(Outbox.type == "document_rejected.v1")
         ).one()
-    assert said["direction"] == "outgoing", "so that nobody writes to the firm"
+    assert output["direction"] == "outgoing", "so that nobody writes to the firm"
 
 
 def outbox() -> str:
@@ -247,7 +251,7 @@ def test_events_omit_the_title_and_file_name_of_hidden_documents(
 ) -> None:
     opened_case()
     entered(store, **more)
-    assert {*told()} == {"journal_kept.v1"}
+    assert {*published_types()} == {"journal_kept.v1"}
     assert SECRET not in outbox()
 
 
@@ -256,13 +260,13 @@ def test_internal_document_stays_pending_until_it_is_followed_up(store: ObjectSt
     document_id = entered(store, "N").document_id
     settle = SettleFollowUp(document_id=document_id)
     with pytest.raises(RoleMissing):
-        ask(settle, AUDITOR)
-    done = ask(settle, SIRI)
+        run_operation(settle, AUDITOR)
+    done = run_operation(settle, SIRI)
     assert (done.followed_up_by, done.followed_up_at is not None) == ("Siri Saksbehandler", True)
     with pytest.raises(NothingToFollowUp):
-        ask(settle, SIRI)
+        run_operation(settle, SIRI)
     with pytest.raises(DocumentNotFound):
-        ask(settle, KARI)
+        run_operation(settle, KARI)
 
 
 @pytest.mark.parametrize("journal_type", ["U", "X"])
@@ -270,16 +274,16 @@ def test_other_entry_types_need_no_follow_up(store: ObjectStore, journal_type: A
     opened_case()
     document_id = entered(store, journal_type).document_id
     with pytest.raises(NothingToFollowUp):
-        ask(SettleFollowUp(document_id=document_id), SIRI)
+        run_operation(SettleFollowUp(document_id=document_id), SIRI)
 
 
 @pytest.mark.parametrize("actor", [KARI, AUDITOR])
 def test_only_case_handlers_can_add_entries(store: ObjectStore, actor: Actor) -> None:
     opened_case()
     entry = Entry(journal_type="X", title="Notat")
-    asked = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)
+    request = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)
     with pytest.raises(RoleMissing):
-        ask(asked, actor)
+        run_operation(request, actor)
 
 
 def test_an_entry_has_a_title_and_a_type() -> None:

@@ -17,23 +17,23 @@ from tests.storage.documents.stories import (
     NUMBER,
     OTHER_UTILITY,
     SIRI,
-    ask,
+    consume,
     created,
-    hear,
     received,
+    run_operation,
     submitted,
 )
 
 
 def listed(view: JournalView, **more: object) -> list[str]:
-    page = ask(ListJournal.model_validate({"view": view, **more}), ARCHIVIST)
+    page = run_operation(ListJournal.model_validate({"view": view, **more}), ARCHIVIST)
     return [each.document.title for each in page.items]
 
 
 def test_each_journal_view_lists_the_right_entries(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    hear(utility(), created(), submitted(), received())
+    consume(utility(), created(), submitted(), received())
     soon = entered(store, "U", "Åpnes snart")
     late = entered(store, "U", "Åpnes om lenge")
     waits = entered(store, "N", "Ring naboen")
@@ -49,13 +49,13 @@ def test_each_journal_view_lists_the_right_entries(
     assert listed("period", until=today - timedelta(days=1)) == [listed("period")[-1]]
     assert listed("ending") == ["Åpnes snart"]
     assert listed("follow_up") == ["Ring naboen"]
-    [entry] = ask(ListJournal(view="follow_up"), ARCHIVIST).items
+    [entry] = run_operation(ListJournal(view="follow_up"), ARCHIVIST).items
     assert entry.case_number == NUMBER
-    assert ask(ListJournal(), OTHER_UTILITY) == JournalPage(items=[])
+    assert run_operation(ListJournal(), OTHER_UTILITY) == JournalPage(items=[])
 
     editor = SIRI.model_copy(update={"roles": frozenset({"editor"})})
-    assert ask(ListJournal(), editor) == JournalPage(items=[]), "who reads no cases"
-    ask(SettleFollowUp(document_id=waits.document_id), SIRI)
+    assert run_operation(ListJournal(), editor) == JournalPage(items=[]), "who reads no cases"
+    run_operation(SettleFollowUp(document_id=waits.document_id), SIRI)
     assert listed("follow_up") == []
     monkeypatch.setenv("ENVIRONMENT", "sandbox")
     monkeypatch.setenv("CLOCK_OFFSET", str(timedelta(days=8).total_seconds()))
@@ -63,26 +63,26 @@ def test_each_journal_view_lists_the_right_entries(
 
 
 def test_pages_follow_each_other_without_gap_or_repetition(store: ObjectStore) -> None:
-    hear(utility(), created(), submitted(), received())
+    consume(utility(), created(), submitted(), received())
     for title in ("Første", "Andre", "Tredje"):
         entered(store, "N", title)
     views: tuple[JournalView, ...] = ("today", "follow_up")
     for view in views:
-        page = ask(ListJournal(view=view, limit=1), ARCHIVIST)
+        page = run_operation(ListJournal(view=view, limit=1), ARCHIVIST)
         read = [each.document.title for each in page.items]
         while page.next:
-            page = ask(ListJournal(view=view, limit=1, cursor=page.next), ARCHIVIST)
+            page = run_operation(ListJournal(view=view, limit=1, cursor=page.next), ARCHIVIST)
             read += [each.document.title for each in page.items]
         assert read == listed(view)
     with pytest.raises(InvalidRequest):
-        ask(ListJournal(cursor="tull"), ARCHIVIST)
+        run_operation(ListJournal(cursor="tull"), ARCHIVIST)
 
 
 def test_redacted_editions_and_unnumbered_documents_are_not_entries(store: ObjectStore) -> None:
-    hear(utility(), created(), submitted())
+    consume(utility(), created(), submitted())
     plan = sent(store, "plan.pdf")
     assert listed("period") == []
-    hear(received())
+    consume(received())
     shield(plan)
     redacted(store, plan)
     assert listed("period") == [

@@ -15,12 +15,12 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     SYSTEM,
-    ask,
+    consume,
     created,
     decision_recorded,
-    hear,
     journal,
     later,
+    run_operation,
     sent_events,
     submitted,
 )
@@ -30,7 +30,7 @@ from tests.storage.documents.stories import (
 def letter(store: ObjectStore) -> str:
     """The id of a decision letter in a case on which STRANGER's firm is a party."""
     decision = decision_recorded().model_copy(update={"parties": {STRANGER.firm_id: "read"}})
-    hear(utility(), created(), submitted(), decision)
+    consume(utility(), created(), submitted(), decision)
     write_next_letter()
     return journal()[0].document_id
 
@@ -43,12 +43,12 @@ def reminded_after(days: float) -> int:
 
 def test_only_the_applicants_first_opening_is_recorded(letter: str) -> None:
     for reader in (SIRI, STRANGER):
-        ask(OpenContent(document_id=letter), reader)
+        run_operation(OpenContent(document_id=letter), reader)
     assert journal(SIRI)[0].opening.opened_at is None
 
-    ask(OpenContent(document_id=letter))
+    run_operation(OpenContent(document_id=letter))
     first = journal(SIRI)[0].opening.opened_at
-    ask(OpenContent(document_id=letter))
+    run_operation(OpenContent(document_id=letter))
 
     assert first is not None
     assert journal(SIRI)[0].opening.opened_at == first
@@ -63,7 +63,7 @@ def test_an_unopened_letter_causes_one_reminder_after_a_week(letter: str) -> Non
 
 
 def test_only_the_newest_version_of_a_decision_causes_a_reminder(letter: str) -> None:
-    hear(corrected(appeal_anew=True))
+    consume(corrected(appeal_anew=True))
     write_next_letter()
     assert reminded_after(8) == 1
     assert sent_events("decision_unopened.v1")[0]["document_id"] != letter
@@ -71,7 +71,7 @@ def test_only_the_newest_version_of_a_decision_causes_a_reminder(letter: str) ->
 
 def test_no_reminder_is_sent_while_the_firm_cannot_open_the_letter(letter: str) -> None:
     reason = {"document_id": letter, "reason": "Naboens helse"}
-    ask(ShieldDocument(**reason, basis="PERSONLIGE_FORHOLD", sure=True), SIRI)
+    run_operation(ShieldDocument(**reason, basis="PERSONLIGE_FORHOLD", sure=True), SIRI)
     assert reminded_after(8) == 0
-    ask(LiftShielding(**reason), SIRI)
+    run_operation(LiftShielding(**reason), SIRI)
     assert reminded_after(8) == 1

@@ -27,13 +27,13 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     SYSTEM,
-    ask,
+    audit_log,
+    consume,
     created,
-    hear,
+    run_operation,
     send_in,
     sha256,
     submitted,
-    trail,
     uploaded,
 )
 from tests.support.inputs import exe_named_pdf, oversized
@@ -50,12 +50,12 @@ def document_id_of_an_accepted(store: ObjectStore) -> str:
 
 @pytest.mark.parametrize("actor", [KARI, READER, SIRI])
 def test_the_firm_and_the_utility_read(store: ObjectStore, actor: Actor) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     document_id = document_id_of_an_accepted(store)
 
-    assert len(ask(ListDocuments(case_id=CASE), actor).items) == 1
-    view = ask(GetDocument(document_id=document_id), actor)
-    opened = ask(OpenContent(document_id=document_id), actor)
+    assert len(run_operation(ListDocuments(case_id=CASE), actor).items) == 1
+    view = run_operation(GetDocument(document_id=document_id), actor)
+    opened = run_operation(OpenContent(document_id=document_id), actor)
     assert view.state == "accepted"
     assert view.inspected_at is not None
     assert b"".join(store.get(opened.key)) == oversized(2048)
@@ -64,45 +64,45 @@ def test_the_firm_and_the_utility_read(store: ObjectStore, actor: Actor) -> None
 
 
 def test_all_readable_files_can_be_opened_in_one_request(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     first, second = (document_id_of_an_accepted(store) for _ in range(2))
     refused = uploaded(store, exe_named_pdf())
     inspect_next_file()
     send_in(refused)
-    ask(ShieldDocument(document_id=second, basis=BASIS, reason="Helseopplysninger"), SIRI)
+    run_operation(ShieldDocument(document_id=second, basis=BASIS, reason="Helseopplysninger"), SIRI)
 
-    opened = {who: ask(OpenCaseFiles(case_id=CASE), who).items for who in (KARI, SIRI)}
+    opened = {who: run_operation(OpenCaseFiles(case_id=CASE), who).items for who in (KARI, SIRI)}
     ids = {who: [file.document.document_id for file in opened[who]] for who in opened}
     assert (ids[KARI], ids[SIRI]) == ([first], [first, second])
     assert b"".join(store.get(opened[KARI][0].key)) == oversized(2048)
     noted = [
-        (entry.actor["user_id"], entry.facts["document_id"]) for entry in trail("document_read")
+        (entry.actor["user_id"], entry.facts["document_id"]) for entry in audit_log("document_read")
     ]
     assert sorted(noted) == sorted([("kari", first), ("siri", first), ("siri", second)])
     with pytest.raises(CaseUnknown):
-        ask(OpenCaseFiles(case_id=CASE), STRANGER)
+        run_operation(OpenCaseFiles(case_id=CASE), STRANGER)
 
 
 @pytest.mark.parametrize("actor", FOREIGN)
 def test_outsiders_get_not_found(store: ObjectStore, actor: Actor) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     document_id = document_id_of_an_accepted(store)
 
     with pytest.raises(CaseUnknown):
-        ask(ListDocuments(case_id=CASE), actor)
+        run_operation(ListDocuments(case_id=CASE), actor)
     with pytest.raises(DocumentNotFound):
-        ask(GetDocument(document_id=document_id), actor)
+        run_operation(GetDocument(document_id=document_id), actor)
     with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=document_id), actor)
-    assert trail("document_read") == []
+        run_operation(OpenContent(document_id=document_id), actor)
+    assert audit_log("document_read") == []
 
 
 def test_the_utility_does_not_see_a_draft(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     document_id = uploaded(store, oversized(2048)).document_id
 
     with pytest.raises(DocumentNotFound):
-        ask(GetDocument(document_id=document_id), SIRI)
+        run_operation(GetDocument(document_id=document_id), SIRI)
 
 
 def test_empty_firm_or_utility_id_grants_no_access() -> None:
@@ -117,23 +117,23 @@ def test_empty_firm_or_utility_id_grants_no_access() -> None:
 
 @pytest.mark.parametrize("inspected", [False, True])
 def test_unaccepted_document_cannot_be_opened(store: ObjectStore, inspected: bool) -> None:
-    hear(created())
+    consume(created())
     document = uploaded(store, exe_named_pdf())
     if inspected:
         inspect_next_file()
 
     with pytest.raises(NotAccepted) as refused:
-        ask(OpenContent(document_id=document.document_id))
+        run_operation(OpenContent(document_id=document.document_id))
     assert refused.value.facts == {"state": "rejected" if inspected else "quarantined"}
 
 
 def test_every_read_is_audited_with_user_and_document(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     document_id = document_id_of_an_accepted(store)
     for actor in (KARI, SIRI):
-        ask(OpenContent(document_id=document_id), actor)
+        run_operation(OpenContent(document_id=document_id), actor)
 
-    entries = sorted(trail("document_read"), key=lambda entry: entry.position)
+    entries = sorted(audit_log("document_read"), key=lambda entry: entry.position)
     assert [entry.actor["user_id"] for entry in entries] == ["kari", "siri"]
     assert {entry.facts["document_id"] for entry in entries} == {document_id}
     assert {entry.chain for entry in entries} == {f"reads:{CASE}"}
@@ -141,12 +141,12 @@ def test_every_read_is_audited_with_user_and_document(store: ObjectStore) -> Non
 
 def test_an_unknown_case_and_document_are_not_found(store: ObjectStore) -> None:
     with pytest.raises(CaseUnknown):
-        ask(ListDocuments(case_id="none"))
+        run_operation(ListDocuments(case_id="none"))
     with pytest.raises(DocumentNotFound):
-        ask(GetDocument(document_id="none"))
+        run_operation(GetDocument(document_id="none"))
 
 
 def test_firm_member_without_a_role_cannot_see_the_case(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     with pytest.raises(CaseUnknown):
-        ask(ListDocuments(case_id=CASE), KARI.model_copy(update={"roles": frozenset()}))
+        run_operation(ListDocuments(case_id=CASE), KARI.model_copy(update={"roles": frozenset()}))

@@ -35,13 +35,13 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     about,
-    ask,
+    audit_log,
+    consume,
     created,
     decision_recorded,
-    hear,
     received,
+    run_operation,
     submitted,
-    trail,
     uploaded,
     whole_journal,
 )
@@ -66,15 +66,15 @@ def message(text: str, *files: str, **more: Any) -> MessageSent:
 
 
 def found(q: str, actor=ARCHIVIST) -> list[int | None]:
-    page = ask(ListJournal(view="period", q=q), actor)
+    page = run_operation(ListJournal(view="period", q=q), actor)
     return sorted(each.document.journal_number for each in page.items)
 
 
 def test_the_application_is_the_first_entry_and_a_pdf_a(store: ObjectStore) -> None:
-    hear(utility(), created())
+    consume(utility(), created())
     plan = uploaded(store, oversized(2048), "IMG_1.pdf", kind="SITUASJONSPLAN")
     inspect_next_file()
-    hear(received(plan), received(plan))
+    consume(received(plan), received(plan))
     assert [register(), register()] == [3, 0]
     assert [
         (each.journal_number, each.journal_type, each.title, each.correspondent)
@@ -86,17 +86,17 @@ def test_the_application_is_the_first_entry_and_a_pdf_a(store: ObjectStore) -> N
     ]
     application = whole_journal()[0].document_id
     assert "Dimensjon 32 mm" in text_of(store, application)
-    pdf = b"".join(store.get(ask(OpenContent(document_id=application)).key))
+    pdf = b"".join(store.get(run_operation(OpenContent(document_id=application)).key))
     with pikepdf.open(BytesIO(pdf)) as opened:
         assert opened.open_metadata().pdfa_status == "2A"
 
 
 def test_a_message_precedes_its_files_and_is_entered_once(store: ObjectStore) -> None:
-    hear(utility(), created(), received())
+    consume(utility(), created(), received())
     file = uploaded(store, oversized(2048))
     inspect_next_file()
     event = message("Vi godtar #panic[PE 32] her", file.document_id)
-    hear(event, event)
+    consume(event, event)
     numbered = {each.journal_number: each for each in whole_journal()}
     assert (len(numbered), numbered[3].title) == (4, "Melding til foretaket")
     assert numbered[4].document_id == file.document_id
@@ -107,10 +107,10 @@ def test_running_numbers_are_per_year_in_oslo_and_skip_uninspected_files(
     store: ObjectStore,
 ) -> None:
     new_year = datetime(2023, 12, 31, 23, 30, tzinfo=UTC)
-    hear(utility(), created(), received())
-    hear(message("før", at=new_year - timedelta(hours=1)), message("etter", at=new_year))
+    consume(utility(), created(), received())
+    consume(message("før", at=new_year - timedelta(hours=1)), message("etter", at=new_year))
     waiting = uploaded(store, oversized(2048))
-    hear(message("med fil", waiting.document_id))
+    consume(message("med fil", waiting.document_id))
     register()
     year = clock.today().year
     assert [(each.journal_year, each.journal_sequence) for each in whole_journal()] == [
@@ -123,10 +123,10 @@ def test_running_numbers_are_per_year_in_oslo_and_skip_uninspected_files(
 def test_a_letter_names_the_firm_that_it_was_sent_to_also_after_a_transfer(
     store: ObjectStore,
 ) -> None:
-    hear(utility(), created(), received(), decision_recorded())
+    consume(utility(), created(), received(), decision_recorded())
     write_next_letter()
     successor = {"firm_id": "firm-2", "name": "Dal VVS AS", "orgnr": "310529915"}
-    hear(CaseAssigned(**about(20, "approved", firm=successor)))
+    consume(CaseAssigned(**about(20, "approved", firm=successor)))
     entered(store, "U")
     register()
     names = [each.correspondent for each in whole_journal(SIRI)]
@@ -134,41 +134,41 @@ def test_a_letter_names_the_firm_that_it_was_sent_to_also_after_a_transfer(
 
 
 def test_restating_adds_what_is_missing_and_changes_no_number(store: ObjectStore) -> None:
-    hear(utility(), created(), submitted())
+    consume(utility(), created(), submitted())
     file = sent(store)
-    hear(message("ny"))
+    consume(message("ny"))
     before = {each.document_id: each.journal_number for each in whole_journal()}
     assert before[file] == 1
     old = [application_of(received()), record("step:5", "accept_notice", at=NOON + timedelta(1))]
     event = JournalRestated(**about(4, "in_progress"), records=[*old, message("ny").record])
-    hear(event, event)
+    consume(event, event)
     after = {each.document_id: (each.journal_number, each.record) for each in whole_journal()}
     assert {key: after.pop(key)[0] for key in before} == before
     assert sorted(after.values()) == [(3, "application"), (4, "outcome")]
 
 
 def test_a_restated_application_does_not_reveal_a_shielded_file(store: ObjectStore) -> None:
-    hear(utility(), created(), submitted())
+    consume(utility(), created(), submitted())
     file = sent(store, "legeerklæring.pdf")
-    hear(message("ny"))
+    consume(message("ny"))
     shield(file)
     named = received().model_copy(update={"summary": [({"nb": "Vedlegg"}, "legeerklæring.pdf")]})
-    hear(JournalRestated(**about(4, "in_progress"), records=[application_of(named)]))
+    consume(JournalRestated(**about(4, "in_progress"), records=[application_of(named)]))
     assert [each.record for each in whole_journal(KARI)] == ["message"]
     lift(file)
     assert "application" in [each.record for each in whole_journal(KARI)]
 
 
 def test_an_unsubmitted_file_has_no_entry_to_correct(store: ObjectStore) -> None:
-    hear(utility(), created(), received())
+    consume(utility(), created(), received())
     file = uploaded(store, oversized(2048), actor=SIRI).document_id
     with pytest.raises(NotAnEntry):
-        ask(CorrectEntry(document_id=file, title="Skisse", reason="Bedre tittel"), SIRI)
+        run_operation(CorrectEntry(document_id=file, title="Skisse", reason="Bedre tittel"), SIRI)
 
 
 def test_an_acceptance_with_a_letter_is_not_restated(store: ObjectStore) -> None:
-    hear(utility(), NoticeAccepted(**about(4, "approved")))
-    hear(JournalRestated(**about(4, "approved"), records=[record("step:4", "accept_notice")]))
+    consume(utility(), NoticeAccepted(**about(4, "approved")))
+    consume(JournalRestated(**about(4, "approved"), records=[record("step:4", "accept_notice")]))
     assert whole_journal() == []
 
 
@@ -189,7 +189,7 @@ def test_an_acceptance_with_a_letter_is_not_restated(store: ObjectStore) -> None
     ],
 )
 def test_search(store: ObjectStore, q: str, numbers: list[int]) -> None:
-    hear(utility(), created(), received())
+    consume(utility(), created(), received())
     entered(store, "I", "Uttalelse om vei/grøft", correspondent="Statsforvalteren")
     register()
     assert found(q) == numbers
@@ -197,24 +197,24 @@ def test_search(store: ObjectStore, q: str, numbers: list[int]) -> None:
 
 
 def test_a_correction_retains_the_old_value(store: ObjectStore) -> None:
-    hear(utility(), created(), received())
+    consume(utility(), created(), received())
     entry = entered(store, "I", "Brev fra Ola", dated_on=date(2023, 3, 1)).document_id
     register()
     correction = CorrectEntry(
         document_id=entry, title="Nabomerknad", dated_on=date(2023, 3, 1), reason="Navn i tittel"
     )
-    assert ask(correction, ARCHIVIST).title == "Nabomerknad"
-    [kept] = ask(GetDocument(document_id=entry), SIRI).corrections
+    assert run_operation(correction, ARCHIVIST).title == "Nabomerknad"
+    [kept] = run_operation(GetDocument(document_id=entry), SIRI).corrections
     assert (kept.field, kept.old, kept.new) == ("title", "Brev fra Ola", "Nabomerknad")
-    assert ask(GetDocument(document_id=entry), KARI).corrections == []
+    assert run_operation(GetDocument(document_id=entry), KARI).corrections == []
     assert (found("nabomerknad"), found("ola")) == ([3], [])
-    [logged] = trail("entry_corrected")
+    [logged] = audit_log("entry_corrected")
     assert "Ola" not in str(logged.facts)
 
     with pytest.raises(InvalidRequest) as unchanged:
-        ask(correction, ARCHIVIST)
+        run_operation(correction, ARCHIVIST)
     assert unchanged.value.errors[0].code == "nothing_corrected"
     with pytest.raises(RoleMissing):
-        ask(correction, AUDITOR)
+        run_operation(correction, AUDITOR)
     with pytest.raises(DocumentNotFound):
-        ask(correction, OTHER_UTILITY)
+        run_operation(correction, OTHER_UTILITY)

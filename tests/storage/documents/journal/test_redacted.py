@@ -13,12 +13,12 @@ from tests.storage.documents.stories import (
     KARI,
     SIRI,
     announce,
+    consume,
     created,
-    hear,
     journal,
+    published_types,
     received,
     submitted,
-    told,
 )
 from tests.support.inputs import oversized
 
@@ -26,7 +26,7 @@ from tests.support.inputs import oversized
 @pytest.fixture(autouse=True)
 def opened_case(store: ObjectStore) -> None:
     """Create a received case, which has a journal."""
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
 
 
 def listed(document_id: str) -> DocumentView:
@@ -50,7 +50,7 @@ def test_newest_edition_replaces_the_shielded_document(store: ObjectStore) -> No
     )
     better = redacted(store, plan, "Plan uten navn og nummer")
     assert seen() == [better], "what the first one forgot is seen by nobody"
-    assert "document_published.v1" not in told(), "it is no new document"
+    assert "document_published.v1" not in published_types(), "it is no new document"
 
     later = sent(store, "snitt.pdf")
     assert listed(later).journal_number == (original.journal_number or 0) + 1
@@ -67,7 +67,7 @@ def test_only_staff_can_add_an_edition_and_only_to_a_shielded_document(store: Ob
     assert redacted(store, note) not in seen()
     with pytest.raises(DocumentNotFound):
         redacted(store, "none")
-    hear(*(each.model_copy(update={"case_id": "case-2"}) for each in (created(), submitted())))
+    consume(*(each.model_copy(update={"case_id": "case-2"}) for each in (created(), submitted())))
     astray = Entry(journal_type="X", title="I en annen sak", redacts=plan)
     with pytest.raises(DocumentNotFound):
         announce(oversized(2048), actor=SIRI, case_id="case-2", entry=astray)

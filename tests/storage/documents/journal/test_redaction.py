@@ -25,9 +25,9 @@ from services.documents.inspector.inspect_files import inspect_next_file
 from tests.storage.documents.entries import ARCHIVIST, AUDITOR, lift, seen, shield
 from tests.storage.documents.stories import (
     about,
-    ask,
+    consume,
     created,
-    hear,
+    run_operation,
     send_in,
     submitted,
     uploaded,
@@ -77,7 +77,7 @@ def pdf_with_secrets(rotation: int = 0) -> bytes:
 
 
 def shielded(store: ObjectStore, content: bytes, filename: str = "klage.pdf") -> str:
-    hear(created(), submitted())
+    consume(created(), submitted())
     document = uploaded(store, content, filename)
     inspect_next_file()
     send_in(document)
@@ -85,7 +85,7 @@ def shielded(store: ObjectStore, content: bytes, filename: str = "klage.pdf") ->
 
 
 def draft(store: ObjectStore, document_id: str, **removals: Any) -> bytes:
-    made = ask(PreviewRedaction(document_id=document_id, **removals), ARCHIVIST)
+    made = run_operation(PreviewRedaction(document_id=document_id, **removals), ARCHIVIST)
     return b"".join(store.get(made.key))
 
 
@@ -114,14 +114,14 @@ def test_the_firm_gets_a_copy_without_text_or_metadata_even_in_a_closed_case(
     store: ObjectStore,
 ) -> None:
     original = shielded(store, pdf_with_secrets())
-    hear(CaseClosed(**about(20, "closed", "nobody"), reason=""))
+    consume(CaseClosed(**about(20, "closed", "nobody"), reason=""))
     request = RedactDocument(document_id=original, phrases=PHRASES, title="Klage 1/2")
-    copy = ask(request, ARCHIVIST)
+    copy = run_operation(request, ARCHIVIST)
     assert seen() == []
     inspect_next_file()
 
     assert (seen(), copy.filename) == ([copy.document_id], "Klage 1-2.pdf")
-    content = b"".join(store.get(ask(OpenContent(document_id=copy.document_id)).key))
+    content = b"".join(store.get(run_operation(OpenContent(document_id=copy.document_id)).key))
     assert [page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(content)] == [
         "",
         "",
@@ -134,7 +134,7 @@ def test_the_firm_gets_a_copy_without_text_or_metadata_even_in_a_closed_case(
 def test_matches_are_listed_with_the_areas_that_the_copy_blacks_out(store: ObjectStore) -> None:
     original = shielded(store, pdf_with_secrets(90))
     request = FindRedactionMatches(document_id=original, phrases=[*PHRASES, "Ukjent"])
-    found = ask(request, ARCHIVIST)
+    found = run_operation(request, ARCHIVIST)
     assert (found.counts, len(found.matches), found.pages_without_text) == ([4, 2, 0], 6, [])
     assert found.matches[0].context == f"Naboen {SECRET} klager."
     areas = [area for match in found.matches for area in match.areas]
@@ -146,7 +146,7 @@ def test_matches_are_listed_with_the_areas_that_the_copy_blacks_out(store: Objec
         coloured(by_phrase, page) for page in (0, 1)
     ]
     with pytest.raises(RoleMissing):
-        ask(request, AUDITOR)
+        run_operation(request, AUDITOR)
 
 
 def test_form_that_restricts_editing_is_searched(store: ObjectStore) -> None:
@@ -158,7 +158,7 @@ def test_form_that_restricts_editing_is_searched(store: ObjectStore) -> None:
 def test_too_many_matches_are_refused_rather_than_cut(store: ObjectStore) -> None:
     original = shielded(store, typst.compile(b"ja " * 5001))
     with pytest.raises(InvalidRequest) as refusal:
-        ask(FindRedactionMatches(document_id=original, phrases=["ja"]), ARCHIVIST)
+        run_operation(FindRedactionMatches(document_id=original, phrases=["ja"]), ARCHIVIST)
     assert refusal.value.errors[0].code == "too_many_matches"
 
 
@@ -197,9 +197,9 @@ def test_only_a_shielded_pdf_is_redacted_and_only_by_staff_who_may_shield(
         document_id=shielded(store, photo.getvalue(), "foto.png"), phrases=PHRASES
     )
     with pytest.raises(RoleMissing):
-        ask(request, AUDITOR)
+        run_operation(request, AUDITOR)
     with pytest.raises(NotRedactable):
-        ask(request, ARCHIVIST)
+        run_operation(request, ARCHIVIST)
     lift(request.document_id)
     with pytest.raises(NotShielded):
-        ask(request, ARCHIVIST)
+        run_operation(request, ARCHIVIST)

@@ -51,17 +51,17 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     announce,
-    ask,
+    audit_log,
     complete,
+    consume,
     created,
-    hear,
     journal,
+    published_types,
     received,
+    run_operation,
     send,
     send_in,
     submitted,
-    told,
-    trail,
     uploaded,
 )
 from tests.support.inputs import exe_named_pdf, oversized
@@ -70,7 +70,7 @@ from tests.support.inputs import exe_named_pdf, oversized
 @pytest.fixture(autouse=True)
 def opened_case(store: ObjectStore) -> None:
     """Create a received case, which has a journal."""
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
 
 
 @pytest.mark.parametrize("actor", [SIRI, ARCHIVIST])
@@ -105,7 +105,7 @@ def test_shielding_and_lifting_are_audited_with_user_time_and_reason(store: Obje
     document_id = sent(store)
     shield(document_id)
     lift(document_id, ARCHIVIST)
-    [shielded], [lifted] = trail("document_shielded.v1"), trail("shielding_lifted.v1")
+    [shielded], [lifted] = audit_log("document_shielded.v1"), audit_log("shielding_lifted.v1")
     assert shielded.actor["user_id"] == "siri"
     assert (shielded.facts["reason"], shielded.facts["basis"]) == ("Gjelder naboens helse.", BASIS)
     assert lifted.actor["user_id"] == "aud"
@@ -126,7 +126,7 @@ def test_firms_upload_does_not_reveal_a_shielded_document(store: ObjectStore) ->
     shield(document.document_id)
     for look in (GetUpload(upload_id=upload.upload_id), CompleteUpload(upload_id=upload.upload_id)):
         with pytest.raises(UploadNotFound):
-            ask(look, KARI)
+            run_operation(look, KARI)
     lift(document.document_id)
     assert complete(upload).document_id == document.document_id
 
@@ -169,7 +169,7 @@ def test_shielding_ends_at_midnight_after_its_last_day(
     assert seen() == []
     assert sweep_at(midnight, monkeypatch) == 1
     assert seen() == [document_id]
-    [lifted] = trail("shielding_lifted.v1")
+    [lifted] = audit_log("shielding_lifted.v1")
     assert (lifted.actor["audience"], lifted.facts["why"]) == ("system", "ended")
     assert lifted.utility == SIRI.utility
     assert sweep_at(midnight + timedelta(days=400), monkeypatch) == 0
@@ -181,26 +181,26 @@ def test_shielding_again_changes_basis_and_end_and_keeps_the_history(
     document_id = sent(store)
     shield(document_id, ends_on=clock.today())
     again = ShieldDocument(document_id=document_id, basis="SIKRING", reason="Også sikring.")
-    view = ask(again, ARCHIVIST)
+    view = run_operation(again, ARCHIVIST)
     assert view.shielding is not None
     assert (view.shielding.basis, view.shielding.ends_on) == ("SIKRING", None)
     assert sweep_at(clock.now() + timedelta(days=5), monkeypatch) == 0
     with begin(SYSTEM) as work:
         assert work.session.scalar(select(func.count()).select_from(Shielding)) == 2
-    assert told().count("document_shielded.v1") == 1, "its firms lost it once"
-    assert [entry.facts["basis"] for entry in trail("journal_kept.v1")] == ["SIKRING"]
+    assert published_types().count("document_shielded.v1") == 1, "its firms lost it once"
+    assert [entry.facts["basis"] for entry in audit_log("journal_kept.v1")] == ["SIKRING"]
 
 
 def test_document_shielded_from_the_start_is_published_when_unshielded(store: ObjectStore) -> None:
     document_id = entered(store, "U", shield=at_once()).document_id
     assert seen() == []
-    assert "document_published.v1" not in told()
+    assert "document_published.v1" not in published_types()
     lift(document_id)
     assert seen() == [document_id]
-    assert told()[-2:] == ["shielding_lifted.v1", "document_published.v1"]
+    assert published_types()[-2:] == ["shielding_lifted.v1", "document_published.v1"]
     shield(document_id)
     lift(document_id)
-    assert told().count("document_published.v1") == 1
+    assert published_types().count("document_published.v1") == 1
 
 
 def test_an_internal_document_stays_internal_when_its_shield_is_lifted(store: ObjectStore) -> None:
@@ -208,7 +208,7 @@ def test_an_internal_document_stays_internal_when_its_shield_is_lifted(store: Ob
     shield(document_id)
     lift(document_id)
     assert seen() == []
-    assert {*told()} == {"journal_kept.v1"}
+    assert {*published_types()} == {"journal_kept.v1"}
 
 
 @pytest.mark.parametrize("role", ["zone_operator", "auditor", "administrator", "duty_officer"])
@@ -221,9 +221,9 @@ def test_other_staff_roles_cannot_shield(store: ObjectStore, role: str) -> None:
     with pytest.raises(RoleMissing):
         lift(document_id, actor)
     entry = Entry(journal_type="U", title="Notat", shield=at_once())
-    asked = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)
+    request = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)
     with pytest.raises(RoleMissing):
-        ask(asked, actor)
+        run_operation(request, actor)
 
 
 @pytest.mark.parametrize("actor", [KARI, OTHER_UTILITY])
@@ -249,12 +249,12 @@ def test_unknown_basis_or_past_end_date_is_refused(
     document_id = sent(store)
     values = {"basis": BASIS, "reason": "Gjelder naboens helse.", **said}
     with pytest.raises(InvalidRequest) as refused:
-        ask(ShieldDocument(document_id=document_id, **values), SIRI)
+        run_operation(ShieldDocument(document_id=document_id, **values), SIRI)
     assert [error.field for error in refused.value.errors] == [field]
     entry = Entry(journal_type="U", title="Notat", shield=Shield(**values))
-    asked = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)
+    request = StartUpload(case_id=CASE, filename="a.pdf", size=10, kind="ANNET", entry=entry)
     with pytest.raises(InvalidRequest) as refused:
-        ask(asked, SIRI)
+        run_operation(request, SIRI)
     assert [error.field for error in refused.value.errors] == [f"entry.shield.{field}"]
     assert seen() == [document_id]
 
@@ -277,14 +277,14 @@ def test_lifting_requires_a_shielded_document(store: ObjectStore) -> None:
     with pytest.raises(NotShielded):
         lift(document_id)
     with pytest.raises(DocumentNotFound):
-        ask(LiftShielding(document_id="none", reason="Fordi"))
+        run_operation(LiftShielding(document_id="none", reason="Fordi"))
 
 
 def test_firms_own_document_cannot_be_shielded(store: ObjectStore) -> None:
     admin = KARI.model_copy(update={"roles": frozenset({"firm_admin"})})
     content = oversized(2048)
-    asked = StartFirmUpload(filename="adk1.pdf", size=len(content))
-    upload = ask(asked, admin)
+    request = StartFirmUpload(filename="adk1.pdf", size=len(content))
+    upload = run_operation(request, admin)
     send(store, upload, content)
     document = complete(upload, admin)
     inspect_next_file()
@@ -294,7 +294,7 @@ def test_firms_own_document_cannot_be_shielded(store: ObjectStore) -> None:
 
 
 def test_legal_bases_name_law_and_restriction_in_three_languages() -> None:
-    found = ask(ListLegalBases(), SIRI).items
+    found = run_operation(ListLegalBases(), SIRI).items
     assert BASIS in [basis.code for basis in found]
     for basis in found:
         assert basis.law.startswith("LOV-")
@@ -308,12 +308,12 @@ def test_shielding_a_document_the_firm_has_had_needs_confirmation(
     document_id = entered(store, "U").document_id
     slip = ShieldDocument(document_id=document_id, basis=BASIS, reason="Feil dokument")
     with pytest.raises(InvalidRequest) as refused:
-        ask(slip, SIRI)
+        run_operation(slip, SIRI)
     assert [(each.field, each.code) for each in refused.value.errors] == [("sure", "sent_to_firm")]
     assert document_id in seen()
-    ask(slip.model_copy(update={"sure": True}), SIRI)
+    run_operation(slip.model_copy(update={"sure": True}), SIRI)
     assert document_id not in seen()
-    ask(slip.model_copy(update={"reason": "Et annet ord"}), SIRI)
+    run_operation(slip.model_copy(update={"reason": "Et annet ord"}), SIRI)
 
 
 def test_shielding_of_a_rejected_file_does_not_expire(

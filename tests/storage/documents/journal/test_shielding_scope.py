@@ -30,16 +30,16 @@ from tests.storage.documents.stories import (
     SIRI,
     SYSTEM,
     announce,
-    ask,
     complete,
+    consume,
     created,
-    hear,
     journal,
     later,
+    published_types,
+    run_operation,
     send,
     send_in,
     submitted,
-    told,
 )
 from tests.support.inputs import oversized
 
@@ -48,17 +48,17 @@ NAME = "legeerklæring.pdf"
 
 @pytest.fixture
 def file_id(store: ObjectStore) -> str:
-    hear(created(), submitted())
+    consume(created(), submitted())
     return sent(store, NAME)
 
 
 def shield(document_id: str, scope: str, **more: Any) -> None:
     terms = {"basis": BASIS, "reason": "Helseopplysninger.", "scope": scope, **more}
-    ask(ShieldDocument(document_id=document_id, **terms), SIRI)
+    run_operation(ShieldDocument(document_id=document_id, **terms), SIRI)
 
 
 def shielding_of(document_id: str) -> ShieldingView | None:
-    return ask(GetDocument(document_id=document_id), SIRI).shielding
+    return run_operation(GetDocument(document_id=document_id), SIRI).shielding
 
 
 def scope_of(document_id: str) -> str | None:
@@ -77,7 +77,7 @@ def tomorrow() -> Any:
 
 
 def test_firm_sees_the_document_but_neither_its_shielding_nor_its_copy(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     upload = announce(oversized(2048), NAME)
     send(store, upload, oversized(2048))
     file_id = complete(upload).document_id
@@ -88,12 +88,12 @@ def test_firm_sees_the_document_but_neither_its_shielding_nor_its_copy(store: Ob
         return [
             journal(),
             complete(upload),
-            ask(GetDocument(document_id=file_id)),
-            ask(OpenContent(document_id=file_id)),
-            ask(OpenCaseFiles(case_id=CASE, without_shielded=True)),
+            run_operation(GetDocument(document_id=file_id)),
+            run_operation(OpenContent(document_id=file_id)),
+            run_operation(OpenCaseFiles(case_id=CASE, without_shielded=True)),
         ]
 
-    before, events = firm_views(), len(told())
+    before, events = firm_views(), len(published_types())
     shield(file_id, "public", public_correspondent=True)
     copy_id = redacted(store, file_id)
 
@@ -101,36 +101,40 @@ def test_firm_sees_the_document_but_neither_its_shielding_nor_its_copy(store: Ob
     shielding = shielding_of(file_id)
     assert shielding
     assert (shielding.scope, shielding.public_correspondent) == ("public", True)
-    bundle = ask(OpenCaseFiles(case_id=CASE, without_shielded=True), SIRI)
+    bundle = run_operation(OpenCaseFiles(case_id=CASE, without_shielded=True), SIRI)
     assert ([each.document.document_id for each in bundle.items], len(bundle.omitted)) == (
         [copy_id],
         1,
     )
     lift(file_id)
-    assert set(told()[events:]) == {"journal_kept.v1"}
+    assert set(published_types()[events:]) == {"journal_kept.v1"}
 
 
 def test_changing_the_scope_publishes_only_changes_of_access(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     document_id = entered(store, shield=at_once()).document_id
     copy_id = redacted(store, document_id)
-    events = len(told())
+    events = len(published_types())
 
     shield(document_id, "public")
     assert seen() == [document_id]
-    assert told()[events:] == ["shielding_lifted.v1", "document_published.v1", "journal_kept.v1"]
+    assert published_types()[events:] == [
+        "shielding_lifted.v1",
+        "document_published.v1",
+        "journal_kept.v1",
+    ]
 
     with pytest.raises(InvalidRequest):
         shield(document_id, "party")
     shield(document_id, "party", sure=True)
-    assert (seen(), told()[-1]) == ([copy_id], "document_shielded.v1")
+    assert (seen(), published_types()[-1]) == ([copy_id], "document_shielded.v1")
 
 
 def test_public_shielding_expires_without_an_event_for_firms(file_id: str) -> None:
-    events = len(told())
+    events = len(published_types())
     shield(file_id, "public", ends_on=tomorrow())
     expire()
-    assert (scope_of(file_id), told()[events:]) == (None, ["journal_kept.v1"] * 2)
+    assert (scope_of(file_id), published_types()[events:]) == (None, ["journal_kept.v1"] * 2)
 
 
 def test_letters_follow_the_scope_of_the_file_that_they_name(file_id: str) -> None:

@@ -14,7 +14,7 @@ from services.documents.inspector.write_letters import write_next_letter
 from services.documents.letters.case_letters import letter_of
 from services.documents.letters.letter import compose
 from tests.storage.documents.letters.test_letters import text_of, utility
-from tests.storage.documents.stories import NOON, about, created, hear, journal, submitted
+from tests.storage.documents.stories import NOON, about, consume, created, journal, submitted
 
 
 def ordered(revision: int, review: str = "approved", **changes: Any) -> CompletionLetterOrdered:
@@ -33,7 +33,7 @@ def ordered(revision: int, review: str = "approved", **changes: Any) -> Completi
 
 
 def test_each_closing_gives_one_letter_that_replaces_the_last(store: ObjectStore) -> None:
-    hear(utility(), created(), submitted(), ordered(12), ordered(12), ordered(15))
+    consume(utility(), created(), submitted(), ordered(12), ordered(12), ordered(15))
     while write_next_letter():
         pass
     first, second = journal()

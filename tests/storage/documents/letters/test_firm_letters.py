@@ -39,11 +39,11 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     UTILITY,
-    ask,
+    consume,
     created,
-    hear,
+    published_types,
+    run_operation,
     submitted,
-    told,
 )
 from tests.support import seeded
 
@@ -82,15 +82,15 @@ def decided(event: Event, *, audience: str = "operator") -> None:
 
 def letters(actor: Actor = KARI, firm_id: str = "") -> list[DocumentView]:
     """Return the firm letters visible to `actor`, newest first."""
-    return ask(ListFirmLetters(firm_id=firm_id), actor).items
+    return run_operation(ListFirmLetters(firm_id=firm_id), actor).items
 
 
 def test_decision_letter_can_be_previewed(store: ObjectStore) -> None:
     decided(FirmApproved(**FIRM, professions=PROFESSIONS, revision=2))
     firm = {name: FIRM[name] for name in ("firm_id", "name", "orgnr")}
-    asked = PreviewFirmLetter(**firm, decision="suspended", words="Tre grøfter utan melding.")
+    request = PreviewFirmLetter(**firm, decision="suspended", words="Tre grøfter utan melding.")
     registrar = REGISTRAR.model_copy(update={"name": "Frida Forvalter"})
-    seen = ask(asked, registrar)
+    seen = run_operation(request, registrar)
     pdf = PdfReader(io.BytesIO(base64.b64decode(seen.pdf)))
     unsent = " ".join(" ".join(page.extract_text() for page in pdf.pages).split())
     decided(FirmSuspended(**FIRM, revision=3, reason="Tre grøfter utan melding."))
@@ -98,11 +98,11 @@ def test_decision_letter_can_be_previewed(store: ObjectStore) -> None:
     assert seen.filename == sent.filename
     assert unsent.replace(" · Førehandsvising, ikkje sendt", "") == text_of(store, sent)
     with pytest.raises(RoleMissing):
-        ask(asked, SIRI)
+        run_operation(request, SIRI)
 
 
 def text_of(store: ObjectStore, document: DocumentView, actor: Actor = KARI) -> str:
-    opened = ask(OpenContent(document_id=document.document_id), actor)
+    opened = run_operation(OpenContent(document_id=document.document_id), actor)
     pdf = io.BytesIO(b"".join(store.get(opened.key)))
     return " ".join(" ".join(page.extract_text() for page in PdfReader(pdf).pages).split())
 
@@ -110,7 +110,7 @@ def text_of(store: ObjectStore, document: DocumentView, actor: Actor = KARI) -> 
 @pytest.fixture(autouse=True)
 def known(store: ObjectStore) -> None:
     """Deliver the utility's configuration, which has its name."""
-    hear(utility())
+    consume(utility())
 
 
 @pytest.mark.parametrize(
@@ -137,11 +137,11 @@ def test_each_decision_is_a_letter_in_the_firms_language(
     assert (letter.title, letter.letter, letter.state) == (title, "firm_decision", "accepted")
     assert (letter.filename, letter.journal_number) == ("Vedtak om føretaket.pdf", None)
     text = text_of(store, letter)
-    for said in (title, words, "Fjell Rør AS", "310 529 915", "Eksempel kommune"):
-        assert said in text
+    for output in (title, words, "Fjell Rør AS", "310 529 915", "Eksempel kommune"):
+        assert output in text
     assert "Frida Forvalter" in text
     assert "Saksnummer" not in text
-    assert told() == ["letter_issued.v1"]
+    assert published_types() == ["letter_issued.v1"]
 
 
 def test_only_the_firm_and_registrars_can_read_the_letters(store: ObjectStore) -> None:
@@ -167,6 +167,6 @@ def test_firm_approved_by_the_system_gets_no_letter(store: ObjectStore) -> None:
 
 def test_firm_letter_is_in_no_case_journal(store: ObjectStore) -> None:
     del store
-    hear(created(), submitted())
+    consume(created(), submitted())
     decided(FirmSuspended(**FIRM, revision=2, reason="Ubetalte gebyr."))
-    assert ask(ListDocuments(case_id=CASE), KARI).items == []
+    assert run_operation(ListDocuments(case_id=CASE), KARI).items == []

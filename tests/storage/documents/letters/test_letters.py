@@ -39,17 +39,17 @@ from tests.storage.documents.stories import (
     SYSTEM,
     UTILITY,
     about,
-    ask,
+    consume,
     created,
     decision_recorded,
-    hear,
     information_requested,
     journal,
+    published_types,
     received,
+    run_operation,
     send_in,
     statement_given,
     submitted,
-    told,
     uploaded,
 )
 from tests.support.inputs import oversized
@@ -75,7 +75,7 @@ def utility(name: str = "Eksempel kommune") -> UtilityConfigured:
 
 
 def text_of(store: ObjectStore, document_id: str) -> str:
-    opened = ask(OpenContent(document_id=document_id))
+    opened = run_operation(OpenContent(document_id=document_id))
     return words_of(b"".join(store.get(opened.key)))
 
 
@@ -92,11 +92,11 @@ def due_again() -> None:
 @pytest.fixture(autouse=True)
 def known(store: ObjectStore) -> None:
     """Set up the utility and a submitted case."""
-    hear(utility(), created(), submitted())
+    consume(utility(), created(), submitted())
 
 
 def test_receipt_is_entered_in_the_journal(store: ObjectStore) -> None:
-    hear(submitted(), received(uploaded(store, oversized(2048))))
+    consume(submitted(), received(uploaded(store, oversized(2048))))
 
     assert write_next_letter() == 0, "it is entered with the event"
     paper, letter = journal()
@@ -104,7 +104,7 @@ def test_receipt_is_entered_in_the_journal(store: ObjectStore) -> None:
     assert (letter.state, letter.direction, letter.letter) == ("accepted", "outgoing", "receipt")
     assert (paper.journal_number, letter.journal_number) == (2, 3)
     assert letter.uploaded_by == "Eksempel kommune"
-    assert told()[-1] == "receipt_issued.v1"
+    assert published_types()[-1] == "receipt_issued.v1"
     assert journal(SIRI) == [paper, letter]
     assert "Sone sør" in text_of(store, letter.document_id)
 
@@ -120,7 +120,7 @@ def test_receipt_is_entered_in_the_journal(store: ObjectStore) -> None:
 def test_each_event_has_its_letter(
     store: ObjectStore, event: Event, letter: str, says: str
 ) -> None:
-    hear(event)
+    consume(event)
     write_next_letter()
 
     (document,) = journal()
@@ -131,37 +131,37 @@ def test_each_event_has_its_letter(
 
 
 def test_letter_preview_matches_what_the_firm_will_get(store: ObjectStore) -> None:
-    hear(FirmApproved(**FIRM, revision=9, language="nn"))
-    told_before = told()
+    consume(FirmApproved(**FIRM, revision=9, language="nn"))
+    told_before = published_types()
     event = information_requested("Kvar går leidningen?")
     facts = event.model_dump(mode="json")
     ask_for = PreviewLetter(case_id=CASE, event=event.type_name(), facts=facts)
-    seen = ask(ask_for, SIRI)
-    assert (journal(SIRI), told(), write_next_letter()) == ([], told_before, 0)
-    hear(event)
+    seen = run_operation(ask_for, SIRI)
+    assert (journal(SIRI), published_types(), write_next_letter()) == ([], told_before, 0)
+    consume(event)
     write_next_letter()
     (sent,) = journal()
     assert seen.filename == sent.filename
     unsent = words_of(base64.b64decode(seen.pdf))
     assert unsent.replace(" · Førehandsvising, ikkje sendt", "") == text_of(store, sent.document_id)
     as_text = PreviewLetterText(case_id=CASE, event=event.type_name(), facts=facts)
-    wording = ask(as_text, SIRI)
+    wording = run_operation(as_text, SIRI)
     assert (wording.language, wording.title in unsent) == ("nn", True)
     assert "Kvar går leidningen?" in str(wording.body)
 
     with pytest.raises(CaseUnknown):
-        ask(ask_for, OTHER_UTILITY)
+        run_operation(ask_for, OTHER_UTILITY)
     with pytest.raises(CaseUnknown):
-        ask(as_text, OTHER_UTILITY)
+        run_operation(as_text, OTHER_UTILITY)
     with pytest.raises(InvalidRequest):
-        ask(ask_for.model_copy(update={"event": "case_closed.v1"}), SIRI)
+        run_operation(ask_for.model_copy(update={"event": "case_closed.v1"}), SIRI)
 
 
 def test_extended_letter_is_reissued_with_its_open_items(store: ObjectStore) -> None:
     first = information_requested("Det første")
     answered = first.items[0].model_copy(update={"state": "answered"})
     joined = first.items[0].model_copy(update={"item_id": "i2", "number": 2, "text": "Det andre"})
-    hear(first, first.model_copy(update={"revision": 6, "items": [answered, joined]}))
+    consume(first, first.model_copy(update={"revision": 6, "items": [answered, joined]}))
     while write_next_letter():
         pass
 
@@ -172,22 +172,22 @@ def test_extended_letter_is_reissued_with_its_open_items(store: ObjectStore) -> 
 
 def test_duplicate_event_creates_no_second_letter(store: ObjectStore) -> None:
     for _ in range(3):
-        hear(received(), decision_recorded())
+        consume(received(), decision_recorded())
         while write_next_letter():
             pass
 
     assert [d.letter for d in journal()] == ["receipt", "decision"]
-    assert told() == ["receipt_issued.v1", "letter_issued.v1"]
+    assert published_types() == ["receipt_issued.v1", "letter_issued.v1"]
 
 
 def test_a_letter_waits_for_its_letterhead(store: ObjectStore) -> None:
     elsewhere = {"utility": "utility-9"}
     event = received().model_copy(update={"case_id": "case-9"})
-    hear(event, **elsewhere)
+    consume(event, **elsewhere)
 
     assert write_next_letter() == 0
     known_now = utility().model_copy(update={"utility_id": "utility-9"})
-    hear(known_now)
+    consume(known_now)
     assert write_next_letter() == 1
 
 
@@ -200,7 +200,7 @@ def test_crash_between_object_and_row_writes_the_letter_once(
     def die(*_: object) -> None:
         raise Killed
 
-    hear(decision_recorded())
+    consume(decision_recorded())
     with monkeypatch.context() as patched:
         patched.setattr(write_letters, "_enter", die)
         with pytest.raises(Killed):
@@ -216,7 +216,7 @@ def test_crash_between_object_and_row_writes_the_letter_once(
 def test_two_writers_of_one_letter_enter_it_once(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    hear(decision_recorded())
+    consume(decision_recorded())
     enter = write_letters._enter
 
     def overtaken(claim: write_letters.Claim, letter: Letter, sha256: str) -> bool:
@@ -231,7 +231,7 @@ def test_two_writers_of_one_letter_enter_it_once(
         write_next_letter()
 
     assert len(journal()) == 1
-    assert told() == ["letter_issued.v1"]
+    assert published_types() == ["letter_issued.v1"]
     assert store.head(content_key(journal()[0].sha256)) is not None
 
 
@@ -241,12 +241,12 @@ def test_failing_letter_is_retried_and_does_not_block_others(
     def broken(*_: object) -> None:
         raise ValueError
 
-    hear(statement_given().model_copy(update={"revision": 8}))
+    consume(statement_given().model_copy(update={"revision": 8}))
     first_tried = clock.now()
     with monkeypatch.context() as patched:
         patched.setattr(write_letters, "compose", broken)
         assert write_next_letter() == 1
-    hear(decision_recorded())
+    consume(decision_recorded())
     assert write_next_letter() == 1
     assert [d.letter for d in journal()] == ["decision"]
 
@@ -268,10 +268,10 @@ def test_failing_letter_is_retried_and_does_not_block_others(
 def test_the_letter_is_in_the_firms_language(
     store: ObjectStore, first: tuple[str, int], then: tuple[str, int] | None, filename: str
 ) -> None:
-    hear(FirmRegistered(**FIRM, municipality="Bergen", language=first[0], revision=first[1]))
+    consume(FirmRegistered(**FIRM, municipality="Bergen", language=first[0], revision=first[1]))
     if then:
-        hear(FirmApproved(**FIRM, language=then[0], revision=then[1]))
-    hear(received())
+        consume(FirmApproved(**FIRM, language=then[0], revision=then[1]))
+    consume(received())
     write_next_letter()
 
     assert journal()[0].filename == filename
@@ -283,7 +283,7 @@ def test_letter_names_the_current_zone_in_any_event_order(
     north = {"code": "N", "name": "Sone nord", "email": "nord@vann.example", "phone": ""}
     routed = CaseRouted(**about(5, "in_progress"), zone=north)
     assigned = CaseAssigned(**about(6, "in_progress"))
-    hear(assigned, routed, received(), statement_given())
+    consume(assigned, routed, received(), statement_given())
     while write_next_letter():
         pass
 
@@ -307,14 +307,14 @@ def test_stale_event_does_not_restore_an_old_utility_name(store: ObjectStore) ->
                 data={},
             )
             REACTIONS[UtilityConfigured](utility(name), work)
-    hear(received())
+    consume(received())
     write_next_letter()
 
     assert journal(KARI)[0].uploaded_by == "Nytt navn"
 
 
 def test_letter_job_contains_no_text_from_another_letter(store: ObjectStore) -> None:
-    hear(received(), information_requested("Bare her"))
+    consume(received(), information_requested("Bare her"))
     with begin(SYSTEM) as work:
         jobs = work.session.scalars(select(LetterJob).order_by(LetterJob.revision)).all()
 
@@ -327,9 +327,9 @@ def test_files_that_hang_every_reader_delay_no_letter(store: ObjectStore) -> Non
     letters.
     """
     files = documents_settings().inspectors
-    hear(created())
+    consume(created())
     sent = [uploaded(store, oversized(2048)) for _ in range(files - 1)]
-    hear(utility(), submitted(), received(*sent), statement_given())
+    consume(utility(), submitted(), received(*sent), statement_given())
     send_in(uploaded(store, oversized(2048), actor=SIRI))
     for _ in range(files):
         isolation.start_idle_server()

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from services.chassis.objects import ObjectStore
 from services.documents.contract.manual import PrintedChapter, PrintedPart
 from services.documents.contract.operations import PrintManual
-from tests.storage.documents.stories import NOBODY, ask
+from tests.storage.documents.stories import NOBODY, run_operation
 
 TEXT = """Velg **Bestill arbeid** under [Saker](/saker), #panic[nå].
 
@@ -34,7 +34,7 @@ def test_manual_is_typeset_with_contents_links_and_pictures(store: ObjectStore) 
     del store
     picture = io.BytesIO()
     Image.new("RGB", (800, 300), "#0b5c80").save(picture, "webp")
-    asked = PrintManual(
+    requested = PrintManual(
         language="nb",
         title="Hjelp",
         sender="Fjordby",
@@ -42,11 +42,18 @@ def test_manual_is_typeset_with_contents_links_and_pictures(store: ObjectStore) 
         parts=[PrintedPart(title="Arbeid", chapters=[PrintedChapter(title="Bestille", text=TEXT)])],
         pictures={"skjerm-saker": base64.b64encode(picture.getvalue()).decode()},
     )
-    read = PdfReader(io.BytesIO(base64.b64decode(ask(asked, NOBODY).pdf)))
+    read = PdfReader(io.BytesIO(base64.b64decode(run_operation(requested, NOBODY).pdf)))
     contents, chapter = (page.extract_text() for page in read.pages)
     assert "Bestille" in contents
-    for said in ("#panic[nå]", "Et nivå er hoppet over", "Først □", "så dette", "Lag 1", "man dag"):
-        assert said in " ".join(chapter.split())
+    for output in (
+        "#panic[nå]",
+        "Et nivå er hoppet over",
+        "Først □",
+        "så dette",
+        "Lag 1",
+        "man dag",
+    ):
+        assert output in " ".join(chapter.split())
     leads = [str(each.get_object()["/A"].get("/URI")) for each in read.pages[1]["/Annots"]]
     assert leads == ["https://va.example/saker"]
     assert len(read.pages[1].images) == 1

@@ -30,14 +30,14 @@ from tests.storage.documents.stories import (
     KARI,
     SIRI,
     SYSTEM,
-    ask,
+    consume,
     created,
     decision_recorded,
-    hear,
     journal,
+    published_types,
     received,
+    run_operation,
     submitted,
-    told,
 )
 
 
@@ -45,16 +45,16 @@ from tests.storage.documents.stories import (
 def receipt(store: ObjectStore) -> DocumentView:
     """A receipt that has not been opened yet."""
     del store
-    hear(utility(), created(), submitted(), received())
+    consume(utility(), created(), submitted(), received())
     [entered] = journal()
     return entered
 
 
 def opened(document: DocumentView) -> OpenDocument:
-    return ask(OpenContent(document_id=document.document_id))
+    return run_operation(OpenContent(document_id=document.document_id))
 
 
-def forget_pdf() -> None:
+def discard_pdf() -> None:
     """Clear the PDF's hash and size, as after a crash before the commit."""
     with begin(SYSTEM) as work:
         work.session.execute(update(Document).values(sha256=None, size=0))
@@ -63,8 +63,8 @@ def forget_pdf() -> None:
 def test_receiving_a_case_uses_a_bounded_number_of_sql_statements() -> None:
     another = received().model_copy(update={"case_id": "case-2", "document_ids": []})
     with counted() as receiving:
-        hear(another)
-    assert told() == ["receipt_issued.v1"] * 2
+        consume(another)
+    assert published_types() == ["receipt_issued.v1"] * 2
     assert len(receiving) <= 8, receiving
 
 
@@ -76,7 +76,7 @@ def test_pdf_is_rendered_on_first_open(store: ObjectStore, receipt: DocumentView
     [known] = journal()
     assert (known.size, known.sha256) == (len(pdf), content.sha256)
     assert opened(receipt) == content
-    assert told() == ["receipt_issued.v1"]
+    assert published_types() == ["receipt_issued.v1"]
 
 
 def test_receipt_never_refers_to_content_erased_while_being_stored(
@@ -93,16 +93,16 @@ def test_receipt_never_refers_to_content_erased_while_being_stored(
 def test_letter_is_not_entered_if_its_content_was_erased_while_being_stored(
     store: ObjectStore, receipt: DocumentView, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    hear(decision_recorded())
+    consume(decision_recorded())
     monkeypatch.setattr(type(store), "put", lambda *_: None)
     with pytest.raises(NoSuchObject):
         write_next_letter()
-    assert (journal(), told()) == ([receipt], ["receipt_issued.v1"])
+    assert (journal(), published_types()) == ([receipt], ["receipt_issued.v1"])
 
 
 def test_rendering_again_gives_the_same_bytes(receipt: DocumentView) -> None:
     first = opened(receipt)
-    forget_pdf()
+    discard_pdf()
     assert typeset_next_receipt() == 1
     assert opened(receipt) == first
 
@@ -131,7 +131,7 @@ def test_receipt_content_is_fixed_at_the_time_of_the_event(
     store: ObjectStore, receipt: DocumentView
 ) -> None:
     renamed = utility("Ny kommune").model_copy(update={"short_name": "Ny"})
-    hear(renamed, FirmRegistered(**FIRM, municipality="Bergen", language="en", revision=9))
+    consume(renamed, FirmRegistered(**FIRM, municipality="Bergen", language="en", revision=9))
     text = text_of(store, receipt.document_id)
     assert "Eksempel kommune" in text
     assert "Kvittering på mottatt sak" in text
@@ -144,7 +144,7 @@ def test_unopened_receipts_are_rendered_when_the_machine_is_idle(
     assert typeset_receipts_when_idle() == 0
     monkeypatch.setattr(os, "getloadavg", lambda: (0.0, 0.0, 0.0))
     assert [typeset_receipts_when_idle() for _ in range(3)] == [1, 1, 0], "with the application"
-    made = ask(GetDocument(document_id=receipt.document_id))
+    made = run_operation(GetDocument(document_id=receipt.document_id))
     assert made.size > 0
     assert opened(receipt).sha256 == made.sha256
 
@@ -158,4 +158,4 @@ def test_receipt_can_be_shielded(receipt: DocumentView) -> None:
         assert work.session.scalars(select(Document.sha256)).all() == [None, None], (
             "nothing was made"
         )
-    assert ask(OpenContent(document_id=receipt.document_id), SIRI).size > 0
+    assert run_operation(OpenContent(document_id=receipt.document_id), SIRI).size > 0

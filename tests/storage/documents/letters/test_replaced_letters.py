@@ -18,12 +18,12 @@ from tests.storage.documents.stories import (
     NOON,
     SIRI,
     about,
-    ask,
+    consume,
     created,
     decision_recorded,
-    hear,
     information_requested,
     journal,
+    run_operation,
     submitted,
 )
 
@@ -31,7 +31,7 @@ from tests.storage.documents.stories import (
 @pytest.fixture(autouse=True)
 def decided(store: ObjectStore) -> None:
     """Create a case with its decision letter."""
-    hear(utility(), created(), submitted(), decision_recorded())
+    consume(utility(), created(), submitted(), decision_recorded())
     write_next_letter()
 
 
@@ -56,7 +56,7 @@ def corrected(*, appeal_anew: bool) -> DecisionCorrected:
 def test_a_corrected_decision_says_so_and_replaces_the_first(
     store: ObjectStore, appeal_anew: bool, limit: str
 ) -> None:
-    hear(corrected(appeal_anew=appeal_anew))
+    consume(corrected(appeal_anew=appeal_anew))
     write_next_letter()
 
     first, second = journal()
@@ -85,19 +85,19 @@ def test_the_appeal_body_gets_its_letter_first_and_nothing_internal(store: Objec
         received_at=NOON,
         decided_at=NOON,
     )
-    hear(prepared)
+    consume(prepared)
     write_next_letter()
-    hear(
+    consume(
         prepared.model_copy(
             update={"revision": 12, "view": "Vi har målt to ganger.", "again": True}
         )
     )
     write_next_letter()
 
-    files = ask(OpenCaseFiles(case_id=CASE, for_appeal=True), SIRI).items
+    files = run_operation(OpenCaseFiles(case_id=CASE, for_appeal=True), SIRI).items
     assert [each.document.letter for each in files] == ["appeal", "decision", None]
     text = text_of(store, files[0].document.document_id)
-    for said in (
+    for output in (
         "Klagenemnda",
         "Kopi Fjell Rør AS",
         "Vi sender klagen til dere.",
@@ -105,17 +105,17 @@ def test_the_appeal_body_gets_its_letter_first_and_nothing_internal(store: Objec
         "Avstanden er målt feil.",
         "Oversending av klage til avgjerd",
     ):
-        assert said in text, "in the language it was written in"
-    assert len(ask(OpenCaseFiles(case_id=CASE), SIRI).items) == 6
+        assert output in text, "in the language it was written in"
+    assert len(run_operation(OpenCaseFiles(case_id=CASE), SIRI).items) == 6
 
 
 def test_correction_replaces_no_other_kind_of_letter_or_other_cases_letter() -> None:
     another = (created(), submitted(), decision_recorded())
-    hear(*(each.model_copy(update={"case_id": "case-2"}) for each in another))
-    hear(information_requested())
+    consume(*(each.model_copy(update={"case_id": "case-2"}) for each in another))
+    consume(information_requested())
     while write_next_letter():
         pass
-    hear(corrected(appeal_anew=False))
+    consume(corrected(appeal_anew=False))
     write_next_letter()
     first, between, second = journal()
     assert (first.replaced_by, between.replaced_by) == (second.document_id, None)

@@ -25,12 +25,12 @@ from tests.storage.documents.letters.test_letters import text_of, utility
 from tests.storage.documents.stories import (
     CASE,
     SIRI,
-    ask,
+    consume,
     created,
     decision_recorded,
-    hear,
     journal,
     received,
+    run_operation,
 )
 
 ADA = SIRI.model_copy(update={"roles": frozenset({"administrator"})})
@@ -40,21 +40,23 @@ pytestmark = pytest.mark.usefixtures("store")
 
 
 def reword(key: str, name: str, text: str) -> None:
-    ask(SaveLetterWording(key=key, language="nb", texts={name: text}), ADA)
+    run_operation(SaveLetterWording(key=key, language="nb", texts={name: text}), ADA)
 
 
 def test_letters_use_the_wording_from_when_they_were_queued(store: ObjectStore) -> None:
     reword("receipt", "receipt.not_permission", OWN)
     reword("decision", "decision.conditions_note", OWN)
     decided = decision_recorded()
-    hear(utility(), created(), received(), decided)
+    consume(utility(), created(), received(), decided)
     facts = decided.model_dump(mode="json")
-    preview = ask(PreviewLetterText(case_id=CASE, event=decided.type_name(), facts=facts), SIRI)
+    preview = run_operation(
+        PreviewLetterText(case_id=CASE, event=decided.type_name(), facts=facts), SIRI
+    )
     assert {"kind": "paragraph", "lines": [PRINTED]} in preview.body
-    listed = ask(ListLetterWordings(), ADA).items
+    listed = run_operation(ListLetterWordings(), ADA).items
     assert [each.key for each in listed if each.reworded] == ["receipt", "decision"]
     for key in ("receipt", "decision"):
-        ask(RestoreLetterWording(key=key, language="nb", number=0), ADA)
+        run_operation(RestoreLetterWording(key=key, language="nb", number=0), ADA)
     while write_next_letter():
         pass
     printed = {each.letter: PRINTED in text_of(store, each.document_id) for each in journal()}
@@ -74,14 +76,16 @@ def test_the_right_to_appeal_cannot_be_removed() -> None:
         with pytest.raises(InvalidRequest) as refused:
             reword("decision", name, text)
         assert [each.code for each in refused.value.errors] == [code], name
-    assert ask(GetLetterWording(key="decision", language="nb"), ADA).versions == []
+    assert run_operation(GetLetterWording(key="decision", language="nb"), ADA).versions == []
     with pytest.raises(RoleMissing):
-        ask(GetLetterWording(key="decision", language="nb"), SIRI)
+        run_operation(GetLetterWording(key="decision", language="nb"), SIRI)
 
 
 def test_the_preview_shows_the_variant_with_the_changed_text() -> None:
     texts = {"decision.outcome.refused": "Nei, {firm}."}
-    [sample] = ask(PreviewLetterWording(key="decision", language="nb", texts=texts), ADA).samples
+    [sample] = run_operation(
+        PreviewLetterWording(key="decision", language="nb", texts=texts), ADA
+    ).samples
     assert (sample.title, sample.blocks[0]["text"]) == ("Vedtak: avslag", "Nei, Fjordby Rør AS.")
 
 

@@ -16,12 +16,12 @@ from tests.storage.documents.stories import (
     CASE,
     KARI,
     SIRI,
-    ask,
+    audit_log,
+    consume,
     created,
-    hear,
     received,
+    run_operation,
     submitted,
-    trail,
 )
 from tests.support.inputs import jpeg_trench_photo, pdf_fdv_separator
 
@@ -30,12 +30,12 @@ BASIS = "fvl. § 19 andre ledd b"
 
 @pytest.fixture(autouse=True)
 def opened_case(store: ObjectStore) -> None:
-    hear(created(), submitted(), received())
+    consume(created(), submitted(), received())
 
 
 def pages_of(store: ObjectStore, **options: Any) -> list[str]:
     """Return the text of each page of the staff's PDF."""
-    file = ask(BindCaseFiles(case_id=CASE, **options), SIRI)
+    file = run_operation(BindCaseFiles(case_id=CASE, **options), SIRI)
     pages = PdfReader(io.BytesIO(b"".join(store.get(file.key)))).pages
     return [" ".join(page.extract_text().split()) for page in pages]
 
@@ -62,13 +62,13 @@ def test_pdf_without_shielded_documents_lists_the_legal_basis_and_no_title(
     assert BASIS in pages[0]
     assert "utelatt" in pages[0]
     assert not [page for page in pages if SECRET in page or "oljeutskiller" in page]
-    assert hidden not in [entry.facts["document_id"] for entry in trail("document_read")]
+    assert hidden not in [entry.facts["document_id"] for entry in audit_log("document_read")]
 
 
 def test_files_carry_their_shielding(store: ObjectStore) -> None:
     public, hidden = sent(store, "plan.pdf"), sent(store)
     shield(hidden)
-    files = ask(OpenCaseFiles(case_id=CASE), SIRI).items
+    files = run_operation(OpenCaseFiles(case_id=CASE), SIRI).items
     shielded = {each.document.document_id: bool(each.document.shielding) for each in files}
     assert (shielded[public], shielded[hidden]) == (False, True)
 
@@ -77,10 +77,10 @@ def test_only_the_newest_redacted_edition_replaces_what_is_left_out(store: Objec
     hidden = sent(store)
     shield(hidden)
     first, newest = redacted(store, hidden), redacted(store, hidden, "Plan uten navn og nummer")
-    bundle = ask(OpenCaseFiles(case_id=CASE, without_shielded=True), SIRI)
+    bundle = run_operation(OpenCaseFiles(case_id=CASE, without_shielded=True), SIRI)
     assert {each.document.document_id for each in bundle.items} & {hidden, first, newest} == {
         newest
     }
     assert [each.legal_basis.startswith(BASIS) for each in bundle.omitted] == [True, True]
     assert SECRET not in bundle.model_dump_json()
-    assert ask(OpenCaseFiles(case_id=CASE, without_shielded=True), KARI).omitted == []
+    assert run_operation(OpenCaseFiles(case_id=CASE, without_shielded=True), KARI).omitted == []

@@ -27,13 +27,13 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     SYSTEM,
-    ask,
+    audit_log,
+    consume,
     created,
-    hear,
     journal,
     later,
+    run_operation,
     submitted,
-    trail,
 )
 from tests.support.inputs import jpeg_trench_photo, pdf_fdv_separator
 from tests.unit.documents.samples import DWG
@@ -43,25 +43,25 @@ BROKEN = b"%PDF-1.4\n" + b"x" * 99 + b"\nstartxref\n9\n%%EOF\n"
 
 @pytest.fixture(autouse=True)
 def opened_case(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
 
 
 def bound(store: ObjectStore, actor: Actor = KARI) -> tuple[bytes, list[str]]:
     """Return the PDF and the text of each page."""
     names = {each.document_id: each.title.upper() for each in journal(actor)}
-    file = ask(BindCaseFiles(case_id=CASE, names=names), actor)
+    file = run_operation(BindCaseFiles(case_id=CASE, names=names), actor)
     content = b"".join(store.get(file.key))
     assert len(content) == file.size
     pages = PdfReader(io.BytesIO(content)).pages
     return content, [" ".join(page.extract_text().split()) for page in pages]
 
 
-def heard(content: bytes) -> list[list[str]]:
+def accessibility_tags(content: bytes) -> list[list[str]]:
     """Return each page's accessibility tags: element types and alternative texts."""
 
-    def said(ask: Callable[..., int], element: object) -> str:
+    def said(run_operation: Callable[..., int], element: object) -> str:
         text = ctypes.create_string_buffer(400)
-        size = ask(element, text, 400)
+        size = run_operation(element, text, 400)
         return text.raw[:size].decode("utf-16-le").rstrip("\0")
 
     def walk(element: object) -> Iterator[str]:
@@ -97,16 +97,16 @@ def test_pdf_has_a_table_of_contents_followed_by_every_page(store: ObjectStore) 
     assert len(pages) == 1 + 2 + 1
     assert "oljeutskiller" in first
     assert last == "", "a photo"
-    kinds = heard(content)
+    kinds = accessibility_tags(content)
     assert {"H1", "Table"} <= {*kinds[0]} & {*kinds[1]}, "a list, and the paper's own headings"
     assert kinds[-1] == ["Figure", "GRØFT"]
-    for said in ("FDV", "GRØFT", "TEGNING", "ØDELAGT"):
-        assert said in contents
+    for output in ("FDV", "GRØFT", "TEGNING", "ØDELAGT"):
+        assert output in contents
     assert "NABO" not in contents
     assert contents.count("egen fil") == 2
     assert b"GPS" not in content
     assert b"Exif" not in content
-    read = [entry.facts["document_id"] for entry in trail("document_read")]
+    read = [entry.facts["document_id"] for entry in audit_log("document_read")]
     assert {plan, photo} <= {*read}
     assert hidden not in read
     assert "NABO" in bound(store, SIRI)[1][0]

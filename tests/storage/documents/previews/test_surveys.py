@@ -31,11 +31,11 @@ from services.identity.contract.events.utilities import UtilityConfigured
 from tests.storage.documents.stories import (
     STRANGER,
     UTILITY,
-    ask,
+    audit_log,
+    consume,
     created,
-    hear,
     journal,
-    trail,
+    run_operation,
     uploaded,
 )
 from tests.support.inputs import exe_named_pdf, oversized
@@ -47,12 +47,12 @@ AWAY = SurveyPlace(lat=61.5, lon=5.33)
 
 @pytest.fixture(autouse=True)
 def _case(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
 
 
 def checked(filename: str, content: bytes, case: SurveyCase | None = None) -> SurveyView:
     encoded = base64.b64encode(content).decode()
-    return ask(CheckSurvey(filename=filename, content=encoded, case=case))
+    return run_operation(CheckSurvey(filename=filename, content=encoded, case=case))
 
 
 def test_survey_contents_are_stored_with_the_document(store: ObjectStore) -> None:
@@ -60,7 +60,7 @@ def test_survey_contents_are_stored_with_the_document(store: ObjectStore) -> Non
     assert document.survey is None
     inspect_next_file()
 
-    kept = ask(GetDocument(document_id=document.document_id)).survey
+    kept = run_operation(GetDocument(document_id=document.document_id)).survey
     assert kept is not None
     assert (kept.ok, kept.coordinate_system) == (True, "EPSG:25832")
     assert kept.objects == {"kum": 1, "ledning": 1}
@@ -91,14 +91,14 @@ def test_survey_is_checked_against_the_case_as_of_the_upload(store: ObjectStore)
 def test_survey_map_is_available_to_the_documents_readers(store: ObjectStore) -> None:
     document_id = uploaded(store, GOOD["kof"].encode(), "innmåling.kof").document_id
     with pytest.raises(NotAccepted):
-        ask(GetSurveyMap(document_id=document_id))
+        run_operation(GetSurveyMap(document_id=document_id))
     inspect_next_file()
 
-    shown = ask(GetSurveyMap(document_id=document_id))
+    shown = run_operation(GetSurveyMap(document_id=document_id))
     assert [feature.geometry.type for feature in shown.features] == ["LineString", "Point"]
-    assert [entry.facts["document_id"] for entry in trail("document_read")] == [document_id]
+    assert [entry.facts["document_id"] for entry in audit_log("document_read")] == [document_id]
     with pytest.raises(DocumentNotFound):
-        ask(GetSurveyMap(document_id=document_id), STRANGER)
+        run_operation(GetSurveyMap(document_id=document_id), STRANGER)
 
 
 def test_other_files_have_no_survey(store: ObjectStore) -> None:
@@ -107,7 +107,7 @@ def test_other_files_have_no_survey(store: ObjectStore) -> None:
 
     assert journal()[0].survey is None
     with pytest.raises(NotASurvey):
-        ask(GetSurveyMap(document_id=document_id))
+        run_operation(GetSurveyMap(document_id=document_id))
 
 
 def test_survey_can_be_checked_without_uploading_it() -> None:
@@ -127,7 +127,7 @@ def test_executable_named_as_a_survey_is_reported_as_the_wrong_format() -> None:
 
 def test_each_utility_has_its_own_coordinate_system() -> None:
     facts = {"name": "Nordvik Vann", "short_name": "Nordvik", "duty_phone": "110"}
-    hear(UtilityConfigured(utility_id=UTILITY, training=False, coordinate_system=25833, **facts))
+    consume(UtilityConfigured(utility_id=UTILITY, training=False, coordinate_system=25833, **facts))
 
     survey = checked("innmåling.sos", sosi(system="22").encode())
     assert (survey.coordinate_system, survey.checked_in) == ("EPSG:25832", "EPSG:25833")
@@ -138,7 +138,7 @@ def test_a_transformed_survey_is_on_the_map_where_it_was_measured(store: ObjectS
     document = uploaded(store, in_degrees.encode(), "innmåling.geojson")
     inspect_next_file()
 
-    (manhole,) = ask(GetSurveyMap(document_id=document.document_id)).features
+    (manhole,) = run_operation(GetSurveyMap(document_id=document.document_id)).features
     assert manhole.geometry.coordinates == pytest.approx([PLACE[1], PLACE[0], 4.0], abs=1e-7)
 
 
@@ -151,7 +151,7 @@ def test_non_survey_file_is_refused() -> None:
     with pytest.raises(FileTooLarge):
         checked("innmåling.sos", bytes(MOST_SURVEY_BYTES + 1))
     with pytest.raises(InvalidRequest):
-        ask(CheckSurvey(filename="innmåling.sos", content="ø"))
+        run_operation(CheckSurvey(filename="innmåling.sos", content="ø"))
 
 
 def test_check_is_refused_as_retryable_when_all_slots_are_busy(

@@ -22,29 +22,37 @@ from services.documents.contract.operations.journal import (
 from tests.storage.documents.entries import ARCHIVIST, BASIS, SECRET, entered, lift, shield
 from tests.storage.documents.journal.test_records import register
 from tests.storage.documents.letters.test_letters import utility
-from tests.storage.documents.stories import NOBODY, SIRI, UTILITY, ask, created, hear, received
+from tests.storage.documents.stories import (
+    NOBODY,
+    SIRI,
+    UTILITY,
+    consume,
+    created,
+    received,
+    run_operation,
+)
 from tests.support.arkivmelding import SCHEMAS, needs_schemas
 
 
 def publish(since: date | None = date(2020, 1, 1), delay_days: int = 0) -> None:
-    ask(SetPublicJournal(since=since, delay_days=delay_days), ARCHIVIST)
+    run_operation(SetPublicJournal(since=since, delay_days=delay_days), ARCHIVIST)
 
 
-def public(**asked: Any) -> PublicJournalPage:
+def public(**requested: Any) -> PublicJournalPage:
     register()
-    return ask(ListPublicJournal(utility=UTILITY, **asked), NOBODY)
+    return run_operation(ListPublicJournal(utility=UTILITY, **requested), NOBODY)
 
 
 @pytest.fixture
 def case(store: ObjectStore) -> None:
-    hear(utility(), created(), received().model_copy(update={"place": f"{SECRET}veien 1"}))
+    consume(utility(), created(), received().model_copy(update={"place": f"{SECRET}veien 1"}))
 
 
 def test_it_is_off_until_an_archivist_switches_it_on(case: None) -> None:
     with pytest.raises(PublicJournalOff):
         public()
     with pytest.raises(RoleMissing):
-        ask(SetPublicJournal(since=clock.today()), SIRI)
+        run_operation(SetPublicJournal(since=clock.today()), SIRI)
     publish()
     assert [each.title for each in public().items] == ["Kvittering på mottatt sak"]
     publish(None)
@@ -54,10 +62,10 @@ def test_it_is_off_until_an_archivist_switches_it_on(case: None) -> None:
 
 def test_a_stale_form_does_not_switch_it_on_again(case: None) -> None:
     publish()
-    seen = ask(GetPublicJournalSettings(), ARCHIVIST).version
+    seen = run_operation(GetPublicJournalSettings(), ARCHIVIST).version
     publish(None)
     with pytest.raises(Overtaken):
-        ask(SetPublicJournal(since=clock.today(), seen=seen), ARCHIVIST)
+        run_operation(SetPublicJournal(since=clock.today(), seen=seen), ARCHIVIST)
 
 
 def test_the_first_day_and_the_delay_cannot_be_bypassed(case: None) -> None:
@@ -98,11 +106,11 @@ def test_a_shielded_title_name_and_address_are_neither_shown_nor_found(
 def test_the_xml_is_valid_noark_5(case: None, store: ObjectStore) -> None:
     publish()
     letter = entered(store, "I", correspondent="Ola").document_id
-    said = {"basis": BASIS, "reason": "Helse", "public_title": "Brev fra <b> & *****"}
-    ask(ShieldDocument(document_id=letter, **said), SIRI)
+    fields = {"basis": BASIS, "reason": "Helse", "public_title": "Brev fra <b> & *****"}
+    run_operation(ShieldDocument(document_id=letter, **fields), SIRI)
     page = public()
     root = etree.fromstring(journal_xml(page, page.items))
-    assert root.findall(".//{*}journalpost/{*}offentligTittel")[1].text == said["public_title"]
+    assert root.findall(".//{*}journalpost/{*}offentligTittel")[1].text == fields["public_title"]
     assert root.findall(".//{*}korrespondansepartNavn")[1].text == MASK
     etree.XMLSchema(file=str(SCHEMAS.parent / "noark5-v5.0/offentligJournal.xsd")).assertValid(root)
 
@@ -130,7 +138,7 @@ def test_an_impossible_period_is_refused(case: None, until: date, code: str) -> 
 def test_a_shielding_can_allow_the_name(case: None, store: ObjectStore) -> None:
     publish()
     letter = entered(store, "I", correspondent="Statsforvalteren").document_id
-    said = {"basis": BASIS, "reason": "Helse", "scope": "public", "public_correspondent": True}
-    ask(ShieldDocument(document_id=letter, **said), SIRI)
+    fields = {"basis": BASIS, "reason": "Helse", "scope": "public", "public_correspondent": True}
+    run_operation(ShieldDocument(document_id=letter, **fields), SIRI)
     newest = public().items[0]
     assert (newest.title, newest.correspondent) == (None, "Statsforvalteren")

@@ -8,15 +8,15 @@ from services.chassis.db.transaction import begin
 from services.chassis.objects import ObjectStore
 from services.documents.model import Document, Upload
 from services.identity.contract.events.privacy import PersonErased
-from tests.storage.documents.stories import KARI, SYSTEM, announce, created, hear, uploaded
+from tests.storage.documents.stories import KARI, SYSTEM, announce, consume, created, uploaded
 
 
 def test_abandoned_uploads_lose_the_uploaders_name(store: ObjectStore) -> None:
-    hear(created())
+    consume(created())
     uploaded(store, b"%PDF-1.7 plan")
     announce(b"%PDF-1.7 never sent")
     announce(b"%PDF-1.7 a colleague's", actor=KARI.model_copy(update={"user_id": "ola"}))
-    hear(PersonErased(person_id=KARI.user_id, revision=2))
+    consume(PersonErased(person_id=KARI.user_id, revision=2))
     with begin(SYSTEM) as work:
         uploads = work.session.scalars(select(Upload).order_by(Upload.created_at)).all()
         assert [bool(each.document_id) for each in uploads] == [True, False, False]

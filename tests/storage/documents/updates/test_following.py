@@ -31,8 +31,8 @@ from tests.storage.documents.stories import (
     NOON,
     SYSTEM,
     about,
+    consume,
     created,
-    hear,
     send_in,
     uploaded,
     whole_life,
@@ -42,22 +42,22 @@ PER = PersonRef(person_id="per", name="Per Approver")
 LIFE = whole_life()
 
 
-def forget_all() -> None:
+def clear_all() -> None:
     """Delete all data except the utility, whose name the receipt needs."""
     with begin(SYSTEM) as work:
         for table in Base.metadata.sorted_tables:
             work.session.execute(delete(table))
-    hear(utility())
+    consume(utility())
 
 
 def outcome() -> dict[str, Any]:
     with begin(SYSTEM) as work:
         case = work.session.scalars(select(CaseAccess)).one()
         jobs = work.session.scalars(select(LetterJob).order_by(LetterJob.revision)).all()
-        said = {
+        fields = {
             name: value for name, value in vars(case).items() if name in CaseAccess.__annotations__
         }
-        return {**said, "letters": [(job.letter, job.revision) for job in jobs]}
+        return {**fields, "letters": [(job.letter, job.revision) for job in jobs]}
 
 
 @settings(
@@ -70,11 +70,11 @@ def outcome() -> dict[str, Any]:
 def test_any_order_and_repetition_ends_the_same(
     store: ObjectStore, order: list[int], times: list[int]
 ) -> None:
-    forget_all()
-    hear(*LIFE)
+    clear_all()
+    consume(*LIFE)
     in_order = outcome()
-    forget_all()
-    hear(*[LIFE[place] for place in order for _ in range(times[place])])
+    clear_all()
+    consume(*[LIFE[place] for place in order for _ in range(times[place])])
 
     assert outcome() == in_order
     assert in_order["letters"] == [("receipt", 3), ("deficiency", 5), ("decision", 9)]
@@ -105,13 +105,13 @@ def test_any_order_and_repetition_ends_the_same(
     ],
 )
 def test_remaining_case_events_update_the_status_too(store: ObjectStore, event: CaseEvent) -> None:
-    hear(created(), event, created())
+    consume(created(), event, created())
 
     assert (outcome()["status"], outcome()["revision"]) == (event.status, 8)
 
 
 def test_an_interim_answer_and_a_closing_are_letters(store: ObjectStore) -> None:
-    hear(
+    consume(
         created(),
         InterimAnswerGiven(
             **about(6, "in_progress"), received_at=NOON, expected_by=None, given_at=NOON
@@ -132,16 +132,16 @@ def test_an_interim_answer_and_a_closing_are_letters(store: ObjectStore) -> None
 def test_journal_opens_on_any_event_that_shows_the_case_was_received(
     store: ObjectStore,
 ) -> None:
-    hear(created())
+    consume(created())
     send_in(uploaded(store, b"%PDF-"))
-    hear(LIFE[2])
+    consume(LIFE[2])
 
     assert outcome()["journal_length"] == 1
 
 
 def test_an_ended_session_is_remembered(store: ObjectStore) -> None:
     event = SessionEnded(person_id="p", session_id="s1", portal="contractor", why="logged_out")
-    hear(event, event)
+    consume(event, event)
 
     with begin(SYSTEM) as work:
         assert list(work.session.scalars(select(EndedSession.session_id))) == ["s1"]
@@ -149,12 +149,12 @@ def test_an_ended_session_is_remembered(store: ObjectStore) -> None:
 
 def test_cases_current_firm_sees_its_journal(store: ObjectStore) -> None:
     del store
-    hear(created())
+    consume(created())
     before = created().firm
     now = FirmRef(firm_id="sluk", name="Sluk AS", orgnr="312124718")
     facts = {**about(90, "draft"), "firm": now, "before": before}
-    hear(FirmReplaced(**facts, why="merged"))
+    consume(FirmReplaced(**facts, why="merged"))
     older = {**facts, "revision": 80, "firm": before, "before": now}
-    hear(FirmReplaced(**older, why="renamed"))
+    consume(FirmReplaced(**older, why="renamed"))
     with begin(SYSTEM) as work:
         assert work.session.scalars(select(CaseAccess.firm_id)).one() == "sluk"

@@ -31,9 +31,9 @@ from tests.storage.documents.stories import (
     SIRI,
     STRANGER,
     about,
-    ask,
+    consume,
     created,
-    hear,
+    run_operation,
     send_in,
     submitted,
     uploaded,
@@ -48,7 +48,7 @@ EDITOR = SIRI.model_copy(update={"roles": frozenset({"editor"})})
 
 
 def _listed(actor: Actor) -> list[str]:
-    found = ask(ListDocuments(case_id=CASE), actor)
+    found = run_operation(ListDocuments(case_id=CASE), actor)
     return [document.document_id for document in found.items]
 
 
@@ -61,7 +61,7 @@ def _sent(store: ObjectStore, actor: Actor = KARI, **more: Any) -> str:
 
 def _announce(actor: Actor) -> None:
     announced = StartUpload(case_id=CASE, filename="plan.pdf", size=10, kind="ANNET")
-    ask(announced, actor)
+    run_operation(announced, actor)
 
 
 def _answered(revision: int, right: str) -> PartyAnswered:
@@ -75,45 +75,45 @@ def _changed(revision: int) -> FirmChangedOnCase:
 
 
 def test_party_can_read_and_a_contributor_can_upload(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     first = _sent(store)
     with pytest.raises(CaseUnknown):
         _listed(PER)
-    hear(_answered(20, "read"))
+    consume(_answered(20, "read"))
     assert _listed(PER) == [first]
     with pytest.raises(RoleMissing):
         _announce(PER)
-    hear(_answered(21, "contribute"))
+    consume(_answered(21, "contribute"))
     second = _sent(store, PER)
     assert _listed(KARI) == _listed(SIRI) == [first, second]
 
 
 def test_removed_party_loses_access_immediately(store: ObjectStore) -> None:
-    hear(created(), submitted(), _answered(20, "contribute"))
+    consume(created(), submitted(), _answered(20, "contribute"))
     own = _sent(store, PER)
-    hear(PartyEnded(**about(21, "in_progress"), party=FJORD, role="PRO"))
+    consume(PartyEnded(**about(21, "in_progress"), party=FJORD, role="PRO"))
     for look in (GetDocument(document_id=own), OpenContent(document_id=own)):
         with pytest.raises(DocumentNotFound):
-            ask(look, PER)
-    hear(_answered(20, "contribute"))
+            run_operation(look, PER)
+    consume(_answered(20, "contribute"))
     with pytest.raises(CaseUnknown):
         _listed(PER)
 
 
 def test_the_former_firm_keeps_what_it_sent_and_sees_nothing_new(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     own = _sent(store)
     utilitys = _sent(store, SIRI)
     assert _listed(KARI) == [own, utilitys]
-    hear(_changed(20))
+    consume(_changed(20))
     new = _sent(store, PER)
     assert _listed(KARI) == [own]
     assert _listed(PER) == _listed(SIRI) == [own, utilitys, new]
-    opened = ask(OpenContent(document_id=own), KARI)
+    opened = run_operation(OpenContent(document_id=own), KARI)
     assert opened.size == 2048
     for foreign in (utilitys, new):
         with pytest.raises(DocumentNotFound):
-            ask(OpenContent(document_id=foreign), KARI)
+            run_operation(OpenContent(document_id=foreign), KARI)
     with pytest.raises(CaseUnknown):
         _announce(KARI)
 
@@ -121,34 +121,34 @@ def test_the_former_firm_keeps_what_it_sent_and_sees_nothing_new(store: ObjectSt
 def test_former_firm_has_no_access_while_acting_at_another_utility(
     store: ObjectStore,
 ) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     own = _sent(store)
-    hear(_changed(20))
+    consume(_changed(20))
     assert _listed(KARI) == [own]
     with pytest.raises(CaseUnknown):
         _listed(ELSEWHERE)
     with pytest.raises(DocumentNotFound):
-        ask(OpenContent(document_id=own), ELSEWHERE)
+        run_operation(OpenContent(document_id=own), ELSEWHERE)
 
 
 def test_without_the_filter_the_former_firm_would_read_new_files(
     store: ObjectStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    hear(created(), submitted(), _changed(20))
+    consume(created(), submitted(), _changed(20))
     new = _sent(store, PER)
     look = GetDocument(document_id=new)
     with pytest.raises(DocumentNotFound):
-        ask(look, KARI)
+        run_operation(look, KARI)
 
     def open_door(_actor: Actor) -> ColumnElement[bool]:
         return true()
 
     monkeypatch.setattr(documents, "readable_by", open_door)
-    assert ask(look, KARI).document_id == new
+    assert run_operation(look, KARI).document_id == new
 
 
 def test_user_without_case_access_sees_no_documents(store: ObjectStore) -> None:
-    hear(created(), submitted())
+    consume(created(), submitted())
     _sent(store)
     nobody = KARI.model_copy(update={"roles": frozenset[str]()})
     for actor in (EDITOR, nobody):

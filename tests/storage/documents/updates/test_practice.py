@@ -7,7 +7,15 @@ from services.documents.inspector.inspect_files import inspect_next_file
 from services.identity.contract.events.practice import PracticeErased
 from services.identity.contract.events.utilities import UtilityConfigured
 from tests.storage.documents.files.test_sent_files import erased, rows
-from tests.storage.documents.stories import CASE, KARI, created, hear, journal, received, uploaded
+from tests.storage.documents.stories import (
+    CASE,
+    KARI,
+    consume,
+    created,
+    journal,
+    received,
+    uploaded,
+)
 from tests.support.inputs import oversized
 
 PRACTICE = "ovingsvann-0123456789ab"
@@ -22,12 +30,12 @@ def test_files_and_letters_are_erased_with_the_practice_tenant(store: ObjectStor
         duty_phone="+4712345678",
         training=True,
     )
-    hear(sender, created(), utility=PRACTICE)
+    consume(sender, created(), utility=PRACTICE)
     file = uploaded(store, oversized(2000), actor=PLAYER)
     inspect_next_file()
-    hear(received(file), utility=PRACTICE)
+    consume(received(file), utility=PRACTICE)
     assert len(journal(PLAYER)) == 2, "the file, and a receipt"
-    hear(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
+    consume(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
     assert erased() == 3
     assert rows() == (0, 0)
     assert not [each for each in store.walk("") if CASE in each.key or file.document_id in each.key]

@@ -20,7 +20,7 @@ from services.identity.contract.operations.utilities import (
 from services.identity.contract.types.utilities import InactivityTimes
 from services.identity.login.sweeps import send_reset_links
 from services.identity.settings import default_inactivity
-from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.driver import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Driver
 
 DAY = 86400
 PER = "per@kum.example"
@@ -32,14 +32,14 @@ def administrator(utility: str = BERGEN) -> Actor:
     return Actor(audience="operator", user_id="siri", utility=utility, roles=roles)
 
 
-def chosen(desk: Desk, utility: str, times: InactivityTimes = SHORT) -> InactivityTimes:
+def chosen(driver: Driver, utility: str, times: InactivityTimes = SHORT) -> InactivityTimes:
     """Set the utility's inactivity periods and return them from the response."""
-    answer = desk.ask(SetInactivityTimes(**times.model_dump()), administrator(utility))
+    answer = driver.request(SetInactivityTimes(**times.model_dump()), administrator(utility))
     return InactivityTimes(**answer.model_dump(exclude={"version"}))
 
 
-def told(desk: Desk, utility: str = BERGEN) -> InactivityTimes:
-    answer = desk.ask(GetInactivityTimes(), administrator(utility))
+def current_times(driver: Driver, utility: str = BERGEN) -> InactivityTimes:
+    answer = driver.request(GetInactivityTimes(), administrator(utility))
     return InactivityTimes(**answer.model_dump(exclude={"version"}))
 
 
@@ -49,37 +49,37 @@ def sweep() -> int:
 
 
 @pytest.fixture
-def both(desk: Desk) -> Desk:
+def both(driver: Driver) -> Driver:
     """Nora belongs to one utility; Per belongs to the same utility and to a second one."""
-    desk.firm()
-    desk.person()
-    desk.firm(OTHER_ORGNR, utility=TRAINING, firm={"name": "Kumlokket AS"})
-    desk.person(PER, mobile="+4799900005", name="Per Kum")
-    desk.person(PER, mobile="+4799900005", name="Per Kum", orgnr=OTHER_ORGNR, utility=TRAINING)
-    return desk
+    driver.firm()
+    driver.person()
+    driver.firm(OTHER_ORGNR, utility=TRAINING, firm={"name": "Kumlokket AS"})
+    driver.person(PER, mobile="+4799900005", name="Per Kum")
+    driver.person(PER, mobile="+4799900005", name="Per Kum", orgnr=OTHER_ORGNR, utility=TRAINING)
+    return driver
 
 
-def test_administrator_sets_inactivity_periods_and_staff_read_them(desk: Desk) -> None:
+def test_administrator_sets_inactivity_periods_and_staff_read_them(driver: Driver) -> None:
     usual = default_inactivity()
-    assert told(desk) == usual
-    assert chosen(desk, BERGEN) == SHORT == told(desk)
-    assert told(desk, TRAINING) == usual
-    [entry] = desk.recorded("inactivity_times_set")
+    assert current_times(driver) == usual
+    assert chosen(driver, BERGEN) == SHORT == current_times(driver)
+    assert current_times(driver, TRAINING) == usual
+    [entry] = driver.recorded("inactivity_times_set")
     assert (entry["before"], entry["now"]) == (None, SHORT.model_dump())
 
 
-def test_only_administrators_set_periods_and_cannot_disable_them(desk: Desk) -> None:
+def test_only_administrators_set_periods_and_cannot_disable_them(driver: Driver) -> None:
     editor = administrator().model_copy(update={"roles": frozenset({"editor"})})
-    refused = desk.refused(SetInactivityTimes(**SHORT.model_dump()), editor)
+    refused = driver.refused(SetInactivityTimes(**SHORT.model_dump()), editor)
     assert isinstance(refused, RoleMissing)
     for name, days in (("warn_days", 89), ("rest_days", 13), ("erase_days", 29)):
         for wrong in (days, 0, 99_999):
             with pytest.raises(ValidationError):
                 SetInactivityTimes(**{**SHORT.model_dump(), name: wrong})
-    assert told(desk) == default_inactivity()
+    assert current_times(driver) == default_inactivity()
 
 
-def test_utility_periods_apply_from_warning_to_erasure(both: Desk) -> None:
+def test_utility_periods_apply_from_warning_to_erasure(both: Driver) -> None:
     chosen(both, BERGEN)
     chosen(both, TRAINING)
     both.later(100 * DAY - 60)
@@ -88,31 +88,31 @@ def test_utility_periods_apply_from_warning_to_erasure(both: Desk) -> None:
     assert sweep() == 2
     both.later(20 * DAY - 120)
     assert sweep() == 0
-    both.ask(AskPasswordReset(email=NORA, portal="contractor", utility=BERGEN))
+    both.request(AskPasswordReset(email=NORA, portal="contractor", utility=BERGEN))
     with begin(SYSTEM) as work:
         send_reset_links(work)
     both.later(240)
     assert sweep() == 2
     late = ResetPassword(token=both.link(), password="kumlokk-og-rist-88")
     assert isinstance(both.refused(late), LinkExpired), "a link from before it came to rest"
-    assert both.told("person_changed")[-1]["active"] is False
+    assert both.published("person_changed")[-1]["active"] is False
     both.later(40 * DAY + 60)
     assert sweep() == 2
-    assert len(both.told("person_erased")) == 2
+    assert len(both.published("person_erased")) == 2
 
 
-def test_member_of_several_utilities_gets_the_longest_period(both: Desk) -> None:
+def test_member_of_several_utilities_gets_the_longest_period(both: Driver) -> None:
     chosen(both, BERGEN)
     both.later(101 * DAY)
     before = clock.now()
     assert sweep() == 1, "Per has a place where nothing shorter was chosen"
-    [warned] = both.told("inactivity_warned")
+    [warned] = both.published("inactivity_warned")
     assert warned["email"] == NORA
     assert before <= datetime.fromisoformat(warned["rests_at"]) - timedelta(days=20) <= clock.now()
     longer = SHORT.model_copy(update={"warn_days": 200, "rest_days": 60})
     chosen(both, TRAINING, longer)
     both.later(100 * DAY)
     assert sweep() == 2, "Nora rests, Per is warned"
-    assert both.told("inactivity_warned")[-1]["email"] == PER
+    assert both.published("inactivity_warned")[-1]["email"] == PER
     both.later(39 * DAY)
     assert sweep() == 0, "sixty days from the warning, not twenty"

@@ -11,7 +11,7 @@ from services.identity.contract.errors import StepUpNeeded, UnreadableFile
 from services.identity.contract.operations.user_import import ImportUsers
 from services.identity.contract.operations.users import ListUsers
 from services.identity.contract.types.user_import import ImportReport
-from tests.storage.identity.desk import NORA, OTHER_ORGNR, TRAINING, Desk
+from tests.storage.identity.driver import NORA, OTHER_ORGNR, TRAINING, Driver
 
 HEADER = "e-post;navn;orgnr;roller"
 KARI = "kari@kum.example;Kari Kum;312124718;administrator"
@@ -20,15 +20,15 @@ UNKNOWN = "ola@ukjent.example;Ola Ukjent;123456785;leser"
 
 
 @pytest.fixture
-def siri(desk: Desk) -> Actor:
+def siri(driver: Driver) -> Actor:
     """A utility administrator. Two firms and one user already exist."""
-    desk.firm()
-    desk.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
-    desk.person()
-    desk.person("siri@vann.example", mobile="+4799900011", orgnr=None, name="Siri Sjef",
+    driver.firm()
+    driver.firm(OTHER_ORGNR, firm={"name": "Kumlokket AS"})
+    driver.person()
+    driver.person("siri@vann.example", mobile="+4799900011", orgnr=None, name="Siri Sjef",
                 staff_roles=("administrator",))  # fmt: skip
-    opened = desk.log_in("siri@vann.example", "+4799900011", portal="operator")
-    return desk.actor(opened, "operator")
+    opened = driver.log_in("siri@vann.example", "+4799900011", portal="operator")
+    return driver.actor(opened, "operator")
 
 
 def file(*lines: str, dry_run: bool = False) -> ImportUsers:
@@ -40,11 +40,11 @@ def outcomes(report: ImportReport) -> list[str]:
     return [line.outcome for line in report.lines]
 
 
-def test_dry_run_reports_outcomes_and_changes_nothing(desk: Desk, siri: Actor) -> None:
-    desk.firm("123456785", TRAINING)
-    before = (desk.count("person"), desk.count("membership"), desk.count("audit"))
-    told = len(desk.told("person_changed"))
-    report = desk.ask(file(KARI, NORA_TOO, UNKNOWN, KARI, dry_run=True), siri)
+def test_dry_run_reports_outcomes_and_changes_nothing(driver: Driver, siri: Actor) -> None:
+    driver.firm("123456785", TRAINING)
+    before = (driver.count("person"), driver.count("membership"), driver.count("audit"))
+    published = len(driver.published("person_changed"))
+    report = driver.request(file(KARI, NORA_TOO, UNKNOWN, KARI, dry_run=True), siri)
     assert outcomes(report) == ["new", "added", "refused", "refused"]
     assert [[each.code for each in line.problems] for line in report.lines] == [
         [],
@@ -52,50 +52,50 @@ def test_dry_run_reports_outcomes_and_changes_nothing(desk: Desk, siri: Actor) -
         ["firm_unknown"],
         ["repeated"],
     ]
-    assert (desk.count("person"), desk.count("membership"), desk.count("audit")) == before
-    assert len(desk.told("person_changed")) == told
+    assert (driver.count("person"), driver.count("membership"), driver.count("audit")) == before
+    assert len(driver.published("person_changed")) == published
 
 
-def test_import_is_idempotent(desk: Desk, siri: Actor) -> None:
-    first = desk.ask(file(KARI, NORA_TOO), siri)
+def test_import_is_idempotent(driver: Driver, siri: Actor) -> None:
+    first = driver.request(file(KARI, NORA_TOO), siri)
     assert first.counts == {"new": 1, "added": 1}
-    told = desk.told("person_changed")
-    again = desk.ask(file(KARI, NORA_TOO), siri)
+    published = driver.published("person_changed")
+    again = driver.request(file(KARI, NORA_TOO), siri)
     assert again.counts == {"unchanged": 2}
-    assert desk.told("person_changed") == told
-    assert desk.recorded("users_imported") == [{"new": 1, "added": 1}, {"unchanged": 2}]
-    rows = desk.ask(ListUsers(q="kum"), siri).items
+    assert driver.published("person_changed") == published
+    assert driver.recorded("users_imported") == [{"new": 1, "added": 1}, {"unchanged": 2}]
+    rows = driver.request(ListUsers(q="kum"), siri).items
     assert [(row.name, row.roles) for row in rows] == [
         ("Kari Kum", ["firm_admin"]),
         ("Nora Nordvik", ["reader"]),
     ]
 
 
-def test_imported_users_have_no_password_or_mobile(desk: Desk, siri: Actor) -> None:
-    desk.ask(file(KARI), siri)
-    [row] = desk.ask(ListUsers(q="Kari"), siri).items
+def test_imported_users_have_no_password_or_mobile(driver: Driver, siri: Actor) -> None:
+    driver.request(file(KARI), siri)
+    [row] = driver.request(ListUsers(q="Kari"), siri).items
     assert (row.mobile_hint, row.seen_at) == ("", None)
     with pytest.raises(Exception, match="WrongLogin"):
-        desk.begin_login("kari@kum.example")
+        driver.begin_login("kari@kum.example")
 
 
-def test_roles_change_but_no_firm_loses_its_last_administrator(desk: Desk, siri: Actor) -> None:
-    desk.ask(file(KARI, NORA_TOO), siri)
-    changed = desk.ask(file(f"{NORA};Nora;312124718;søker+leser"), siri)
+def test_roles_change_but_no_firm_loses_its_last_administrator(driver: Driver, siri: Actor) -> None:
+    driver.request(file(KARI, NORA_TOO), siri)
+    changed = driver.request(file(f"{NORA};Nora;312124718;søker+leser"), siri)
     assert outcomes(changed) == ["changed"]
-    demoted = desk.ask(file("kari@kum.example;Kari Kum;312124718;leser"), siri)
+    demoted = driver.request(file("kari@kum.example;Kari Kum;312124718;leser"), siri)
     assert [each.code for each in demoted.lines[0].problems] == ["last_administrator"]
-    [row] = desk.ask(ListUsers(q="Kari"), siri).items
+    [row] = driver.request(ListUsers(q="Kari"), siri).items
     assert row.roles == ["firm_admin"]
-    desk.ask(file(f"{NORA};Nora;312124718;administrator"), siri)
-    assert outcomes(desk.ask(file("kari@kum.example;Kari Kum;312124718;leser"), siri)) == [
+    driver.request(file(f"{NORA};Nora;312124718;administrator"), siri)
+    assert outcomes(driver.request(file("kari@kum.example;Kari Kum;312124718;leser"), siri)) == [
         "changed"
     ]
 
 
-def test_import_requires_an_administrator_with_recent_step_up(desk: Desk, siri: Actor) -> None:
-    assert isinstance(desk.refused(file(KARI), desk.registrar()), RoleMissing)
+def test_import_requires_an_administrator_with_recent_step_up(driver: Driver, siri: Actor) -> None:
+    assert isinstance(driver.refused(file(KARI), driver.registrar()), RoleMissing)
     no_table = ImportUsers(content=base64.b64encode(b"%PDF-1.7").decode())
-    assert isinstance(desk.refused(no_table, siri), UnreadableFile)
-    desk.later(601)
-    assert isinstance(desk.refused(file(KARI), siri), StepUpNeeded)
+    assert isinstance(driver.refused(no_table, siri), UnreadableFile)
+    driver.later(601)
+    assert isinstance(driver.refused(file(KARI), siri), StepUpNeeded)

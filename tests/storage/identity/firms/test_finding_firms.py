@@ -28,13 +28,13 @@ from services.identity.firms.sweeps import look_up_waiting
 from services.identity.settings import identity_settings
 from services.identity.store import enhetsregisteret
 from services.identity.store.enhetsregisteret import _pause
-from tests.storage.identity.desk import (
+from tests.storage.identity.driver import (
     BERGEN,
     ORGNR,
     OTHER_ORGNR,
     SYSTEM,
     TRAINING,
-    Desk,
+    Driver,
 )
 
 FIRMS = {
@@ -71,13 +71,13 @@ BAD_TIMES = {
 
 
 @pytest.fixture
-def firms(desk: Desk) -> None:
+def firms(driver: Driver) -> None:
     for orgnr, name in FIRMS.items():
-        desk.firm(orgnr, firm={"name": name})
+        driver.firm(orgnr, firm={"name": name})
 
 
-def found(desk: Desk, q: str, utility: str = BERGEN) -> list[str]:
-    return [hit.name for hit in desk.ask(FindFirms(q=q, utility=utility)).items]
+def found(driver: Driver, q: str, utility: str = BERGEN) -> list[str]:
+    return [hit.name for hit in driver.request(FindFirms(q=q, utility=utility)).items]
 
 
 @pytest.mark.usefixtures("firms")
@@ -95,29 +95,29 @@ def found(desk: Desk, q: str, utility: str = BERGEN) -> list[str]:
         ("3111831", "Muffe og Kran AS"),
     ],
 )
-def test_search_tolerates_misspelling(desk: Desk, q: str, best: str) -> None:
-    assert found(desk, q)[0] == best
+def test_search_tolerates_misspelling(driver: Driver, q: str, best: str) -> None:
+    assert found(driver, q)[0] == best
 
 
 @pytest.mark.usefixtures("firms")
-def test_equal_matches_come_in_norwegian_order(desk: Desk) -> None:
-    assert found(desk, "rør") == ["Trestien Rør AS", "Østre Rør AS", "Ås Rørservice AS"]
+def test_equal_matches_come_in_norwegian_order(driver: Driver) -> None:
+    assert found(driver, "rør") == ["Trestien Rør AS", "Østre Rør AS", "Ås Rørservice AS"]
 
 
 @pytest.mark.usefixtures("firms")
-def test_search_has_no_false_matches_and_escapes_wildcards(desk: Desk) -> None:
+def test_search_has_no_false_matches_and_escapes_wildcards(driver: Driver) -> None:
     for q in ("zzyzx", "%%", "__", "\\\\", "999999999", "';--"):
-        assert found(desk, q) == []
-    assert found(desk, "trestien", TRAINING) == []
+        assert found(driver, q) == []
+    assert found(driver, "trestien", TRAINING) == []
 
 
-def test_search_returns_only_public_fields(desk: Desk) -> None:
-    desk.firm(status="waiting")
-    [hit] = desk.ask(FindFirms(q="muffe", utility=BERGEN)).items
+def test_search_returns_only_public_fields(driver: Driver) -> None:
+    driver.firm(status="waiting")
+    [hit] = driver.request(FindFirms(q="muffe", utility=BERGEN)).items
     assert set(hit.model_dump()) == {"firm_id", "name", "orgnr", "municipality", "approved"}
     assert not hit.approved
-    desk.ask(RejectFirm(firm_id=hit.firm_id, reason="Konkurs"), desk.registrar())
-    assert found(desk, "muffe") == []
+    driver.request(RejectFirm(firm_id=hit.firm_id, reason="Konkurs"), driver.registrar())
+    assert found(driver, "muffe") == []
 
 
 class _Register(ThreadingHTTPServer):
@@ -144,7 +144,7 @@ class _Answering(BaseHTTPRequestHandler):
 
 
 @pytest.fixture
-def register(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[_Register]:
+def register(driver: Driver, monkeypatch: pytest.MonkeyPatch) -> Iterator[_Register]:
     with _Register(("127.0.0.1", 0), _Answering) as server:
         thread = threading.Thread(target=server.serve_forever)
         thread.start()
@@ -155,9 +155,9 @@ def register(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[_Register]
         thread.join()
 
 
-def test_registry_response_is_cached_for_a_day(desk: Desk, register: _Register) -> None:
+def test_registry_response_is_cached_for_a_day(driver: Driver, register: _Register) -> None:
     for _ in range(2):
-        answer = desk.ask(LookUpFirm(orgnr=ORGNR))
+        answer = driver.request(LookUpFirm(orgnr=ORGNR))
         assert answer == RegistryAnswer(
             source="enhetsregisteret",
             found=True,
@@ -168,14 +168,14 @@ def test_registry_response_is_cached_for_a_day(desk: Desk, register: _Register) 
             municipality="BERGEN",
         )
     assert register.asked == 1
-    desk.later(24 * 3600 + 1)
-    desk.ask(LookUpFirm(orgnr=ORGNR))
+    driver.later(24 * 3600 + 1)
+    driver.request(LookUpFirm(orgnr=ORGNR))
     assert register.asked == 2
     for days, kept in ((29, 1), (2, 0)):
-        desk.later(days * 24 * 3600)
+        driver.later(days * 24 * 3600)
         with begin(SYSTEM) as work:
             erase_due(work)
-        assert desk.count("registry_entry") == kept, "it is erased after 30 days"
+        assert driver.count("registry_entry") == kept, "it is erased after 30 days"
 
 
 @pytest.mark.parametrize(
@@ -188,40 +188,40 @@ def test_registry_response_is_cached_for_a_day(desk: Desk, register: _Register) 
     ],
 )
 def test_registry_warnings(
-    desk: Desk, register: _Register, answer: tuple[int, object], warnings: list[str]
+    driver: Driver, register: _Register, answer: tuple[int, object], warnings: list[str]
 ) -> None:
     register.answer = answer
-    said = desk.ask(LookUpFirm(orgnr=ORGNR))
-    assert (said.source, said.warnings) == ("enhetsregisteret", warnings)
+    output = driver.request(LookUpFirm(orgnr=ORGNR))
+    assert (output.source, output.warnings) == ("enhetsregisteret", warnings)
 
 
 @pytest.mark.parametrize("answer", [(500, {}), (429, {}), (302, {})])
 def test_failing_registry_is_reported_unavailable_and_not_retried(
-    desk: Desk, register: _Register, answer: tuple[int, object]
+    driver: Driver, register: _Register, answer: tuple[int, object]
 ) -> None:
     register.answer = answer
     for _ in range(3):
-        assert desk.ask(LookUpFirm(orgnr=ORGNR)) == RegistryAnswer(source="unavailable")
+        assert driver.request(LookUpFirm(orgnr=ORGNR)) == RegistryAnswer(source="unavailable")
     assert register.asked == 1
-    assert desk.count("registry_entry") == 0
+    assert driver.count("registry_entry") == 0
 
 
-def test_unreachable_registry_is_reported_unavailable(desk: Desk, register: _Register) -> None:
+def test_unreachable_registry_is_reported_unavailable(driver: Driver, register: _Register) -> None:
     register.server_close()
-    assert desk.ask(LookUpFirm(orgnr=ORGNR)).source == "unavailable"
+    assert driver.request(LookUpFirm(orgnr=ORGNR)).source == "unavailable"
 
 
-def test_registrar_sees_the_registry_data(desk: Desk, register: _Register) -> None:
-    desk.firm(status="waiting")
+def test_registrar_sees_the_registry_data(driver: Driver, register: _Register) -> None:
+    driver.firm(status="waiting")
     assert look_up_waiting() == 1
     assert look_up_waiting() == 0
-    [row] = desk.ask(ListFirms(status="waiting"), desk.registrar()).items
+    [row] = driver.request(ListFirms(status="waiting"), driver.registrar()).items
     assert row.registry is not None
     assert row.registry.name == "TRESTIEN RØR AS"
 
 
 def test_only_one_replica_looks_up_a_waiting_firm(
-    desk: Desk, register: _Register, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, register: _Register, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     look_up, by_other_replica = enhetsregisteret.look_up, []
 
@@ -231,23 +231,23 @@ def test_only_one_replica_looks_up_a_waiting_firm(
         return look_up(orgnr)
 
     monkeypatch.setattr(enhetsregisteret, "look_up", look_up_while_another_polls)
-    desk.firm(status="waiting")
+    driver.firm(status="waiting")
     assert (look_up_waiting(), by_other_replica, register.asked) == (1, [0], 1)
 
 
-def test_nothing_is_cached_when_the_registry_fails(desk: Desk, register: _Register) -> None:
+def test_nothing_is_cached_when_the_registry_fails(driver: Driver, register: _Register) -> None:
     register.answer = (503, {})
-    desk.firm(status="waiting")
+    driver.firm(status="waiting")
     assert look_up_waiting() == 0
-    assert desk.count("registry_entry") == 0
+    assert driver.count("registry_entry") == 0
 
 
-def test_only_searchable_firms_can_be_looked_up_by_id(desk: Desk) -> None:
-    firm_id = desk.firm()
-    named = desk.ask(NameFirm(firm_id=firm_id, utility=BERGEN))
-    assert named in desk.ask(FindFirms(q=ORGNR, utility=BERGEN)).items
-    for stranger, utility in ((firm_id, TRAINING), ("x", BERGEN)):
-        assert desk.refused(NameFirm(firm_id=stranger, utility=utility)).code == "FirmNotFound"
+def test_only_searchable_firms_can_be_looked_up_by_id(driver: Driver) -> None:
+    firm_id = driver.firm()
+    named = driver.request(NameFirm(firm_id=firm_id, utility=BERGEN))
+    assert named in driver.request(FindFirms(q=ORGNR, utility=BERGEN)).items
+    for outsider, utility in ((firm_id, TRAINING), ("x", BERGEN)):
+        assert driver.refused(NameFirm(firm_id=outsider, utility=utility)).code == "FirmNotFound"
 
 
 BRANCH = "312124718"
@@ -260,12 +260,12 @@ SUBUNIT = {
 
 
 def test_subunit_inherits_the_warnings_of_its_main_unit(
-    desk: Desk, register: _Register, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, register: _Register, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answers = {f"enheter/{BRANCH}": (404, {}), f"underenheter/{BRANCH}": (200, SUBUNIT)}
     monkeypatch.setattr(_Register, "others", answers)
     register.answer = (200, BAD_TIMES)
-    answer = desk.ask(LookUpFirm(orgnr=BRANCH))
+    answer = driver.request(LookUpFirm(orgnr=BRANCH))
     assert (answer.name, answer.address) == ("TRESTIEN RØR AVD VOSS", "Vassvegen 19, 5003 BERGEN")
     assert (answer.main_orgnr, answer.main_name) == (ORGNR, "TRESTIEN RØR AS")
     assert (answer.municipality, answer.language) == ("VOSS", "nn")
@@ -273,61 +273,61 @@ def test_subunit_inherits_the_warnings_of_its_main_unit(
 
 
 def test_unverified_firm_is_checked_when_the_registry_recovers(
-    desk: Desk, register: _Register
+    driver: Driver, register: _Register
 ) -> None:
     register.answer = (500, {})
-    desk.registered()
+    driver.registered()
     assert look_up_waiting() == 0
-    [row] = desk.ask(ListFirms(status="waiting"), desk.registrar()).items
+    [row] = driver.request(ListFirms(status="waiting"), driver.registrar()).items
     assert row.registry is None, "the registrar sees that nobody has answered yet"
-    assert desk.ask(ListFirms(warned=True), desk.registrar()).items == []
+    assert driver.request(ListFirms(warned=True), driver.registrar()).items == []
 
     _pause.until = float("-inf")
     register.answer = (200, BAD_TIMES)
     assert look_up_waiting() == 1
-    [row] = desk.ask(ListFirms(warned=True), desk.registrar()).items
+    [row] = driver.request(ListFirms(warned=True), driver.registrar()).items
     assert row.registry is not None
     assert "bankrupt" in row.registry.warnings
-    told = desk.told("firm_changed")[-1]
-    assert told["language"] == "nn", "the register's målform, until the firm chooses"
-    for hours, asked in ((23, 0), (2, 1)):
-        desk.later(hours * 3600)
-        assert look_up_waiting() == asked, "once a day"
+    published = driver.published("firm_changed")[-1]
+    assert published["language"] == "nn", "the register's målform, until the firm chooses"
+    for hours, requested in ((23, 0), (2, 1)):
+        driver.later(hours * 3600)
+        assert look_up_waiting() == requested, "once a day"
 
 
 def test_registry_does_not_override_the_firms_chosen_language(
-    desk: Desk, register: _Register, nora: Actor
+    driver: Driver, register: _Register, nora: Actor
 ) -> None:
-    desk.ask(UpdateFirm(language="en"), nora)
+    driver.request(UpdateFirm(language="en"), nora)
     register.answer = (200, BAD_TIMES)
     assert look_up_waiting() == 1
-    assert desk.ask(GetFirm(firm_id=nora.firm_id), nora).language == "en"
+    assert driver.request(GetFirm(firm_id=nora.firm_id), nora).language == "en"
 
 
-def test_approved_firm_is_rechecked_after_a_month(desk: Desk, register: _Register) -> None:
-    desk.firm()
+def test_approved_firm_is_rechecked_after_a_month(driver: Driver, register: _Register) -> None:
+    driver.firm()
     assert look_up_waiting() == 1
-    desk.later(26 * 24 * 3600)
+    driver.later(26 * 24 * 3600)
     register.answer = (200, BAD_TIMES)
     assert look_up_waiting() == 1
-    [row] = desk.ask(ListFirms(warned=True), desk.registrar()).items
+    [row] = driver.request(ListFirms(warned=True), driver.registrar()).items
     assert row.status == "approved"
 
 
 def test_rejected_and_practice_firms_are_not_looked_up(
-    desk: Desk, register: _Register, nora: Actor
+    driver: Driver, register: _Register, nora: Actor
 ) -> None:
     assert look_up_waiting() == 1
-    turned_down = desk.firm(OTHER_ORGNR, status="waiting")
-    desk.ask(RejectFirm(firm_id=turned_down, reason="Konkurs"), desk.registrar())
-    desk.ask(OpenPractice(), nora)
+    turned_down = driver.firm(OTHER_ORGNR, status="waiting")
+    driver.request(RejectFirm(firm_id=turned_down, reason="Konkurs"), driver.registrar())
+    driver.request(OpenPractice(), nora)
     assert (look_up_waiting(), register.asked) == (0, 1)
 
 
 def test_firm_missing_from_registry_uses_its_administrators_language(
-    desk: Desk, register: _Register
+    driver: Driver, register: _Register
 ) -> None:
     register.answer = (404, {})
-    desk.ask(LookUpFirm(orgnr=ORGNR))
-    desk.registered(admin={"language": "nn"})
-    assert desk.told("firm_registered")[0]["language"] == "nn"
+    driver.request(LookUpFirm(orgnr=ORGNR))
+    driver.registered(admin={"language": "nn"})
+    assert driver.published("firm_registered")[0]["language"] == "nn"

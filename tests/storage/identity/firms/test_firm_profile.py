@@ -31,39 +31,39 @@ from services.identity.contract.operations.sessions import ActFor
 from services.identity.contract.types.firm_profile import NewEmails
 from services.identity.firms.sweeps import remind_firms
 from services.notify.contract.events.contacts import AddressBounced
-from tests.storage.identity.desk import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.driver import BERGEN, NORA, OTHER_ORGNR, SYSTEM, TRAINING, Driver
 
 YEAR = 366 * 24 * 3600
 NEW = "ny@muffe.example"
 
 
 @pytest.fixture
-def firm_id(desk: Desk) -> str:
-    found = desk.firm()
-    desk.person()
+def firm_id(driver: Driver) -> str:
+    found = driver.firm()
+    driver.person()
     return found
 
 
 @pytest.fixture
-def nora(desk: Desk, firm_id: str) -> Actor:
+def nora(driver: Driver, firm_id: str) -> Actor:
     """The firm's administrator."""
     assert firm_id
-    return desk.actor(desk.log_in())
+    return driver.actor(driver.log_in())
 
 
-def followed(desk: Desk, email: str) -> ProveAddress | ConfirmFirm:
+def followed(driver: Driver, email: str) -> ProveAddress | ConfirmFirm:
     """Return the request made by following the latest link sent to an address."""
-    sent = [link for link in desk.told("firm_link_issued") if link["email"] == email][-1]
-    token = unseal(sent["sealed_token"], desk.seal_key)
-    asked = {k: v[0] for k, v in parse_qs(urlsplit(sent["path"]).query).items()}
-    where = {"firm_id": asked["foretak"], "utility": asked["verk"], "token": token}
+    sent = [link for link in driver.published("firm_link_issued") if link["email"] == email][-1]
+    token = unseal(sent["sealed_token"], driver.seal_key)
+    requested = {k: v[0] for k, v in parse_qs(urlsplit(sent["path"]).query).items()}
+    where = {"firm_id": requested["foretak"], "utility": requested["verk"], "token": token}
     if sent["purpose"] == "confirmation":
         return ConfirmFirm(**where)
-    return ProveAddress.model_validate({**where, "purpose": asked["formal"]})
+    return ProveAddress.model_validate({**where, "purpose": requested["formal"]})
 
 
 def test_changes_are_published_and_a_new_address_needs_verification(
-    desk: Desk, firm_id: str, nora: Actor
+    driver: Driver, firm_id: str, nora: Actor
 ) -> None:
     change = UpdateFirm(
         municipality="Askøy",
@@ -71,143 +71,147 @@ def test_changes_are_published_and_a_new_address_needs_verification(
         language="nn",
         emails=NewEmails(post=NEW, contact="k@muffe.example"),
     )
-    profile = desk.ask(change, nora)
+    profile = driver.request(change, nora)
     assert (profile.municipality, profile.phone) == ("Askøy", "+4755567816")
     assert profile.emails.post == "post@muffe.example", "the old one until the new is proven"
     assert [(c.purpose, c.email) for c in profile.under_way] == [
         ("contact", "k@muffe.example"),
         ("post", NEW),
     ]
-    [told] = desk.told("firm_changed")
-    assert told["language"] == "nn"
-    assert told["emails"]["post"] == "post@muffe.example"
+    [reported] = driver.published("firm_changed")
+    assert reported["language"] == "nn"
+    assert reported["emails"]["post"] == "post@muffe.example"
 
-    link = followed(desk, NEW)
-    assert desk.ask(link).firm == "Muffe og Kran AS"
-    assert desk.told("firm_changed")[-1]["emails"]["post"] == NEW
-    assert isinstance(desk.refused(link), LinkExpired), "it works once"
-    now = desk.ask(GetFirmProfile(), nora)
+    link = followed(driver, NEW)
+    assert driver.request(link).firm == "Muffe og Kran AS"
+    assert driver.published("firm_changed")[-1]["emails"]["post"] == NEW
+    assert isinstance(driver.refused(link), LinkExpired), "it works once"
+    now = driver.request(GetFirmProfile(), nora)
     assert (now.emails.post, [c.purpose for c in now.under_way]) == (NEW, ["contact"])
-    assert desk.ask(GetFirm(firm_id=firm_id), desk.registrar()).emails.post == NEW
+    assert driver.request(GetFirm(firm_id=firm_id), driver.registrar()).emails.post == NEW
 
 
-def test_optional_address_can_be_removed_but_the_main_one_cannot(desk: Desk, nora: Actor) -> None:
-    desk.ask(UpdateFirm(emails=NewEmails(invoice="f@muffe.example")), nora)
-    desk.ask(followed(desk, "f@muffe.example"))
-    assert desk.ask(GetFirmProfile(), nora).emails.invoice == "f@muffe.example"
-    gone = desk.ask(UpdateFirm(emails=NewEmails(invoice=None, post=None)), nora)
+def test_optional_address_can_be_removed_but_the_main_one_cannot(
+    driver: Driver, nora: Actor
+) -> None:
+    driver.request(UpdateFirm(emails=NewEmails(invoice="f@muffe.example")), nora)
+    driver.request(followed(driver, "f@muffe.example"))
+    assert driver.request(GetFirmProfile(), nora).emails.invoice == "f@muffe.example"
+    gone = driver.request(UpdateFirm(emails=NewEmails(invoice=None, post=None)), nora)
     assert (gone.emails.invoice, gone.emails.post) == (None, "post@muffe.example")
 
 
-def test_link_is_bound_to_one_address_and_firm_and_expires(desk: Desk, nora: Actor) -> None:
-    desk.ask(UpdateFirm(emails=NewEmails(post=NEW)), nora)
-    right = followed(desk, NEW)
+def test_link_is_bound_to_one_address_and_firm_and_expires(driver: Driver, nora: Actor) -> None:
+    driver.request(UpdateFirm(emails=NewEmails(post=NEW)), nora)
+    right = followed(driver, NEW)
     assert isinstance(right, ProveAddress)
     for wrong in (
         right.model_copy(update={"token": "x"}),
         right.model_copy(update={"purpose": "invoice"}),
     ):
-        assert isinstance(desk.refused(wrong), LinkExpired)
+        assert isinstance(driver.refused(wrong), LinkExpired)
     elsewhere = right.model_copy(update={"utility": TRAINING})
-    assert isinstance(desk.refused(elsewhere), FirmNotFound)
-    desk.later(61)
-    desk.ask(UpdateFirm(emails=NewEmails(post="andre@muffe.example")), nora)
-    assert isinstance(desk.refused(right), LinkExpired), "the newest request counts"
-    desk.later(8 * 24 * 3600)
-    assert isinstance(desk.refused(followed(desk, "andre@muffe.example")), LinkExpired)
+    assert isinstance(driver.refused(elsewhere), FirmNotFound)
+    driver.later(61)
+    driver.request(UpdateFirm(emails=NewEmails(post="andre@muffe.example")), nora)
+    assert isinstance(driver.refused(right), LinkExpired), "the newest request counts"
+    driver.later(8 * 24 * 3600)
+    assert isinstance(driver.refused(followed(driver, "andre@muffe.example")), LinkExpired)
     with begin(SYSTEM) as work:
         erase_due(work)
-    assert desk.count("address_change") == 0
+    assert driver.count("address_change") == 0
 
 
 def test_only_the_administrator_updates_a_firm_and_values_are_validated(
-    desk: Desk, nora: Actor
+    driver: Driver, nora: Actor
 ) -> None:
     reader = nora.model_copy(update={"roles": frozenset({"reader"})})
-    assert desk.ask(GetFirmProfile(), reader).people == []
-    assert isinstance(desk.refused(UpdateFirm(name="Tatt AS"), reader), RoleMissing)
-    assert isinstance(desk.refused(UpdateFirm(professions=["trollmann"]), nora), InvalidRequest)
+    assert driver.request(GetFirmProfile(), reader).people == []
+    assert isinstance(driver.refused(UpdateFirm(name="Tatt AS"), reader), RoleMissing)
+    assert isinstance(driver.refused(UpdateFirm(professions=["trollmann"]), nora), InvalidRequest)
     nobody = nora.model_copy(update={"firm_id": ""})
-    assert isinstance(desk.refused(GetFirmProfile(), nobody), FirmNotFound)
-    assert desk.told("firm_changed") == []
+    assert isinstance(driver.refused(GetFirmProfile(), nobody), FirmNotFound)
+    assert driver.published("firm_changed") == []
 
 
-def test_verification_links_are_rate_limited(desk: Desk, nora: Actor) -> None:
+def test_verification_links_are_rate_limited(driver: Driver, nora: Actor) -> None:
     for _ in range(3):
-        desk.ask(UpdateFirm(emails=NewEmails(post=NEW)), nora)
-    stopped = desk.refused(UpdateFirm(name="Muffe Sør AS", emails=NewEmails(post=NEW)), nora)
+        driver.request(UpdateFirm(emails=NewEmails(post=NEW)), nora)
+    stopped = driver.refused(UpdateFirm(name="Muffe Sør AS", emails=NewEmails(post=NEW)), nora)
     assert isinstance(stopped, TooManySends)
-    assert desk.ask(GetFirmProfile(), nora).name == "Muffe og Kran AS", "nothing was half kept"
+    assert driver.request(GetFirmProfile(), nora).name == "Muffe og Kran AS", (
+        "nothing was half kept"
+    )
 
 
-def test_annual_confirmation_takes_one_click(desk: Desk, firm_id: str, nora: Actor) -> None:
-    desk.firm(OTHER_ORGNR, status="waiting")
+def test_annual_confirmation_takes_one_click(driver: Driver, firm_id: str, nora: Actor) -> None:
+    driver.firm(OTHER_ORGNR, status="waiting")
     with begin(SYSTEM) as work:
         assert remind_firms(work) == 0
-    desk.later(YEAR)
+    driver.later(YEAR)
     with begin(SYSTEM) as work:
         assert remind_firms(work) == 1
     with begin(SYSTEM) as work:
         assert remind_firms(work) == 0, "once a month"
-    link = followed(desk, "post@muffe.example")
-    assert desk.ask(link).utility == BERGEN
-    assert isinstance(desk.refused(link), LinkExpired)
-    assert desk.recorded("firm_confirmed") == [{"firm_id": firm_id}]
-    desk.later(31 * 24 * 3600)
+    link = followed(driver, "post@muffe.example")
+    assert driver.request(link).utility == BERGEN
+    assert isinstance(driver.refused(link), LinkExpired)
+    assert driver.recorded("firm_confirmed") == [{"firm_id": firm_id}]
+    driver.later(31 * 24 * 3600)
     with begin(SYSTEM) as work:
         assert remind_firms(work) == 0, "good for a year"
-    before = desk.ask(GetFirmProfile(), nora).confirmed_at
-    desk.ask(UpdateFirm(), nora)
-    after = desk.ask(GetFirmProfile(), nora).confirmed_at
+    before = driver.request(GetFirmProfile(), nora).confirmed_at
+    driver.request(UpdateFirm(), nora)
+    after = driver.request(GetFirmProfile(), nora).confirmed_at
     assert before is not None
     assert after is not None
     assert after > before, "looking through it inside is a confirmation too"
-    assert desk.told("firm_changed") == [], "and changes nothing"
-    desk.ask(UpdateFirm(municipality="Bergen"), nora)
-    assert desk.told("firm_changed") == [], "nor does saying the same again"
+    assert driver.published("firm_changed") == [], "and changes nothing"
+    driver.request(UpdateFirm(municipality="Bergen"), nora)
+    assert driver.published("firm_changed") == [], "nor does saying the same again"
 
 
-def test_bounced_address_is_marked_until_another_is_verified(desk: Desk, nora: Actor) -> None:
+def test_bounced_address_is_marked_until_another_is_verified(driver: Driver, nora: Actor) -> None:
     bounced = AddressBounced(delivery_id="d", email="Post@muffe.example", at="2026-01-02T10:00Z")
     for utility, marks in ((TRAINING, 0), (BERGEN, 1), (BERGEN, 1)):
         with begin(Actor.system("identity", utility)) as work:
             on_address_bounced(bounced, work)
-        assert len(desk.ask(GetFirmProfile(), nora).undeliverable) == marks
-    [mark] = desk.ask(GetFirmProfile(), nora).undeliverable
+        assert len(driver.request(GetFirmProfile(), nora).undeliverable) == marks
+    [mark] = driver.request(GetFirmProfile(), nora).undeliverable
     assert (mark.purpose, mark.email) == ("post", "Post@muffe.example")
-    desk.ask(UpdateFirm(emails=NewEmails(post=NEW)), nora)
-    assert len(desk.ask(GetFirmProfile(), nora).undeliverable) == 1
-    desk.ask(followed(desk, NEW))
-    assert desk.ask(GetFirmProfile(), nora).undeliverable == []
+    driver.request(UpdateFirm(emails=NewEmails(post=NEW)), nora)
+    assert len(driver.request(GetFirmProfile(), nora).undeliverable) == 1
+    driver.request(followed(driver, NEW))
+    assert driver.request(GetFirmProfile(), nora).undeliverable == []
 
 
 def test_firm_can_apply_to_another_utility_when_logged_in(
-    desk: Desk, firm_id: str, nora: Actor
+    driver: Driver, firm_id: str, nora: Actor
 ) -> None:
-    listed = desk.ask(ListFirmStandings(), nora).items
+    listed = driver.request(ListFirmStandings(), nora).items
     assert [(s.utility, s.status) for s in listed] == [(BERGEN, "approved"), (TRAINING, None)]
     reader = nora.model_copy(update={"roles": frozenset({"applicant"})})
-    assert isinstance(desk.refused(AskUtility(utility=TRAINING), reader), RoleMissing)
-    assert isinstance(desk.refused(AskUtility(utility="atlantis"), nora), UnknownUtility)
-    assert isinstance(desk.refused(AskUtility(utility=BERGEN), nora), FirmKnown)
+    assert isinstance(driver.refused(AskUtility(utility=TRAINING), reader), RoleMissing)
+    assert isinstance(driver.refused(AskUtility(utility="atlantis"), nora), UnknownUtility)
+    assert isinstance(driver.refused(AskUtility(utility=BERGEN), nora), FirmKnown)
 
-    asked = desk.ask(AskUtility(utility=TRAINING), nora).items
-    assert [s.status for s in asked] == ["approved", "waiting"]
-    [told] = desk.told("firm_registered")
-    assert (told["firm_id"], told["name"]) == (firm_id, "Muffe og Kran AS")
-    [row] = desk.ask(ListFirms(status="waiting"), desk.registrar(TRAINING)).items
+    requested = driver.request(AskUtility(utility=TRAINING), nora).items
+    assert [s.status for s in requested] == ["approved", "waiting"]
+    [reported] = driver.published("firm_registered")
+    assert (reported["firm_id"], reported["name"]) == (firm_id, "Muffe og Kran AS")
+    [row] = driver.request(ListFirms(status="waiting"), driver.registrar(TRAINING)).items
     assert row.firm_id == firm_id
-    assert isinstance(desk.refused(AskUtility(utility=TRAINING), nora), FirmKnown)
+    assert isinstance(driver.refused(AskUtility(utility=TRAINING), nora), FirmKnown)
 
-    session = desk.log_in()
-    there = desk.actor(session)
-    desk.ask(ActFor(firm_id=firm_id, utility=TRAINING), there)
-    acting = desk.actor(session)
+    session = driver.log_in()
+    there = driver.actor(session)
+    driver.request(ActFor(firm_id=firm_id, utility=TRAINING), there)
+    acting = driver.actor(session)
     assert (acting.utility, acting.firm_approved) == (TRAINING, False), "drafts, and waits"
-    people = desk.ask(GetFirm(firm_id=firm_id), desk.registrar(TRAINING)).people
+    people = driver.request(GetFirm(firm_id=firm_id), driver.registrar(TRAINING)).people
     assert [person.email for person in people] == [NORA]
 
-    desk.ask(RejectFirm(firm_id=firm_id, reason="Ikke her"), desk.registrar(TRAINING))
-    turned_down = desk.ask(ListFirmStandings(), nora).items[1]
+    driver.request(RejectFirm(firm_id=firm_id, reason="Ikke her"), driver.registrar(TRAINING))
+    turned_down = driver.request(ListFirmStandings(), nora).items[1]
     assert (turned_down.status, turned_down.reason) == ("rejected", "Ikke her")
-    assert desk.ask(AskUtility(utility=TRAINING), nora).items[1].status == "waiting"
+    assert driver.request(AskUtility(utility=TRAINING), nora).items[1].status == "waiting"

@@ -21,22 +21,22 @@ from services.identity.contract.operations.qualifications import (
 )
 from services.identity.contract.types.login import OpenedSession
 from services.identity.firms.sweeps import remind_of_qualifications
-from tests.storage.identity.desk import NORAS_MOBILE, OTHER_ORGNR, SYSTEM, TRAINING, Desk
+from tests.storage.identity.driver import NORAS_MOBILE, OTHER_ORGNR, SYSTEM, TRAINING, Driver
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
 DAY = 24 * 3600
 
 
 @pytest.fixture
-def session(desk: Desk) -> OpenedSession:
-    desk.firm()
-    desk.person()
-    return desk.log_in()
+def session(driver: Driver) -> OpenedSession:
+    driver.firm()
+    driver.person()
+    return driver.log_in()
 
 
 @pytest.fixture
-def nora(desk: Desk, session: OpenedSession) -> Actor:
-    return desk.actor(session)
+def nora(driver: Driver, session: OpenedSession) -> Actor:
+    return driver.actor(session)
 
 
 def adk1(days: int | None = 90) -> StateQualification:
@@ -53,105 +53,105 @@ def adk1(days: int | None = 90) -> StateQualification:
 
 
 def test_verified_qualification_is_valid_through_its_last_day(
-    desk: Desk, session: OpenedSession, nora: Actor
+    driver: Driver, session: OpenedSession, nora: Actor
 ) -> None:
-    stated = desk.ask(adk1(), nora)
+    stated = driver.request(adk1(), nora)
     assert (stated.state, stated.valid, stated.title["en"]) == (
         "waiting",
         False,
         "ADK1 certificate",
     )
-    assert desk.actor(session).qualifications == frozenset()
-    [waiting] = desk.ask(ListQualifications(), desk.registrar()).items
+    assert driver.actor(session).qualifications == frozenset()
+    [waiting] = driver.request(ListQualifications(), driver.registrar()).items
     assert (waiting.firm_name, waiting.document_id) == ("Muffe og Kran AS", "doc-1")
 
     verify = VerifyQualification(qualification_id=stated.qualification_id)
-    assert desk.ask(verify, desk.registrar()).valid
-    assert desk.actor(session).qualifications == {"adk1"}
-    desk.firm(OTHER_ORGNR)
-    desk.person(PER, mobile=PERS_MOBILE, orgnr=OTHER_ORGNR, name="Per Pump")
-    assert desk.actor(desk.log_in(PER, PERS_MOBILE)).qualifications == frozenset()
-    [told] = desk.told("qualification_decided")
-    assert (told["state"], told["email"], told["number"]) == (
+    assert driver.request(verify, driver.registrar()).valid
+    assert driver.actor(session).qualifications == {"adk1"}
+    driver.firm(OTHER_ORGNR)
+    driver.person(PER, mobile=PERS_MOBILE, orgnr=OTHER_ORGNR, name="Per Pump")
+    assert driver.actor(driver.log_in(PER, PERS_MOBILE)).qualifications == frozenset()
+    [reported] = driver.published("qualification_decided")
+    assert (reported["state"], reported["email"], reported["number"]) == (
         "verified",
         "post@muffe.example",
         "ADK-4711",
     )
-    assert isinstance(desk.refused(verify, desk.registrar()), QualificationNotOpen)
-    assert desk.ask(ListQualifications(), desk.registrar()).items == []
+    assert isinstance(driver.refused(verify, driver.registrar()), QualificationNotOpen)
+    assert driver.request(ListQualifications(), driver.registrar()).items == []
 
-    desk.later(90 * DAY)
-    [last_day] = desk.ask(ListQualifications(), nora).items
+    driver.later(90 * DAY)
+    [last_day] = driver.request(ListQualifications(), nora).items
     assert last_day.valid
-    desk.later(DAY)
-    [over] = desk.ask(ListQualifications(), nora).items
+    driver.later(DAY)
+    [over] = driver.request(ListQualifications(), nora).items
     assert (over.state, over.valid) == ("verified", False)
-    assert desk.actor(desk.log_in()).qualifications == frozenset()
+    assert driver.actor(driver.log_in()).qualifications == frozenset()
 
 
-def test_qualification_is_rejected_with_a_reason(desk: Desk, nora: Actor) -> None:
-    stated = desk.ask(adk1(), nora)
+def test_qualification_is_rejected_with_a_reason(driver: Driver, nora: Actor) -> None:
+    stated = driver.request(adk1(), nora)
     refuse = RefuseQualification(qualification_id=stated.qualification_id, reason="Uleselig kopi")
-    refused = desk.ask(refuse, desk.registrar())
+    refused = driver.request(refuse, driver.registrar())
     assert (refused.state, refused.reason, refused.valid) == ("refused", "Uleselig kopi", False)
-    assert desk.told("qualification_decided")[0]["reason"] == "Uleselig kopi"
+    assert driver.published("qualification_decided")[0]["reason"] == "Uleselig kopi"
 
 
-def test_invalid_qualification_gets_field_errors(desk: Desk, nora: Actor) -> None:
+def test_invalid_qualification_gets_field_errors(driver: Driver, nora: Actor) -> None:
     today = clock.today()
     wrong = StateQualification(
         type="svart_belte", number="1", issued_on=today + timedelta(days=2), expires_on=today
     )
-    refused = desk.refused(wrong.model_copy(update={"expires_on": today - timedelta(1)}), nora)
+    refused = driver.refused(wrong.model_copy(update={"expires_on": today - timedelta(1)}), nora)
     assert isinstance(refused, InvalidRequest)
     assert [(error.field, error.code) for error in refused.errors] == [
         ("type", "literal_error"),
         ("issued_on", "date_in_future"),
         ("expires_on", "date_past"),
     ]
-    nameless = desk.refused(adk1().model_copy(update={"holder": ""}), nora)
+    nameless = driver.refused(adk1().model_copy(update={"holder": ""}), nora)
     assert [(error.field, error.code) for error in nameless.errors] == [("holder", "missing")]
     firms_own = StateQualification(type="sentral_godkjenning", number="SG1", issued_on=today)
-    assert desk.ask(firms_own, nora).holder == ""
-    assert desk.recorded("qualification_stated.v1")
+    assert driver.request(firms_own, nora).holder == ""
+    assert driver.recorded("qualification_stated.v1")
 
 
-def test_roles_and_tenant_isolation(desk: Desk, nora: Actor) -> None:
-    stated = desk.ask(adk1(), nora)
-    other = desk.firm(OTHER_ORGNR)
-    stranger = nora.model_copy(update={"firm_id": other})
+def test_roles_and_tenant_isolation(driver: Driver, nora: Actor) -> None:
+    stated = driver.request(adk1(), nora)
+    other = driver.firm(OTHER_ORGNR)
+    outsider = nora.model_copy(update={"firm_id": other})
     drop = DropQualification(qualification_id=stated.qualification_id)
-    assert desk.ask(ListQualifications(), stranger).items == []
-    assert isinstance(desk.refused(drop, stranger), QualificationNotFound)
+    assert driver.request(ListQualifications(), outsider).items == []
+    assert isinstance(driver.refused(drop, outsider), QualificationNotFound)
     reader = nora.model_copy(update={"roles": frozenset({"reader"})})
-    assert len(desk.ask(ListQualifications(), reader).items) == 1
-    caseworker = desk.registrar().model_copy(update={"roles": frozenset({"caseworker"})})
+    assert len(driver.request(ListQualifications(), reader).items) == 1
+    caseworker = driver.registrar().model_copy(update={"roles": frozenset({"caseworker"})})
     for request, actor in (
         (adk1(), reader),
         (drop, reader),
         (ListQualifications(), caseworker),
         (VerifyQualification(qualification_id=stated.qualification_id), caseworker),
     ):
-        assert isinstance(desk.refused(request, actor), RoleMissing)
-    elsewhere = desk.registrar(TRAINING)
-    assert desk.ask(ListQualifications(), elsewhere).items == []
+        assert isinstance(driver.refused(request, actor), RoleMissing)
+    elsewhere = driver.registrar(TRAINING)
+    assert driver.request(ListQualifications(), elsewhere).items == []
     verify = VerifyQualification(qualification_id=stated.qualification_id)
-    assert isinstance(desk.refused(verify, elsewhere), QualificationNotFound)
-    kept = desk.ask(adk1(days=None), nora)
-    desk.ask(drop, nora)
-    [left] = desk.ask(ListQualifications(), nora).items
+    assert isinstance(driver.refused(verify, elsewhere), QualificationNotFound)
+    kept = driver.request(adk1(days=None), nora)
+    driver.request(drop, nora)
+    [left] = driver.request(ListQualifications(), nora).items
     assert left.qualification_id == kept.qualification_id
 
 
-def test_expiry_reminders_are_sent_60_and_14_days_ahead(desk: Desk, nora: Actor) -> None:
-    stated = desk.ask(adk1(days=90), nora)
-    forever = desk.ask(adk1(days=None), nora)
+def test_expiry_reminders_are_sent_60_and_14_days_ahead(driver: Driver, nora: Actor) -> None:
+    stated = driver.request(adk1(days=90), nora)
+    forever = driver.request(adk1(days=None), nora)
     for each in (stated, forever):
         verify = VerifyQualification(qualification_id=each.qualification_id)
-        desk.ask(verify, desk.registrar())
+        driver.request(verify, driver.registrar())
 
     def reminded_after(days: int) -> int:
-        desk.later(days * DAY)
+        driver.later(days * DAY)
         with begin(SYSTEM) as work:
             return remind_of_qualifications(work)
 
@@ -166,31 +166,31 @@ def test_expiry_reminders_are_sent_60_and_14_days_ahead(desk: Desk, nora: Actor)
         0,
         0,
     ]
-    assert [told["days"] for told in desk.told("qualification_ending")] == [60, 14]
+    assert [reported["days"] for reported in driver.published("qualification_ending")] == [60, 14]
 
 
-def test_no_reminder_if_unverified_or_the_firm_is_suspended(desk: Desk, nora: Actor) -> None:
-    stated = desk.ask(adk1(days=30), nora)
+def test_no_reminder_if_unverified_or_the_firm_is_suspended(driver: Driver, nora: Actor) -> None:
+    stated = driver.request(adk1(days=30), nora)
     with begin(SYSTEM) as work:
         assert remind_of_qualifications(work) == 0
-    registrar = desk.stepped_up_registrar()
-    desk.ask(VerifyQualification(qualification_id=stated.qualification_id), registrar)
-    desk.ask(SuspendFirm(firm_id=nora.firm_id, reason="Konkurs"), registrar)
+    registrar = driver.stepped_up_registrar()
+    driver.request(VerifyQualification(qualification_id=stated.qualification_id), registrar)
+    driver.request(SuspendFirm(firm_id=nora.firm_id, reason="Konkurs"), registrar)
     with begin(SYSTEM) as work:
         assert remind_of_qualifications(work) == 0
 
 
 def test_forms_are_prefilled_from_certificates_that_are_neither_refused_nor_expired(
-    desk: Desk, nora: Actor
+    driver: Driver, nora: Actor
 ) -> None:
-    refused = desk.ask(adk1(), nora)
+    refused = driver.request(adk1(), nora)
     refusal = RefuseQualification(qualification_id=refused.qualification_id, reason="Uleselig")
-    desk.ask(refusal, desk.registrar())
-    desk.ask(adk1(days=1), nora)
-    desk.ask(adk1(days=None).model_copy(update={"number": "ADK-1"}), nora)
-    desk.later(3 * DAY)
+    driver.request(refusal, driver.registrar())
+    driver.request(adk1(days=1), nora)
+    driver.request(adk1(days=None).model_copy(update={"number": "ADK-1"}), nora)
+    driver.later(3 * DAY)
 
-    applicant = desk.ask(GetApplicant(), nora)
+    applicant = driver.request(GetApplicant(), nora)
 
     assert [(each.number, each.holder) for each in applicant.certificates] == [
         ("ADK-1", "Nora Nordvik")

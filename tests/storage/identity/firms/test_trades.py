@@ -10,12 +10,12 @@ from services.identity.contract.operations.firm_profile import UpdateFirm
 from services.identity.contract.operations.firms import GetFirm
 from services.identity.contract.operations.trades import ListTrades
 from services.identity.contract.operations.utilities import DescribeUtility
-from tests.storage.identity.desk import BERGEN, Desk, registration
+from tests.storage.identity.driver import BERGEN, Driver, registration
 from tests.storage.identity.utilities.test_set_up import BOSS
 
 
-def test_catalogue_is_public_and_has_titles_in_three_languages(desk: Desk) -> None:
-    listed = desk.ask(ListTrades())
+def test_catalogue_is_public_and_has_titles_in_three_languages(driver: Driver) -> None:
+    listed = driver.request(ListTrades())
     codes = [profession.code for profession in listed.professions]
     assert codes[:3] == ["rorlegger", "entreprenor", "konsulent"]
     assert {"bronnborer", "landmaler", "utskillerleverandor"} <= set(codes)
@@ -26,9 +26,9 @@ def test_catalogue_is_public_and_has_titles_in_three_languages(desk: Desk) -> No
 
 
 def test_a_profession_added_to_the_file_can_be_registered(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    refused = desk.refused(registration(professions=["dykker"]))
+    refused = driver.refused(registration(professions=["dykker"]))
     assert isinstance(refused, InvalidRequest)
     assert [(error.field, error.code) for error in refused.errors] == [
         ("professions", "literal_error")
@@ -40,10 +40,10 @@ def test_a_profession_added_to_the_file_can_be_registered(
     )
     trades.trades.cache_clear()
     try:
-        desk.registered(professions=["dykker"])
-        [told] = desk.told("firm_registered")
-        assert told["professions"] == ["dykker"]
-        view = desk.ask(GetFirm(firm_id=told["firm_id"]), desk.registrar())
+        driver.registered(professions=["dykker"])
+        [reported] = driver.published("firm_registered")
+        assert reported["professions"] == ["dykker"]
+        view = driver.request(GetFirm(firm_id=reported["firm_id"]), driver.registrar())
         assert [word.title["nn"] for word in view.trades] == ["Dykkar"]
     finally:
         monkeypatch.undo()
@@ -55,13 +55,13 @@ def test_profession_removed_from_the_file_is_shown_by_its_code() -> None:
     assert word.title["nb"] == "tankvogn"
 
 
-def test_a_utility_works_with_the_professions_it_has_chosen(desk: Desk, nora: Actor) -> None:
-    desk.ask(DescribeUtility(professions=["entreprenor"]), BOSS)
-    listed = desk.ask(ListTrades(utility=BERGEN)).professions
+def test_a_utility_works_with_the_professions_it_has_chosen(driver: Driver, nora: Actor) -> None:
+    driver.request(DescribeUtility(professions=["entreprenor"]), BOSS)
+    listed = driver.request(ListTrades(utility=BERGEN)).professions
     assert [each.code for each in listed if each.offered] == ["entreprenor"]
-    assert desk.told("utility_configured")[-1]["professions"] == ["entreprenor"]
-    assert isinstance(desk.refused(registration(professions=["rorlegger"])), InvalidRequest)
-    kept = desk.ask(UpdateFirm(professions=["rorlegger"]), nora)
+    assert driver.published("utility_configured")[-1]["professions"] == ["entreprenor"]
+    assert isinstance(driver.refused(registration(professions=["rorlegger"])), InvalidRequest)
+    kept = driver.request(UpdateFirm(professions=["rorlegger"]), nora)
     assert kept.professions == ["rorlegger"]
-    assert isinstance(desk.refused(UpdateFirm(professions=["landmaler"]), nora), InvalidRequest)
-    assert isinstance(desk.refused(DescribeUtility(professions=["dykker"]), BOSS), InvalidRequest)
+    assert isinstance(driver.refused(UpdateFirm(professions=["landmaler"]), nora), InvalidRequest)
+    assert isinstance(driver.refused(DescribeUtility(professions=["dykker"]), BOSS), InvalidRequest)

@@ -32,7 +32,15 @@ from services.identity.login.store import oidc_client
 from services.identity.model.base import Base
 from services.identity.model.firms import Firm
 from services.identity.settings import identity_settings
-from tests.storage.identity.desk import BERGEN, ORGNR, OTHER_ORGNR, PASSWORD, SYSTEM, TRAINING, Desk
+from tests.storage.identity.driver import (
+    BERGEN,
+    ORGNR,
+    OTHER_ORGNR,
+    PASSWORD,
+    SYSTEM,
+    TRAINING,
+    Driver,
+)
 from tests.storage.identity.provider import faults
 from tests.unit.sandbox.outside import Sandbox
 
@@ -43,7 +51,7 @@ RESOURCE = "urn:altinn:resource:bergen-portal"
 class Browser:
     """Follows the redirects to the sandbox's Ansattporten and back."""
 
-    desk: Desk
+    driver: Driver
     sandbox: Sandbox
 
     def configure(self, **changes: str) -> None:
@@ -53,9 +61,9 @@ class Browser:
             "client_id": CLIENT_ID,
             "client_secret": "a-made-up-secret",
         }
-        self.desk.monkeypatch.setenv("ANSATTPORTEN", json.dumps([client | changes]))
-        self.desk.monkeypatch.setenv("PUBLIC_URL", "http://localhost:8000")
-        self.desk.monkeypatch.setenv("REGISTRY_URL", f"{self.sandbox.url}/enhetsregisteret/api")
+        self.driver.monkeypatch.setenv("ANSATTPORTEN", json.dumps([client | changes]))
+        self.driver.monkeypatch.setenv("PUBLIC_URL", "http://localhost:8000")
+        self.driver.monkeypatch.setenv("REGISTRY_URL", f"{self.sandbox.url}/enhetsregisteret/api")
         identity_settings.cache_clear()
 
     def visit(self, sent: SentToProvider, **choices: str) -> ProviderCallback:
@@ -68,158 +76,164 @@ class Browser:
         )
 
     def login(self, **choices: str) -> CompleteAnsattportenLogin:
-        sent = self.desk.ask(BeginAnsattportenLogin(utility=BERGEN))
+        sent = self.driver.request(BeginAnsattportenLogin(utility=BERGEN))
         return CompleteAnsattportenLogin(callback=self.visit(sent, **choices))
 
     def link(self, actor: Actor, **choices: str) -> CompleteAnsattportenLink:
-        sent = self.desk.ask(BeginAnsattportenLink(utility=BERGEN), actor)
+        sent = self.driver.request(BeginAnsattportenLink(utility=BERGEN), actor)
         return CompleteAnsattportenLink(callback=self.visit(sent, **choices))
 
 
 @pytest.fixture
-def browser(desk: Desk, outside: Sandbox, nora: Actor) -> Iterator[Browser]:
+def browser(driver: Driver, outside: Sandbox, nora: Actor) -> Iterator[Browser]:
     """Ansattporten is configured, and Nora has linked her BankID."""
     oidc_client.clear_cache()
-    made = Browser(desk, outside)
+    made = Browser(driver, outside)
     made.configure()
-    desk.ask(made.link(nora), nora)
+    driver.request(made.link(nora), nora)
     yield made
     oidc_client.clear_cache()
 
 
-def colleague(desk: Desk) -> Actor:
-    desk.person("ola@muffe.example", mobile="+4799900002", name="Ola Olsen")
-    return desk.actor(desk.log_in("ola@muffe.example", "+4799900002"))
+def colleague(driver: Driver) -> Actor:
+    driver.person("ola@muffe.example", mobile="+4799900002", name="Ola Olsen")
+    return driver.actor(driver.log_in("ola@muffe.example", "+4799900002"))
 
 
 def test_linked_identity_logs_in_once_per_callback(
-    desk: Desk, nora: Actor, browser: Browser
+    driver: Driver, nora: Actor, browser: Browser
 ) -> None:
     login = browser.login()
-    opened = desk.ask(login)
+    opened = driver.request(login)
     assert (opened.person.person_id, opened.idle_seconds) == (nora.user_id, 30 * 60)
-    assert desk.recorded("session_opened.v1")[-1]["method"] == "ansattporten"
-    assert desk.told("factor_changed")[-1]["change"] == "ansattporten_linked"
-    assert isinstance(desk.refused(login), errors.LoginExpired)
-    status = desk.ask(GetFactors(), nora).ansattporten
+    assert driver.recorded("session_opened.v1")[-1]["method"] == "ansattporten"
+    assert driver.published("factor_changed")[-1]["change"] == "ansattporten_linked"
+    assert isinstance(driver.refused(login), errors.LoginExpired)
+    status = driver.request(GetFactors(), nora).ansattporten
     assert status is not None
     assert status.used_at is not None
-    assert "ansattporten" in desk.ask(ExportMe(), nora).second_factors
+    assert "ansattporten" in driver.request(ExportMe(), nora).second_factors
 
 
-def test_national_identity_number_is_not_stored(desk: Desk, browser: Browser) -> None:
-    desk.ask(browser.login())
+def test_national_identity_number_is_not_stored(driver: Driver, browser: Browser) -> None:
+    driver.request(browser.login())
     with begin(SYSTEM) as work:
         tables = [*Base.metadata.tables, "audit", "outbox"]
         rows = [work.session.scalars(text(f'SELECT t::text FROM "{t}" t')).all() for t in tables]  # noqa: S608 - our own table names
     assert CITIZENS["bankid"].pid not in str(rows)
 
 
-def test_unlinked_identity_gets_no_account(desk: Desk, browser: Browser) -> None:
-    assert isinstance(desk.refused(browser.login(who="buypass")), errors.AnsattportenNotLinked)
-    assert (desk.count("person"), len(desk.recorded("login_refused.unknown"))) == (1, 1)
+def test_unlinked_identity_gets_no_account(driver: Driver, browser: Browser) -> None:
+    assert isinstance(driver.refused(browser.login(who="buypass")), errors.AnsattportenNotLinked)
+    assert (driver.count("person"), len(driver.recorded("login_refused.unknown"))) == (1, 1)
 
 
 @pytest.mark.parametrize("choices", [{"who": ""}, {"state": "other"}, {"nonce": "other"}])
 def test_cancelled_or_mismatched_login_is_denied(
-    desk: Desk, browser: Browser, choices: dict[str, str]
+    driver: Driver, browser: Browser, choices: dict[str, str]
 ) -> None:
-    assert isinstance(desk.refused(browser.login(**choices)), errors.AnsattportenDenied)
+    assert isinstance(driver.refused(browser.login(**choices)), errors.AnsattportenDenied)
 
 
 def test_level_is_checked_even_if_the_browser_asked_for_a_lower_one(
-    desk: Desk, nora: Actor, browser: Browser
+    driver: Driver, nora: Actor, browser: Browser
 ) -> None:
-    desk.ask(browser.link(nora, who="minid"), nora)
-    assert desk.ask(browser.login(who="minid")).secret
+    driver.request(browser.link(nora, who="minid"), nora)
+    assert driver.request(browser.login(who="minid")).secret
     browser.configure(acr="high")
     lowered = browser.login(who="minid", acr_values="substantial")
-    assert isinstance(desk.refused(lowered), errors.AnsattportenDenied)
+    assert isinstance(driver.refused(lowered), errors.AnsattportenDenied)
 
 
-def test_chosen_organisation_selects_one_of_the_users_firms(desk: Desk, browser: Browser) -> None:
+def test_chosen_organisation_selects_one_of_the_users_firms(
+    driver: Driver, browser: Browser
+) -> None:
     browser.configure(resource=RESOURCE, actions="read,write")
-    other = desk.firm(OTHER_ORGNR)
-    assert isinstance(desk.refused(browser.login(orgnr=OTHER_ORGNR)), errors.NotInRepresentedFirm)
-    desk.person(orgnr=OTHER_ORGNR)
-    assert desk.ask(browser.login(orgnr=OTHER_ORGNR)).person.firm_id == other
+    other = driver.firm(OTHER_ORGNR)
+    assert isinstance(driver.refused(browser.login(orgnr=OTHER_ORGNR)), errors.NotInRepresentedFirm)
+    driver.person(orgnr=OTHER_ORGNR)
+    assert driver.request(browser.login(orgnr=OTHER_ORGNR)).person.firm_id == other
 
 
 @pytest.mark.parametrize(
     "altered", [{"resource": "urn:altinn:resource:other"}, {"actions": "read"}]
 )
 def test_access_to_another_resource_or_action_does_not_count(
-    desk: Desk, browser: Browser, altered: dict[str, str]
+    driver: Driver, browser: Browser, altered: dict[str, str]
 ) -> None:
     browser.configure(resource=RESOURCE, actions="write")
     detail = {"type": "ansattporten:altinn:resource", "resource": RESOURCE, "actions": "write"}
     login = browser.login(orgnr=ORGNR, authorization_details=json.dumps([detail | altered]))
-    assert isinstance(desk.refused(login), errors.NotInRepresentedFirm)
+    assert isinstance(driver.refused(login), errors.NotInRepresentedFirm)
 
 
 def test_linking_needs_a_step_up_and_the_session_that_began_it(
-    desk: Desk, nora: Actor, browser: Browser
+    driver: Driver, nora: Actor, browser: Browser
 ) -> None:
-    ola, begun = colleague(desk), browser.link(nora, who="buypass")
-    assert isinstance(desk.refused(begun, ola), errors.LoginExpired)
+    ola, begun = colleague(driver), browser.link(nora, who="buypass")
+    assert isinstance(driver.refused(begun, ola), errors.LoginExpired)
     as_link = CompleteAnsattportenLink(callback=browser.login(who="buypass").callback)
-    assert isinstance(desk.refused(as_link, ola), errors.LoginExpired)
-    assert isinstance(desk.refused(browser.link(ola), ola), errors.AnsattportenInUse)
-    desk.later(11 * 60)
-    assert isinstance(desk.refused(BeginAnsattportenLink(utility=BERGEN), ola), errors.StepUpNeeded)
+    assert isinstance(driver.refused(as_link, ola), errors.LoginExpired)
+    assert isinstance(driver.refused(browser.link(ola), ola), errors.AnsattportenInUse)
+    driver.later(11 * 60)
+    assert isinstance(
+        driver.refused(BeginAnsattportenLink(utility=BERGEN), ola), errors.StepUpNeeded
+    )
 
 
-def test_locked_user_is_refused(desk: Desk, nora: Actor, browser: Browser) -> None:
-    desk.ask(LockUser(person_id=nora.user_id, firm_id=nora.firm_id), desk.registrar())
-    assert isinstance(desk.refused(browser.login()), errors.BlockedByFirm)
+def test_locked_user_is_refused(driver: Driver, nora: Actor, browser: Browser) -> None:
+    driver.request(LockUser(person_id=nora.user_id, firm_id=nora.firm_id), driver.registrar())
+    assert isinstance(driver.refused(browser.login()), errors.BlockedByFirm)
 
 
 @pytest.mark.parametrize("how", ["unlink", "password", "lost phone"])
-def test_link_is_removed(desk: Desk, nora: Actor, browser: Browser, how: str) -> None:
+def test_link_is_removed(driver: Driver, nora: Actor, browser: Browser, how: str) -> None:
     if how == "unlink":
-        desk.ask(UnlinkAnsattporten(), nora)
+        driver.request(UnlinkAnsattporten(), nora)
     elif how == "password":
-        desk.ask(ChangePassword(current=PASSWORD, password="kumlokk-og-rist-88"), nora)
+        driver.request(ChangePassword(current=PASSWORD, password="kumlokk-og-rist-88"), nora)
     else:
-        desk.ask(ReleasePhone(person_id=nora.user_id, checked="Møtte på kontoret"), colleague(desk))
-    assert isinstance(desk.refused(browser.login()), errors.AnsattportenNotLinked)
+        driver.request(
+            ReleasePhone(person_id=nora.user_id, checked="Møtte på kontoret"), colleague(driver)
+        )
+    assert isinstance(driver.refused(browser.login()), errors.AnsattportenNotLinked)
 
 
-def test_wrong_client_secret_raises_the_alarm(desk: Desk, browser: Browser) -> None:
+def test_wrong_client_secret_raises_the_alarm(driver: Driver, browser: Browser) -> None:
     browser.configure(client_secret="expired")
-    assert isinstance(desk.refused(browser.login()), errors.AnsattportenUnavailable)
+    assert isinstance(driver.refused(browser.login()), errors.AnsattportenUnavailable)
     assert faults() == {"ANSATTPORTEN"}
 
 
-def test_logout_returns_to_the_portal(desk: Desk, browser: Browser) -> None:
-    address = desk.ask(GetAnsattportenLogout(utility=BERGEN)).address
+def test_logout_returns_to_the_portal(driver: Driver, browser: Browser) -> None:
+    address = driver.request(GetAnsattportenLogout(utility=BERGEN)).address
     assert browser.sandbox.http.get(address).headers["location"] == "http://localhost:8000/"
 
 
 @pytest.mark.usefixtures("browser")
-def test_only_the_configured_contractor_portal_offers_it(desk: Desk) -> None:
-    assert desk.ask(GetLoginOptions(portal="contractor", utility=BERGEN)).ansattporten
-    assert not desk.ask(GetLoginOptions(portal="operator", utility=BERGEN)).ansattporten
-    assert not desk.ask(GetLoginOptions(portal="contractor", utility=TRAINING)).ansattporten
-    refused = desk.refused(BeginAnsattportenLogin(utility=TRAINING))
+def test_only_the_configured_contractor_portal_offers_it(driver: Driver) -> None:
+    assert driver.request(GetLoginOptions(portal="contractor", utility=BERGEN)).ansattporten
+    assert not driver.request(GetLoginOptions(portal="operator", utility=BERGEN)).ansattporten
+    assert not driver.request(GetLoginOptions(portal="contractor", utility=TRAINING)).ansattporten
+    refused = driver.refused(BeginAnsattportenLogin(utility=TRAINING))
     assert isinstance(refused, errors.NoAnsattporten)
 
 
 MAIN_UNIT, SUB_UNIT, SIBLING = "214495511", "217064996", "318408122"
 
 
-def test_a_chosen_sub_unit_leads_to_the_registered_main_unit(desk, browser):
+def test_a_chosen_sub_unit_leads_to_the_registered_main_unit(driver, browser):
     browser.configure(resource=RESOURCE)
-    firm_id = desk.firm(MAIN_UNIT)
-    desk.person(orgnr=MAIN_UNIT)
-    assert desk.ask(browser.login(orgnr=SUB_UNIT)).person.firm_id == firm_id
+    firm_id = driver.firm(MAIN_UNIT)
+    driver.person(orgnr=MAIN_UNIT)
+    assert driver.request(browser.login(orgnr=SUB_UNIT)).person.firm_id == firm_id
 
 
-def test_a_registered_sub_unit_is_reached_by_its_main_unit_but_not_by_a_sibling(desk, browser):
+def test_a_registered_sub_unit_is_reached_by_its_main_unit_but_not_by_a_sibling(driver, browser):
     browser.configure(resource=RESOURCE)
-    firm_id = desk.firm(SUB_UNIT)
-    desk.person(orgnr=SUB_UNIT)
+    firm_id = driver.firm(SUB_UNIT)
+    driver.person(orgnr=SUB_UNIT)
     with begin(SYSTEM) as work:
         work.session.get(Firm, firm_id).main_orgnr = MAIN_UNIT
-    assert desk.ask(browser.login(orgnr=MAIN_UNIT)).person.firm_id == firm_id
-    assert isinstance(desk.refused(browser.login(orgnr=SIBLING)), errors.NotInRepresentedFirm)
+    assert driver.request(browser.login(orgnr=MAIN_UNIT)).person.firm_id == firm_id
+    assert isinstance(driver.refused(browser.login(orgnr=SIBLING)), errors.NotInRepresentedFirm)

@@ -15,7 +15,7 @@ from services.identity.contract.operations.login import BeginLogin
 from services.identity.contract.operations.passwords import AskPasswordReset
 from services.identity.contract.types.enums import Portal
 from services.identity.store import hashing
-from tests.storage.identity.desk import BERGEN, NORA, PASSWORD, Desk, registration
+from tests.storage.identity.driver import BERGEN, NORA, PASSWORD, Driver, registration
 
 UNKNOWN = "ukjent@muffe.example"
 WRONG = "feil-passord"
@@ -36,22 +36,22 @@ def costs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
 
 
 @pytest.fixture
-def nora(desk: Desk) -> Desk:
-    desk.firm()
-    desk.person()
-    return desk
+def nora(driver: Driver) -> Driver:
+    driver.firm()
+    driver.person()
+    return driver
 
 
 def login(email: str, password: str = WRONG, portal: Portal = "contractor") -> BeginLogin:
     return BeginLogin(email=email, password=password, portal=portal, utility=BERGEN)
 
 
-def locked(desk: Desk, email: str = NORA) -> None:
+def locked(driver: Driver, email: str = NORA) -> None:
     for _ in range(6):
-        desk.refused(login(email))
+        driver.refused(login(email))
 
 
-def test_every_rejected_login_costs_one_hash_comparison(nora: Desk, costs: list[str]) -> None:
+def test_every_rejected_login_costs_one_hash_comparison(nora: Driver, costs: list[str]) -> None:
     known_to_be = (login(NORA), login(UNKNOWN), login(NORA, PASSWORD, "operator"))
     answers = []
     for request in known_to_be:
@@ -67,7 +67,7 @@ def test_every_rejected_login_costs_one_hash_comparison(nora: Desk, costs: list[
 
 
 def test_unknown_address_would_cost_nothing_without_the_dummy_hash(
-    nora: Desk, costs: list[str], monkeypatch: pytest.MonkeyPatch
+    nora: Driver, costs: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def careless(kept: str | None, password: str) -> bool:
         return kept is not None and bool(hashing.outside(hashing._verify, kept, password))
@@ -79,7 +79,7 @@ def test_unknown_address_would_cost_nothing_without_the_dummy_hash(
     assert costs == ["_verify"]
 
 
-def test_every_rejected_login_writes_the_same_number_of_rows(nora: Desk) -> None:
+def test_every_rejected_login_writes_the_same_number_of_rows(nora: Driver) -> None:
     def rows() -> int:
         return sum(nora.count(table) for table in ("guard", "audit", "outbox", "send"))
 
@@ -92,13 +92,13 @@ def test_every_rejected_login_writes_the_same_number_of_rows(nora: Desk) -> None
 
 
 def test_reset_does_the_same_work_for_known_and_unknown_addresses(
-    nora: Desk, costs: list[str]
+    nora: Driver, costs: list[str]
 ) -> None:
     left = []
     for email in (NORA, UNKNOWN):
         before = [nora.count(table) for table in ("reset_request", "audit", "outbox", "send")]
-        asked = AskPasswordReset(email=email, portal="contractor", utility=BERGEN)
-        assert nora.ask(asked).model_dump() == {}
+        requested = AskPasswordReset(email=email, portal="contractor", utility=BERGEN)
+        assert nora.request(requested).model_dump() == {}
         after = [nora.count(table) for table in ("reset_request", "audit", "outbox", "send")]
         left.append([then - now for now, then in zip(before, after, strict=True)])
     assert left[0] == left[1]
@@ -106,13 +106,13 @@ def test_reset_does_the_same_work_for_known_and_unknown_addresses(
 
 
 def test_registration_with_a_known_address_gets_the_same_response(
-    nora: Desk, costs: list[str]
+    nora: Driver, costs: list[str]
 ) -> None:
     shapes = []
     for number, email in enumerate((NORA, UNKNOWN)):
         costs.clear()
         admin = {"email": email, "mobile": f"+479990013{number}"}
-        receipt = nora.ask(registration(orgnr="312124718", admin=admin))
+        receipt = nora.request(registration(orgnr="312124718", admin=admin))
         shapes.append({**receipt.model_dump(), "registration_id": "", "hint": ""})
         assert costs == ["hash"]
     assert shapes[0] == shapes[1]

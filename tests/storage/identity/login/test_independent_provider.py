@@ -15,7 +15,7 @@ from services.identity.contract.operations.login_provider import (
 )
 from services.identity.contract.types.login import OpenedSession
 from services.identity.login.store import oidc_client
-from tests.storage.identity.desk import BERGEN, Desk
+from tests.storage.identity.driver import BERGEN, Driver
 from tests.storage.identity.provider import (
     OPERATOR,
     configure,
@@ -38,7 +38,7 @@ def running() -> Iterator[OidcServer]:
 
 
 @pytest.fixture
-def server(running: OidcServer, desk: Desk) -> Iterator[OidcServer]:
+def server(running: OidcServer, driver: Driver) -> Iterator[OidcServer]:
     """Kari has an account at the provider, and one with a mobile number here."""
     configured = {
         "utility": BERGEN,
@@ -48,89 +48,91 @@ def server(running: OidcServer, desk: Desk) -> Iterator[OidcServer]:
         "prompt": "consent",
         "roles": {"vakt": ["duty_officer"], "sak": ["caseworker"]},
     }
-    desk.monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))
-    desk.monkeypatch.setenv("OPERATOR_URL", OPERATOR)
-    set_secret(desk, CLIENT_SECRET)
+    driver.monkeypatch.setenv("OIDC_PROVIDERS", json.dumps([configured]))
+    driver.monkeypatch.setenv("OPERATOR_URL", OPERATOR)
+    set_secret(driver, CLIENT_SECRET)
     running.set_account("kari", KARI)
-    desk.firm()
-    desk.person(EMAIL, mobile=MOBILE, name="Kari Vakt")
+    driver.firm()
+    driver.person(EMAIL, mobile=MOBILE, name="Kari Vakt")
     oidc_client.clear_cache()
     yield running
     oidc_client.clear_cache()
 
 
-def callback(server: OidcServer, desk: Desk) -> CompleteProviderLogin:
-    sent = desk.ask(BeginProviderLogin(utility=BERGEN))
+def callback(server: OidcServer, driver: Driver) -> CompleteProviderLogin:
+    sent = driver.request(BeginProviderLogin(utility=BERGEN))
     query = server.log_in(sent.address, "kari")
     return CompleteProviderLogin(
         attempt=sent.attempt, state=query["state"], code=query["code"], issuer=query["iss"]
     )
 
 
-def log_in(server: OidcServer, desk: Desk) -> OpenedSession:
-    step = desk.ask(callback(server, desk)).step
+def log_in(server: OidcServer, driver: Driver) -> OpenedSession:
+    step = driver.request(callback(server, driver)).step
     assert step is not None
-    return desk.ask(CompleteFactor(attempt=step.attempt, method="sms", code=desk.code(MOBILE)))
+    return driver.request(
+        CompleteFactor(attempt=step.attempt, method="sms", code=driver.code(MOBILE))
+    )
 
 
-def test_login_reads_the_claims_that_only_userinfo_has(server: OidcServer, desk: Desk) -> None:
-    assert desk.actor(log_in(server, desk), "operator").roles == {"duty_officer"}
+def test_login_reads_the_claims_that_only_userinfo_has(server: OidcServer, driver: Driver) -> None:
+    assert driver.actor(log_in(server, driver), "operator").roles == {"duty_officer"}
     assert faults() == set()
 
 
-def test_roles_follow_through_rotating_refresh_tokens(server: OidcServer, desk: Desk) -> None:
-    opened = log_in(server, desk)
+def test_roles_follow_through_rotating_refresh_tokens(server: OidcServer, driver: Driver) -> None:
+    opened = log_in(server, driver)
     for claim, role in (("sak", "caseworker"), ("vakt", "duty_officer")):
         server.set_account("kari", KARI | {"roles": [claim]})
-        recheck(desk)
-        assert desk.actor(opened, "operator").roles == {role}
+        recheck(driver)
+        assert driver.actor(opened, "operator").roles == {role}
 
 
-def test_a_missing_refresh_token_raises_the_alarm(server: OidcServer, desk: Desk) -> None:
+def test_a_missing_refresh_token_raises_the_alarm(server: OidcServer, driver: Driver) -> None:
     """This provider ignores `offline_access` without `prompt=consent` (OpenID Connect Core, 11)."""
-    configure(desk, prompt="")
-    assert is_open(desk, log_in(server, desk))
+    configure(driver, prompt="")
+    assert is_open(driver, log_in(server, driver))
     assert faults() == {"OIDC_PROVIDERS.scopes"}
 
 
 @pytest.mark.parametrize("deleted", [False, True], ids=["session-ended", "account-deleted"])
 def test_invalid_grant_ends_the_session_and_retains_the_role(
-    server: OidcServer, desk: Desk, *, deleted: bool
+    server: OidcServer, driver: Driver, *, deleted: bool
 ) -> None:
     """An ended session and a deleted account both give `invalid_grant`.
 
     An administrator must therefore remove the role of an employee who has left.
     """
-    opened = log_in(server, desk)
+    opened = log_in(server, driver)
     if deleted:
         server.set_account("kari", None)
     else:
         server.end_sessions()
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk)) == (False, ["duty_officer"])
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (False, ["duty_officer"])
     assert faults() == set()
 
 
-def test_a_removed_role_is_removed_here(server: OidcServer, desk: Desk) -> None:
-    opened = log_in(server, desk)
+def test_a_removed_role_is_removed_here(server: OidcServer, driver: Driver) -> None:
+    opened = log_in(server, driver)
     server.set_account("kari", KARI | {"roles": []})
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk)) == (False, [])
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (False, [])
 
 
-def test_a_wrong_client_secret_changes_nothing(server: OidcServer, desk: Desk) -> None:
-    opened = log_in(server, desk)
-    set_secret(desk, "wrong")
-    assert isinstance(desk.refused(callback(server, desk)), ProviderUnavailable)
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk)) == (True, ["duty_officer"])
+def test_a_wrong_client_secret_changes_nothing(server: OidcServer, driver: Driver) -> None:
+    opened = log_in(server, driver)
+    set_secret(driver, "wrong")
+    assert isinstance(driver.refused(callback(server, driver)), ProviderUnavailable)
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (True, ["duty_officer"])
     assert faults() == {"OIDC_CLIENT_SECRETS"}
 
 
-def test_a_rotated_signing_key_is_fetched(server: OidcServer, desk: Desk) -> None:
-    opened = log_in(server, desk)
-    desk.monkeypatch.setattr(oidc_client, "PAUSE_SECONDS", 0)
+def test_a_rotated_signing_key_is_fetched(server: OidcServer, driver: Driver) -> None:
+    opened = log_in(server, driver)
+    driver.monkeypatch.setattr(oidc_client, "PAUSE_SECONDS", 0)
     server.rotate_key()
     server.set_account("kari", KARI | {"roles": ["sak"]})
-    recheck(desk)
-    assert (desk.actor(opened, "operator").roles, faults()) == ({"caseworker"}, set())
+    recheck(driver)
+    assert (driver.actor(opened, "operator").roles, faults()) == ({"caseworker"}, set())

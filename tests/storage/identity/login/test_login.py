@@ -25,63 +25,65 @@ from services.identity.model.limits import Guard
 from services.identity.settings import identity_settings
 from services.identity.store import guards, people
 from services.identity.store.hashing import hash_password
-from tests.storage.identity.desk import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Desk
+from tests.storage.identity.driver import BERGEN, NORA, NORAS_MOBILE, PASSWORD, SYSTEM, Driver
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
 WRONG = "feil-passord"
 
 
 @pytest.fixture
-def nora(desk: Desk) -> str:
+def nora(driver: Driver) -> str:
     """The id of Nora, the administrator of an approved firm."""
-    desk.firm()
-    return desk.person()
+    driver.firm()
+    return driver.person()
 
 
 def guess(email: str = NORA, password: str = WRONG, portal: Portal = "contractor") -> BeginLogin:
     return BeginLogin(email=email, password=password, portal=portal, utility=BERGEN)
 
 
-def test_two_factors_open_a_session(desk: Desk, nora: str) -> None:
-    step = desk.begin_login()
+def test_two_factors_open_a_session(driver: Driver, nora: str) -> None:
+    step = driver.begin_login()
     assert (step.next, step.methods, step.hint) == ("factor", ["sms"], "*** ** 001")
-    opened = desk.ask(CompleteFactor(attempt=step.attempt, method="sms", code=desk.code()))
+    opened = driver.request(CompleteFactor(attempt=step.attempt, method="sms", code=driver.code()))
     assert opened.person.person_id == nora
     assert opened.person.firm_id == opened.person.firms[0].firm_id
     assert opened.idle_seconds == 1800
-    [told] = desk.recorded("session_opened.v1")
-    assert told["method"] == "sms"
+    [reported] = driver.recorded("session_opened.v1")
+    assert reported["method"] == "sms"
 
 
-def test_client_chosen_attempt_id_survives_a_lost_response(desk: Desk, nora: str) -> None:
+def test_client_chosen_attempt_id_survives_a_lost_response(driver: Driver, nora: str) -> None:
     named = ids.secret()
-    desk.ask(guess(password=PASSWORD).model_copy(update={"attempt": named}))
-    opened = desk.ask(CompleteFactor(attempt=named, method="sms", code=desk.code()))
+    driver.request(guess(password=PASSWORD).model_copy(update={"attempt": named}))
+    opened = driver.request(CompleteFactor(attempt=named, method="sms", code=driver.code()))
     assert opened.person.person_id == nora
 
 
-def test_email_address_is_case_insensitive(desk: Desk, nora: str) -> None:
-    assert desk.begin_login(email=NORA.upper()).next == "factor"
+def test_email_address_is_case_insensitive(driver: Driver, nora: str) -> None:
+    assert driver.begin_login(email=NORA.upper()).next == "factor"
 
 
-def test_all_login_failures_get_the_same_response(desk: Desk, nora: str) -> None:
-    desk.person("saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",))
+def test_all_login_failures_get_the_same_response(driver: Driver, nora: str) -> None:
+    driver.person(
+        "saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",)
+    )
     refused = [
-        desk.refused(guess("ukjent@muffe.example")),
-        desk.refused(guess()),
-        desk.refused(guess(portal="operator", password="vann-og-avlop-2026")),
-        desk.refused(guess("saks@vann.example", password="vann-og-avlop-2026")),
+        driver.refused(guess("ukjent@muffe.example")),
+        driver.refused(guess()),
+        driver.refused(guess(portal="operator", password="vann-og-avlop-2026")),
+        driver.refused(guess("saks@vann.example", password="vann-og-avlop-2026")),
     ]
     for _ in range(12):
-        refused.append(desk.refused(guess()))
-    refused.append(desk.refused(guess(password="vann-og-avlop-2026")))
+        refused.append(driver.refused(guess()))
+    refused.append(driver.refused(guess(password="vann-og-avlop-2026")))
     assert {type(refusal) for refusal in refused} == {WrongLogin}
     assert len({str(refusal.on_the_wire()) for refusal in refused}) == 1
-    assert desk.told("code_issued") == []
+    assert driver.published("code_issued") == []
 
 
 def test_an_unknown_address_costs_the_same_comparison(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     compared: list[bool] = []
 
@@ -90,52 +92,54 @@ def test_an_unknown_address_costs_the_same_comparison(
         return False
 
     monkeypatch.setattr("services.identity.store.hashing.matches", counting)
-    desk.refused(guess("ukjent@muffe.example"))
+    driver.refused(guess("ukjent@muffe.example"))
     assert compared == [True]
-    assert desk.count("guard") == 1
-    assert len(desk.recorded("login_refused.unknown")) == 1
+    assert driver.count("guard") == 1
+    assert len(driver.recorded("login_refused.unknown")) == 1
 
 
-def test_lockout_expires_automatically(desk: Desk, nora: str) -> None:
+def test_lockout_expires_automatically(driver: Driver, nora: str) -> None:
     for _ in range(5):
-        desk.refused(guess())
+        driver.refused(guess())
     right = guess(password="vann-og-avlop-2026")
-    assert isinstance(desk.refused(right), WrongLogin)
-    desk.later(31)
-    assert desk.ask(right).next == "factor"
-    whys = [entry["why"] for entry in desk.recorded("login_refused.v1")]
+    assert isinstance(driver.refused(right), WrongLogin)
+    driver.later(31)
+    assert driver.request(right).next == "factor"
+    whys = [entry["why"] for entry in driver.recorded("login_refused.v1")]
     assert whys == ["password"] * 5 + ["locked"]
 
 
-def test_failures_are_limited_to_ten_an_hour(desk: Desk, nora: str) -> None:
+def test_failures_are_limited_to_ten_an_hour(driver: Driver, nora: str) -> None:
     for _ in range(10):
-        desk.refused(guess())
-        desk.later(200)
+        driver.refused(guess())
+        driver.later(200)
     right = guess(password="vann-og-avlop-2026")
-    assert isinstance(desk.refused(right), WrongLogin)
-    desk.later(1801)
-    assert desk.ask(right).next == "factor"
+    assert isinstance(driver.refused(right), WrongLogin)
+    driver.later(1801)
+    assert driver.request(right).next == "factor"
 
 
-def test_hundred_consecutive_failures_disable_the_factor(desk: Desk, nora: str) -> None:
-    step = desk.begin_login()
-    with_guard(desk, nora, in_row=99)
-    wrong = CompleteFactor(attempt=step.attempt, method="sms", code=desk.other_than(desk.code()))
-    assert isinstance(desk.refused(wrong), WrongCode)
-    desk.later(901)
-    again = desk.begin_login()
-    right = CompleteFactor(attempt=again.attempt, method="sms", code=desk.code())
-    refused = desk.refused(right)
+def test_hundred_consecutive_failures_disable_the_factor(driver: Driver, nora: str) -> None:
+    step = driver.begin_login()
+    with_guard(driver, nora, in_row=99)
+    wrong = CompleteFactor(
+        attempt=step.attempt, method="sms", code=driver.other_than(driver.code())
+    )
+    assert isinstance(driver.refused(wrong), WrongCode)
+    driver.later(901)
+    again = driver.begin_login()
+    right = CompleteFactor(attempt=again.attempt, method="sms", code=driver.code())
+    refused = driver.refused(right)
     assert isinstance(refused, TooManyTries)
     assert refused.retry_after == 24 * 3600
-    desk.later(91 * 24 * 3600)
+    driver.later(91 * 24 * 3600)
     with begin(SYSTEM) as work:
         erase_due(work)
-    late = CompleteFactor(attempt=desk.begin_login().attempt, method="sms", code=desk.code())
-    assert isinstance(desk.refused(late), TooManyTries), "no time of quiet opens it"
+    late = CompleteFactor(attempt=driver.begin_login().attempt, method="sms", code=driver.code())
+    assert isinstance(driver.refused(late), TooManyTries), "no time of quiet opens it"
 
 
-def with_guard(desk: Desk, person_id: str, *, in_row: int) -> None:
+def with_guard(driver: Driver, person_id: str, *, in_row: int) -> None:
     """Simulate `in_row` consecutive code failures in the distant past."""
     with begin(SYSTEM) as work:
         guards.claim(work.session, guards.code_subject(person_id), work.now)
@@ -143,113 +147,115 @@ def with_guard(desk: Desk, person_id: str, *, in_row: int) -> None:
 
 
 def test_code_allows_five_checks_and_resending_does_not_reset_failures(
-    desk: Desk, nora: str
+    driver: Driver, nora: str
 ) -> None:
-    step = desk.begin_login()
+    step = driver.begin_login()
     for _ in range(5):
         wrong = CompleteFactor(
-            attempt=step.attempt, method="sms", code=desk.other_than(desk.code())
+            attempt=step.attempt, method="sms", code=driver.other_than(driver.code())
         )
-        assert isinstance(desk.refused(wrong), WrongCode)
-    desk.later(61)
-    void = CompleteFactor(attempt=step.attempt, method="sms", code=desk.code())
-    assert isinstance(desk.refused(void), CodeExpired)
+        assert isinstance(driver.refused(wrong), WrongCode)
+    driver.later(61)
+    void = CompleteFactor(attempt=step.attempt, method="sms", code=driver.code())
+    assert isinstance(driver.refused(void), CodeExpired)
 
-    desk.ask(ResendCode(attempt=step.attempt))
-    wrong = CompleteFactor(attempt=step.attempt, method="sms", code=desk.other_than(desk.code()))
-    assert isinstance(desk.refused(wrong), WrongCode)
-    right = CompleteFactor(attempt=step.attempt, method="sms", code=desk.code())
-    refused = desk.refused(right)
+    driver.request(ResendCode(attempt=step.attempt))
+    wrong = CompleteFactor(
+        attempt=step.attempt, method="sms", code=driver.other_than(driver.code())
+    )
+    assert isinstance(driver.refused(wrong), WrongCode)
+    right = CompleteFactor(attempt=step.attempt, method="sms", code=driver.code())
+    refused = driver.refused(right)
     assert isinstance(refused, TooManyTries)
     assert 55 <= (refused.retry_after or 0) <= 61
-    desk.later(62)
-    assert desk.ask(right).secret
+    driver.later(62)
+    assert driver.request(right).secret
 
 
-def test_a_code_opens_one_session_only(desk: Desk, nora: str) -> None:
-    step = desk.begin_login()
-    right = CompleteFactor(attempt=step.attempt, method="sms", code=desk.code())
-    desk.ask(right)
-    assert isinstance(desk.refused(right), LoginExpired)
+def test_a_code_opens_one_session_only(driver: Driver, nora: str) -> None:
+    step = driver.begin_login()
+    right = CompleteFactor(attempt=step.attempt, method="sms", code=driver.code())
+    driver.request(right)
+    assert isinstance(driver.refused(right), LoginExpired)
 
 
-def test_code_is_bound_to_its_attempt(desk: Desk, nora: str) -> None:
-    first = desk.begin_login()
-    code = desk.code()
-    second = desk.begin_login()
-    if code != desk.code():
+def test_code_is_bound_to_its_attempt(driver: Driver, nora: str) -> None:
+    first = driver.begin_login()
+    code = driver.code()
+    second = driver.begin_login()
+    if code != driver.code():
         elsewhere = CompleteFactor(attempt=second.attempt, method="sms", code=code)
-        assert isinstance(desk.refused(elsewhere), WrongCode)
-    assert desk.ask(CompleteFactor(attempt=first.attempt, method="sms", code=code)).secret
+        assert isinstance(driver.refused(elsewhere), WrongCode)
+    assert driver.request(CompleteFactor(attempt=first.attempt, method="sms", code=code)).secret
 
 
-def test_code_expires_in_five_minutes_and_attempt_in_fifteen(desk: Desk, nora: str) -> None:
-    step = desk.begin_login()
-    right = CompleteFactor(attempt=step.attempt, method="sms", code=desk.code())
-    desk.later(301)
-    assert isinstance(desk.refused(right), CodeExpired)
-    desk.later(600)
-    assert isinstance(desk.refused(right), LoginExpired)
-    assert isinstance(desk.refused(ResendCode(attempt=step.attempt)), LoginExpired)
+def test_code_expires_in_five_minutes_and_attempt_in_fifteen(driver: Driver, nora: str) -> None:
+    step = driver.begin_login()
+    right = CompleteFactor(attempt=step.attempt, method="sms", code=driver.code())
+    driver.later(301)
+    assert isinstance(driver.refused(right), CodeExpired)
+    driver.later(600)
+    assert isinstance(driver.refused(right), LoginExpired)
+    assert isinstance(driver.refused(ResendCode(attempt=step.attempt)), LoginExpired)
 
 
-def test_unknown_attempt_and_unconfigured_method_are_rejected(desk: Desk, nora: str) -> None:
-    stranger = CompleteFactor(attempt="x" * 43, method="sms", code="123456")
-    assert isinstance(desk.refused(stranger), LoginExpired)
-    step = desk.begin_login()
-    refused = desk.refused(CompleteFactor(attempt=step.attempt, method="totp", code="123456"))
+def test_unknown_attempt_and_unconfigured_method_are_rejected(driver: Driver, nora: str) -> None:
+    outsider = CompleteFactor(attempt="x" * 43, method="sms", code="123456")
+    assert isinstance(driver.refused(outsider), LoginExpired)
+    step = driver.begin_login()
+    refused = driver.refused(CompleteFactor(attempt=step.attempt, method="totp", code="123456"))
     assert isinstance(refused, InvalidRequest)
     assert [(e.field, e.code) for e in refused.errors] == [("method", "not_set_up")]
 
 
 def test_resends_are_limited_to_one_a_minute_and_three_in_ten_minutes(
-    desk: Desk, nora: str
+    driver: Driver, nora: str
 ) -> None:
-    step = desk.begin_login()
-    assert isinstance(desk.refused(ResendCode(attempt=step.attempt)), TooManySends)
+    step = driver.begin_login()
+    assert isinstance(driver.refused(ResendCode(attempt=step.attempt)), TooManySends)
     for _ in range(2):
-        desk.later(61)
-        desk.ask(ResendCode(attempt=step.attempt))
-    desk.later(61)
-    assert isinstance(desk.refused(ResendCode(attempt=step.attempt)), TooManySends)
+        driver.later(61)
+        driver.request(ResendCode(attempt=step.attempt))
+    driver.later(61)
+    assert isinstance(driver.refused(ResendCode(attempt=step.attempt)), TooManySends)
     with pytest.raises(Refusal) as refused:
-        desk.begin_login()
+        driver.begin_login()
     assert isinstance(refused.value, TooManySends)
 
 
 def test_the_daily_budget_fails_closed(
-    desk: Desk, nora: str, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, nora: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SENDS_DAY", "1")
     identity_settings.cache_clear()
-    desk.begin_login()
-    desk.later(3600)
+    driver.begin_login()
+    driver.later(3600)
     with pytest.raises(TooManySends):
-        desk.begin_login()
+        driver.begin_login()
 
 
-def test_only_norwegian_numbers_are_sent_to(desk: Desk, nora: str) -> None:
+def test_only_norwegian_numbers_are_sent_to(driver: Driver, nora: str) -> None:
 
     with begin(SYSTEM) as work:
         people.lock(work.session, nora).mobile = "+4591234567"
     with pytest.raises(InvalidRequest):
-        desk.begin_login()
+        driver.begin_login()
 
 
-def test_an_unknown_utility_is_refused(desk: Desk) -> None:
+def test_an_unknown_utility_is_refused(driver: Driver) -> None:
     somewhere = BeginLogin(email=NORA, password="x", portal="contractor", utility="atlantis")
-    assert isinstance(desk.refused(somewhere), UnknownUtility)
+    assert isinstance(driver.refused(somewhere), UnknownUtility)
 
 
 def test_a_password_is_hashed_as_owasp_advises() -> None:
     assert hash_password("vann-og-avlop-2026").startswith("$argon2id$v=19$m=47104,t=1,p=1$")
 
 
-def test_secrets_are_never_stored_or_published_in_plain_text(desk: Desk, nora: str) -> None:
+def test_secrets_are_never_stored_or_published_in_plain_text(driver: Driver, nora: str) -> None:
 
-    step = desk.begin_login()
-    code = desk.code()
-    opened = desk.ask(CompleteFactor(attempt=step.attempt, method="sms", code=code))
+    step = driver.begin_login()
+    code = driver.code()
+    opened = driver.request(CompleteFactor(attempt=step.attempt, method="sms", code=code))
     tables = ("login_attempt", "one_time_code", "login_session", "outbox", "audit", "person")
     with begin(SYSTEM) as work:
         kept = " ".join(
@@ -263,21 +269,25 @@ def test_secrets_are_never_stored_or_published_in_plain_text(desk: Desk, nora: s
     assert NORAS_MOBILE in kept
 
 
-def test_concurrent_logins_have_separate_codes_and_resend_timers(desk: Desk, nora: str) -> None:
-    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
-    hers = desk.begin_login().attempt
-    desk.later(61)
-    his = desk.begin_login(PER).attempt
-    assert isinstance(desk.refused(ResendCode(attempt=his)), TooManySends)
-    desk.ask(ResendCode(attempt=hers))
+def test_concurrent_logins_have_separate_codes_and_resend_timers(driver: Driver, nora: str) -> None:
+    driver.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    hers = driver.begin_login().attempt
+    driver.later(61)
+    his = driver.begin_login(PER).attempt
+    assert isinstance(driver.refused(ResendCode(attempt=his)), TooManySends)
+    driver.request(ResendCode(attempt=hers))
     for attempt, mobile in ((hers, NORAS_MOBILE), (his, PERS_MOBILE)):
-        assert desk.ask(CompleteFactor(attempt=attempt, method="sms", code=desk.code(mobile)))
+        assert driver.request(
+            CompleteFactor(attempt=attempt, method="sms", code=driver.code(mobile))
+        )
 
 
-def test_locking_a_user_does_not_affect_colleagues(desk: Desk, nora: str) -> None:
-    per = desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
-    desk.person("saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",))
-    hers = desk.begin_login().attempt
-    desk.ask(LockUser(person_id=per, firm_id=desk.firm()), desk.registrar())
-    assert desk.ask(CompleteFactor(attempt=hers, method="sms", code=desk.code()))
-    assert isinstance(desk.refused(guess("saks@vann.example", PASSWORD)), WrongLogin)
+def test_locking_a_user_does_not_affect_colleagues(driver: Driver, nora: str) -> None:
+    per = driver.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    driver.person(
+        "saks@vann.example", orgnr=None, mobile="+4799900003", staff_roles=("caseworker",)
+    )
+    hers = driver.begin_login().attempt
+    driver.request(LockUser(person_id=per, firm_id=driver.firm()), driver.registrar())
+    assert driver.request(CompleteFactor(attempt=hers, method="sms", code=driver.code()))
+    assert isinstance(driver.refused(guess("saks@vann.example", PASSWORD)), WrongLogin)

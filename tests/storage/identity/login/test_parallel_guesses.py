@@ -23,7 +23,7 @@ from services.identity.contract.operations.login import CompleteFactor
 from services.identity.login.rules import waits
 from services.identity.login.store import codes
 from services.identity.store import guards, sends
-from tests.storage.identity.desk import SYSTEM, Desk
+from tests.storage.identity.driver import SYSTEM, Driver
 
 AT_ONCE = 16
 GUESSES = 500
@@ -54,19 +54,21 @@ def outcome_of(act: Callable[[], object]) -> str:
     return "right"
 
 
-def test_of_500_guesses_at_one_login_at_most_five_are_compared(desk: Desk) -> None:
-    desk.firm()
-    desk.person()
-    step = desk.begin_login()
-    wrong = CompleteFactor(attempt=step.attempt, method="sms", code=desk.other_than(desk.code()))
+def test_of_500_guesses_at_one_login_at_most_five_are_compared(driver: Driver) -> None:
+    driver.firm()
+    driver.person()
+    step = driver.begin_login()
+    wrong = CompleteFactor(
+        attempt=step.attempt, method="sms", code=driver.other_than(driver.code())
+    )
     before = compared("login")
-    outcomes = together(GUESSES, lambda: outcome_of(lambda: desk.ask(wrong)))
+    outcomes = together(GUESSES, lambda: outcome_of(lambda: driver.request(wrong)))
     assert compared("login") - before == outcomes["WrongCode"] <= 5
     assert outcomes["WrongCode"] + outcomes["TooManyTries"] + outcomes["CodeExpired"] == GUESSES
 
 
 @pytest.mark.parametrize("round", range(3))
-def test_code_check_alone_limits_concurrent_guesses_to_five(desk: Desk, round: int) -> None:
+def test_code_check_alone_limits_concurrent_guesses_to_five(driver: Driver, round: int) -> None:
     with begin(SYSTEM) as work:
         codes.save(work.session, "login", "attempt", "123456", work.now)
 
@@ -80,7 +82,7 @@ def test_code_check_alone_limits_concurrent_guesses_to_five(desk: Desk, round: i
     assert compared("login") - before == 5
 
 
-def test_correct_code_is_accepted_once_under_concurrency(desk: Desk) -> None:
+def test_correct_code_is_accepted_once_under_concurrency(driver: Driver) -> None:
     with begin(SYSTEM) as work:
         codes.save(work.session, "login", "attempt", "123456", work.now)
 
@@ -91,7 +93,7 @@ def test_correct_code_is_accepted_once_under_concurrency(desk: Desk) -> None:
     assert together(32, lambda: outcome_of(use)) == {"right": 1, "CodeExpired": 31}
 
 
-def test_concurrent_attempts_on_one_account_are_all_counted(desk: Desk) -> None:
+def test_concurrent_attempts_on_one_account_are_all_counted(driver: Driver) -> None:
     def claim() -> str:
         with begin(SYSTEM) as work:
             return str(guards.claim(work.session, "sms:nora", work.now) is not None)
@@ -100,7 +102,7 @@ def test_concurrent_attempts_on_one_account_are_all_counted(desk: Desk) -> None:
     assert outcomes["True"] == waits.FREE_FAILURES + 1
 
 
-def test_concurrent_sends_to_one_number_stay_within_the_limit(desk: Desk) -> None:
+def test_concurrent_sends_to_one_number_stay_within_the_limit(driver: Driver) -> None:
     """This test fails without the advisory lock."""
     three = [sends.Limit(3, timedelta(minutes=10))]
 

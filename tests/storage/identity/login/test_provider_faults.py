@@ -10,7 +10,7 @@ from services.identity.contract.operations.calendars import (
     MakeCalendarAddress,
 )
 from services.identity.login.store import oidc_client
-from tests.storage.identity.desk import Desk
+from tests.storage.identity.driver import Driver
 from tests.storage.identity.provider import (
     SIRI,
     Provider,
@@ -23,25 +23,27 @@ from tests.storage.identity.provider import (
 )
 
 
-def test_expired_sso_session_ends_only_the_portal_session(provider: Provider, desk: Desk) -> None:
+def test_expired_sso_session_ends_only_the_portal_session(
+    provider: Provider, driver: Driver
+) -> None:
     opened = provider.opened(SIRI)
-    calendar = desk.ask(MakeCalendarAddress(), desk.actor(opened, "operator"))
+    calendar = driver.request(MakeCalendarAddress(), driver.actor(opened, "operator"))
     provider.change(SIRI, end_session=True)
-    recheck(desk)
-    assert not is_open(desk, opened)
-    assert (published_roles(desk), faults()) == (["caseworker"], set())
-    assert desk.ask(CheckCalendarAddress(secret=calendar.secret, portal="operator"))
-    assert is_open(desk, provider.opened(SIRI))
+    recheck(driver)
+    assert not is_open(driver, opened)
+    assert (published_roles(driver), faults()) == (["caseworker"], set())
+    assert driver.request(CheckCalendarAddress(secret=calendar.secret, portal="operator"))
+    assert is_open(driver, provider.opened(SIRI))
 
 
 @pytest.mark.parametrize("change", [{"removed": True}, {"groups": ["skole"]}], ids=str)
 def test_a_removal_at_the_provider_removes_the_role(
-    provider: Provider, desk: Desk, change: dict[str, object]
+    provider: Provider, driver: Driver, change: dict[str, object]
 ) -> None:
     opened = provider.opened(SIRI)
     provider.change(SIRI, **change)
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk), faults()) == (False, [], set())
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver), faults()) == (False, [], set())
 
 
 @pytest.mark.parametrize(
@@ -55,18 +57,18 @@ def test_a_removal_at_the_provider_removes_the_role(
 )
 @pytest.mark.parametrize("at_login", [False, True], ids=["recheck", "login"])
 def test_unreadable_roles_are_retained_and_raise_the_alarm(
-    provider: Provider, desk: Desk, change: dict[str, object], setting: str, *, at_login: bool
+    provider: Provider, driver: Driver, change: dict[str, object], setting: str, *, at_login: bool
 ) -> None:
     opened = provider.opened(SIRI)
     provider.change(SIRI, **change)
     if at_login:
         sent = provider.send()
-        refusal = desk.refused(provider.back(sent, provider.choose(sent, SIRI)))
+        refusal = driver.refused(provider.back(sent, provider.choose(sent, SIRI)))
         assert isinstance(refusal, ProviderDenied)
     else:
-        recheck(desk)
-        assert not is_open(desk, opened)
-    assert (published_roles(desk), faults()) == (["caseworker"], {setting})
+        recheck(driver)
+        assert not is_open(driver, opened)
+    assert (published_roles(driver), faults()) == (["caseworker"], {setting})
 
 
 def test_an_employee_who_never_had_a_role_raises_no_alarm(provider: Provider) -> None:
@@ -82,50 +84,50 @@ def test_an_overage_at_the_first_login_raises_the_alarm(provider: Provider) -> N
 
 
 def test_a_wrong_client_secret_changes_nothing_and_raises_the_alarm(
-    provider: Provider, desk: Desk
+    provider: Provider, driver: Driver
 ) -> None:
     opened = provider.opened(SIRI)
     sent = provider.send()
-    set_secret(desk, "expired")
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk)) == (True, ["caseworker"])
+    set_secret(driver, "expired")
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (True, ["caseworker"])
     assert faults() == {"OIDC_CLIENT_SECRETS"}
-    refusal = desk.refused(provider.back(sent, provider.choose(sent, SIRI)))
+    refusal = driver.refused(provider.back(sent, provider.choose(sent, SIRI)))
     assert isinstance(refusal, ProviderUnavailable)
-    set_secret(desk, "a-made-up-secret")
+    set_secret(driver, "a-made-up-secret")
     provider.change(SIRI, removed=True)
-    recheck(desk)
-    assert published_roles(desk) == []
+    recheck(driver)
+    assert published_roles(driver) == []
 
 
-def test_a_missing_client_secret_removes_no_role(provider: Provider, desk: Desk) -> None:
+def test_a_missing_client_secret_removes_no_role(provider: Provider, driver: Driver) -> None:
     provider.opened(SIRI)
-    set_secret(desk, None)
-    recheck(desk)
-    assert (published_roles(desk), faults()) == (["caseworker"], {"OIDC_CLIENT_SECRETS"})
+    set_secret(driver, None)
+    recheck(driver)
+    assert (published_roles(driver), faults()) == (["caseworker"], {"OIDC_CLIENT_SECRETS"})
 
 
 @pytest.mark.parametrize("mode", ["unknown-kid", "expired", "wrong-issuer"])
 def test_an_id_token_that_fails_verification_removes_no_role(
-    provider: Provider, desk: Desk, mode: str
+    provider: Provider, driver: Driver, mode: str
 ) -> None:
     opened = provider.opened(SIRI)
     provider.sandbox.fault("oidc", mode)
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk)) == (True, ["caseworker"])
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (True, ["caseworker"])
     assert faults() == {"OIDC_PROVIDERS.issuer"}
 
 
-def test_a_refresh_token_is_not_sent_to_another_issuer(provider: Provider, desk: Desk) -> None:
+def test_a_refresh_token_is_not_sent_to_another_issuer(provider: Provider, driver: Driver) -> None:
     opened = provider.opened(SIRI)
-    configure(desk, issuer=f"{provider.sandbox.url}/another")
-    recheck(desk)
-    assert (is_open(desk, opened), published_roles(desk)) == (False, ["caseworker"])
+    configure(driver, issuer=f"{provider.sandbox.url}/another")
+    recheck(driver)
+    assert (is_open(driver, opened), published_roles(driver)) == (False, ["caseworker"])
     assert f"{provider.sandbox.url}/another" not in oidc_client._caches
 
 
-def test_a_wrong_issuer_raises_the_alarm(provider: Provider, desk: Desk) -> None:
-    configure(desk, issuer=f"{provider.sandbox.url}/another")
+def test_a_wrong_issuer_raises_the_alarm(provider: Provider, driver: Driver) -> None:
+    configure(driver, issuer=f"{provider.sandbox.url}/another")
     with pytest.raises(ProviderUnavailable):
         provider.send()
     assert faults() == {"OIDC_PROVIDERS.issuer"}

@@ -17,9 +17,9 @@ from services.notify.delivery import lanes
 from services.notify.lifeline.on_call import OnCallList
 from services.notify.settings import addresses, seal_settings
 from tests.storage.conftest import Databases
-from tests.storage.identity.desk import BERGEN, SYSTEM, Desk
+from tests.storage.identity.driver import BERGEN, SYSTEM, Driver
 from tests.storage.identity.provider import SIRI, Provider, recheck, set_secret
-from tests.storage.notify import desk as notify_desk
+from tests.storage.notify import driver as notify_driver
 from tests.storage.notify.duty_roster import RESERVE, in_hours, officer
 from tests.storage.notify.incidents.test_incidents import report
 
@@ -29,7 +29,7 @@ HAPPENINGS: dict[str, tuple[Callable[[Provider], object], str]] = {
     "groups overage": (lambda provider: provider.change(SIRI, overage=True), MOBILE),
     "claim missing": (lambda provider: provider.change(SIRI, groups=[]), MOBILE),
     "consent missing": (lambda provider: provider.change(SIRI, consented=False), MOBILE),
-    "secret expired": (lambda provider: set_secret(provider.desk, "expired"), MOBILE),
+    "secret expired": (lambda provider: set_secret(provider.driver, "expired"), MOBILE),
     "provider down": (lambda provider: provider.sandbox.fault("oidc", "500"), MOBILE),
     "account disabled": (lambda provider: provider.change(SIRI, removed=True), RESERVE),
     "role removed": (lambda provider: provider.change(SIRI, groups=["va-ansatt"]), RESERVE),
@@ -39,25 +39,25 @@ HAPPENINGS: dict[str, tuple[Callable[[Provider], object], str]] = {
 
 @pytest.mark.parametrize("happening", HAPPENINGS)
 def test_a_duty_officer_is_called_unless_the_provider_removed_her(
-    provider: Provider, desk: Desk, databases: Databases, tmp_path: Path, happening: str
+    provider: Provider, driver: Driver, databases: Databases, tmp_path: Path, happening: str
 ) -> None:
     happen, first = HAPPENINGS[happening]
-    desk.firm()
-    siri = desk.person("siri@fjordby.example", mobile=MOBILE, name="Siri Saksbehandler")
+    driver.firm()
+    siri = driver.person("siri@fjordby.example", mobile=MOBILE, name="Siri Saksbehandler")
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
     provider.linked(SIRI, MOBILE)
-    before = len(desk.told("person_changed"))
+    before = len(driver.published("person_changed"))
     happen(provider)
-    recheck(desk)
-    events = [PersonChanged.model_validate(each) for each in desk.told("person_changed")]
+    recheck(driver)
+    events = [PersonChanged.model_validate(each) for each in driver.published("person_changed")]
 
-    notify = _notify(databases, desk.monkeypatch)
+    notify = _notify(databases, driver.monkeypatch)
     for event in events[:before]:
-        notify.hear(event, utility=BERGEN)
+        notify.consume(event, utility=BERGEN)
     _put_on_call(notify, siri)
     for event in events[before:]:
-        notify.hear(event, utility=BERGEN)
-    notify.ask(report(utility=BERGEN))
+        notify.consume(event, utility=BERGEN)
+    notify.request(report(utility=BERGEN))
     notify.deliver()
     assert [phone for phone, _ in notify.telephone.rings] == [first]
 
@@ -67,19 +67,21 @@ def test_a_duty_officer_is_called_unless_the_provider_removed_her(
     assert lifeline.phones(BERGEN, in_hours(0))[0] == first
 
 
-def _notify(databases: Databases, monkeypatch: pytest.MonkeyPatch) -> notify_desk.Desk:
+def _notify(databases: Databases, monkeypatch: pytest.MonkeyPatch) -> notify_driver.Driver:
     """Switch this process from identity to notify."""
     databases.enter("notify", monkeypatch)
     addresses.cache_clear()
     seal_settings.cache_clear()
-    notify = notify_desk.Desk(monkeypatch, notify_desk.Telephone(), notify_desk.MailClient())
+    notify = notify_driver.Driver(
+        monkeypatch, notify_driver.Telephone(), notify_driver.MailClient()
+    )
     monkeypatch.setattr(lanes, "telephone", lambda: notify.telephone)
     monkeypatch.setattr(lanes, "mail_client", lambda: notify.post)
     return notify
 
 
-def _put_on_call(notify: notify_desk.Desk, person_id: str) -> None:
-    notify.ask(SetOnCall(utility=BERGEN, on_call=OnCall(phones=[RESERVE])), SYSTEM)
+def _put_on_call(notify: notify_driver.Driver, person_id: str) -> None:
+    notify.request(SetOnCall(utility=BERGEN, on_call=OnCall(phones=[RESERVE])), SYSTEM)
     began = in_hours(-12).astimezone(OSLO)
     rotation = SetRotation(
         line="first",
@@ -88,4 +90,4 @@ def _put_on_call(notify: notify_desk.Desk, person_id: str) -> None:
         days=1,
         people=[person_id],
     )
-    notify.ask(rotation, officer(person_id, BERGEN))
+    notify.request(rotation, officer(person_id, BERGEN))

@@ -24,7 +24,7 @@ from services.identity.contract.operations.staff import (
 )
 from services.identity.contract.operations.user_import import ImportUsers
 from services.identity.contract.operations.users import ChangeUserRoles, ReleasePhone
-from tests.storage.identity.desk import Desk
+from tests.storage.identity.driver import Driver
 from tests.storage.identity.invited import PER, PERS_MOBILE
 
 SIRI, NEW_MOBILE = "siri@vann.example", "+4799900044"
@@ -32,18 +32,20 @@ CHECKED = "Ringte tilbake på husets eget nummer"
 
 
 @pytest.fixture
-def siri(desk: Desk) -> Actor:
+def siri(driver: Driver) -> Actor:
     """An administrator and registrar of the utility, who has just logged in."""
-    desk.person(SIRI, orgnr=None, staff_roles=("administrator", "firm_registrar"), name="Siri Sjef")
-    return desk.actor(desk.log_in(SIRI, portal="operator"), "operator")
+    driver.person(
+        SIRI, orgnr=None, staff_roles=("administrator", "firm_registrar"), name="Siri Sjef"
+    )
+    return driver.actor(driver.log_in(SIRI, portal="operator"), "operator")
 
 
 @pytest.fixture
-def sensitive(desk: Desk) -> list[Request[Any]]:
+def sensitive(driver: Driver) -> list[Request[Any]]:
     """Sensitive requests that concern one's own account, a firm's users and staff."""
-    firm_id = desk.firm()
-    per = desk.person(PER, mobile=PERS_MOBILE, firm_roles=("reader",), name="Per Pump")
-    vera = desk.person("vera@vann.example", orgnr=None, staff_roles=("caseworker",))
+    firm_id = driver.firm()
+    per = driver.person(PER, mobile=PERS_MOBILE, firm_roles=("reader",), name="Per Pump")
+    vera = driver.person("vera@vann.example", orgnr=None, staff_roles=("caseworker",))
     return [
         ConfirmTotp(code="123456"),
         RemoveTotp(),
@@ -63,17 +65,17 @@ def sensitive(desk: Desk) -> list[Request[Any]]:
 
 
 def test_all_require_step_up_after_ten_minutes(
-    desk: Desk, siri: Actor, sensitive: list[Request[Any]]
+    driver: Driver, siri: Actor, sensitive: list[Request[Any]]
 ) -> None:
-    desk.later(601)
+    driver.later(601)
     for request in sensitive:
-        assert desk.refused(request, siri).code == "StepUpNeeded", type(request).__name__
+        assert driver.refused(request, siri).code == "StepUpNeeded", type(request).__name__
 
 
 def test_all_are_blocked_after_a_mobile_change(
-    desk: Desk, siri: Actor, sensitive: list[Request[Any]]
+    driver: Driver, siri: Actor, sensitive: list[Request[Any]]
 ) -> None:
-    desk.ask(BeginMobileChange(mobile=NEW_MOBILE), siri)
-    desk.ask(ConfirmMobileChange(code=desk.code(NEW_MOBILE)), siri)
+    driver.request(BeginMobileChange(mobile=NEW_MOBILE), siri)
+    driver.request(ConfirmMobileChange(code=driver.code(NEW_MOBILE)), siri)
     for request in sensitive:
-        assert desk.refused(request, siri).code == "OnHold", type(request).__name__
+        assert driver.refused(request, siri).code == "OnHold", type(request).__name__

@@ -32,22 +32,22 @@ from services.identity.login.rules.totp import step_at
 from services.identity.login.store import at_rest, totps
 from services.identity.model.people import Person
 from services.identity.settings import identity_settings
-from tests.storage.identity.desk import NORA, NORAS_MOBILE, SYSTEM, Desk
+from tests.storage.identity.driver import NORA, NORAS_MOBILE, SYSTEM, Driver
 from tests.storage.identity.invited import PER, PERS_MOBILE
 from tests.storage.identity.login.test_parallel_guesses import compared, outcome_of, together
 
 
 @pytest.fixture
-def app(desk: Desk, nora: Actor) -> pyotp.TOTP:
+def app(driver: Driver, nora: Actor) -> pyotp.TOTP:
     """Nora's confirmed authenticator app."""
-    made = pyotp.TOTP(desk.ask(BeginTotp(), nora).secret)
-    desk.ask(ConfirmTotp(code=code_of(made)), nora)
-    desk.later(30)
+    made = pyotp.TOTP(driver.request(BeginTotp(), nora).secret)
+    driver.request(ConfirmTotp(code=code_of(made)), nora)
+    driver.later(30)
     return made
 
 
-def by_app(desk: Desk, code: str) -> CompleteFactor:
-    return CompleteFactor(attempt=desk.begin_login().attempt, method="totp", code=code)
+def by_app(driver: Driver, code: str) -> CompleteFactor:
+    return CompleteFactor(attempt=driver.begin_login().attempt, method="totp", code=code)
 
 
 def code_of(app: pyotp.TOTP, steps: int = 0) -> str:
@@ -55,10 +55,10 @@ def code_of(app: pyotp.TOTP, steps: int = 0) -> str:
     return app.generate_otp(step_at(clock.now()) + steps)
 
 
-def at_the_start_of_a_step(desk: Desk) -> None:
+def at_the_start_of_a_step(driver: Driver) -> None:
     """Advance the clock to just after the start of a later 30-second step."""
-    desk.later(120)
-    desk.later(30.5 - clock.now().timestamp() % 30)
+    driver.later(120)
+    driver.later(30.5 - clock.now().timestamp() % 30)
 
 
 def wrong_for(app: pyotp.TOTP) -> str:
@@ -66,77 +66,77 @@ def wrong_for(app: pyotp.TOTP) -> str:
     return next(guess for guess in ("000000", "111111", "222222", "333333") if guess not in near)
 
 
-def test_totp_is_inactive_until_confirmed(desk: Desk, nora: Actor) -> None:
-    begun = desk.ask(BeginTotp(), nora)
+def test_totp_is_inactive_until_confirmed(driver: Driver, nora: Actor) -> None:
+    begun = driver.request(BeginTotp(), nora)
     assert len(begun.secret) == 32
     assert begun.uri.startswith("otpauth://totp/")
-    assert desk.ask(GetFactors(), nora).totp_since is None
-    assert desk.begin_login().methods == ["sms"]
+    assert driver.request(GetFactors(), nora).totp_since is None
+    assert driver.begin_login().methods == ["sms"]
     code = code_of(pyotp.TOTP(begun.secret))
-    assert isinstance(desk.refused(by_app(desk, code)), InvalidRequest)
+    assert isinstance(driver.refused(by_app(driver, code)), InvalidRequest)
     wrong = ConfirmTotp(code=wrong_for(pyotp.TOTP(begun.secret)))
-    assert isinstance(desk.refused(wrong, nora), WrongCode)
+    assert isinstance(driver.refused(wrong, nora), WrongCode)
 
 
-def test_a_reload_while_setting_up_shows_the_same_key(desk: Desk, nora: Actor) -> None:
-    first = desk.ask(BeginTotp(), nora)
-    assert desk.ask(BeginTotp(), nora) == first
+def test_a_reload_while_setting_up_shows_the_same_key(driver: Driver, nora: Actor) -> None:
+    first = driver.request(BeginTotp(), nora)
+    assert driver.request(BeginTotp(), nora) == first
     with begin(SYSTEM) as work:
         work.session.execute(update(Totp).values(begun_at=work.now.replace(year=2020)))
-    assert desk.ask(BeginTotp(), nora).secret != first.secret
+    assert driver.request(BeginTotp(), nora).secret != first.secret
 
 
 def test_totp_logs_in_and_set_up_notifies_the_owner(
-    desk: Desk, nora: Actor, app: pyotp.TOTP
+    driver: Driver, nora: Actor, app: pyotp.TOTP
 ) -> None:
-    assert desk.begin_login().methods == ["sms", "totp"]
-    opened = desk.ask(by_app(desk, code_of(app)))
+    assert driver.begin_login().methods == ["sms", "totp"]
+    opened = driver.request(by_app(driver, code_of(app)))
     assert opened.person.email == NORA
-    assert desk.recorded("session_opened.v1")[-1]["method"] == "totp"
-    [told] = desk.told("factor_changed")
-    assert (told["change"], told["email"]) == ("totp_added", NORA)
-    assert isinstance(desk.refused(BeginTotp(), nora), FactorExists)
+    assert driver.recorded("session_opened.v1")[-1]["method"] == "totp"
+    [reported] = driver.published("factor_changed")
+    assert (reported["change"], reported["email"]) == ("totp_added", NORA)
+    assert isinstance(driver.refused(BeginTotp(), nora), FactorExists)
 
 
-def test_setting_it_up_ends_the_other_sessions(desk: Desk, nora: Actor) -> None:
-    other = desk.log_in()
-    made = pyotp.TOTP(desk.ask(BeginTotp(), nora).secret)
-    desk.ask(ConfirmTotp(code=code_of(made)), nora)
-    ended = [told["session_id"] for told in desk.told("session_ended")]
+def test_setting_it_up_ends_the_other_sessions(driver: Driver, nora: Actor) -> None:
+    other = driver.log_in()
+    made = pyotp.TOTP(driver.request(BeginTotp(), nora).secret)
+    driver.request(ConfirmTotp(code=code_of(made)), nora)
+    ended = [reported["session_id"] for reported in driver.published("session_ended")]
     assert ended == [other.session_id]
-    assert desk.refused(CheckSession(secret=other.secret, portal="contractor"))
+    assert driver.refused(CheckSession(secret=other.secret, portal="contractor"))
 
 
-def test_confirmation_code_and_used_codes_are_rejected(desk: Desk, nora: Actor) -> None:
-    made = pyotp.TOTP(desk.ask(BeginTotp(), nora).secret)
+def test_confirmation_code_and_used_codes_are_rejected(driver: Driver, nora: Actor) -> None:
+    made = pyotp.TOTP(driver.request(BeginTotp(), nora).secret)
     code = code_of(made)
-    desk.ask(ConfirmTotp(code=code), nora)
-    assert isinstance(desk.refused(by_app(desk, code)), WrongCode)
+    driver.request(ConfirmTotp(code=code), nora)
+    assert isinstance(driver.refused(by_app(driver, code)), WrongCode)
 
 
-def test_only_the_current_and_previous_code_are_accepted(desk: Desk, app: pyotp.TOTP) -> None:
-    at_the_start_of_a_step(desk)
+def test_only_the_current_and_previous_code_are_accepted(driver: Driver, app: pyotp.TOTP) -> None:
+    at_the_start_of_a_step(driver)
     for steps_away in (-2, 1):
-        refused = desk.refused(by_app(desk, code_of(app, steps_away)))
+        refused = driver.refused(by_app(driver, code_of(app, steps_away)))
         assert isinstance(refused, WrongCode)
-    assert desk.ask(by_app(desk, code_of(app, -1)))
+    assert driver.request(by_app(driver, code_of(app, -1)))
 
 
-def a_then_b_then_a(desk: Desk, app: pyotp.TOTP) -> str:
+def a_then_b_then_a(driver: Driver, app: pyotp.TOTP) -> str:
     """Use an older code, a newer code and the older one again; return the last outcome."""
-    at_the_start_of_a_step(desk)
+    at_the_start_of_a_step(driver)
     older, newer = code_of(app, -1), code_of(app)
-    desk.ask(by_app(desk, older))
-    desk.ask(by_app(desk, newer))
-    return outcome_of(lambda: desk.ask(by_app(desk, older)))
+    driver.request(by_app(driver, older))
+    driver.request(by_app(driver, newer))
+    return outcome_of(lambda: driver.request(by_app(driver, older)))
 
 
-def test_older_code_cannot_be_replayed_after_a_newer_one(desk: Desk, app: pyotp.TOTP) -> None:
-    assert a_then_b_then_a(desk, app) == "WrongCode"
+def test_older_code_cannot_be_replayed_after_a_newer_one(driver: Driver, app: pyotp.TOTP) -> None:
+    assert a_then_b_then_a(driver, app) == "WrongCode"
 
 
 def test_replay_would_work_if_only_the_last_code_were_stored(
-    desk: Desk, app: pyotp.TOTP, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, app: pyotp.TOTP, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Negative control: replaces the monotonic step check with a last-code check."""
     last: dict[str, str] = {}
@@ -147,11 +147,11 @@ def test_replay_would_work_if_only_the_last_code_were_stored(
         last[person_id] = code
 
     monkeypatch.setattr(totps, "use", remembering)
-    assert a_then_b_then_a(desk, app) == "right"
+    assert a_then_b_then_a(driver, app) == "right"
 
 
 def test_of_200_uses_of_one_code_at_once_one_succeeds(
-    desk: Desk, nora: Actor, app: pyotp.TOTP
+    driver: Driver, nora: Actor, app: pyotp.TOTP
 ) -> None:
     """Calls the step check directly. A read-modify-write version accepts several uses."""
     code = code_of(app)
@@ -165,7 +165,7 @@ def test_of_200_uses_of_one_code_at_once_one_succeeds(
 
 
 def test_read_then_write_lets_one_code_through_several_times(
-    desk: Desk, nora: Actor, app: pyotp.TOTP, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, nora: Actor, app: pyotp.TOTP, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     step = step_at(clock.now())
 
@@ -186,54 +186,54 @@ def test_read_then_write_lets_one_code_through_several_times(
     assert most > 1
 
 
-def test_of_200_logins_with_one_code_at_once_one_opens(desk: Desk, app: pyotp.TOTP) -> None:
-    wanted = by_app(desk, code_of(app))
+def test_of_200_logins_with_one_code_at_once_one_opens(driver: Driver, app: pyotp.TOTP) -> None:
+    wanted = by_app(driver, code_of(app))
     before = compared("totp")
-    outcomes = together(200, lambda: outcome_of(lambda: desk.ask(wanted)))
+    outcomes = together(200, lambda: outcome_of(lambda: driver.request(wanted)))
     assert outcomes["right"] == 1
     assert compared("totp") - before == 1
     assert sum(outcomes.values()) == 200
 
 
-def test_failures_count_together_with_those_of_other_codes(desk: Desk, app: pyotp.TOTP) -> None:
-    step = desk.begin_login()
-    for method, guess in (("totp", wrong_for(app)), ("sms", desk.other_than(desk.code()))) * 2:
+def test_failures_count_together_with_those_of_other_codes(driver: Driver, app: pyotp.TOTP) -> None:
+    step = driver.begin_login()
+    for method, guess in (("totp", wrong_for(app)), ("sms", driver.other_than(driver.code()))) * 2:
         refused = CompleteFactor.model_validate(
             {"attempt": step.attempt, "method": method, "code": guess}
         )
-        assert isinstance(desk.refused(refused), WrongCode)
+        assert isinstance(driver.refused(refused), WrongCode)
     fifth = CompleteFactor(attempt=step.attempt, method="totp", code=wrong_for(app))
-    assert isinstance(desk.refused(fifth), WrongCode)
+    assert isinstance(driver.refused(fifth), WrongCode)
     right = CompleteFactor(attempt=step.attempt, method="totp", code=code_of(app))
-    assert isinstance(desk.refused(right), TooManyTries)
+    assert isinstance(driver.refused(right), TooManyTries)
 
 
-def test_totp_can_be_removed(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
-    desk.ask(RemoveTotp(), nora)
-    assert desk.begin_login().methods == ["sms"]
-    assert desk.told("factor_changed")[-1]["change"] == "totp_removed"
-    assert isinstance(desk.refused(RemoveTotp(), nora), FactorNotFound)
-    assert isinstance(desk.refused(ConfirmTotp(code="123456"), nora), FactorNotFound)
+def test_totp_can_be_removed(driver: Driver, nora: Actor, app: pyotp.TOTP) -> None:
+    driver.request(RemoveTotp(), nora)
+    assert driver.begin_login().methods == ["sms"]
+    assert driver.published("factor_changed")[-1]["change"] == "totp_removed"
+    assert isinstance(driver.refused(RemoveTotp(), nora), FactorNotFound)
+    assert isinstance(driver.refused(ConfirmTotp(code="123456"), nora), FactorNotFound)
 
 
-def test_last_second_factor_cannot_be_removed(desk: Desk, nora: Actor, app: pyotp.TOTP) -> None:
+def test_last_second_factor_cannot_be_removed(driver: Driver, nora: Actor, app: pyotp.TOTP) -> None:
     with begin(SYSTEM) as work:
         work.session.execute(update(Person).values(mobile=None))
-    assert isinstance(desk.refused(RemoveTotp(), nora), LastFactor)
-    step = desk.begin_login()
+    assert isinstance(driver.refused(RemoveTotp(), nora), LastFactor)
+    step = driver.begin_login()
     assert (step.next, step.methods) == ("factor", ["totp"])
 
 
-def test_stale_session_must_step_up_first(desk: Desk, nora: Actor) -> None:
-    desk.later(601)
+def test_stale_session_must_step_up_first(driver: Driver, nora: Actor) -> None:
+    driver.later(601)
     for request in (BeginTotp(), ConfirmTotp(code="123456"), RemoveTotp()):
-        assert isinstance(desk.refused(request, nora), StepUpNeeded)
+        assert isinstance(driver.refused(request, nora), StepUpNeeded)
 
 
 def test_stored_secret_is_encrypted_per_owner_and_keys_can_rotate(
-    desk: Desk, nora: Actor, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, nora: Actor, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    key = desk.ask(BeginTotp(), nora).secret
+    key = driver.request(BeginTotp(), nora).secret
     with begin(SYSTEM) as work:
         kept = work.session.scalars(select(Totp.sealed_key)).one()
     assert key not in kept
@@ -250,25 +250,34 @@ def test_stored_secret_is_encrypted_per_owner_and_keys_can_rotate(
                 at_rest.decrypt(nora.user_id, kept)
 
 
-def test_sms_limit_does_not_block_totp_login(desk: Desk, app: pyotp.TOTP) -> None:
+def test_sms_limit_does_not_block_totp_login(driver: Driver, app: pyotp.TOTP) -> None:
     for _ in range(4):
-        step = desk.begin_login()
-    assert len([1 for told in desk.told("code_issued") if told["mobile"] == NORAS_MOBILE]) == 3
+        step = driver.begin_login()
+    assert (
+        len(
+            [
+                1
+                for reported in driver.published("code_issued")
+                if reported["mobile"] == NORAS_MOBILE
+            ]
+        )
+        == 3
+    )
     wanted = CompleteFactor(attempt=step.attempt, method="totp", code=code_of(app))
-    assert desk.ask(wanted).secret
+    assert driver.request(wanted).secret
 
 
 def test_an_app_is_used_and_removed_without_touching_a_colleagues(
-    desk: Desk, nora: Actor, app: pyotp.TOTP
+    driver: Driver, nora: Actor, app: pyotp.TOTP
 ) -> None:
-    desk.person(PER, mobile=PERS_MOBILE, name="Per Pump")
-    per = desk.actor(desk.log_in(PER, PERS_MOBILE))
-    assert desk.ask(GetFactors(), per).methods == ["sms"]
-    his = pyotp.TOTP(desk.ask(BeginTotp(), per).secret)
-    assert isinstance(desk.refused(RemoveTotp(), per), FactorNotFound), "it is not set up yet"
-    desk.ask(ConfirmTotp(code=code_of(his)), per)
-    desk.later(30)
-    desk.ask(by_app(desk, code_of(app)))
-    desk.ask(RemoveTotp(), nora)
-    attempt = desk.begin_login(PER).attempt
-    assert desk.ask(CompleteFactor(attempt=attempt, method="totp", code=code_of(his))).secret
+    driver.person(PER, mobile=PERS_MOBILE, name="Per Pump")
+    per = driver.actor(driver.log_in(PER, PERS_MOBILE))
+    assert driver.request(GetFactors(), per).methods == ["sms"]
+    his = pyotp.TOTP(driver.request(BeginTotp(), per).secret)
+    assert isinstance(driver.refused(RemoveTotp(), per), FactorNotFound), "it is not set up yet"
+    driver.request(ConfirmTotp(code=code_of(his)), per)
+    driver.later(30)
+    driver.request(by_app(driver, code_of(app)))
+    driver.request(RemoveTotp(), nora)
+    attempt = driver.begin_login(PER).attempt
+    assert driver.request(CompleteFactor(attempt=attempt, method="totp", code=code_of(his))).secret

@@ -21,7 +21,7 @@ from services.identity.contract.operations.utilities import (
 from services.identity.contract.types.utilities import TwoFactorPolicy
 from services.identity.login.model.sessions import LoginSession
 from tests.architecture.checks.sources import files
-from tests.storage.identity.desk import BERGEN, NORA, SYSTEM, TRAINING, Desk
+from tests.storage.identity.driver import BERGEN, NORA, SYSTEM, TRAINING, Driver
 
 ADMINISTRATOR = Actor(
     audience="operator", user_id="siri", utility=BERGEN, roles=frozenset({"administrator"})
@@ -35,9 +35,9 @@ DAYS: dict[str, Callable[[], datetime | None]] = {
 }
 
 
-def told(desk: Desk, utility: str = BERGEN) -> TwoFactorPolicy:
+def public_policy(driver: Driver, utility: str = BERGEN) -> TwoFactorPolicy:
     """Return the utility's public two-factor policy."""
-    views = {view.utility: view for view in desk.ask(ListUtilities()).items}
+    views = {view.utility: view for view in driver.request(ListUtilities()).items}
     return views[utility].two_factor
 
 
@@ -47,55 +47,55 @@ def sessions() -> int:
         return int(work.session.scalar(select(func.count()).select_from(LoginSession)) or 0)
 
 
-def test_administrator_sets_the_date_and_explanation_publicly(desk: Desk) -> None:
+def test_administrator_sets_the_date_and_explanation_publicly(driver: Driver) -> None:
     since = clock.now() + timedelta(days=30)
-    before = told(desk, TRAINING)
-    answer = desk.ask(SetTwoFactorPolicy(since=since, why=WHY), ADMINISTRATOR)
-    assert answer == told(desk) == TwoFactorPolicy(since=since, why=WHY)
-    assert told(desk, TRAINING) == before, "each utility its own"
-    assert desk.told("utility_configured")[-1]["utility_id"] == BERGEN
-    [entry] = desk.recorded("two_factor_policy_set")
+    before = public_policy(driver, TRAINING)
+    answer = driver.request(SetTwoFactorPolicy(since=since, why=WHY), ADMINISTRATOR)
+    assert answer == public_policy(driver) == TwoFactorPolicy(since=since, why=WHY)
+    assert public_policy(driver, TRAINING) == before, "each utility its own"
+    assert driver.published("utility_configured")[-1]["utility_id"] == BERGEN
+    [entry] = driver.recorded("two_factor_policy_set")
     assert (entry["before"]["why"], entry["now"]["why"]) == ({}, WHY)
 
 
-def test_configuration_file_does_not_overwrite_the_policy(desk: Desk) -> None:
-    desk.ask(SetTwoFactorPolicy(why=WHY), ADMINISTRATOR)
-    [view] = [each for each in desk.ask(ListUtilities()).items if each.utility == BERGEN]
+def test_configuration_file_does_not_overwrite_the_policy(driver: Driver) -> None:
+    driver.request(SetTwoFactorPolicy(why=WHY), ADMINISTRATOR)
+    [view] = [each for each in driver.request(ListUtilities()).items if each.utility == BERGEN]
     as_filed = view.model_copy(update={"two_factor": TwoFactorPolicy(), "short_name": "BV"})
-    kept = desk.ask(ConfigureUtility(view=as_filed), SYSTEM)
+    kept = driver.request(ConfigureUtility(view=as_filed), SYSTEM)
     assert (kept.short_name, kept.two_factor.why) == ("BV", WHY)
-    assert told(desk).why == WHY
-    desk.ask(SetTwoFactorPolicy(), ADMINISTRATOR)
-    assert told(desk) == TwoFactorPolicy(), "the portal's own words again"
+    assert public_policy(driver).why == WHY
+    driver.request(SetTwoFactorPolicy(), ADMINISTRATOR)
+    assert public_policy(driver) == TwoFactorPolicy(), "the portal's own words again"
 
 
-def test_policy_requires_bokmal_text_and_the_administrator_role(desk: Desk) -> None:
+def test_policy_requires_bokmal_text_and_the_administrator_role(driver: Driver) -> None:
     assert isinstance(
-        desk.refused(SetTwoFactorPolicy(why={"nn": WHY["nn"]}), ADMINISTRATOR), ExplanationMissing
+        driver.refused(SetTwoFactorPolicy(why={"nn": WHY["nn"]}), ADMINISTRATOR), ExplanationMissing
     )
     for role in ("editor", "firm_registrar", "auditor"):
         other = ADMINISTRATOR.model_copy(update={"roles": frozenset({role})})
-        assert isinstance(desk.refused(SetTwoFactorPolicy(why=WHY), other), RoleMissing)
+        assert isinstance(driver.refused(SetTwoFactorPolicy(why=WHY), other), RoleMissing)
     firm = Actor(audience="contractor", utility=BERGEN, roles=frozenset({"administrator"}))
-    assert isinstance(desk.refused(SetTwoFactorPolicy(why=WHY), firm), RoleMissing)
-    assert told(desk) == TwoFactorPolicy()
-    assert desk.recorded("two_factor_policy_set") == []
+    assert isinstance(driver.refused(SetTwoFactorPolicy(why=WHY), firm), RoleMissing)
+    assert public_policy(driver) == TwoFactorPolicy()
+    assert driver.recorded("two_factor_policy_set") == []
 
 
 @pytest.mark.parametrize("day", DAYS)
-def test_second_factor_is_required_whatever_the_start_date(desk: Desk, day: str) -> None:
-    desk.ask(SetTwoFactorPolicy(since=DAYS[day](), why=WHY), ADMINISTRATOR)
-    desk.firm()
-    desk.person()
-    desk.person("ny@muffe.example", mobile=None, name="Ny Muffe")
-    known = desk.begin_login(NORA)
+def test_second_factor_is_required_whatever_the_start_date(driver: Driver, day: str) -> None:
+    driver.request(SetTwoFactorPolicy(since=DAYS[day](), why=WHY), ADMINISTRATOR)
+    driver.firm()
+    driver.person()
+    driver.person("ny@muffe.example", mobile=None, name="Ny Muffe")
+    known = driver.begin_login(NORA)
     assert (known.next, known.methods) == ("factor", ["sms"])
-    unknown = desk.begin_login("ny@muffe.example")
+    unknown = driver.begin_login("ny@muffe.example")
     assert (unknown.next, unknown.methods) == ("enrol_mobile", [])
     guess = CompleteFactor(attempt=unknown.attempt, method="sms", code="123456")
-    assert isinstance(desk.refused(guess), LoginExpired)
+    assert isinstance(driver.refused(guess), LoginExpired)
     assert sessions() == 0
-    desk.ask(CompleteFactor(attempt=known.attempt, method="sms", code=desk.code()))
+    driver.request(CompleteFactor(attempt=known.attempt, method="sms", code=driver.code()))
     assert sessions() == 1
 
 

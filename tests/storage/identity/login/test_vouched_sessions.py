@@ -43,7 +43,7 @@ from services.identity.contract.operations.sessions import (
 from services.identity.contract.operations.step_up import SendStepUpCode, StepUp
 from services.identity.contract.types.login import OpenedSession
 from services.identity.login.sweeps import recheck_provider_accounts
-from tests.storage.identity.desk import BERGEN, OTHER_ORGNR, TRAINING, Desk
+from tests.storage.identity.driver import BERGEN, OTHER_ORGNR, TRAINING, Driver
 from tests.storage.identity.invited import invited, joining, token
 from tests.storage.identity.provider import ADA, SIRI, Provider
 
@@ -51,42 +51,42 @@ EMAIL, MOBILE = "admin@rorlegger.example", "+4799900007"
 
 
 @pytest.fixture
-def ada(provider: Provider, desk: Desk) -> Desk:
+def ada(provider: Provider, driver: Driver) -> Driver:
     """Ada is a firm administrator and editor at one utility, and has SSO access to the other."""
-    desk.firm()
-    desk.person(EMAIL, mobile=MOBILE, name="Ada Rørvik")
-    desk.person(mobile="+4799900006")
-    desk.person(EMAIL, orgnr=None, utility=TRAINING, staff_roles=("editor",), name="Ada Rørvik")
+    driver.firm()
+    driver.person(EMAIL, mobile=MOBILE, name="Ada Rørvik")
+    driver.person(mobile="+4799900006")
+    driver.person(EMAIL, orgnr=None, utility=TRAINING, staff_roles=("editor",), name="Ada Rørvik")
     provider.linked(ADA, MOBILE)
-    return desk
+    return driver
 
 
 def vouched(provider: Provider) -> tuple[OpenedSession, Actor]:
     opened = provider.opened(ADA)
-    return opened, provider.desk.actor(opened, "operator")
+    return opened, provider.driver.actor(opened, "operator")
 
 
-def test_sso_session_is_limited_to_the_providers_utility(provider: Provider, ada: Desk) -> None:
+def test_sso_session_is_limited_to_the_providers_utility(provider: Provider, ada: Driver) -> None:
     opened, actor = vouched(provider)
     assert isinstance(ada.refused(ActFor(firm_id="", utility=TRAINING), actor), UnknownUtility)
-    checked = ada.ask(CheckSession(secret=opened.secret, portal="operator"))
+    checked = ada.request(CheckSession(secret=opened.secret, portal="operator"))
     assert (checked.actor.utility, checked.actor.roles) == (BERGEN, {"duty_officer"})
     assert checked.choices == []
-    assert ada.ask(GetMe(), actor).firms == opened.person.firms == []
+    assert ada.request(GetMe(), actor).firms == opened.person.firms == []
 
 
 def test_sso_position_is_closed_to_password_login_despite_other_positions(
-    ada: Desk,
+    ada: Driver,
 ) -> None:
     opened = ada.log_in(EMAIL, MOBILE, portal="operator")
     actor = ada.actor(opened, "operator")
     assert (actor.utility, actor.roles) == (TRAINING, {"editor"})
     assert isinstance(ada.refused(ActFor(firm_id="", utility=BERGEN), actor), UnknownUtility)
-    assert ada.ask(CheckSession(secret=opened.secret, portal="operator")).choices == []
+    assert ada.request(CheckSession(secret=opened.secret, portal="operator")).choices == []
 
 
 def test_removal_at_one_utility_leaves_position_and_session_at_another(
-    provider: Provider, ada: Desk
+    provider: Provider, ada: Driver
 ) -> None:
     elsewhere = ada.log_in(EMAIL, MOBILE, portal="operator")
     provider.change(ADA, groups=["skole"])
@@ -100,50 +100,52 @@ def test_removal_at_one_utility_leaves_position_and_session_at_another(
 
 @pytest.mark.parametrize("groups", [["skole"], ["va-ansatt", "va-vakt"]], ids=["gone", "demoted"])
 def test_former_administrators_invitations_are_withdrawn(
-    provider: Provider, desk: Desk, groups: list[str]
+    provider: Provider, driver: Driver, groups: list[str]
 ) -> None:
     friend = "venn@fjordby.example"
     provider.change(SIRI, groups=["va-ansatt", "va-administrator"])
-    siri = desk.actor(provider.opened(SIRI), "operator")
-    desk.ask(InviteStaff(email=friend, roles=["administrator"]), siri)
+    siri = driver.actor(provider.opened(SIRI), "operator")
+    driver.request(InviteStaff(email=friend, roles=["administrator"]), siri)
     provider.change(SIRI, groups=["va-ansatt", "va-administrator", "va-vakt"])
     provider.opened(SIRI)
-    desk.ask(joining(token(desk, friend)))
+    driver.request(joining(token(driver, friend)))
     provider.change(SIRI, groups=groups)
     with suppress(ProviderDenied):
         provider.log_in(SIRI)
-    assert isinstance(desk.refused(joining(token(desk, friend))), LinkExpired)
+    assert isinstance(driver.refused(joining(token(driver, friend))), LinkExpired)
 
 
-def test_removal_revokes_the_calendar_url_permanently(provider: Provider, desk: Desk) -> None:
+def test_removal_revokes_the_calendar_url_permanently(provider: Provider, driver: Driver) -> None:
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
-    made = desk.ask(MakeCalendarAddress(), desk.actor(provider.opened(SIRI), "operator"))
+    made = driver.request(MakeCalendarAddress(), driver.actor(provider.opened(SIRI), "operator"))
     fetch = CheckCalendarAddress(secret=made.secret, portal="operator")
-    desk.ask(fetch)
+    driver.request(fetch)
     provider.change(SIRI, groups=["skole"])
     with pytest.raises(ProviderDenied):
         provider.log_in(SIRI)
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
     provider.opened(SIRI)
-    assert isinstance(desk.refused(fetch), CalendarAddressNotFound)
+    assert isinstance(driver.refused(fetch), CalendarAddressNotFound)
 
 
-def test_claimed_address_does_not_open_an_existing_account(provider: Provider, desk: Desk) -> None:
+def test_claimed_address_does_not_open_an_existing_account(
+    provider: Provider, driver: Driver
+) -> None:
     """Siri's provider account is given the address of a user at another utility."""
     email = "redaktor@ovingsvann.example"
-    desk.person(email, mobile=MOBILE, orgnr=None, utility=TRAINING, staff_roles=("editor",))
+    driver.person(email, mobile=MOBILE, orgnr=None, utility=TRAINING, staff_roles=("editor",))
     provider.change(SIRI, email=email)
-    told = len(desk.told("person_changed"))
+    published = len(driver.published("person_changed"))
     back = provider.log_in(SIRI)
     assert back.opened is None
     assert back.step is not None
     assert (back.step.next, back.step.hint) == ("factor", "")
-    assert desk.count("provider_account") == 0
-    assert len(desk.told("person_changed")) == told
+    assert driver.count("provider_account") == 0
+    assert len(driver.published("person_changed")) == published
 
 
 def test_the_owners_factor_links_the_account_and_later_logins_need_none(
-    provider: Provider, ada: Desk
+    provider: Provider, ada: Driver
 ) -> None:
     assert ada.count("provider_account") == 1
     assert vouched(provider)[1].roles == {"duty_officer"}
@@ -162,39 +164,39 @@ OWN: dict[str, Request[Any]] = {
 
 @pytest.mark.parametrize("what", OWN)
 def test_account_changes_require_the_users_own_factor(
-    provider: Provider, ada: Desk, what: str
+    provider: Provider, ada: Driver, what: str
 ) -> None:
     opened, actor = vouched(provider)
     assert isinstance(ada.refused(OWN[what], actor), StepUpNeeded)
     ada.later(90)
-    ada.ask(SendStepUpCode(), actor)
-    again = ada.ask(StepUp(method="sms", code=ada.code(MOBILE)), actor)
+    ada.request(SendStepUpCode(), actor)
+    again = ada.request(StepUp(method="sms", code=ada.code(MOBILE)), actor)
     assert again.session_id == opened.session_id
-    ada.ask(OWN[what], actor)
+    ada.request(OWN[what], actor)
 
 
-def test_sso_session_cannot_accept_an_invitation_elsewhere(provider: Provider, ada: Desk) -> None:
+def test_sso_session_cannot_accept_an_invitation_elsewhere(provider: Provider, ada: Driver) -> None:
     other = ada.firm(OTHER_ORGNR)
     invited(ada, ada.stepped_up_registrar(), EMAIL, firm_id=other)
     accept = AcceptInvitation(token=token(ada, EMAIL))
     assert isinstance(ada.refused(accept, vouched(provider)[1]), StepUpNeeded)
-    assert ada.ask(accept, ada.actor(ada.log_in(EMAIL, MOBILE))).firm_id == other
+    assert ada.request(accept, ada.actor(ada.log_in(EMAIL, MOBILE))).firm_id == other
 
 
-def test_sso_session_cannot_see_or_end_sessions_elsewhere(provider: Provider, ada: Desk) -> None:
+def test_sso_session_cannot_see_or_end_sessions_elsewhere(provider: Provider, ada: Driver) -> None:
     firm = ada.log_in(EMAIL, MOBILE)
     opened, actor = vouched(provider)
-    assert {row.portal for row in ada.ask(ListSessions(), actor).items} == {"operator"}
-    events = ada.ask(ListSecurityEvents(), actor).items
+    assert {row.portal for row in ada.request(ListSessions(), actor).items} == {"operator"}
+    events = ada.request(ListSecurityEvents(), actor).items
     ada.later(90)
     ada.log_in(EMAIL, MOBILE, portal="operator")
-    assert ada.ask(ListSecurityEvents(), actor).items == events, "a login at the other utility"
+    assert ada.request(ListSecurityEvents(), actor).items == events, "a login at the other utility"
     assert {event.portal for event in events} == {"operator"}
     elsewhere = EndSession(session_id=firm.session_id)
     assert isinstance(ada.refused(elsewhere, actor), SessionNotFound)
-    earlier = next(row for row in ada.ask(ListSessions(), actor).items if not row.current)
-    ada.ask(EndSession(session_id=earlier.session_id), actor)
-    ada.ask(EndEverySession(), actor)
+    earlier = next(row for row in ada.request(ListSessions(), actor).items if not row.current)
+    ada.request(EndSession(session_id=earlier.session_id), actor)
+    ada.request(EndEverySession(), actor)
     assert ada.actor(firm).name == "Ada Rørvik"
     ended = CheckSession(secret=opened.secret, portal="operator")
     assert isinstance(ada.refused(ended), SessionEnded)
@@ -202,37 +204,39 @@ def test_sso_session_cannot_see_or_end_sessions_elsewhere(provider: Provider, ad
     assert recheck_provider_accounts() == 0, "who works for a firm alone is not asked about"
 
 
-def test_sso_created_account_cannot_add_its_own_factors(provider: Provider, desk: Desk) -> None:
+def test_sso_created_account_cannot_add_its_own_factors(provider: Provider, driver: Driver) -> None:
     """The address may belong to another person, who would inherit the planted factor."""
-    actor = desk.actor(provider.opened(SIRI), "operator")
+    actor = driver.actor(provider.opened(SIRI), "operator")
     for planted in (BeginMobileChange(mobile="+4799900099"), BeginTotp(), BeginPasskey()):
-        assert isinstance(desk.refused(planted, actor), StepUpNeeded)
-    assert desk.ask(ExportMe(), actor).profile.email == "siri@fjordby.example"
-    [error] = desk.refused(SendStepUpCode(), actor).errors
+        assert isinstance(driver.refused(planted, actor), StepUpNeeded)
+    assert driver.request(ExportMe(), actor).profile.email == "siri@fjordby.example"
+    [error] = driver.refused(SendStepUpCode(), actor).errors
     assert (error.field, error.code) == ("method", "not_set_up")
 
 
-def test_portal_factor_at_sso_login_counts_as_the_users_own(provider: Provider, ada: Desk) -> None:
+def test_portal_factor_at_sso_login_counts_as_the_users_own(
+    provider: Provider, ada: Driver
+) -> None:
     ada.log_in(EMAIL, MOBILE)
     provider.change(ADA, amr=["pwd"])
     step = provider.log_in(ADA).step
     provider.change(ADA, amr=["pwd", "mfa"])
     assert step is not None
     code = CompleteFactor(attempt=step.attempt, method="sms", code=ada.code(MOBILE))
-    actor = ada.actor(ada.ask(code), "operator")
-    assert ada.ask(ExportMe(), actor).profile.email == EMAIL
+    actor = ada.actor(ada.request(code), "operator")
+    assert ada.request(ExportMe(), actor).profile.email == EMAIL
     assert isinstance(ada.refused(ActFor(firm_id="", utility=TRAINING), actor), UnknownUtility)
-    assert {row.portal for row in ada.ask(ListSessions(), actor).items} == {
+    assert {row.portal for row in ada.request(ListSessions(), actor).items} == {
         "operator",
         "contractor",
     }
 
 
-def test_removal_ends_the_practice(provider: Provider, desk: Desk) -> None:
+def test_removal_ends_the_practice(provider: Provider, driver: Driver) -> None:
     provider.change(SIRI, groups=["va-ansatt", "va-vakt"])
-    door = desk.ask(OpenPractice(), desk.actor(provider.opened(SIRI), "operator"))
-    secret = desk.ask(EnterPractice(ticket=door.ticket)).secret
+    door = driver.request(OpenPractice(), driver.actor(provider.opened(SIRI), "operator"))
+    secret = driver.request(EnterPractice(ticket=door.ticket)).secret
     provider.change(SIRI, groups=["skole"])
     with pytest.raises(ProviderDenied):
         provider.log_in(SIRI)
-    assert desk.refused(CheckSession(secret=secret, portal="operator")).code == "SessionEnded"
+    assert driver.refused(CheckSession(secret=secret, portal="operator")).code == "SessionEnded"

@@ -21,7 +21,7 @@ from services.identity.contract.operations.utilities import (
 )
 from services.identity.contract.types.utilities import UtilityView
 from services.identity.settings import identity_settings
-from tests.storage.identity.desk import BERGEN, Desk
+from tests.storage.identity.driver import BERGEN, Driver
 
 KARI = "kari@nordvik.example"
 NEW = ("--name", "Nordvik Vann", "--duty-phone", "55 50 00 98")
@@ -31,34 +31,34 @@ BOSS = Actor(
 
 
 @pytest.fixture(autouse=True)
-def _first(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
+def _first(driver: Driver, monkeypatch: pytest.MonkeyPatch) -> None:
     """Configure a default utility that does not exist yet."""
-    del desk
+    del driver
     monkeypatch.setenv("UTILITY", "nordvik")
     identity_settings.cache_clear()
 
 
-def found(desk: Desk, utility: str) -> UtilityView:
-    [view] = [view for view in desk.ask(ListUtilities()).items if view.utility == utility]
+def found(driver: Driver, utility: str) -> UtilityView:
+    [view] = [view for view in driver.request(ListUtilities()).items if view.utility == utility]
     return view
 
 
 def test_the_first_administrator_gets_a_link_for_one_use(
-    desk: Desk, capsys: pytest.CaptureFixture[str]
+    driver: Driver, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert set_up.main([*NEW, "--language", "nn", "--administrator", KARI]) == 0
     address, _, token = capsys.readouterr().out.split()[-1].rpartition("/")
     assert address == f"{identity_settings().operator_url}/invitasjon"
-    offered = desk.ask(OpenInvitationLink(token=token))
+    offered = driver.request(OpenInvitationLink(token=token))
     assert (offered.email, offered.place, offered.portal) == (KARI, "Nordvik Vann", "operator")
-    [mailed] = desk.told("invitation_sent")
+    [mailed] = driver.published("invitation_sent")
     assert (mailed["roles"], mailed["language"]) == (["administrator"], "nn")
 
 
-def test_omitted_options_keep_their_values(desk: Desk) -> None:
+def test_omitted_options_keep_their_values(driver: Driver) -> None:
     assert set_up.main([*NEW, "--short-name", "Nordvik"]) == 0
     assert set_up.main(["--name", "Nordvik vatn"]) == 0
-    view = found(desk, "nordvik")
+    view = found(driver, "nordvik")
     assert (view.name, view.short_name, view.duty_phone) == (
         "Nordvik vatn",
         "Nordvik",
@@ -78,7 +78,7 @@ def test_omitted_options_keep_their_values(desk: Desk) -> None:
     ],
 )
 def test_invalid_options_print_one_line_and_change_nothing(
-    desk: Desk,
+    driver: Driver,
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
     typed: list[str],
@@ -86,10 +86,10 @@ def test_invalid_options_print_one_line_and_change_nothing(
 ) -> None:
     monkeypatch.setenv("OPERATOR_URL", "http://operator.localhost:8000")
     identity_settings.cache_clear()
-    before = desk.ask(ListUtilities())
+    before = driver.request(ListUtilities())
     assert set_up.main(typed) == 1
     assert said in capsys.readouterr().err
-    assert desk.ask(ListUtilities()) == before
+    assert driver.request(ListUtilities()) == before
 
 
 def test_two_utilities_cannot_share_a_url(capsys: pytest.CaptureFixture[str]) -> None:
@@ -100,52 +100,54 @@ def test_two_utilities_cannot_share_a_url(capsys: pytest.CaptureFixture[str]) ->
     assert "is already used by Nordvik Vann" in capsys.readouterr().err
 
 
-def test_logo_must_be_an_image_and_is_named_by_its_content(desk: Desk) -> None:
+def test_logo_must_be_an_image_and_is_named_by_its_content(driver: Driver) -> None:
     png = base64.b64encode(b"\x89PNG\r\n\x1a\n" + bytes(40)).decode()
-    before = len(desk.told("utility_configured"))
-    view = desk.ask(SetLogo(picture=png), BOSS)
-    assert [told["utility_id"] for told in desk.told("utility_configured")[before:]] == [BERGEN]
-    assert desk.ask(GetLogo(utility=BERGEN, name=view.logo)).media_type == "image/png"
+    before = len(driver.published("utility_configured"))
+    view = driver.request(SetLogo(picture=png), BOSS)
+    assert [
+        reported["utility_id"] for reported in driver.published("utility_configured")[before:]
+    ] == [BERGEN]
+    assert driver.request(GetLogo(utility=BERGEN, name=view.logo)).media_type == "image/png"
     script = base64.b64encode(b"<svg onload=alert(1)>").decode()
-    assert isinstance(desk.refused(SetLogo(picture=script), BOSS), NotAPicture)
-    desk.utilities()  # reseeding does not reset the logo
-    assert found(desk, BERGEN).logo == view.logo
-    assert desk.ask(SetLogo(picture=""), BOSS).logo == ""
-    assert isinstance(desk.refused(GetLogo(utility=BERGEN, name=view.logo)), NoSuchLogo)
-    assert desk.recorded("logo_set") == [{"logo": view.logo}, {"logo": ""}]
+    assert isinstance(driver.refused(SetLogo(picture=script), BOSS), NotAPicture)
+    driver.utilities()  # reseeding does not reset the logo
+    assert found(driver, BERGEN).logo == view.logo
+    assert driver.request(SetLogo(picture=""), BOSS).logo == ""
+    assert isinstance(driver.refused(GetLogo(utility=BERGEN, name=view.logo)), NoSuchLogo)
+    assert driver.recorded("logo_set") == [{"logo": view.logo}, {"logo": ""}]
 
 
-def test_utility_description_change_is_audited(desk: Desk) -> None:
-    said = DescribeUtility(theme="tegl", coordinate_system=25833, languages=["nn", "nb", "en"])
-    view = desk.ask(said, BOSS)
+def test_utility_description_change_is_audited(driver: Driver) -> None:
+    output = DescribeUtility(theme="tegl", coordinate_system=25833, languages=["nn", "nb", "en"])
+    view = driver.request(output, BOSS)
     assert (view.name, view.theme, view.languages[0]) == ("Bergen Vann", "tegl", "nn")
-    assert desk.told("utility_configured")[-1]["coordinate_system"] == 25833
-    [entry] = desk.recorded("utility_described")
+    assert driver.published("utility_configured")[-1]["coordinate_system"] == 25833
+    [entry] = driver.recorded("utility_described")
     assert entry["before"]["theme"] == "fjord"
-    told = len(desk.told("utility_configured"))
-    desk.ask(said, BOSS)
-    assert len(desk.told("utility_configured")) == told
+    published = len(driver.published("utility_configured"))
+    driver.request(output, BOSS)
+    assert len(driver.published("utility_configured")) == published
     nobody = BOSS.model_copy(update={"roles": frozenset({"caseworker"})})
-    assert isinstance(desk.refused(said, nobody), RoleMissing)
+    assert isinstance(driver.refused(output, nobody), RoleMissing)
 
 
-def test_stale_update_is_rejected(desk: Desk) -> None:
-    seen = found(desk, BERGEN).version
-    desk.ask(DescribeUtility(private_forms="https://bergen.example/skjema", seen=seen), BOSS)
+def test_stale_update_is_rejected(driver: Driver) -> None:
+    seen = found(driver, BERGEN).version
+    driver.request(DescribeUtility(private_forms="https://bergen.example/skjema", seen=seen), BOSS)
     late = (
         DescribeUtility(private_forms="", seen=seen),
         SetLogo(picture="", seen=seen),
         SetTwoFactorPolicy(seen=seen),
     )
     for request in late:
-        assert isinstance(desk.refused(request, BOSS), Overtaken), type(request).__name__
-    desk.ask(SetTwoFactorPolicy(seen=found(desk, BERGEN).version), BOSS)
-    times = desk.ask(GetInactivityTimes(), BOSS)
+        assert isinstance(driver.refused(request, BOSS), Overtaken), type(request).__name__
+    driver.request(SetTwoFactorPolicy(seen=found(driver, BERGEN).version), BOSS)
+    times = driver.request(GetInactivityTimes(), BOSS)
     chosen = {"warn_days": 100, "rest_days": 20, "erase_days": 40, "seen": times.version}
-    desk.ask(SetInactivityTimes(**chosen), BOSS)
-    assert isinstance(desk.refused(SetInactivityTimes(**chosen), BOSS), Overtaken)
+    driver.request(SetInactivityTimes(**chosen), BOSS)
+    assert isinstance(driver.refused(SetInactivityTimes(**chosen), BOSS), Overtaken)
 
 
-def test_training_utility_needs_no_administrator(desk: Desk) -> None:
+def test_training_utility_needs_no_administrator(driver: Driver) -> None:
     assert set_up.main([*NEW, "--training"]) == 0
-    assert (found(desk, "nordvik").training, desk.told("invitation_sent")) == (True, [])
+    assert (found(driver, "nordvik").training, driver.published("invitation_sent")) == (True, [])

@@ -11,7 +11,7 @@ from services.identity.accounts.reactions import on_contact_point_changed
 from services.identity.contract.operations.utilities import ConfigureUtility, ListUtilities
 from services.identity.contract.types.utilities import TwoFactorPolicy, UtilityView
 from services.notify.contract.events.contacts import ContactPointChanged
-from tests.storage.identity.desk import SYSTEM, Desk
+from tests.storage.identity.driver import SYSTEM, Driver
 
 VESTVIK = UtilityView(
     utility="vestvik",
@@ -35,54 +35,54 @@ def unversioned(view: UtilityView) -> UtilityView:
     return view.model_copy(update={"version": ""})
 
 
-def read(desk: Desk) -> list[UtilityView]:
+def read(driver: Driver) -> list[UtilityView]:
     """Return the public list of utilities, without versions."""
-    return [unversioned(view) for view in desk.ask(ListUtilities()).items]
+    return [unversioned(view) for view in driver.request(ListUtilities()).items]
 
 
-def test_configured_utility_is_publicly_readable(desk: Desk) -> None:
-    desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
-    kept = read(desk)
+def test_configured_utility_is_publicly_readable(driver: Driver) -> None:
+    driver.request(ConfigureUtility(view=VESTVIK), SYSTEM)
+    kept = read(driver)
     assert VESTVIK in kept
     assert [view.utility for view in kept][-1] == "ovingsvann", "training comes last"
-    told = desk.told("utility_configured")[-1]
-    assert (told["contractor_url"], told["operator_url"]) == (
+    published = driver.published("utility_configured")[-1]
+    assert (published["contractor_url"], published["operator_url"]) == (
         VESTVIK.contractor_url,
         VESTVIK.operator_url,
     )
 
 
-def test_only_actual_changes_are_published(desk: Desk) -> None:
-    desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
-    before = len(desk.told("utility_configured"))
-    desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
-    assert len(desk.told("utility_configured")) == before
+def test_only_actual_changes_are_published(driver: Driver) -> None:
+    driver.request(ConfigureUtility(view=VESTVIK), SYSTEM)
+    before = len(driver.published("utility_configured"))
+    driver.request(ConfigureUtility(view=VESTVIK), SYSTEM)
+    assert len(driver.published("utility_configured")) == before
     later = VESTVIK.model_copy(update={"private_forms": "https://www.vestvik.example/nye-skjema"})
-    desk.ask(ConfigureUtility(view=later), SYSTEM)
-    assert len(desk.told("utility_configured")) == before + 1
-    assert later in read(desk)
+    driver.request(ConfigureUtility(view=later), SYSTEM)
+    assert len(driver.published("utility_configured")) == before + 1
+    assert later in read(driver)
 
 
-def heard(phone: str, **said: Any) -> None:
+def consume_change(phone: str, **fields: Any) -> None:
     """Deliver notify's `ContactPointChanged` event for Vestvik to identity."""
-    facts = {"purpose": "emergency", "name": "Vakta", "email": "", "hours": "", **said}
+    facts = {"purpose": "emergency", "name": "Vakta", "email": "", "hours": "", **fields}
     event = ContactPointChanged.model_validate({"utility_id": "vestvik", "phone": phone, **facts})
     with begin(Actor.system("identity", "vestvik")) as work:
         on_contact_point_changed(event, work)
 
 
-def test_changed_duty_number_is_not_overwritten_by_the_file(desk: Desk) -> None:
-    desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)
-    heard("+4755500098")
-    heard("+4755500098")
-    heard("+4755500011", purpose="portal_help")
-    heard("+4755500012", removed=True)
+def test_changed_duty_number_is_not_overwritten_by_the_file(driver: Driver) -> None:
+    driver.request(ConfigureUtility(view=VESTVIK), SYSTEM)
+    consume_change("+4755500098")
+    consume_change("+4755500098")
+    consume_change("+4755500011", purpose="portal_help")
+    consume_change("+4755500012", removed=True)
     changed = VESTVIK.model_copy(update={"duty_phone": "+4755500098"})
-    assert changed in read(desk)
-    told = [each["duty_phone"] for each in desk.told("utility_configured")]
-    assert told[-2:] == [VESTVIK.duty_phone, "+4755500098"], "told once, as it is now"
-    assert unversioned(desk.ask(ConfigureUtility(view=VESTVIK), SYSTEM)) == changed
+    assert changed in read(driver)
+    published = [each["duty_phone"] for each in driver.published("utility_configured")]
+    assert published[-2:] == [VESTVIK.duty_phone, "+4755500098"], "told once, as it is now"
+    assert unversioned(driver.request(ConfigureUtility(view=VESTVIK), SYSTEM)) == changed
     named = VESTVIK.model_copy(update={"short_name": "Vestvik", "duty_phone": "+4755500013"})
-    kept = desk.ask(ConfigureUtility(view=named), SYSTEM)
+    kept = driver.request(ConfigureUtility(view=named), SYSTEM)
     assert (kept.short_name, kept.duty_phone) == ("Vestvik", "+4755500098")
-    assert desk.told("utility_configured")[-1]["duty_phone"] == "+4755500098"
+    assert driver.published("utility_configured")[-1]["duty_phone"] == "+4755500098"

@@ -11,9 +11,9 @@ from collections.abc import Callable
 import pytest
 
 from services.notify.delivery import lanes
-from tests.storage.notify.delivery.test_ordinary import tell_nora
+from tests.storage.notify.delivery.test_ordinary import notify_nora
 from tests.storage.notify.delivery.test_providers import telephone
-from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
+from tests.storage.notify.driver import NORAS_MOBILE, Driver, code_issued
 from tests.storage.notify.incidents.test_incidents import FIRST, report, watch
 from tests.storage.notify.outside import Outside
 
@@ -36,20 +36,20 @@ def new_texts(provider: Outside, phone: str) -> Texts:
     return lambda: len(provider.received(phone, "sms")) - before
 
 
-def wait(desk: Desk, *, minutes: int) -> None:
+def wait(driver: Driver, *, minutes: int) -> None:
     """Advance the clock minute by minute, running all delivery workers."""
     for _ in range(minutes):
-        desk.later(minutes=1)
-        desk.deliver()
+        driver.later(minutes=1)
+        driver.deliver()
 
 
 @pytest.mark.parametrize(("mode", "arrived", "after"), [(DROPPED, 0, 1), (ANSWER_LOST, 1, 2)])
 def test_an_emergency_is_sent_again_after_15_seconds(
-    watch: Desk, provider: Outside, mode: str, arrived: int, after: int
+    watch: Driver, provider: Outside, mode: str, arrived: int, after: int
 ) -> None:
     provider.fail("sms", mode, count=1)
     texts = new_texts(provider, FIRST)
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
     assert texts() == arrived
     watch.later(seconds=14)
@@ -62,25 +62,25 @@ def test_an_emergency_is_sent_again_after_15_seconds(
 
 @pytest.mark.parametrize(("mode", "arrived"), [(DROPPED, 0), (ANSWER_LOST, 1)])
 def test_ordinary_sms_is_looked_up_and_not_resent(
-    desk: Desk, provider: Outside, mode: str, arrived: int
+    driver: Driver, provider: Outside, mode: str, arrived: int
 ) -> None:
     provider.fail("sms", mode, count=1)
     texts = new_texts(provider, NORAS_MOBILE)
-    tell_nora(desk)
-    desk.deliver()
-    wait(desk, minutes=12)
+    notify_nora(driver)
+    driver.deliver()
+    wait(driver, minutes=12)
     assert texts() == arrived
-    assert desk.delivery().state in {"sent", "delivered"}
+    assert driver.delivery().state in {"sent", "delivered"}
 
 
 @pytest.mark.parametrize(("mode", "arrived"), [(DROPPED, 0), (ANSWER_LOST, 1)])
 def test_code_is_never_resent_automatically(
-    desk: Desk, provider: Outside, mode: str, arrived: int
+    driver: Driver, provider: Outside, mode: str, arrived: int
 ) -> None:
     provider.fail("sms", mode, count=1)
     texts = new_texts(provider, NORAS_MOBILE)
-    desk.hear(code_issued())
-    desk.deliver()
-    wait(desk, minutes=6)
+    driver.consume(code_issued())
+    driver.deliver()
+    wait(driver, minutes=6)
     assert texts() == arrived
-    assert len(desk.attempts()) == 1
+    assert len(driver.attempts()) == 1

@@ -17,19 +17,19 @@ from services.notify.delivery.inbound import mailbox
 from services.notify.delivery.messages.rendering import Mail
 from services.notify.settings import MailboxAccount
 from tests.storage.notify.case_events import CASE, happened
-from tests.storage.notify.desk import NORAS_EMAIL, Desk
+from tests.storage.notify.driver import NORAS_EMAIL, Driver
 
 
 @pytest.fixture
-def address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> str:
+def address(known: Driver, monkeypatch: pytest.MonkeyPatch) -> str:
     """The reply address of the mail that Nora received about her case."""
     return mail_with_reply_address(known, monkeypatch).reply_to
 
 
-def mail_with_reply_address(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Mail:
+def mail_with_reply_address(known: Driver, monkeypatch: pytest.MonkeyPatch) -> Mail:
     account = MailboxAccount(host="imap.vann.example", subaddresses=True)
     monkeypatch.setattr(reply_addresses, "mailbox", lambda: account)
-    known.hear(happened(SupplementAccepted, letter=1))
+    known.consume(happened(SupplementAccepted, letter=1))
     known.deliver()
     mails = dict(known.post.mails)
     known.post.mails.clear()
@@ -52,18 +52,18 @@ def answer(
     return mail.as_bytes()
 
 
-def settled(known: Desk, *, taken: bool) -> list[str]:
+def settled(known: Driver, *, taken: bool) -> list[str]:
     """Have the cases service accept or reject the last reply; return the new mails' subjects."""
-    told = known.emitted("mail_answered")[-1]
-    facts = {name: told[name] for name in ("case_id", "answer_id", "delivery_id")}
-    known.hear(MailAnswerSettled(taken=taken, **facts))
+    reported = known.emitted("mail_answered")[-1]
+    facts = {name: reported[name] for name in ("case_id", "answer_id", "delivery_id")}
+    known.consume(MailAnswerSettled(taken=taken, **facts))
     known.deliver()
     subjects = [mail.subject for _, mail in known.post.mails]
     known.post.mails.clear()
     return subjects
 
 
-def test_reply_is_passed_to_the_case_with_its_attachments(known: Desk, address: str) -> None:
+def test_reply_is_passed_to_the_case_with_its_attachments(known: Driver, address: str) -> None:
     mail = answer(address.upper())
     for _ in range(2):  # handling is idempotent
         mailbox.handle(mail)
@@ -77,9 +77,9 @@ def test_reply_is_passed_to_the_case_with_its_attachments(known: Desk, address: 
     assert settled(known, taken=False) == ["Svaret ditt ble ikke lest"]
 
 
-def test_auto_responder_is_answered_only_once(known: Desk, address: str) -> None:
+def test_auto_responder_is_answered_only_once(known: Driver, address: str) -> None:
     mailbox.handle(answer(address))
-    known.hear(
+    known.consume(
         MailAnswerSettled(taken=True, case_id=CASE, answer_id="a", delivery_id=delivery(address))
     )
     known.deliver()
@@ -93,7 +93,7 @@ def test_auto_responder_is_answered_only_once(known: Desk, address: str) -> None
     assert known.post.mails == []
 
 
-def test_wrong_sender_or_reply_address_reaches_no_case(known: Desk, address: str) -> None:
+def test_wrong_sender_or_reply_address_reaches_no_case(known: Driver, address: str) -> None:
     name, _, domain = address.partition("@")
     mailbox.handle(answer(address, sender="x@y.example"))
     other = "ba" if name[-2] == "a" else "aa"
@@ -104,7 +104,7 @@ def test_wrong_sender_or_reply_address_reaches_no_case(known: Desk, address: str
     assert known.emitted("mail_answered") == []
 
 
-def test_the_stored_original_does_not_reveal_the_reply_address(known: Desk, address: str) -> None:
+def test_the_stored_original_does_not_reveal_the_reply_address(known: Driver, address: str) -> None:
     """Other parties can download it, and could otherwise write in the sender's name."""
     mail = answer(address.upper())
     mailbox.handle(mail)
@@ -114,7 +114,7 @@ def test_the_stored_original_does_not_reveal_the_reply_address(known: Desk, addr
     assert stored == mail.replace(secret, b"x" * len(secret)) != mail
 
 
-def test_original_is_the_last_file_and_is_published_in_parts(known: Desk, address: str) -> None:
+def test_original_is_the_last_file_and_is_published_in_parts(known: Driver, address: str) -> None:
     mail = answer(address, more=[bytes(PART_SIZE * 3 // 4)])
     mailbox.handle(mail)
     masked = reply_addresses.without_reply_address(mail, delivery(address))
@@ -127,7 +127,7 @@ def test_original_is_the_last_file_and_is_published_in_parts(known: Desk, addres
 
 
 def test_inline_reply_is_extracted_from_our_quoted_mail(
-    known: Desk, monkeypatch: pytest.MonkeyPatch
+    known: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sent = mail_with_reply_address(known, monkeypatch)
     heading = f"Fra: VA <{sent.reply_to}><br>Sendt: 3. mars 10:15<br>Emne: {sent.subject}<br>"
@@ -138,20 +138,20 @@ def test_inline_reply_is_extracted_from_our_quoted_mail(
     assert [each["text"] for each in known.emitted("mail_answered")] == ["32 mm PE"]
 
 
-def test_a_reply_with_only_a_file_is_a_message(known: Desk, address: str) -> None:
+def test_a_reply_with_only_a_file_is_a_message(known: Driver, address: str) -> None:
     mailbox.handle(answer(address, text=""))
     assert [each["text"] for each in known.emitted("mail_answered")] == [
         "(E-posten har ingen tekst.)"
     ]
 
 
-def test_sender_is_notified_of_content_over_the_message_limits(known: Desk, address: str) -> None:
+def test_sender_is_notified_of_content_over_the_message_limits(known: Driver, address: str) -> None:
     mailbox.handle(answer(address, text="x" * 4001, more=[b"", *[b"%PDF"] * 19]))
-    [told] = known.emitted("mail_answered")
-    SendMessage(case_id=CASE, text=told["text"], document_ids=told["document_ids"])
-    assert told["text"].endswith("står i den opprinnelige e-posten.)")
+    [reported] = known.emitted("mail_answered")
+    SendMessage(case_id=CASE, text=reported["text"], document_ids=reported["document_ids"])
+    assert reported["text"].endswith("står i den opprinnelige e-posten.)")
     names = ("case_id", "answer_id", "delivery_id", "files_left_out", "text_shortened")
-    known.hear(MailAnswerSettled(taken=True, **{name: told[name] for name in names}))
+    known.consume(MailAnswerSettled(taken=True, **{name: reported[name] for name in names}))
     known.deliver()
     [(_, mail)] = known.post.mails
     assert "– slutten av teksten\n– kart1.pdf\n– kart20.pdf\n" in mail.text

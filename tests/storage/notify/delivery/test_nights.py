@@ -14,13 +14,13 @@ from services.notify.delivery import locked_delivery
 from services.notify.delivery.rules.outcome import NotTaken
 from services.notify.settings import TextHours
 from tests.storage.notify.case_events import happened
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, Desk
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver
 
 NIGHTS = TextHours(texts_from_hour=7, texts_until_hour=21)
 
 
 @pytest.fixture
-def midnight(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
+def midnight(known: Driver, monkeypatch: pytest.MonkeyPatch) -> Driver:
     """Test fixture: the service at 00:00:30 next night, with SMS held until 07:00."""
     monkeypatch.setattr(locked_delivery, "text_hours", lambda: NIGHTS)
     known.telephone.texts.clear()
@@ -28,12 +28,12 @@ def midnight(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
     return known
 
 
-def wait_until(desk: Desk, wall: time) -> None:
+def wait_until(driver: Driver, wall: time) -> None:
     """Advance the clock to the next occurrence of this Oslo local time."""
     now = clock.now()
     today = now.astimezone(clock.OSLO).date()
     times = (at_local_time(today + timedelta(days=days), wall) for days in (0, 1))
-    desk.later(seconds=next((at - now).total_seconds() for at in times if at > now))
+    driver.later(seconds=next((at - now).total_seconds() for at in times if at > now))
 
 
 def reminded() -> LetterReminded:
@@ -50,9 +50,9 @@ def reminded() -> LetterReminded:
 
 
 def test_midnight_reminder_is_mailed_at_once_and_texted_in_the_morning(
-    midnight: Desk,
+    midnight: Driver,
 ) -> None:
-    midnight.hear(reminded())
+    midnight.consume(reminded())
     midnight.deliver()
     assert NORAS_EMAIL in [to for to, _ in midnight.post.mails]
     assert midnight.telephone.texts == []
@@ -66,10 +66,10 @@ def test_midnight_reminder_is_mailed_at_once_and_texted_in_the_morning(
     assert text.attempts == 1, "waiting for the morning is no attempt"
 
 
-def test_a_text_that_failed_in_the_evening_is_tried_again_in_the_morning(midnight: Desk) -> None:
+def test_a_text_that_failed_in_the_evening_is_tried_again_in_the_morning(midnight: Driver) -> None:
     wait_until(midnight, time(20, 59, 50))
     midnight.telephone.planned = [NotTaken("busy")]
-    midnight.hear(reminded())
+    midnight.consume(reminded())
     midnight.deliver()
     midnight.later(minutes=2)
     midnight.deliver()
@@ -79,8 +79,8 @@ def test_a_text_that_failed_in_the_evening_is_tried_again_in_the_morning(midnigh
     assert len(midnight.telephone.texts) == 2
 
 
-def test_security_alerts_ignore_quiet_hours(midnight: Desk) -> None:
-    midnight.hear(
+def test_security_alerts_ignore_quiet_hours(midnight: Driver) -> None:
+    midnight.consume(
         PasswordChanged(
             person_id="nora", how="reset", email=NORAS_EMAIL, mobile=NORAS_MOBILE, language="nb"
         )

@@ -17,203 +17,211 @@ from services.notify.delivery.model.deliveries import Delivery
 from services.notify.delivery.rules.outcome import Accepted, NotTaken, Outcome, Refused, Unknown
 from services.notify.delivery.store import deliveries
 from services.notify.directory.store import Recipient
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, SYSTEM, UTILITY, Driver, staff
 
 
-def tell_nora(desk: Desk, *, email: str = "") -> None:
+def notify_nora(driver: Driver, *, email: str = "") -> None:
     """Trigger the mobile change notification to Nora's old number."""
-    desk.hear(MobileEnrolled(person_id="nora", email=email, old_mobile=NORAS_MOBILE, language="nb"))
+    driver.consume(
+        MobileEnrolled(person_id="nora", email=email, old_mobile=NORAS_MOBILE, language="nb")
+    )
 
 
-def test_sms_is_looked_up_after_a_lost_response(desk: Desk) -> None:
-    desk.telephone.planned = [Unknown("answer lost")]
-    tell_nora(desk)
-    desk.deliver()
-    desk.telephone.kept = [("SM1", NORAS_MOBILE, desk.telephone.texts[0][1], "delivered")]
-    desk.later(seconds=61)
-    desk.deliver()
-    found = desk.delivery()
+def test_sms_is_looked_up_after_a_lost_response(driver: Driver) -> None:
+    driver.telephone.planned = [Unknown("answer lost")]
+    notify_nora(driver)
+    driver.deliver()
+    driver.telephone.kept = [("SM1", NORAS_MOBILE, driver.telephone.texts[0][1], "delivered")]
+    driver.later(seconds=61)
+    driver.deliver()
+    found = driver.delivery()
     assert (found.state, found.provider_id) == ("delivered", "SM1")
-    assert len(desk.telephone.texts) == 1
+    assert len(driver.telephone.texts) == 1
 
 
-def test_a_text_the_provider_never_saw_is_sent_again(desk: Desk) -> None:
-    desk.telephone.planned = [Unknown("answer lost")]
-    tell_nora(desk)
-    desk.deliver()
-    desk.later(seconds=59)
-    desk.deliver()
-    assert len(desk.telephone.texts) == 1
-    desk.later(seconds=2)
-    desk.deliver()
-    assert len(desk.telephone.texts) == 2
-    assert desk.delivery().state == "sent"
-    assert desk.attempts() == ["unknown", "accepted"]
+def test_a_text_the_provider_never_saw_is_sent_again(driver: Driver) -> None:
+    driver.telephone.planned = [Unknown("answer lost")]
+    notify_nora(driver)
+    driver.deliver()
+    driver.later(seconds=59)
+    driver.deliver()
+    assert len(driver.telephone.texts) == 1
+    driver.later(seconds=2)
+    driver.deliver()
+    assert len(driver.telephone.texts) == 2
+    assert driver.delivery().state == "sent"
+    assert driver.attempts() == ["unknown", "accepted"]
 
 
-def test_earlier_identical_sms_is_not_mistaken_for_the_lost_one(desk: Desk) -> None:
-    desk.telephone.planned = [Accepted("SM1"), Unknown("answer lost")]
-    tell_nora(desk)
-    desk.deliver()
-    tell_nora(desk)
-    desk.deliver()
-    desk.telephone.kept = [("SM1", NORAS_MOBILE, desk.telephone.texts[0][1], "delivered")]
-    desk.later(seconds=61)
-    desk.deliver()
-    assert len(desk.telephone.texts) == 3
+def test_earlier_identical_sms_is_not_mistaken_for_the_lost_one(driver: Driver) -> None:
+    driver.telephone.planned = [Accepted("SM1"), Unknown("answer lost")]
+    notify_nora(driver)
+    driver.deliver()
+    notify_nora(driver)
+    driver.deliver()
+    driver.telephone.kept = [("SM1", NORAS_MOBILE, driver.telephone.texts[0][1], "delivered")]
+    driver.later(seconds=61)
+    driver.deliver()
+    assert len(driver.telephone.texts) == 3
 
 
-def test_a_text_whose_process_died_is_looked_up_first(desk: Desk) -> None:
-    tell_nora(desk)
+def test_a_text_whose_process_died_is_looked_up_first(driver: Driver) -> None:
+    notify_nora(driver)
     claim("ordinary")
-    desk.later(seconds=31)
-    desk.deliver()
-    assert desk.telephone.looked_up == 1
-    assert len(desk.telephone.texts) == 1
+    driver.later(seconds=31)
+    driver.deliver()
+    assert driver.telephone.looked_up == 1
+    assert len(driver.telephone.texts) == 1
 
 
-def test_without_a_callback_the_provider_is_asked_once(desk: Desk) -> None:
-    desk.telephone.planned = [Accepted("SM1")]
-    tell_nora(desk)
-    desk.deliver()
-    desk.telephone.kept = [("SM1", NORAS_MOBILE, "", "undelivered")]
-    desk.later(minutes=11)
-    desk.deliver()
-    assert desk.delivery().state == "failed"
-    assert len(desk.telephone.texts) == 1
+def test_without_a_callback_the_provider_is_asked_once(driver: Driver) -> None:
+    driver.telephone.planned = [Accepted("SM1")]
+    notify_nora(driver)
+    driver.deliver()
+    driver.telephone.kept = [("SM1", NORAS_MOBILE, "", "undelivered")]
+    driver.later(minutes=11)
+    driver.deliver()
+    assert driver.delivery().state == "failed"
+    assert len(driver.telephone.texts) == 1
 
 
-def test_a_message_the_provider_has_lost_track_of_is_not_sent_again(desk: Desk) -> None:
-    tell_nora(desk)
-    desk.deliver()
+def test_a_message_the_provider_has_lost_track_of_is_not_sent_again(driver: Driver) -> None:
+    notify_nora(driver)
+    driver.deliver()
     for _ in range(3):
-        desk.later(minutes=11)
-        desk.deliver()
-    assert len(desk.telephone.texts) == 1
-    assert desk.delivery().state == "sent"
-    assert desk.telephone.looked_up == 1
+        driver.later(minutes=11)
+        driver.deliver()
+    assert len(driver.telephone.texts) == 1
+    assert driver.delivery().state == "sent"
+    assert driver.telephone.looked_up == 1
 
 
-def test_sms_still_held_by_the_provider_is_not_looked_up_again(desk: Desk) -> None:
-    desk.telephone.planned = [Accepted("SM1")]
-    desk.telephone.kept = [("SM1", NORAS_MOBILE, "", "a word we do not know")]
-    tell_nora(desk)
+def test_sms_still_held_by_the_provider_is_not_looked_up_again(driver: Driver) -> None:
+    driver.telephone.planned = [Accepted("SM1")]
+    driver.telephone.kept = [("SM1", NORAS_MOBILE, "", "a word we do not know")]
+    notify_nora(driver)
     for _ in range(3):
-        desk.deliver()
-        desk.later(minutes=11)
-    assert (desk.telephone.looked_up, desk.delivery().state) == (1, "sent")
+        driver.deliver()
+        driver.later(minutes=11)
+    assert (driver.telephone.looked_up, driver.delivery().state) == (1, "sent")
 
 
-def test_retries_follow_the_backoff_schedule_and_stop(desk: Desk) -> None:
+def test_retries_follow_the_backoff_schedule_and_stop(driver: Driver) -> None:
     refusals: list[Outcome] = [NotTaken("twilio 20429") for _ in range(20)]
-    desk.telephone.planned = refusals
-    tell_nora(desk)
+    driver.telephone.planned = refusals
+    notify_nora(driver)
     tries_at = []
     for minute in range(60 * 11):
-        before = len(desk.telephone.texts)
+        before = len(driver.telephone.texts)
         if minute < 10 or minute % 10 == 0:
-            desk.deliver()
-        if len(desk.telephone.texts) > before:
+            driver.deliver()
+        if len(driver.telephone.texts) > before:
             tries_at.append(minute)
-        desk.later(minutes=1)
+        driver.later(minutes=1)
     assert len(tries_at) == 7
-    assert desk.delivery().state == "failed"
+    assert driver.delivery().state == "failed"
 
 
-def test_email_is_resent_with_the_same_id_after_a_lost_response(desk: Desk) -> None:
-    desk.post.planned = [Unknown("answer lost")]
-    tell_nora(desk, email=NORAS_EMAIL)
-    desk.deliver()
-    desk.later(seconds=61)
-    desk.deliver()
-    assert len(desk.post.mails) == 2
-    assert [row.state for row in desk.deliveries()] == ["sent", "sent"]
+def test_email_is_resent_with_the_same_id_after_a_lost_response(driver: Driver) -> None:
+    driver.post.planned = [Unknown("answer lost")]
+    notify_nora(driver, email=NORAS_EMAIL)
+    driver.deliver()
+    driver.later(seconds=61)
+    driver.deliver()
+    assert len(driver.post.mails) == 2
+    assert [row.state for row in driver.deliveries()] == ["sent", "sent"]
 
 
-def test_poison_message_fails_alone(desk: Desk) -> None:
+def test_poison_message_fails_alone(driver: Driver) -> None:
     for _ in range(3):
-        tell_nora(desk)
-    ids = [row.id for row in desk.deliveries()]
+        notify_nora(driver)
+    ids = [row.id for row in driver.deliveries()]
     with begin(SYSTEM) as work:
         work.session.execute(
             update(Delivery).where(Delivery.id == ids[0]).values(message="no_such_message")
         )
         work.session.execute(update(Delivery).where(Delivery.id == ids[1]).values(values={}))
-    desk.deliver()
-    states = {row.id: row.state for row in desk.deliveries()}
+    driver.deliver()
+    states = {row.id: row.state for row in driver.deliveries()}
     assert [states[each] for each in ids] == ["failed", "failed", "sent"]
-    failed = desk.ask(ListDeliveries(failed=True), staff("administrator")).items
+    failed = driver.request(ListDeliveries(failed=True), staff("administrator")).items
     assert {row.delivery_id: row.may_be_resent for row in failed} == {ids[0]: False, ids[1]: True}
 
 
 def test_a_message_that_breaks_the_sender_is_tried_a_bounded_number_of_times(
-    desk: Desk,
+    driver: Driver,
 ) -> None:
-    tell_nora(desk)
+    notify_nora(driver)
     sent: list[str] = []
 
     def breaks(to: str, *_: object, **_how: object) -> Outcome:
         sent.append(to)
         raise RuntimeError("a fault of ours")
 
-    desk.monkeypatch.setattr(desk.telephone, "text", breaks)
+    driver.monkeypatch.setattr(driver.telephone, "text", breaks)
     for _ in range(30):
-        desk.deliver()
-        desk.later(minutes=2)
+        driver.deliver()
+        driver.later(minutes=2)
     assert len(sent) == 7
-    assert desk.delivery().state == "failed"
+    assert driver.delivery().state == "failed"
 
 
-def test_permanent_rejection_is_not_retried(desk: Desk) -> None:
-    desk.telephone.planned = [Refused("twilio 21610")]
-    tell_nora(desk)
-    desk.deliver()
-    desk.later(days=1)
-    desk.deliver()
-    assert len(desk.telephone.texts) == 1
-    assert desk.delivery().problem == "twilio 21610"
+def test_permanent_rejection_is_not_retried(driver: Driver) -> None:
+    driver.telephone.planned = [Refused("twilio 21610")]
+    notify_nora(driver)
+    driver.deliver()
+    driver.later(days=1)
+    driver.deliver()
+    assert len(driver.telephone.texts) == 1
+    assert driver.delivery().problem == "twilio 21610"
 
 
 @pytest.mark.parametrize(
     "late", [NotTaken("not reached"), Refused("smtp 550"), Unknown("answer lost"), Accepted("")]
 )
-def test_a_late_result_of_the_first_try_leaves_the_second_alone(desk: Desk, late: Outcome) -> None:
-    desk.hear(MobileEnrolled(person_id="nora", email=NORAS_EMAIL, old_mobile=None, language="nb"))
+def test_a_late_result_of_the_first_try_leaves_the_second_alone(
+    driver: Driver, late: Outcome
+) -> None:
+    driver.consume(
+        MobileEnrolled(person_id="nora", email=NORAS_EMAIL, old_mobile=None, language="nb")
+    )
     [first] = claim("ordinary")
-    desk.later(seconds=91)
+    driver.later(seconds=91)
     [second] = claim("ordinary")
     assert first
     assert second
-    lease_ends = desk.delivery().execute_after
+    lease_ends = driver.delivery().execute_after
     finish(first, late)
-    under_way = desk.delivery()
+    under_way = driver.delivery()
     assert (under_way.state, under_way.execute_after) == ("sending", lease_ends)
-    assert desk.attempts() == [type(late).__name__.lower(), None]
+    assert driver.attempts() == [type(late).__name__.lower(), None]
     finish(second, Accepted(""))
-    assert desk.delivery().state == "sent"
+    assert driver.delivery().state == "sent"
 
 
-def test_two_workers_never_claim_the_same_delivery(desk: Desk) -> None:
-    tell_nora(desk)
+def test_two_workers_never_claim_the_same_delivery(driver: Driver) -> None:
+    notify_nora(driver)
     assert claim("ordinary")
     assert claim("ordinary") == []
 
 
 def test_delivery_handled_by_another_worker_meanwhile_is_skipped(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    tell_nora(desk)
+    notify_nora(driver)
     found = deliveries.take_next("ordinary", clock.now(), 1)
-    assert found == [desk.delivery().id], "a text by day or night is for the rules to say"
+    assert found == [driver.delivery().id], "a text by day or night is for the rules to say"
     [task] = claim("ordinary")
     monkeypatch.setattr(deliveries, "take_next", Mock(side_effect=[found, []]))
     assert claim("ordinary") == []
-    assert desk.delivery().attempts == task.attempt == 1
+    assert driver.delivery().attempts == task.attempt == 1
 
 
 @pytest.mark.parametrize("values", [{}, {"link": "/nyheter", "name": "Nora"}])
-def test_a_message_is_given_exactly_the_values_it_names(desk: Desk, values: dict[str, str]) -> None:
+def test_a_message_is_given_exactly_the_values_it_names(
+    driver: Driver, values: dict[str, str]
+) -> None:
     reader = Recipient("reader:nora", "nb", NORAS_EMAIL)
     with pytest.raises(KeyError, match="news_wanted wants"), begin(SYSTEM) as work:
         queue_message(work, "news_wanted", [reader], lambda _: values, utility=UTILITY)
-    assert desk.deliveries() == []
+    assert driver.deliveries() == []

@@ -17,56 +17,64 @@ from services.notify.contract.operations.preferences import (
 from services.notify.delivery import sweeps as delivery_sweeps
 from tests.storage.notify.case_events import CASE, NUMBER, happened
 from tests.storage.notify.delivery.test_nights import wait_until
-from tests.storage.notify.desk import NORA, NORAS_EMAIL, OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.driver import (
+    NORA,
+    NORAS_EMAIL,
+    OTHER_UTILITY,
+    SYSTEM,
+    UTILITY,
+    Driver,
+    staff,
+)
 
 AS_NORA = Actor(audience="contractor", user_id=NORA, name="Nora", firm_id="muffe", utility=UTILITY)
 
 
-def told(desk: Desk) -> tuple[list[str], int]:
+def new_notifications(driver: Driver) -> tuple[list[str], int]:
     """Return the subjects of Nora's mails and the SMS count since the last call."""
-    desk.deliver()
-    subjects = [mail.subject for to, mail in desk.post.mails if to == NORAS_EMAIL]
-    texts = len(desk.telephone.texts)
-    desk.post.mails.clear()
-    desk.telephone.texts.clear()
+    driver.deliver()
+    subjects = [mail.subject for to, mail in driver.post.mails if to == NORAS_EMAIL]
+    texts = len(driver.telephone.texts)
+    driver.post.mails.clear()
+    driver.telephone.texts.clear()
     return subjects, texts
 
 
-def test_optional_sms_can_be_turned_off(known: Desk) -> None:
+def test_optional_sms_can_be_turned_off(known: Driver) -> None:
     waiting = happened(MessagesWaiting, to="firm", count=1)
     known.telephone.texts.clear()
-    known.hear(waiting)
-    subjects, texts = told(known)
+    known.consume(waiting)
+    subjects, texts = new_notifications(known)
     assert (len(subjects), texts) == (1, 1)
-    known.ask(SetPreferences(texts=False), AS_NORA)
-    known.hear(waiting)
-    assert told(known) == (subjects, 0)
-    assert known.trail("preferences") == [("preferences_set", {})]
+    known.request(SetPreferences(texts=False), AS_NORA)
+    known.consume(waiting)
+    assert new_notifications(known) == (subjects, 0)
+    assert known.audit_log("preferences") == [("preferences_set", {})]
 
 
-def test_muted_case_sends_only_mandatory_messages(known: Desk) -> None:
+def test_muted_case_sends_only_mandatory_messages(known: Driver) -> None:
     accepted = happened(SupplementAccepted, letter=1)
-    known.hear(accepted)
-    assert len(told(known)[0]) == 1
-    muted = known.ask(MuteCase(case_id=CASE), AS_NORA).muted
+    known.consume(accepted)
+    assert len(new_notifications(known)[0]) == 1
+    muted = known.request(MuteCase(case_id=CASE), AS_NORA).muted
     assert [each.number for each in muted] == [NUMBER]
-    known.hear(accepted)
-    assert told(known)[0] == []
-    known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
-    assert len(told(known)[0]) == 1
-    always = known.ask(GetPreferences(), AS_NORA).always
+    known.consume(accepted)
+    assert new_notifications(known)[0] == []
+    known.consume(happened(CaseClosed, status="closed", reason="Ferdig."))
+    assert len(new_notifications(known)[0]) == 1
+    always = known.request(GetPreferences(), AS_NORA).always
     assert "case_closed" in always
     assert not {"firm_approved", "login_code", "supplement_accepted"} & {*always}
-    assert known.ask(MuteCase(case_id=CASE, muted=False), AS_NORA).muted == []
-    known.hear(accepted)
-    assert len(told(known)[0]) == 1
+    assert known.request(MuteCase(case_id=CASE, muted=False), AS_NORA).muted == []
+    known.consume(accepted)
+    assert len(new_notifications(known)[0]) == 1
 
 
-def test_digest_is_sent_on_the_next_working_day(known: Desk) -> None:
-    known.ask(SetPreferences(gathered=True), AS_NORA)
+def test_digest_is_sent_on_the_next_working_day(known: Driver) -> None:
+    known.request(SetPreferences(gathered=True), AS_NORA)
     for letter in (1, 2):
-        known.hear(happened(SupplementAccepted, letter=letter))
-    assert told(known)[0] == []
+        known.consume(happened(SupplementAccepted, letter=letter))
+    assert new_notifications(known)[0] == []
     with begin(SYSTEM) as work:
         assert delivery_sweeps.send_digests(work) == 0
     for _ in range(10):  # enough to pass Christmas or Easter
@@ -80,11 +88,13 @@ def test_digest_is_sent_on_the_next_working_day(known: Desk) -> None:
     assert mail.text.count(f"/saker/{CASE}") == 2
 
 
-def test_muting_another_firms_case_does_not_reveal_its_number(known: Desk) -> None:
-    known.hear(happened(SupplementAccepted, letter=1))
+def test_muting_another_firms_case_does_not_reveal_its_number(known: Driver) -> None:
+    known.consume(happened(SupplementAccepted, letter=1))
     for actor, number in (
         (staff("caseworker"), NUMBER),
         (staff("caseworker", utility=OTHER_UTILITY), ""),
         (AS_NORA.model_copy(update={"firm_id": "sluk"}), ""),
     ):
-        assert [each.number for each in known.ask(MuteCase(case_id=CASE), actor).muted] == [number]
+        assert [each.number for each in known.request(MuteCase(case_id=CASE), actor).muted] == [
+            number
+        ]

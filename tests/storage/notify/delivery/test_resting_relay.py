@@ -15,7 +15,7 @@ from services.chassis.db.work import Work
 from services.chassis.metrics import OUTBOX_WAITING
 from services.chassis.relay.relay import Relay
 from services.notify.contract.events.incidents import IncidentReported
-from tests.storage.notify.desk import SYSTEM, UTILITY
+from tests.storage.notify.driver import SYSTEM, UTILITY
 from tests.support.waiting import until
 
 RESTS = text(

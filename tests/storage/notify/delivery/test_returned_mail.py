@@ -26,7 +26,7 @@ from services.notify.settings import MailboxAccount, MailSettings
 from tests.storage.notify.case_events import CASE, happened
 from tests.storage.notify.delivery.test_account_faults import alarm
 from tests.storage.notify.delivery.test_mail_answers import answer, mail_with_reply_address
-from tests.storage.notify.desk import NORAS_EMAIL, OTHER_UTILITY, Desk, staff
+from tests.storage.notify.driver import NORAS_EMAIL, OTHER_UTILITY, Driver, staff
 from tests.storage.notify.notifications.test_people_news import invitation
 from tests.support.mails import HEADERS, file_part, multipart
 from tests.support.ports import free_port
@@ -77,26 +77,26 @@ def mails(monkeypatch: pytest.MonkeyPatch) -> Iterator[PortalMailbox]:
 
 
 @pytest.fixture
-def sent(known: Desk) -> str:
+def sent(known: Driver) -> str:
     """The delivery id of a mail to Nora that her server accepted."""
-    known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
+    known.consume(happened(CaseClosed, status="closed", reason="Ferdig."))
     known.deliver()
     known.post.mails.clear()
     return next(each.id for each in known.deliveries() if each.recipient == NORAS_EMAIL)
 
 
-def test_late_bounce_is_marked_once(known: Desk, sent: str, mails: PortalMailbox) -> None:
+def test_late_bounce_is_marked_once(known: Driver, sent: str, mails: PortalMailbox) -> None:
     delayed = REPORT.format(delivery=sent, action="delayed", status="4.4.1")
     mails.deliver(delayed.encode())
     assert mailbox.read_inbox() == 1
-    assert known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items == []
+    assert known.request(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items == []
     back = REPORT.format(delivery=sent, action="failed", status="5.1.1").encode()
     for _ in range(2):
         mails.deliver(back)
     assert mailbox.read_inbox() == 2
-    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    [failed] = known.request(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.delivery_id, failed.problem) == (sent, "smtp 5.1.1")
-    assert [told["email"] for told in known.emitted("address_bounced")] == [NORAS_EMAIL]
+    assert [reported["email"] for reported in known.emitted("address_bounced")] == [NORAS_EMAIL]
     assert mailbox.read_inbox() == 0
 
 
@@ -116,7 +116,7 @@ def test_only_one_replica_reads_the_mailbox_at_a_time(
 
 
 def test_human_reply_gets_directions_and_an_auto_reply_does_not(
-    known: Desk, sent: str, mails: PortalMailbox
+    known: Driver, sent: str, mails: PortalMailbox
 ) -> None:
     senders = ((NORAS_EMAIL, "auto-replied"), ("x@y.example", ""), (NORAS_EMAIL, ""))
     for sender, automatic in senders:
@@ -136,35 +136,37 @@ def test_human_reply_gets_directions_and_an_auto_reply_does_not(
 
 
 def test_bounced_invitation_is_listed_as_failed_until_resent(
-    desk: Desk, mails: PortalMailbox
+    driver: Driver, mails: PortalMailbox
 ) -> None:
     offered = invitation(portal="operator", firm_id="", place="Bergen Vann")
-    desk.hear(offered)
-    desk.deliver()
-    report = REPORT.format(delivery=desk.delivery().id, action="failed", status="5.1.1")
+    driver.consume(offered)
+    driver.deliver()
+    report = REPORT.format(delivery=driver.delivery().id, action="failed", status="5.1.1")
     mails.deliver(report.encode())
     mailbox.read_inbox()
     failed = ListDeliveries(failed=True)
-    [waits] = desk.ask(failed, staff("administrator")).items
+    [waits] = driver.request(failed, staff("administrator")).items
     assert waits.message == "staff_invitation"
-    desk.hear(offered, utility=OTHER_UTILITY)
-    assert desk.ask(failed, staff("administrator")).items == [waits], "that was the neighbour's"
-    desk.hear(offered)
-    assert desk.ask(failed, staff("administrator")).items == []
+    driver.consume(offered, utility=OTHER_UTILITY)
+    assert driver.request(failed, staff("administrator")).items == [waits], (
+        "that was the neighbour's"
+    )
+    driver.consume(offered)
+    assert driver.request(failed, staff("administrator")).items == []
 
 
 def test_a_server_that_gives_up_with_a_temporary_status_fails_the_delivery(
-    known: Desk, sent: str, mails: PortalMailbox
+    known: Driver, sent: str, mails: PortalMailbox
 ) -> None:
     mails.deliver(REPORT.format(delivery=sent, action="failed", status="4.4.1").encode())
     mailbox.read_inbox()
-    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    [failed] = known.request(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.delivery_id, failed.problem) == (sent, "smtp 4.4.1")
     assert known.emitted("address_bounced") == []
 
 
 def test_a_bounce_that_blames_our_domain_raises_the_alarm_and_is_sent_again(
-    known: Desk, sent: str, mails: PortalMailbox
+    known: Driver, sent: str, mails: PortalMailbox
 ) -> None:
     status = "5.7.1\nDiagnostic-Code: smtp; 550 5.7.1 Rejected by the\n sender's DMARC policy"
     bounce = REPORT.format(delivery=sent, action="failed", status=status).encode()
@@ -178,7 +180,7 @@ def test_a_bounce_that_blames_our_domain_raises_the_alarm_and_is_sent_again(
     assert alarm("sender", "MAIL_FROM") is None
     mails.deliver(bounce)
     mailbox.read_inbox()
-    [failed] = known.ask(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
+    [failed] = known.request(ListFailedDeliveries(case_id=CASE), staff("caseworker")).items
     assert (failed.may_be_resent, known.emitted("address_bounced")) == (True, [])
 
 
@@ -187,7 +189,7 @@ def bounce_of(delivery_id: str) -> bytes:
 
 
 def test_an_unreadable_mail_is_set_aside_and_later_mails_are_processed(
-    known: Desk, sent: str, mails: PortalMailbox
+    known: Driver, sent: str, mails: PortalMailbox
 ) -> None:
     odd_name = file_part(b"%PDF", 'attachment; filename="=?windows-874?Q?tilbud.pdf?="')
     mails.deliver(HEADERS + multipart("mixed", odd_name))
@@ -202,7 +204,7 @@ def test_an_unreadable_mail_is_set_aside_and_later_mails_are_processed(
 
 
 def test_a_mail_is_retried_when_the_database_is_down(
-    known: Desk, sent: str, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+    known: Driver, sent: str, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bounce = mails.deliver(bounce_of(sent))
     down = sessionmaker(create_engine(f"postgresql+psycopg2://127.0.0.1:{free_port()}/notify"))
@@ -222,7 +224,7 @@ def test_a_mail_is_retried_when_the_database_is_down(
 
 
 def test_a_reply_that_cannot_reach_its_case_is_set_aside_and_reported(
-    known: Desk, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
+    known: Driver, mails: PortalMailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     address = mail_with_reply_address(known, monkeypatch).reply_to
     monkeypatch.setattr(mailbox, "MAX_BYTES", 2000)
@@ -232,8 +234,8 @@ def test_a_reply_that_cannot_reach_its_case_is_set_aside_and_reported(
     known.deliver()
     assert [each.is_flagged for each in mails.mails] == [True, True]
     assert known.emitted("mail_answered") == []
-    told = [(to, mail.subject) for to, mail in known.post.mails]
-    assert told == [(NORAS_EMAIL, "Svaret ditt ble ikke lest")]
+    reported = [(to, mail.subject) for to, mail in known.post.mails]
+    assert reported == [(NORAS_EMAIL, "Svaret ditt ble ikke lest")]
 
 
 def test_a_rejected_login_is_not_repeated_until_its_probe_is_due(known, mails, monkeypatch):

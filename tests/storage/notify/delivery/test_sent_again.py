@@ -12,58 +12,60 @@ from services.notify.contract.operations.deliveries import (
 )
 from services.notify.delivery.rules.outcome import Refused
 from tests.storage.notify.case_events import CASE, happened
-from tests.storage.notify.desk import OTHER_UTILITY, Desk, code_issued, staff
+from tests.storage.notify.driver import OTHER_UTILITY, Driver, code_issued, staff
 
 SIRI = staff("caseworker")
 FAILED = ListFailedDeliveries(case_id=CASE)
 NEW = "nora.muffe@muffe.example"
 
 
-def test_a_failed_message_is_seen_on_its_case_and_sent_again_once(known: Desk) -> None:
+def test_a_failed_message_is_seen_on_its_case_and_sent_again_once(known: Driver) -> None:
     known.post.planned = [Refused("smtp 550")]
-    known.hear(happened(CaseClosed, status="closed", reason="Ferdig."))
+    known.consume(happened(CaseClosed, status="closed", reason="Ferdig."))
     known.deliver()
-    [failed] = known.ask(FAILED, SIRI).items
+    [failed] = known.request(FAILED, SIRI).items
     assert (failed.message, failed.problem) == ("case_closed", "smtp 550")
     again = ResendDelivery(delivery_id=failed.delivery_id)
-    assert known.ask(FAILED, staff("editor")).items == []
-    assert known.ask(ListFailedDeliveries(case_id="0" * 32), SIRI).items == []
-    assert known.ask(FAILED, staff("caseworker", utility=OTHER_UTILITY)).items == []
+    assert known.request(FAILED, staff("editor")).items == []
+    assert known.request(ListFailedDeliveries(case_id="0" * 32), SIRI).items == []
+    assert known.request(FAILED, staff("caseworker", utility=OTHER_UTILITY)).items == []
     assert known.refused(again, staff("editor")) == "RoleMissing"
     assert known.refused(again, staff("caseworker", utility=OTHER_UTILITY)) == "DeliveryNotFound"
-    listed = known.ask(ListDeliveries(failed=True), staff("administrator")).items
+    listed = known.request(ListDeliveries(failed=True), staff("administrator")).items
     assert [(row.delivery_id, row.may_be_resent) for row in listed] == [(failed.delivery_id, True)]
     known.know_nora(revision=2, email=NEW)
     known.post.mails.clear()
-    known.ask(again, SIRI)
-    assert known.ask(ListDeliveries(failed=True), staff("administrator")).items == []
+    known.request(again, SIRI)
+    assert known.request(ListDeliveries(failed=True), staff("administrator")).items == []
     known.deliver()
     assert [to for to, _ in known.post.mails] == [NEW]
-    assert known.ask(FAILED, SIRI).items == []
+    assert known.request(FAILED, SIRI).items == []
     assert known.refused(again, SIRI) == "NotSentAgain"
-    assert known.trail("delivery_resent") == [("delivery_resent", {"message": "case_closed"})]
+    assert known.audit_log("delivery_resent") == [("delivery_resent", {"message": "case_closed"})]
 
 
-def test_a_code_is_never_sent_again(known: Desk) -> None:
+def test_a_code_is_never_sent_again(known: Driver) -> None:
     known.telephone.planned = [Refused("twilio 21211")]
-    known.hear(code_issued())
+    known.consume(code_issued())
     known.deliver()
     [code] = [each for each in known.deliveries() if each.message == "login_code"]
     assert known.refused(ResendDelivery(delivery_id=code.id), SIRI) == "NotSentAgain"
 
 
-def test_every_message_can_be_previewed_in_each_language(known: Desk) -> None:
-    for key in known.ask(ListMessages(), SIRI).items:
-        texts = known.ask(PreviewMessage(key=key), SIRI).texts
+def test_every_message_can_be_previewed_in_each_language(known: Driver) -> None:
+    for key in known.request(ListMessages(), SIRI).items:
+        texts = known.request(PreviewMessage(key=key), SIRI).texts
         assert {text.language for text in texts} == {"nb", "nn", "en"}, key
         assert all("{" not in f"{text.subject}{text.body}" for text in texts), key
         assert all(text.parts for text in texts if text.channel == "sms"), key
     assert known.refused(PreviewMessage(key="none"), SIRI) == "MessageNotFound"
 
 
-def test_messages_are_searched_by_their_text(known: Desk) -> None:
-    found = known.ask(ListMessages(q="STOP-no-such-word"), SIRI)
+def test_messages_are_searched_by_their_text(known: Driver) -> None:
+    found = known.request(ListMessages(q="STOP-no-such-word"), SIRI)
     assert (found.items, found.templates) == ([], [])
-    topics = {each.key: each.topic for each in known.ask(ListMessages(q="Passord"), SIRI).templates}
+    topics = {
+        each.key: each.topic for each in known.request(ListMessages(q="Passord"), SIRI).templates
+    }
     assert topics["password_changed"] == "accounts"
     assert "order_done" not in topics

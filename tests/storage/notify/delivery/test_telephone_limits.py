@@ -20,106 +20,108 @@ from services.notify.delivery.rules.outcome import Accepted, NotTaken
 from services.notify.delivery.rules.text_pace import BURST
 from services.notify.settings import TwilioSettings, text_pace
 from tests.storage.notify.delivery.test_account_faults import queue, wait
-from tests.storage.notify.desk import NORAS_MOBILE, Desk, code_issued
+from tests.storage.notify.driver import NORAS_MOBILE, Driver, code_issued
 from tests.unit.telephone.test_errors import alarm
 
 CREATED = SimpleNamespace(sid="SM1", status="queued")
 
 
-def callback(desk: Desk, status: str, error: str = "", delivery_id: str = "") -> None:
+def callback(driver: Driver, status: str, error: str = "", delivery_id: str = "") -> None:
     request = RecordDeliveryStatus(
         provider_id="SM1", delivery_id=delivery_id, status=status, error=error
     )
-    desk.ask(request)
+    driver.request(request)
 
 
-def send_one(desk: Desk, to: str = NORAS_MOBILE) -> None:
-    desk.telephone.planned = [Accepted("SM1")]
+def send_one(driver: Driver, to: str = NORAS_MOBILE) -> None:
+    driver.telephone.planned = [Accepted("SM1")]
     queue([to], channel="sms")
-    desk.deliver()
+    driver.deliver()
 
 
 @pytest.mark.parametrize("error", ["30001", "30002", "21408", "1000", "1070"])
-def test_an_sms_that_failed_on_our_side_is_sent_again_once(desk: Desk, error: str) -> None:
-    send_one(desk)
-    callback(desk, "failed", error)
-    callback(desk, "sent")
-    wait(desk, 30)
-    callback(desk, "failed", error)
-    wait(desk, 200, step=50)
-    assert len(desk.telephone.texts) == 2
-    assert [each.state for each in desk.deliveries()] == ["sent"]
+def test_an_sms_that_failed_on_our_side_is_sent_again_once(driver: Driver, error: str) -> None:
+    send_one(driver)
+    callback(driver, "failed", error)
+    callback(driver, "sent")
+    wait(driver, 30)
+    callback(driver, "failed", error)
+    wait(driver, 200, step=50)
+    assert len(driver.telephone.texts) == 2
+    assert [each.state for each in driver.deliveries()] == ["sent"]
 
 
-def test_callback_may_arrive_before_the_response(desk: Desk) -> None:
+def test_callback_may_arrive_before_the_response(driver: Driver) -> None:
     queue([NORAS_MOBILE], channel="sms")
     [task] = lanes.claim("ordinary")
-    callback(desk, "rejected", "1000", task.delivery_id)
+    callback(driver, "rejected", "1000", task.delivery_id)
     lanes.finish(task, Accepted("SM1"))
-    wait(desk, 30)
-    assert len(desk.telephone.texts) == 1
+    wait(driver, 30)
+    assert len(driver.telephone.texts) == 1
 
 
 @pytest.mark.parametrize(("to", "error"), [(NORAS_MOBILE, "30003"), ("+46701234567", "21408")])
-def test_a_fault_of_the_recipient_is_final(desk: Desk, to: str, error: str) -> None:
-    send_one(desk, to)
-    callback(desk, "failed", error)
-    assert [each.state for each in desk.deliveries()] == ["failed"]
+def test_a_fault_of_the_recipient_is_final(driver: Driver, to: str, error: str) -> None:
+    send_one(driver, to)
+    callback(driver, "failed", error)
+    assert [each.state for each in driver.deliveries()] == ["failed"]
 
 
-def test_an_emergency_fails_at_once_and_raises_the_alarm(desk: Desk) -> None:
-    desk.telephone.planned = [Accepted("SM1")]
+def test_an_emergency_fails_at_once_and_raises_the_alarm(driver: Driver) -> None:
+    driver.telephone.planned = [Accepted("SM1")]
     queue([NORAS_MOBILE], "emergency", "sms")
-    desk.deliver()
-    callback(desk, "rejected", "1120")
-    assert [each.state for each in desk.deliveries()] == ["failed"]
+    driver.deliver()
+    callback(driver, "rejected", "1120")
+    assert [each.state for each in driver.deliveries()] == ["failed"]
     assert alarm("vonage", "sms", "VONAGE") == 1
 
 
 @pytest.mark.parametrize(("urgency", "tries"), [("ordinary", 1), ("emergency", 2)])
-def test_only_an_emergency_ignores_retry_after(desk: Desk, urgency: Urgency, tries: int) -> None:
-    desk.telephone.planned = [NotTaken("twilio 20429", retry_after=300)]
+def test_only_an_emergency_ignores_retry_after(
+    driver: Driver, urgency: Urgency, tries: int
+) -> None:
+    driver.telephone.planned = [NotTaken("twilio 20429", retry_after=300)]
     queue([NORAS_MOBILE], urgency, "sms")
-    desk.deliver()
-    desk.later(seconds=100)
-    desk.deliver()
-    assert len(desk.telephone.texts) == tries
+    driver.deliver()
+    driver.later(seconds=100)
+    driver.deliver()
+    assert len(driver.telephone.texts) == tries
 
 
 def test_many_ordinary_sms_leave_slowly_and_an_emergency_at_once(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("TEXTS_A_MINUTE", "1")
     text_pace.cache_clear()
     phones = queue([f"+479990{number:04}" for number in range(100, 120)], channel="sms")
-    desk.deliver()
+    driver.deliver()
     queue([NORAS_MOBILE], "emergency", "sms")
-    desk.deliver()
-    assert [to for to, _ in desk.telephone.texts] == [*phones[:BURST], NORAS_MOBILE]
-    wait(desk, 8 * 60, step=30)
-    assert [to for to, _ in desk.telephone.texts if to != NORAS_MOBILE] == phones[: BURST + 8]
+    driver.deliver()
+    assert [to for to, _ in driver.telephone.texts] == [*phones[:BURST], NORAS_MOBILE]
+    wait(driver, 8 * 60, step=30)
+    assert [to for to, _ in driver.telephone.texts if to != NORAS_MOBILE] == phones[: BURST + 8]
 
 
 def test_replicas_share_the_rate_of_ordinary_sms(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("TEXTS_A_MINUTE", "1")
     monkeypatch.setattr(locked_delivery, "text_pace", text_pace.__wrapped__)  # a new replica each
     phones = queue([f"+479990{number:04}" for number in range(100, 120)], channel="sms")
-    wait(desk, 8 * 60, step=30)
-    assert [to for to, _ in desk.telephone.texts] == phones[: BURST + 8]
+    wait(driver, 8 * 60, step=30)
+    assert [to for to, _ in driver.telephone.texts] == phones[: BURST + 8]
 
 
 def test_a_code_expires_in_the_providers_queue_too(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sent: list[dict[str, Any]] = []
     monkeypatch.setattr(MessageList, "create", lambda _, **form: sent.append(form) or CREATED)
     settings = TwilioSettings(twilio_account_sid="AC1", twilio_auth_token=SecretStr("token"))
     twilio = Twilio(settings, "http://localhost:1", pooled=False, timeout=1)
     monkeypatch.setattr(lanes, "telephone", lambda: Telephone([twilio]))
-    desk.know_nora()
-    desk.hear(code_issued(expires_at=clock.now() + timedelta(minutes=10)))
-    desk.deliver()
+    driver.know_nora()
+    driver.consume(code_issued(expires_at=clock.now() + timedelta(minutes=10)))
+    driver.deliver()
     [form] = sent
     assert 300 < form["validity_period"] <= 600

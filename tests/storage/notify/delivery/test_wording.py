@@ -22,7 +22,7 @@ from services.notify.delivery.messages.rendering import Mail, sms_of
 from services.notify.delivery.messages.wording import editable_texts
 from services.notify.delivery.model.wording import MessageWording
 from tests.storage.notify.case_events import happened
-from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, Driver, staff
 
 ADA = staff("administrator")
 BODY = "Ferdig med {number}! <b>#x</b> %s {reason} {completion_letter}"
@@ -34,59 +34,61 @@ def rewording(body: str = BODY, seen: str = "") -> SaveMessageWording:
     )
 
 
-def close_case(desk: Desk) -> None:
-    desk.hear(happened(CaseClosed, status="closed", reason="Se {link}"))
+def close_case(driver: Driver) -> None:
+    driver.consume(happened(CaseClosed, status="closed", reason="Se {link}"))
 
 
-def last_mail(desk: Desk) -> Mail:
-    desk.deliver()
-    return desk.post.mails[-1][1]
+def last_mail(driver: Driver) -> Mail:
+    driver.deliver()
+    return driver.post.mails[-1][1]
 
 
-def test_a_reworded_mail_is_sent_as_text(known: Desk) -> None:
-    known.ask(rewording(), ADA)
+def test_a_reworded_mail_is_sent_as_text(known: Driver) -> None:
+    known.request(rewording(), ADA)
     close_case(known)
     mail = last_mail(known)
     assert mail.text.startswith("Ferdig med VA-")
     assert "<b>#x</b> %s Se {link}" in mail.text
     assert "&lt;b&gt;#x" in mail.html
-    [found] = known.ask(ListMessages(q="<b>#x"), staff("caseworker")).templates
+    [found] = known.request(ListMessages(q="<b>#x"), staff("caseworker")).templates
     assert (found.key, found.reworded) == ("case_closed", ["nn"])
-    shown = known.ask(PreviewMessage(key="case_closed"), ADA).texts
+    shown = known.request(PreviewMessage(key="case_closed"), ADA).texts
     assert [each.language for each in shown if "#x" in each.body] == ["nn"]
 
 
-def test_another_utility_and_a_queued_message_are_not_affected(known: Desk) -> None:
-    known.ask(rewording(), staff("administrator", utility=OTHER_UTILITY))
+def test_another_utility_and_a_queued_message_are_not_affected(known: Driver) -> None:
+    known.request(rewording(), staff("administrator", utility=OTHER_UTILITY))
     close_case(known)
     known.later(seconds=1)
-    known.ask(rewording(), ADA)
+    known.request(rewording(), ADA)
     assert "#x" not in last_mail(known).text
 
 
 @pytest.mark.parametrize("stored", [{"email.body": "{gone}"}, {"email.body": 7}, ["text"]])
-def test_a_faulty_stored_wording_falls_back_to_the_default(known: Desk, stored: object) -> None:
-    known.ask(rewording(), ADA)
+def test_a_faulty_stored_wording_falls_back_to_the_default(known: Driver, stored: object) -> None:
+    known.request(rewording(), ADA)
     with begin(Actor.system("test")) as work:
         work.session.execute(update(MessageWording).values(texts=stored))
     close_case(known)
     assert last_mail(known).text.startswith("Hei!")
 
 
-def test_versions_are_restored_and_audited(known: Desk) -> None:
+def test_versions_are_restored_and_audited(known: Driver) -> None:
     named = {"key": "case_closed", "language": "nn"}
-    first = known.ask(rewording(seen="nothing"), ADA)
-    assert known.ask(rewording(), ADA).version == first.version, "an unchanged text adds nothing"
+    first = known.request(rewording(seen="nothing"), ADA)
+    assert known.request(rewording(), ADA).version == first.version, (
+        "an unchanged text adds nothing"
+    )
     assert known.refused(rewording(f"Hei. {BODY}", seen="nothing"), ADA) == "Overtaken"
-    default = known.ask(RestoreMessageWording(**named, number=0), ADA)
+    default = known.request(RestoreMessageWording(**named, number=0), ADA)
     assert default.texts == {each.name: each.default for each in default.editable}
-    known.ask(RestoreMessageWording(**named, number=1), ADA)
-    wording = known.ask(GetMessageWording(**named), ADA)
+    known.request(RestoreMessageWording(**named, number=1), ADA)
+    wording = known.request(GetMessageWording(**named), ADA)
     assert wording.texts["email.body"] == BODY
     assert [(each.number, each.written_by) for each in wording.versions] == [
         (number, ADA.name) for number in (3, 2, 1)
     ]
-    assert [(tag, facts["after"]) for tag, facts in known.trail("wording_")] == [
+    assert [(tag, facts["after"]) for tag, facts in known.audit_log("wording_")] == [
         ("wording_saved", {"email.body": BODY}),
         ("wording_restored", {}),
         ("wording_restored", {"email.body": BODY}),
@@ -95,7 +97,7 @@ def test_versions_are_restored_and_audited(known: Desk) -> None:
     assert known.refused(rewording(), staff("editor")) == "RoleMissing"
 
 
-def test_faulty_texts_are_explained(desk: Desk) -> None:
+def test_faulty_texts_are_explained(driver: Driver) -> None:
     faulty = {
         "Svar {due}": "wording_missing_placeholder",
         "Svar her: {link}": "wording_missing_placeholder",
@@ -108,25 +110,27 @@ def test_faulty_texts_are_explained(desk: Desk) -> None:
         "{due} {link} " + "x" * 480: "string_too_long",
     }
     for text, code in faulty.items():
-        asked = SaveMessageWording(key="information_requested", language="nb", texts={"sms": text})
+        request = SaveMessageWording(
+            key="information_requested", language="nb", texts={"sms": text}
+        )
         with pytest.raises(InvalidRequest) as refused:
-            desk.ask(asked, ADA)
+            driver.request(request, ADA)
         assert [(each.field, each.code) for each in refused.value.errors] == [("texts.sms", code)]
 
 
-def test_security_and_emergency_messages_are_fixed(desk: Desk) -> None:
+def test_security_and_emergency_messages_are_fixed(driver: Driver) -> None:
     for key in ("login_code", "password_reset_link", "password_changed", "incident_page", "none"):
-        asked = SaveMessageWording(key=key, language="nb", texts={})
-        assert desk.refused(asked, ADA) == "WordingNotFound", key
+        request = SaveMessageWording(key=key, language="nb", texts={})
+        assert driver.refused(request, ADA) == "WordingNotFound", key
     values = {"code": "123456", "until": "10.30", "utility": "Vann"}
     assert "Kapret" not in sms_of("login_code", "nb", values, {"sms": "Kapret {code} {until}"})
 
 
-def test_the_preview_counts_sms_segments(desk: Desk) -> None:
+def test_the_preview_counts_sms_segments(driver: Driver) -> None:
     def preview(text: str) -> tuple[int, str]:
         texts = {"sms": f"{text} {{due}} {{link}}"}
-        asked = PreviewMessageWording(key="information_requested", language="nb", texts=texts)
-        sms = desk.ask(asked, ADA).samples[0]
+        request = PreviewMessageWording(key="information_requested", language="nb", texts=texts)
+        sms = driver.request(request, ADA).samples[0]
         return sms.segments, sms.costly_characters
 
     assert (preview("Svar"), preview("Svar č")) == ((1, ""), (2, "č"))

@@ -29,7 +29,7 @@ from services.notify.contract.operations.taking import (
 )
 from services.notify.contract.types.incidents import IncidentView
 from services.notify.incidents.operations import joining
-from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, UTILITY, Driver, staff
 from tests.storage.notify.incidents.test_incidents import (
     DUTY,
     FIRST,
@@ -50,7 +50,7 @@ WAITING = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
 
 
 @pytest.fixture
-def two(watch: Desk) -> Desk:
+def two(watch: Driver) -> Driver:
     """The service with duty officers Vera and Kolbein, who both have mobile numbers."""
     for who, mobile in ((DUTY, FIRST), (KOLBEIN, SECOND)):
         known = {"person_id": who.user_id, "name": who.name, "mobile": mobile}
@@ -58,12 +58,12 @@ def two(watch: Desk) -> Desk:
     return watch
 
 
-def page(desk: Desk, reference: str = REFERENCE) -> IncidentView:
+def page(driver: Driver, reference: str = REFERENCE) -> IncidentView:
     """Return the incident as Vera sees it."""
-    return desk.ask(GetIncident(reference=reference), DUTY)
+    return driver.request(GetIncident(reference=reference), DUTY)
 
 
-def test_one_of_200_concurrent_acknowledgements_wins_and_all_see_who(watch: Desk) -> None:
+def test_one_of_200_concurrent_acknowledgements_wins_and_all_see_who(watch: Driver) -> None:
     officers = [
         DUTY.model_copy(update={"user_id": f"v{number}", "name": f"Vakt {number}"})
         for number in range(200)
@@ -71,27 +71,29 @@ def test_one_of_200_concurrent_acknowledgements_wins_and_all_see_who(watch: Desk
 
     for race in range(RACES):
         reference = f"A-{race:06}"
-        watch.ask(report(reference=reference, source=reference))
+        watch.request(report(reference=reference, source=reference))
 
         def take(officer: Actor, wanted: str = reference) -> str:
-            return str(watch.ask(AcknowledgeIncident(reference=wanted), officer).acknowledged_by)
+            return str(
+                watch.request(AcknowledgeIncident(reference=wanted), officer).acknowledged_by
+            )
 
         with ThreadPoolExecutor(10) as at_once:
-            told = Counter(at_once.map(take, officers))
-        assert (len(told), sum(told.values())) == (1, 200)
+            reported = Counter(at_once.map(take, officers))
+        assert (len(reported), sum(reported.values())) == (1, 200)
         taken = watch.emitted("incident_acknowledged")
-        assert [each["by"] for each in taken if each["reference"] == reference] == list(told)
+        assert [each["by"] for each in taken if each["reference"] == reference] == list(reported)
 
 
-def test_takeover_changes_the_owner_and_notifies_the_previous_one(two: Desk) -> None:
-    two.ask(report())
+def test_takeover_changes_the_owner_and_notifies_the_previous_one(two: Driver) -> None:
+    two.request(report())
     assert two.refused(TakeOverIncident(reference=REFERENCE), KOLBEIN) == "IncidentMovedOn"
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     two.deliver()
     two.telephone.texts.clear()
-    two.ask(RecordStep(reference=REFERENCE, step="arrive"), DUTY)
+    two.request(RecordStep(reference=REFERENCE, step="arrive"), DUTY)
     for _ in range(2):
-        two.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+        two.request(TakeOverIncident(reference=REFERENCE), KOLBEIN)
     two.deliver()
     ((to, words),) = two.telephone.texts
     assert to == FIRST
@@ -99,13 +101,13 @@ def test_takeover_changes_the_owner_and_notifies_the_previous_one(two: Desk) -> 
     taken = page(two)
     assert (taken.state, taken.acknowledged_by_id) == ("on_site", "kolbein")
     assert (taken.log[-1].kind, taken.log[-1].text) == ("take_over", DUTY.name)
-    told = [(each["what"], each["by"]) for each in two.emitted("incident_changed")]
-    assert told == [("arrive", DUTY.name), ("take_over", KOLBEIN.name)]
+    reported = [(each["what"], each["by"]) for each in two.emitted("incident_changed")]
+    assert reported == [("arrive", DUTY.name), ("take_over", KOLBEIN.name)]
 
 
-def test_ownership_moves_only_when_the_asked_colleague_presses_1(two: Desk) -> None:
-    two.ask(report())
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+def test_ownership_moves_only_when_the_asked_colleague_presses_1(two: Driver) -> None:
+    two.request(report())
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     for person, mobile in (("ada", None), ("birk", "+4799900022")):
         two.know_nora(
             person_id=person,
@@ -115,100 +117,102 @@ def test_ownership_moves_only_when_the_asked_colleague_presses_1(two: Desk) -> N
             staff_roles=["duty_officer"],
         )
     assert [each.name for each in page(two).colleagues] == ["Birk", KOLBEIN.name]
-    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+    two.request(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
     two.deliver()
     to, words = next(each for each in two.telephone.texts if "ber deg" in each[1])
     assert (to, words[:36]) == (SECOND, "Vera Vakt ber deg ta over. KRITISK. ")
     assert two.telephone.rings == [(SECOND, REFERENCE)]
     for other in (PassOnIncident, AcknowledgeIncident):  # from a phone that was not asked
-        two.ask(other(reference=REFERENCE, phone="+4799900077"))
-    heard = two.ask(HearIncident(reference=REFERENCE, phone=SECOND))
-    assert (heard.asked_by, heard.taken_by) == (DUTY.name, ""), "no new alarm"
+        two.request(other(reference=REFERENCE, phone="+4799900077"))
+    received = two.request(HearIncident(reference=REFERENCE, phone=SECOND))
+    assert (received.asked_by, received.taken_by) == (DUTY.name, ""), "no new alarm"
     waiting = page(two)
     assert (waiting.acknowledged_by, waiting.asked) == (DUTY.name, KOLBEIN.name)
     assert waiting.asked_id == "kolbein"
     assert ("ask_colleague", KOLBEIN.name) in [(each.kind, each.text) for each in waiting.log]
-    assert two.ask(AcknowledgeByText(phone=FIRST, at=clock.now())).outcome != "taken"
-    assert two.ask(AcknowledgeByText(phone=SECOND, at=clock.now())).outcome == "taken"
+    assert two.request(AcknowledgeByText(phone=FIRST, at=clock.now())).outcome != "taken"
+    assert two.request(AcknowledgeByText(phone=SECOND, at=clock.now())).outcome == "taken"
     taken = page(two)
     assert (taken.acknowledged_by, taken.asked) == (KOLBEIN.name, "")
 
 
 @pytest.mark.parametrize("ended", ["no-answer", "completed"])
-def test_requester_is_notified_when_the_colleague_does_not_take_over(two: Desk, ended: str) -> None:
-    two.ask(report())
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
-    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+def test_requester_is_notified_when_the_colleague_does_not_take_over(
+    two: Driver, ended: str
+) -> None:
+    two.request(report())
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.request(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
     two.deliver()
     two.telephone.texts.clear()
     (call,) = (each for each in two.deliveries() if each.channel == "call" and each.provider_id)
     for _ in range(2):
-        two.ask(RecordDeliveryStatus(provider_id=call.provider_id or "", status=ended))
+        two.request(RecordDeliveryStatus(provider_id=call.provider_id or "", status=ended))
     two.deliver()
     ((to, words),) = two.telephone.texts
     assert to == FIRST
     assert words.startswith("Kolbein Kollega har ikke tatt over. Du har fortsatt hendelsen: Storga")
-    two.ask(AcknowledgeByText(phone=SECOND, at=clock.now()))
+    two.request(AcknowledgeByText(phone=SECOND, at=clock.now()))
     assert page(two).acknowledged_by == KOLBEIN.name, "it is not too late"
 
 
-def test_colleague_who_declines_ends_the_request(two: Desk) -> None:
-    two.ask(report())
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
-    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+def test_colleague_who_declines_ends_the_request(two: Driver) -> None:
+    two.request(report())
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.request(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
     two.deliver()
-    two.ask(PassOnIncident(reference=REFERENCE, phone=SECOND))
+    two.request(PassOnIncident(reference=REFERENCE, phone=SECOND))
     two.deliver()
     assert two.telephone.texts[-1][0] == FIRST
-    told = page(two)
-    assert (told.acknowledged_by, told.asked) == (DUTY.name, "")
+    reported = page(two)
+    assert (reported.acknowledged_by, reported.asked) == (DUTY.name, "")
 
 
-def test_asked_colleague_also_takes_over_reports_joined_meanwhile(two: Desk) -> None:
+def test_asked_colleague_also_takes_over_reports_joined_meanwhile(two: Driver) -> None:
     for reference in (REFERENCE, OTHER):
-        two.ask(report(reference=reference, source=reference))
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
-    two.ask(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
+        two.request(report(reference=reference, source=reference))
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.request(AskColleague(reference=REFERENCE, person_id="kolbein"), DUTY)
     two.deliver()
-    two.ask(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
-    two.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    two.request(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
+    two.request(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
     assert page(two, OTHER).acknowledged_by == KOLBEIN.name
 
 
-def test_only_duty_officers_can_be_asked_and_only_for_open_incidents(two: Desk) -> None:
-    two.ask(report())
+def test_only_duty_officers_can_be_asked_and_only_for_open_incidents(two: Driver) -> None:
+    two.request(report())
     two.know_nora(staff_of=[UTILITY], staff_roles=["caseworker"])
-    asked = AskColleague(reference=REFERENCE, person_id="nora")
-    assert two.refused(asked, DUTY) == "ColleagueNotFound"
-    two.ask(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
+    requested = AskColleague(reference=REFERENCE, person_id="nora")
+    assert two.refused(requested, DUTY) == "ColleagueNotFound"
+    two.request(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
     late = AskColleague(reference=REFERENCE, person_id="kolbein")
     assert two.refused(late, DUTY) == "IncidentMovedOn"
 
 
-def test_passing_on_pages_the_next_officer_immediately(two: Desk) -> None:
-    two.ask(report())
+def test_passing_on_pages_the_next_officer_immediately(two: Driver) -> None:
+    two.request(report())
     two.deliver()
     assert escalate(two) == 0
-    two.ask(RingNext(reference=REFERENCE), DUTY)
+    two.request(RingNext(reference=REFERENCE), DUTY)
     assert escalate(two) == 1
     assert [to for to, _ in two.telephone.rings] == [FIRST, SECOND]
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     assert two.refused(RingNext(reference=REFERENCE), DUTY) == "IncidentMovedOn"
     assert ("ring_next", DUTY.name) in [(each.kind, each.by) for each in page(two).log]
 
 
 @pytest.fixture
-def joined(two: Desk) -> Desk:
+def joined(two: Driver) -> Driver:
     """The test driver with two merged reports of one leak; the first lists an electrical hazard."""
-    two.ask(report(hazards=["electricity"], source="one"))
+    two.request(report(hazards=["electricity"], source="one"))
     two.later(minutes=1)
-    two.ask(report(reference=OTHER, hazards=["ice"], source="other"))
-    two.ask(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
+    two.request(report(reference=OTHER, hazards=["ice"], source="other"))
+    two.request(JoinIncidents(reference=REFERENCE, into=OTHER), DUTY)
     return two
 
 
-def test_two_reports_of_one_leak_are_one_incident_with_all_dangers(joined: Desk) -> None:
-    (row,) = joined.ask(ListIncidents(), DUTY).items
+def test_two_reports_of_one_leak_are_one_incident_with_all_dangers(joined: Driver) -> None:
+    (row,) = joined.request(ListIncidents(), DUTY).items
     assert (row.reference, row.state, row.hazards) == (
         OTHER,
         "acknowledged",
@@ -217,23 +221,23 @@ def test_two_reports_of_one_leak_are_one_incident_with_all_dangers(joined: Desk)
     assert [each.reference for each in row.joined] == [REFERENCE]
     joined.later(hours=1)
     assert escalate(joined) == 0
-    joined.ask(RecordStep(reference=REFERENCE, step="send_crew"), DUTY)
+    joined.request(RecordStep(reference=REFERENCE, step="send_crew"), DUTY)
     assert (page(joined, OTHER).state, page(joined).part_of) == ("crew_sent", OTHER)
 
 
-def test_joining_merges_details_and_notifies_the_displaced_officer(two: Desk) -> None:
-    two.ask(report(severity=2, source="one"))
-    two.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
-    two.ask(DescribeIncident(reference=REFERENCE, severity=2, streets="Torget"), DUTY)
-    two.ask(report(reference=OTHER, severity=1, water_off="yes", source="other"))
-    two.ask(RecordStep(reference=OTHER, step="shut_off"), KOLBEIN)
-    two.ask(RecordStep(reference=OTHER, step="start_repair"), KOLBEIN)
+def test_joining_merges_details_and_notifies_the_displaced_officer(two: Driver) -> None:
+    two.request(report(severity=2, source="one"))
+    two.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    two.request(DescribeIncident(reference=REFERENCE, severity=2, streets="Torget"), DUTY)
+    two.request(report(reference=OTHER, severity=1, water_off="yes", source="other"))
+    two.request(RecordStep(reference=OTHER, step="shut_off"), KOLBEIN)
+    two.request(RecordStep(reference=OTHER, step="start_repair"), KOLBEIN)
     streets = "Storgata\nTorget"
     found = DescribeIncident(reference=OTHER, severity=1, streets=streets, crew="Lag 2")
-    two.ask(found, KOLBEIN)
+    two.request(found, KOLBEIN)
     two.deliver()
     two.telephone.texts.clear()
-    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    two.request(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
     whole = page(two)
     assert (whole.severity, whole.state, whole.water_off) == (1, "under_repair", "yes")
     assert (whole.acknowledged_by, whole.is_water_off) == (DUTY.name, True)
@@ -244,16 +248,16 @@ def test_joining_merges_details_and_notifies_the_displaced_officer(two: Desk) ->
     assert words.startswith("Vera Vakt har tatt over hendelsen etter deg")
 
 
-def test_unacknowledged_report_goes_to_the_owner_of_the_joined_incident(two: Desk) -> None:
-    two.ask(report(source="one"))
-    two.ask(report(reference=OTHER, source="other"))
-    two.ask(AcknowledgeIncident(reference=OTHER), KOLBEIN)
-    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+def test_unacknowledged_report_goes_to_the_owner_of_the_joined_incident(two: Driver) -> None:
+    two.request(report(source="one"))
+    two.request(report(reference=OTHER, source="other"))
+    two.request(AcknowledgeIncident(reference=OTHER), KOLBEIN)
+    two.request(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
     assert page(two).acknowledged_by == KOLBEIN.name
 
 
-def test_log_names_each_entrys_report_and_has_no_duplicates(joined: Desk) -> None:
-    joined.ask(ResolveIncident(reference=OTHER, note="Skiftet kran"), DUTY)
+def test_log_names_each_entrys_report_and_has_no_duplicates(joined: Driver) -> None:
+    joined.request(ResolveIncident(reference=OTHER, note="Skiftet kran"), DUTY)
     log = page(joined, OTHER).log
     assert [(entry.kind, entry.report) for entry in log] == [
         ("report", REFERENCE),
@@ -264,33 +268,35 @@ def test_log_names_each_entrys_report_and_has_no_duplicates(joined: Desk) -> Non
     ]
 
 
-def test_joined_reports_close_and_reopen_together_and_can_be_split(joined: Desk) -> None:
+def test_joined_reports_close_and_reopen_together_and_can_be_split(joined: Driver) -> None:
     def states() -> list[str]:
         return [page(joined, each).state for each in (OTHER, REFERENCE)]
 
-    joined.ask(ResolveIncident(reference=OTHER, cause="valve", note="Skiftet kran"), DUTY)
+    joined.request(ResolveIncident(reference=OTHER, cause="valve", note="Skiftet kran"), DUTY)
     assert (states(), page(joined).cause) == (["resolved"] * 2, "valve")
-    joined.ask(ReopenIncident(reference=OTHER), DUTY)
+    joined.request(ReopenIncident(reference=OTHER), DUTY)
     assert states() == ["acknowledged"] * 2
-    joined.ask(PartIncident(reference=REFERENCE), KOLBEIN)
-    taken = {row.reference: row.acknowledged_by for row in joined.ask(ListIncidents(), DUTY).items}
+    joined.request(PartIncident(reference=REFERENCE), KOLBEIN)
+    taken = {
+        row.reference: row.acknowledged_by for row in joined.request(ListIncidents(), DUTY).items
+    }
     assert taken == {OTHER: DUTY.name, REFERENCE: KOLBEIN.name}
-    told = [(each["reference"], each["what"]) for each in joined.emitted("incident_changed")]
-    assert told[:3] == [(REFERENCE, "join"), (OTHER, "join"), (REFERENCE, "part")]
+    reported = [(each["reference"], each["what"]) for each in joined.emitted("incident_changed")]
+    assert reported[:3] == [(REFERENCE, "join"), (OTHER, "join"), (REFERENCE, "part")]
 
 
 @pytest.mark.parametrize("into", [REFERENCE, OTHER])
-def test_invalid_joins_are_rejected(two: Desk, into: str) -> None:
+def test_invalid_joins_are_rejected(two: Driver, into: str) -> None:
     for reference in (REFERENCE, OTHER):
-        two.ask(report(reference=reference, source=reference))
-    two.ask(ResolveIncident(reference=OTHER, note="Falsk"), DUTY)
+        two.request(report(reference=reference, source=reference))
+    two.request(ResolveIncident(reference=OTHER, note="Falsk"), DUTY)
     assert two.refused(JoinIncidents(reference=REFERENCE, into=into), DUTY) == "NotToBeJoined"
 
 
-def test_concurrent_joins_do_not_nest_incidents(two: Desk) -> None:
+def test_concurrent_joins_do_not_nest_incidents(two: Driver) -> None:
     last = "A-333333"
     for reference in (REFERENCE, OTHER, last):
-        two.ask(report(reference=reference, source=reference))
+        two.request(report(reference=reference, source=reference))
     late = JoinIncidents(reference=REFERENCE, into=OTHER)
     with ThreadPoolExecutor(1) as colleague:
         with begin(DUTY) as work:
@@ -298,45 +304,45 @@ def test_concurrent_joins_do_not_nest_incidents(two: Desk) -> None:
             refused = colleague.submit(two.refused, late, KOLBEIN)
             until(lambda: work.session.scalar(WAITING), what="the colleague to wait")
         assert refused.result() == "NotToBeJoined"
-    assert {row.reference for row in two.ask(ListIncidents(), DUTY).items} == {REFERENCE, last}
+    assert {row.reference for row in two.request(ListIncidents(), DUTY).items} == {REFERENCE, last}
 
 
-def test_shift_notes_are_visible_only_within_the_utility(watch: Desk) -> None:
+def test_shift_notes_are_visible_only_within_the_utility(watch: Driver) -> None:
     for note in ("Alt rolig", "Kran 12 i Storgata er stengt"):
-        watch.ask(WriteShiftNote(text=note), DUTY)
-    (latest, earlier) = watch.ask(ListShiftNotes(), KOLBEIN).items
+        watch.request(WriteShiftNote(text=note), DUTY)
+    (latest, earlier) = watch.request(ListShiftNotes(), KOLBEIN).items
     assert (latest.text, latest.by, earlier.text) == (
         "Kran 12 i Storgata er stengt",
         DUTY.name,
         "Alt rolig",
     )
     neighbour = staff("duty_officer", utility=OTHER_UTILITY)
-    assert watch.ask(ListShiftNotes(), neighbour).items == []
+    assert watch.request(ListShiftNotes(), neighbour).items == []
     assert watch.refused(WriteShiftNote(text="Hei"), staff("caseworker")) == "RoleMissing"
     assert watch.refused(ListShiftNotes(), staff("caseworker")) == "RoleMissing"
     written = ("shift_note_written.v1", {"utility_id": UTILITY, "by": DUTY.name})
-    assert watch.trail("shift_note") == [written, written]
+    assert watch.audit_log("shift_note") == [written, written]
 
 
-def test_no_takeover_sms_is_sent_to_the_new_owners_own_phone(two: Desk) -> None:
+def test_no_takeover_sms_is_sent_to_the_new_owners_own_phone(two: Driver) -> None:
     for reference in (REFERENCE, OTHER):
-        two.ask(report(reference=reference, source=reference))
-        two.ask(AcknowledgeIncident(reference=reference), DUTY)
+        two.request(report(reference=reference, source=reference))
+        two.request(AcknowledgeIncident(reference=reference), DUTY)
 
-    two.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    two.request(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
     two.know_nora(revision=2, person_id="kolbein", mobile=FIRST)  # they share a phone
-    two.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+    two.request(TakeOverIncident(reference=REFERENCE), KOLBEIN)
 
     assert "incident_taken_over" not in [each.message for each in two.deliveries()]
 
 
-def test_previous_owner_without_a_mobile_gets_no_takeover_sms(watch: Desk) -> None:
+def test_previous_owner_without_a_mobile_gets_no_takeover_sms(watch: Driver) -> None:
     watch.know_nora(person_id="kolbein", mobile=SECOND)
     for reference in (REFERENCE, OTHER):
-        watch.ask(report(reference=reference, source=reference))
-        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+        watch.request(report(reference=reference, source=reference))
+        watch.request(AcknowledgeIncident(reference=reference), DUTY)
 
-    watch.ask(TakeOverIncident(reference=REFERENCE), KOLBEIN)
-    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), KOLBEIN)
+    watch.request(TakeOverIncident(reference=REFERENCE), KOLBEIN)
+    watch.request(JoinIncidents(reference=OTHER, into=REFERENCE), KOLBEIN)
 
     assert "incident_taken_over" not in [each.message for each in watch.deliveries()]

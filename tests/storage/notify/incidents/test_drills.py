@@ -16,39 +16,39 @@ from services.notify.contract.operations.watching import CheckWatch
 from services.notify.contract.types.incidents import IncidentRow
 from services.notify.incidents import sweeps
 from services.notify.incidents.rules.weekly_test import WeeklyTest
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk
-from tests.storage.notify.duty_roster import ADA, BIRK, deliver, officer, roster, rotate, told
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver
+from tests.storage.notify.duty_roster import ADA, BIRK, deliver, last_texts, officer, roster, rotate
 from tests.storage.notify.incidents.test_incidents import REFERENCE, escalate, report
 
 __all__ = ["roster"]
 
 
 @pytest.fixture
-def weekly(roster: Desk, monkeypatch: pytest.MonkeyPatch) -> Desk:
+def weekly(roster: Driver, monkeypatch: pytest.MonkeyPatch) -> Driver:
     """Test fixture: the service with the drill due in the current hour and Birk as leader."""
     now = clock.now().astimezone(OSLO)
     rotate(roster, "leader", "birk", begins=now - timedelta(days=1))
-    told(roster)
+    last_texts(roster)
     tests = {UTILITY: WeeklyTest(now.isoweekday(), now.hour)}
     monkeypatch.setattr(sweeps, "weekly_tests", lambda: tests)
     return roster
 
 
-def sweep(desk: Desk) -> int:
+def sweep(driver: Driver) -> int:
     """Run the drill task, send its deliveries and return its count."""
     with begin(SYSTEM) as work:
-        count = sweeps.try_the_alarm(work)
-    deliver(desk)
+        count = sweeps.send_test_alarm(work)
+    deliver(driver)
     return count
 
 
-def only(desk: Desk) -> IncidentRow:
+def only(driver: Driver) -> IncidentRow:
     """Return the drill incident, which must be the only one."""
-    (found,) = desk.ask(ListIncidents(), officer("ada")).items
+    (found,) = driver.request(ListIncidents(), officer("ada")).items
     return found
 
 
-def test_drill_calls_the_on_call_officer_once_and_is_marked_as_a_test(weekly: Desk) -> None:
+def test_drill_calls_the_on_call_officer_once_and_is_marked_as_a_test(weekly: Driver) -> None:
     assert [sweep(weekly), sweep(weekly)] == [1, 0]
     reference = only(weekly).reference
     assert reference.startswith("T-")
@@ -59,9 +59,9 @@ def test_drill_calls_the_on_call_officer_once_and_is_marked_as_a_test(weekly: De
     assert weekly.emitted("incident_reported") == [{"reference": reference, "severity": 4}]
 
 
-def test_acknowledging_closes_the_drill_and_it_is_not_counted(weekly: Desk) -> None:
+def test_acknowledging_closes_the_drill_and_it_is_not_counted(weekly: Driver) -> None:
     sweep(weekly)
-    answer = weekly.ask(AcknowledgeByText(phone=ADA, at=clock.now()))
+    answer = weekly.request(AcknowledgeByText(phone=ADA, at=clock.now()))
     assert (answer.outcome, answer.said) == ("taken", "Varslingen virker.")
     sweep(weekly)
     ended = only(weekly)
@@ -72,12 +72,12 @@ def test_acknowledging_closes_the_drill_and_it_is_not_counted(weekly: Desk) -> N
     )
     weekly.later(minutes=11)
     assert escalate(weekly) == 0
-    assert weekly.ask(CountIncidents(), officer("ada")).items == []
-    [(_, closed)] = weekly.trail("incident_resolved")
+    assert weekly.request(CountIncidents(), officer("ada")).items == []
+    [(_, closed)] = weekly.audit_log("incident_resolved")
     assert (closed["reference"], closed["by"]) == (ended.reference, "Ada")
 
 
-def test_leader_is_notified_once_of_an_unacknowledged_drill(weekly: Desk) -> None:
+def test_leader_is_notified_once_of_an_unacknowledged_drill(weekly: Driver) -> None:
     sweep(weekly)
     assert escalate(weekly) == 0
     weekly.later(minutes=11)
@@ -88,32 +88,32 @@ def test_leader_is_notified_once_of_an_unacknowledged_drill(weekly: Desk) -> Non
     assert escalate(weekly) == 0
 
 
-def test_drill_waits_while_a_real_incident_is_unacknowledged(weekly: Desk) -> None:
-    weekly.ask(report())
+def test_drill_waits_while_a_real_incident_is_unacknowledged(weekly: Driver) -> None:
+    weekly.request(report())
     weekly.deliver()
     assert sweep(weekly) == 0
-    weekly.ask(AcknowledgeIncident(reference=REFERENCE, phone=ADA))
-    weekly.ask(report(reference="A-222222", utility=OTHER_UTILITY))
+    weekly.request(AcknowledgeIncident(reference=REFERENCE, phone=ADA))
+    weekly.request(report(reference="A-222222", utility=OTHER_UTILITY))
     assert sweep(weekly) == 1, "the neighbour's does not hold it up"
-    assert weekly.trail("incident_resolved") == [], "a real one is closed by a person"
+    assert weekly.audit_log("incident_resolved") == [], "a real one is closed by a person"
 
 
-def test_monitoring_reports_paging_that_is_a_minute_late(roster: Desk) -> None:
-    assert roster.ask(CheckWatch()).late == []
-    roster.ask(report())
-    assert roster.ask(CheckWatch()).late == []
+def test_monitoring_reports_paging_that_is_a_minute_late(roster: Driver) -> None:
+    assert roster.request(CheckWatch()).late == []
+    roster.request(report())
+    assert roster.request(CheckWatch()).late == []
     roster.later(seconds=61)
-    assert roster.ask(CheckWatch()).late == ["emergency messages", "incidents"]
+    assert roster.request(CheckWatch()).late == ["emergency messages", "incidents"]
     deliver(roster)
-    assert roster.ask(CheckWatch()).late == []
+    assert roster.request(CheckWatch()).late == []
     roster.later(minutes=5)
-    assert roster.ask(CheckWatch()).late == ["incidents"], "the next phone should have rung"
+    assert roster.request(CheckWatch()).late == ["incidents"], "the next phone should have rung"
 
 
-def test_incident_acknowledged_before_paging_is_not_late(roster: Desk) -> None:
-    roster.ask(report())
-    roster.ask(AcknowledgeIncident(reference=REFERENCE), officer("ada"))
+def test_incident_acknowledged_before_paging_is_not_late(roster: Driver) -> None:
+    roster.request(report())
+    roster.request(AcknowledgeIncident(reference=REFERENCE), officer("ada"))
     roster.deliver()
     roster.later(seconds=61)
 
-    assert roster.ask(CheckWatch()).late == []
+    assert roster.request(CheckWatch()).late == []

@@ -21,7 +21,7 @@ from services.notify.delivery.rules.call_limits import MAX_BATCHED_CALLS, MAX_CA
 from services.notify.delivery.rules.outcome import NotTaken, Refused
 from services.notify.incidents.store import incident_list, incidents
 from services.notify.incidents.sweeps import escalate_incidents
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, code_issued, staff
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, code_issued, staff
 from tests.storage.notify.incidents.test_incidents import DUTY, FIRST, SECOND, SEED, watch
 from tests.storage.notify.incidents.test_incidents import report as burst_main
 from tests.storage.notify.incidents.test_taking import hang_up
@@ -29,15 +29,15 @@ from tests.storage.notify.incidents.test_taking import hang_up
 __all__ = ["watch"]
 
 
-def send(desk: Desk, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
+def send(driver: Driver, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
     """Submit a report from a source and send the resulting pages."""
-    report(desk, reference, source, count, severity)
-    deliver(desk)
+    report(driver, reference, source, count, severity)
+    deliver(driver)
 
 
-def report(desk: Desk, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
+def report(driver: Driver, reference: str, source: str, count: int = 1, severity: int = 1) -> None:
     """Submit a report; `count` is the number of reports that the source has sent."""
-    told = EmergencyReport(
+    reported = EmergencyReport(
         reference=reference,
         utility=UTILITY,
         reported_at=clock.now(),
@@ -48,39 +48,39 @@ def report(desk: Desk, reference: str, source: str, count: int = 1, severity: in
         source=source,
         source_count=count,
     )
-    desk.ask(ReportEmergency(report=told))
+    driver.request(ReportEmergency(report=reported))
 
 
-def deliver(desk: Desk) -> None:
+def deliver(driver: Driver) -> None:
     """Send the due deliveries and mark each call as answered and in progress."""
-    desk.deliver()
-    for row in desk.deliveries():
+    driver.deliver()
+    for row in driver.deliveries():
         if row.state == "sent" and row.provider_id:
-            desk.ask(RecordDeliveryStatus(provider_id=row.provider_id, status="in-progress"))
+            driver.request(RecordDeliveryStatus(provider_id=row.provider_id, status="in-progress"))
 
 
-def flood(desk: Desk, source: str, count: int) -> list[str]:
+def flood(driver: Driver, source: str, count: int) -> list[str]:
     """Submit `count` reports from one source and return their references."""
     references = [f"{source}-{number:03}" for number in range(1, count + 1)]
     for number, reference in enumerate(references, start=1):
-        send(desk, reference, source, number)
+        send(driver, reference, source, number)
     return references
 
 
-def sweep(desk: Desk) -> int:
+def sweep(driver: Driver) -> int:
     """Run the escalation task, send its deliveries and return its count."""
     with begin(SYSTEM) as work:
         count = escalate_incidents(work)
-    deliver(desk)
+    deliver(driver)
     return count
 
 
-def rows(desk: Desk) -> dict[str, IncidentRow]:
+def rows(driver: Driver) -> dict[str, IncidentRow]:
     """Return the duty centre's incident list by reference, in display order."""
-    return {row.reference: row for row in desk.ask(ListIncidents(), DUTY).items}
+    return {row.reference: row for row in driver.request(ListIncidents(), DUTY).items}
 
 
-def test_flood_causes_only_a_few_calls_and_sms(watch: Desk) -> None:
+def test_flood_causes_only_a_few_calls_and_sms(watch: Driver) -> None:
     references = flood(watch, "S", 40)
     assert [reference for _, reference in watch.telephone.rings] == references[:3]
     assert len(watch.telephone.texts) == 3
@@ -90,12 +90,12 @@ def test_flood_causes_only_a_few_calls_and_sms(watch: Desk) -> None:
     assert "36 meldinger til" in watch.telephone.texts[-1][1]
     assert len(watch.telephone.texts) == 4
     assert all(row.paged_at for row in rows(watch).values())
-    told = {each for event in watch.emitted("page_accepted") for each in event["also"]}
-    assert len(told) == 36
+    reported = {each for event in watch.emitted("page_accepted") for each in event["also"]}
+    assert len(reported) == 36
 
 
 def test_one_call_covers_more_incidents_than_the_batch_size(
-    watch: Desk, monkeypatch: pytest.MonkeyPatch
+    watch: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(incidents, "BATCH_SIZE", 5)
     for number in range(20):
@@ -104,13 +104,13 @@ def test_one_call_covers_more_incidents_than_the_batch_size(
     sweep(watch)
     assert watch.telephone.more == [19]
     assert "19 meldinger til" in watch.telephone.texts[-1][1]
-    (told,) = watch.emitted("page_accepted")
-    assert len(told["also"]) == 19
+    (reported,) = watch.emitted("page_accepted")
+    assert len(reported["also"]) == 19
     watch.later(seconds=75)
     assert sweep(watch) == 0
 
 
-def test_another_source_is_texted_at_once_and_leads_the_next_call(watch: Desk) -> None:
+def test_another_source_is_texted_at_once_and_leads_the_next_call(watch: Driver) -> None:
     flood(watch, "S", 10)
     send(watch, "REAL", "T")
     assert "Hendelse REAL" in watch.telephone.texts[-1][1]
@@ -123,7 +123,7 @@ def test_another_source_is_texted_at_once_and_leads_the_next_call(watch: Desk) -
     assert len(watch.telephone.texts) == 5
 
 
-def test_batched_report_is_announced_with_the_next_from_another_source(watch: Desk) -> None:
+def test_batched_report_is_announced_with_the_next_from_another_source(watch: Driver) -> None:
     report(watch, "S-9", "S", 9)
     watch.later(seconds=11)
 
@@ -133,7 +133,7 @@ def test_batched_report_is_announced_with_the_next_from_another_source(watch: De
     assert all(row.paged_at for row in rows(watch).values())
 
 
-def test_third_report_gets_no_sms_of_its_own_after_ten_in_a_minute(watch: Desk) -> None:
+def test_third_report_gets_no_sms_of_its_own_after_ten_in_a_minute(watch: Driver) -> None:
     for number in range(11):
         report(watch, f"S-{number:02}", f"S{number}", 3)
     deliver(watch)
@@ -141,14 +141,14 @@ def test_third_report_gets_no_sms_of_its_own_after_ten_in_a_minute(watch: Desk) 
 
 
 def test_limits_are_per_phone_and_reset_each_minute(
-    watch: Desk,
+    watch: Driver,
 ) -> None:
-    watch.ask(SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[SECOND])), SEED)
-    watch.hear(code_issued().model_copy(update={"mobile": FIRST}))
+    watch.request(SetOnCall(utility=OTHER_UTILITY, on_call=OnCall(phones=[SECOND])), SEED)
+    watch.consume(code_issued().model_copy(update={"mobile": FIRST}))
     for utility in (UTILITY, OTHER_UTILITY):
         for number in range(10):
             name = f"{utility}-{number}"
-            watch.ask(burst_main(reference=name, utility=utility, source=name, source_count=3))
+            watch.request(burst_main(reference=name, utility=utility, source=name, source_count=3))
     deliver(watch)
 
     assert Counter(to for to, _ in watch.telephone.rings) == {FIRST: 3, SECOND: 3}
@@ -162,7 +162,7 @@ def test_limits_are_per_phone_and_reset_each_minute(
     assert len(watch.telephone.texts) == 5
 
 
-def test_batched_calls_leave_capacity_for_another_source(watch: Desk) -> None:
+def test_batched_calls_leave_capacity_for_another_source(watch: Driver) -> None:
     for number in range(MAX_BATCHED_CALLS + 2):
         send(watch, f"S-{number}", "S", 10)
         watch.later(seconds=11)
@@ -172,7 +172,7 @@ def test_batched_calls_leave_capacity_for_another_source(watch: Desk) -> None:
     assert watch.telephone.rings[-1] == (FIRST, "REAL")
 
 
-def test_a_call_without_an_answer_is_repeated_within_the_limit(watch: Desk) -> None:
+def test_a_call_without_an_answer_is_repeated_within_the_limit(watch: Driver) -> None:
     report(watch, "REAL", "T")
     watch.deliver()
     for second in range(5, 70, 5):
@@ -185,7 +185,7 @@ def test_a_call_without_an_answer_is_repeated_within_the_limit(watch: Desk) -> N
     assert len(watch.telephone.rings) == MAX_CALLS + 1
 
 
-def test_calls_the_provider_did_not_accept_do_not_count(watch: Desk) -> None:
+def test_calls_the_provider_did_not_accept_do_not_count(watch: Driver) -> None:
     watch.telephone.planned = [NotTaken("twilio 20429")] * 10
     send(watch, "REAL", "T")
     for _ in range(6):
@@ -195,12 +195,12 @@ def test_calls_the_provider_did_not_accept_do_not_count(watch: Desk) -> None:
 
 
 @pytest.mark.parametrize("are_taken", [True, False])
-def test_unsent_calls_do_not_count_towards_the_limit(watch: Desk, are_taken: bool) -> None:
+def test_unsent_calls_do_not_count_towards_the_limit(watch: Driver, are_taken: bool) -> None:
     """No calls were placed: the incidents were acknowledged first, or the provider refused them."""
     for name in "ABC":
         report(watch, name, name)
         if are_taken:
-            watch.ask(AcknowledgeIncident(reference=name), DUTY)
+            watch.request(AcknowledgeIncident(reference=name), DUTY)
     watch.telephone.planned = [NotTaken("twilio 20429")] * 6
     watch.deliver()
 
@@ -209,7 +209,7 @@ def test_unsent_calls_do_not_count_towards_the_limit(watch: Desk, are_taken: boo
     assert "REAL" in [each.subject for each in watch.deliveries() if each.channel == "call"]
 
 
-def test_failed_batched_call_escalates_all_its_incidents(watch: Desk) -> None:
+def test_failed_batched_call_escalates_all_its_incidents(watch: Driver) -> None:
     for number in range(4):
         send(watch, f"S-{number}", "S", 9)
     watch.later(seconds=11)
@@ -220,32 +220,32 @@ def test_failed_batched_call_escalates_all_its_incidents(watch: Desk) -> None:
     assert watch.telephone.more == [3, 3]
 
 
-def test_key_press_acknowledges_exactly_the_incidents_in_the_call(watch: Desk) -> None:
+def test_key_press_acknowledges_exactly_the_incidents_in_the_call(watch: Driver) -> None:
     flood(watch, "S", 8)
     watch.later(seconds=75)
     sweep(watch)
     _, lead = watch.telephone.rings[-1]
-    watch.ask(AcknowledgeIncident(reference=lead, phone=FIRST))
+    watch.request(AcknowledgeIncident(reference=lead, phone=FIRST))
     states = {reference: row.state for reference, row in rows(watch).items()}
     assert {name for name, state in states.items() if state == "reported"} == {
         "S-001",
         "S-002",
         "S-003",
     }
-    (told,) = watch.emitted("incident_acknowledged")
-    assert {told["reference"], *told["also"]} == {f"S-00{number}" for number in range(4, 9)}
+    (reported,) = watch.emitted("incident_acknowledged")
+    assert {reported["reference"], *reported["also"]} == {f"S-00{number}" for number in range(4, 9)}
 
 
-def test_portal_acknowledgement_covers_one_incident(watch: Desk) -> None:
+def test_portal_acknowledgement_covers_one_incident(watch: Driver) -> None:
     flood(watch, "S", 8)
     watch.later(seconds=75)
     sweep(watch)
     _, lead = watch.telephone.rings[-1]
-    watch.ask(AcknowledgeIncident(reference=lead), DUTY)
+    watch.request(AcknowledgeIncident(reference=lead), DUTY)
     assert [row.state for row in rows(watch).values()].count("acknowledged") == 1
 
 
-def test_unacknowledged_flood_escalates_in_a_single_call(watch: Desk) -> None:
+def test_unacknowledged_flood_escalates_in_a_single_call(watch: Driver) -> None:
     flood(watch, "S", 8)
     watch.later(seconds=75)
     sweep(watch)
@@ -255,13 +255,13 @@ def test_unacknowledged_flood_escalates_in_a_single_call(watch: Desk) -> None:
 
 
 def test_fourth_report_from_a_network_is_listed_first_and_escalates(
-    watch: Desk,
+    watch: Driver,
 ) -> None:
     """Many reporters can share one IP network, as in a hospital or at a mobile operator."""
     send(watch, "CALM", "T", severity=3)
     flood(watch, "S", 3)
     for reference in ("CALM", "S-001", "S-002", "S-003"):
-        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
+        watch.request(AcknowledgeIncident(reference=reference), DUTY)
     watch.later(minutes=2)
     report(watch, "GRAVE", "S", 4)
     assert sweep(watch) == 0, "it waits a moment for more"
@@ -275,7 +275,7 @@ def test_fourth_report_from_a_network_is_listed_first_and_escalates(
 
 
 def test_a_flood_leaves_the_list_room_for_others(
-    watch: Desk, monkeypatch: pytest.MonkeyPatch
+    watch: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(incident_list, "MAX_LISTED", 4)
     report(watch, "REAL", "T", severity=4)
@@ -284,7 +284,7 @@ def test_a_flood_leaves_the_list_room_for_others(
     assert list(rows(watch)) == ["S-3", "S-2", "S-1", "REAL"]
 
 
-def test_list_shows_the_count_per_source_and_hides_no_other_report(watch: Desk) -> None:
+def test_list_shows_the_count_per_source_and_hides_no_other_report(watch: Driver) -> None:
     send(watch, "REAL", "T")
     flood(watch, "S", 5)
     listed = rows(watch)
@@ -293,21 +293,21 @@ def test_list_shows_the_count_per_source_and_hides_no_other_report(watch: Desk) 
     assert listed["S-001"].same_source == 5
 
 
-def test_a_flood_is_closed_at_once(watch: Desk) -> None:
+def test_a_flood_is_closed_at_once(watch: Driver) -> None:
     send(watch, "REAL", "T")
     flood(watch, "S", 5)
-    watch.ask(ResolveIncident(reference="S-001", note="Falsk"), DUTY)
+    watch.request(ResolveIncident(reference="S-001", note="Falsk"), DUTY)
     closing = ResolveSource(reference="S-002", note="Falske meldinger")
-    assert watch.ask(closing, DUTY).count == 4
-    assert watch.ask(closing, DUTY).count == 0
-    assert [row.reference for row in watch.ask(ListIncidents(open_only=True), DUTY).items] == [
+    assert watch.request(closing, DUTY).count == 4
+    assert watch.request(closing, DUTY).count == 0
+    assert [row.reference for row in watch.request(ListIncidents(open_only=True), DUTY).items] == [
         "REAL"
     ]
     watch.later(hours=1)
     assert sweep(watch) == 1
 
 
-def test_invalid_requests_to_close_a_flood_are_rejected(watch: Desk) -> None:
+def test_invalid_requests_to_close_a_flood_are_rejected(watch: Driver) -> None:
     send(watch, "S-1", "S")
     send(watch, "OLD", "")
     closing = ResolveSource(reference="S-1", note="Falske meldinger")
@@ -318,7 +318,7 @@ def test_invalid_requests_to_close_a_flood_are_rejected(watch: Desk) -> None:
     assert watch.refused(unknown, DUTY) == "IncidentNotFound"
 
 
-def test_log_shows_a_shared_call_but_no_earlier_calls(watch: Desk) -> None:
+def test_log_shows_a_shared_call_but_no_earlier_calls(watch: Driver) -> None:
     send(watch, "OLD", "S")
     watch.later(minutes=1)
     send(watch, "NEW", "S", 2)
@@ -326,5 +326,5 @@ def test_log_shows_a_shared_call_but_no_earlier_calls(watch: Desk) -> None:
     sweep(watch)
 
     assert watch.telephone.rings[-1] == (SECOND, "OLD")
-    log = watch.ask(GetIncident(reference="NEW"), DUTY).log
+    log = watch.request(GetIncident(reference="NEW"), DUTY).log
     assert [entry.phone for entry in log if entry.kind == "ring"] == [FIRST, SECOND]

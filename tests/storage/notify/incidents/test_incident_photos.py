@@ -9,7 +9,7 @@ from services.notify.contract.operations.handling import RemovePhoto
 from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.types.incidents import IncidentPhoto
-from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, UTILITY, Driver, staff
 from tests.storage.notify.incidents.test_handling import page
 from tests.storage.notify.incidents.test_incidents import DUTY, REFERENCE, report, watch
 
@@ -23,57 +23,57 @@ def photo(reference: str, document_id: str, by: str = "") -> PhotoAccepted:
     return PhotoAccepted(reference=reference, document_id=document_id, by=by, taken=taken)
 
 
-def test_log_includes_photos_of_joined_reports(watch: Desk) -> None:
-    watch.ask(report())
-    watch.ask(report(reference=OTHER, source="other"))
-    assert watch.ask(FollowReport(reference=REFERENCE)).utility == UTILITY
+def test_log_includes_photos_of_joined_reports(watch: Driver) -> None:
+    watch.request(report())
+    watch.request(report(reference=OTHER, source="other"))
+    assert watch.request(FollowReport(reference=REFERENCE)).utility == UTILITY
     first = photo(REFERENCE, "one")
-    watch.hear(first)
-    watch.hear(photo(OTHER, "two", by="Birgit Bakvakt"))
-    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+    watch.consume(first)
+    watch.consume(photo(OTHER, "two", by="Birgit Bakvakt"))
+    watch.request(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
     pictures = [(each.by, each.photo) for each in page(watch).log if each.kind == "photo"]
     assert [by for by, _ in pictures] == ["Kari Eksempel", "Birgit Bakvakt"]
     assert pictures[0][1] == IncidentPhoto(document_id="one", **first.taken.model_dump())
     assert "photo" in [each["what"] for each in watch.emitted("incident_changed")]
 
 
-def test_photo_removal_is_logged_with_the_users_name(watch: Desk) -> None:
-    watch.ask(report())
-    watch.ask(report(reference=OTHER, source="other"))
-    watch.hear(photo(REFERENCE, "one"))
-    watch.hear(photo(OTHER, "two"))
-    watch.ask(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
+def test_photo_removal_is_logged_with_the_users_name(watch: Driver) -> None:
+    watch.request(report())
+    watch.request(report(reference=OTHER, source="other"))
+    watch.consume(photo(REFERENCE, "one"))
+    watch.consume(photo(OTHER, "two"))
+    watch.request(JoinIncidents(reference=OTHER, into=REFERENCE), DUTY)
     unwanted = RemovePhoto(reference=REFERENCE, document_id="two")
     assert watch.refused(unwanted, staff("caseworker")) == "RoleMissing"
     elsewhere = staff("duty_officer", utility=OTHER_UTILITY)
     assert watch.refused(unwanted, elsewhere) == "IncidentNotFound"
     for _ in range(2):  # removal is idempotent
-        watch.ask(unwanted, DUTY)
+        watch.request(unwanted, DUTY)
     log = page(watch).log
     assert [each.photo.document_id for each in log if each.photo] == ["one"]
     assert [each.by for each in log if each.kind == "remove_photo"] == ["Vera Vakt"]
-    [told] = watch.emitted("incident_photo_removed")
-    assert (told["reference"], told["document_id"]) == (OTHER, "two")
+    [reported] = watch.emitted("incident_photo_removed")
+    assert (reported["reference"], reported["document_id"]) == (OTHER, "two")
 
 
-def test_reporter_sees_which_of_their_photos_were_rejected(watch: Desk) -> None:
-    watch.ask(report())
+def test_reporter_sees_which_of_their_photos_were_rejected(watch: Driver) -> None:
+    watch.request(report())
     for document_id, by in (("one", ""), ("two", "Vera Vakt")):
         refused = PhotoRefused(
             reference=REFERENCE, document_id=document_id, by=by, reason="unreadable"
         )
-        watch.hear(refused)
-    watch.hear(photo(REFERENCE, "three"))
-    watch.ask(report(reference=OTHER, source="other"))
-    watch.hear(PhotoRefused(reference=OTHER, document_id="four", by="", reason="unreadable"))
-    assert watch.ask(FollowReport(reference=REFERENCE)).photos_refused == 1
-    said = [(each.by, each.text) for each in page(watch).log if each.kind == "photo_refused"]
+        watch.consume(refused)
+    watch.consume(photo(REFERENCE, "three"))
+    watch.request(report(reference=OTHER, source="other"))
+    watch.consume(PhotoRefused(reference=OTHER, document_id="four", by="", reason="unreadable"))
+    assert watch.request(FollowReport(reference=REFERENCE)).photos_refused == 1
+    output = [(each.by, each.text) for each in page(watch).log if each.kind == "photo_refused"]
     words = "Filen er skadet og kan ikke åpnes."
-    assert said == [("Kari Eksempel", words), ("Vera Vakt", words)]
+    assert output == [("Kari Eksempel", words), ("Vera Vakt", words)]
 
 
-def test_another_utilitys_photo_is_not_logged(watch: Desk) -> None:
-    watch.ask(report())
-    watch.hear(photo(REFERENCE, "one"), utility=OTHER_UTILITY)
-    watch.hear(photo(OTHER, "two"))
+def test_another_utilitys_photo_is_not_logged(watch: Driver) -> None:
+    watch.request(report())
+    watch.consume(photo(REFERENCE, "one"), utility=OTHER_UTILITY)
+    watch.consume(photo(OTHER, "two"))
     assert [each.kind for each in page(watch).log] == ["report"]

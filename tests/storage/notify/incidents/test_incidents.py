@@ -22,7 +22,7 @@ from services.notify.contract.types.on_call import OnCall
 from services.notify.delivery.lanes import claim
 from services.notify.delivery.rules.outcome import Accepted, NotTaken, Refused, Unknown
 from services.notify.incidents.sweeps import escalate_incidents
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, staff
 
 FIRST, SECOND = "+4799900011", "+4799900012"
 DUTY = staff("duty_officer")
@@ -31,10 +31,10 @@ REFERENCE = "A-7K3M9Q"
 
 
 @pytest.fixture
-def watch(desk: Desk) -> Desk:
+def watch(driver: Driver) -> Driver:
     """Test fixture: the service with two phones on call."""
-    desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST, SECOND])), SEED)
-    return desk
+    driver.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST, SECOND])), SEED)
+    return driver
 
 
 def report(**own: Any) -> ReportEmergency:
@@ -52,87 +52,87 @@ def report(**own: Any) -> ReportEmergency:
     return ReportEmergency(report=EmergencyReport(**{**facts, **own}), paged_by_lifeline=rung)
 
 
-def escalate(desk: Desk) -> int:
+def escalate(driver: Driver) -> int:
     """Run the escalation task, send its deliveries and return its count."""
     with begin(SYSTEM) as work:
         count = escalate_incidents(work)
-    desk.deliver()
+    driver.deliver()
     return count
 
 
-def row(desk: Desk) -> IncidentRow:
+def row(driver: Driver) -> IncidentRow:
     """Return the only incident in the duty centre's list."""
-    (found,) = desk.ask(ListIncidents(), DUTY).items
+    (found,) = driver.request(ListIncidents(), DUTY).items
     return found
 
 
-def test_first_on_call_is_called_and_texted_immediately(watch: Desk) -> None:
-    watch.ask(report())
+def test_first_on_call_is_called_and_texted_immediately(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
     assert watch.telephone.rings == [(FIRST, REFERENCE)]
     ((to, words),) = watch.telephone.texts
     assert to == FIRST
     assert "Storgata 1" in words
     assert "99 90 00 09" in words
-    assert [told["reference"] for told in watch.emitted("incident_reported")] == [REFERENCE]
-    (told,) = watch.emitted("page_accepted")
-    assert told["reference"] == REFERENCE
+    assert [reported["reference"] for reported in watch.emitted("incident_reported")] == [REFERENCE]
+    (reported,) = watch.emitted("page_accepted")
+    assert reported["reference"] == REFERENCE
     assert row(watch).paged_at is not None
 
 
-def test_duplicate_report_does_not_page_again(watch: Desk) -> None:
-    first = watch.ask(report())
+def test_duplicate_report_does_not_page_again(watch: Driver) -> None:
+    first = watch.request(report())
     watch.deliver()
-    again = watch.ask(report(reported_at=clock.now()))
+    again = watch.request(report(reported_at=clock.now()))
     watch.deliver()
     assert again.reported_at == first.reported_at
     assert len(watch.telephone.rings) == 1
     assert len(watch.emitted("incident_reported")) == 1
 
 
-def test_response_to_an_anonymous_client_has_no_personal_data(watch: Desk) -> None:
-    answer = watch.ask(report())
+def test_response_to_an_anonymous_client_has_no_personal_data(watch: Driver) -> None:
+    answer = watch.request(report())
     told_back = answer.model_dump_json()
     for personal in ("Kari", "99900009", "Storgata", "spruter"):
         assert personal not in told_back
 
 
-def test_no_second_page_after_the_lifeline_has_called(watch: Desk) -> None:
+def test_no_second_page_after_the_lifeline_has_called(watch: Driver) -> None:
     rung_at = clock.now()
-    watch.ask(report(paged_by_lifeline=rung_at))
+    watch.request(report(paged_by_lifeline=rung_at))
     watch.deliver()
-    watch.ask(report(paged_by_lifeline=clock.now()))
+    watch.request(report(paged_by_lifeline=clock.now()))
     assert watch.telephone.rings == []
     assert row(watch).paged_at == rung_at
-    (told,) = watch.emitted("page_accepted")
-    assert told["channel"] == "lifeline"
+    (reported,) = watch.emitted("page_accepted")
+    assert reported["channel"] == "lifeline"
 
 
-def test_unacknowledged_lifeline_call_escalates_to_the_next_phone(watch: Desk) -> None:
-    watch.ask(report(paged_by_lifeline=clock.now()))
+def test_unacknowledged_lifeline_call_escalates_to_the_next_phone(watch: Driver) -> None:
+    watch.request(report(paged_by_lifeline=clock.now()))
     watch.later(minutes=5, seconds=1)
     assert escalate(watch) == 1
     assert watch.telephone.rings == [(SECOND, REFERENCE)]
 
 
-def test_lifeline_call_reported_afterwards_is_recorded(watch: Desk) -> None:
+def test_lifeline_call_reported_afterwards_is_recorded(watch: Driver) -> None:
     watch.telephone.planned = [Unknown("answer lost"), Unknown("answer lost")]
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
     assert row(watch).paged_at is None
     rung_at = clock.now()
-    watch.ask(report(paged_by_lifeline=rung_at))
+    watch.request(report(paged_by_lifeline=rung_at))
     assert row(watch).paged_at == rung_at
 
 
 @pytest.mark.parametrize(("severity", "minutes"), [(1, 5), (2, 15)])
 def test_unanswered_page_escalates_to_the_next_phone(
-    watch: Desk, severity: int, minutes: int
+    watch: Driver, severity: int, minutes: int
 ) -> None:
-    watch.ask(report(severity=severity))
+    watch.request(report(severity=severity))
     watch.deliver()
     for name in desk_names(watch):
-        watch.ask(RecordDeliveryStatus(provider_id=name, status="ringing"))
+        watch.request(RecordDeliveryStatus(provider_id=name, status="ringing"))
     watch.later(minutes=minutes, seconds=-20)
     assert escalate(watch) == 0
     watch.later(seconds=21)
@@ -141,13 +141,13 @@ def test_unanswered_page_escalates_to_the_next_phone(
     assert len(watch.emitted("page_accepted")) == 1
 
 
-def desk_names(desk: Desk) -> list[str]:
+def desk_names(driver: Driver) -> list[str]:
     """Return the provider ids of all accepted deliveries."""
-    return [each.provider_id for each in desk.deliveries() if each.provider_id]
+    return [each.provider_id for each in driver.deliveries() if each.provider_id]
 
 
-def test_without_a_callback_it_is_sent_again_after_fifteen_seconds(watch: Desk) -> None:
-    watch.ask(report())
+def test_without_a_callback_it_is_sent_again_after_fifteen_seconds(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
     watch.later(seconds=14)
     watch.deliver()
@@ -158,18 +158,18 @@ def test_without_a_callback_it_is_sent_again_after_fifteen_seconds(watch: Desk) 
     assert len(watch.telephone.texts) == 2
 
 
-def test_a_callback_stops_the_repetition(watch: Desk) -> None:
-    watch.ask(report())
+def test_a_callback_stops_the_repetition(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
     for name in desk_names(watch):
-        watch.ask(RecordDeliveryStatus(provider_id=name, status="queued"))
+        watch.request(RecordDeliveryStatus(provider_id=name, status="queued"))
     watch.later(minutes=1)
     watch.deliver()
     assert len(watch.telephone.rings) == len(watch.telephone.texts) == 1
 
 
-def test_call_is_repeated_after_a_crash_while_calling(watch: Desk) -> None:
-    watch.ask(report())
+def test_call_is_repeated_after_a_crash_while_calling(watch: Driver) -> None:
+    watch.request(report())
     assert claim("emergency")
     assert claim("emergency")
     watch.later(seconds=31)
@@ -178,18 +178,18 @@ def test_call_is_repeated_after_a_crash_while_calling(watch: Desk) -> None:
 
 
 @pytest.mark.parametrize("status", ["busy", "no-answer", "failed"])
-def test_unreachable_phone_escalates_immediately(watch: Desk, status: str) -> None:
+def test_unreachable_phone_escalates_immediately(watch: Driver, status: str) -> None:
     watch.telephone.planned = [Accepted("CA1")]
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
-    watch.ask(RecordDeliveryStatus(provider_id="CA1", status=status))
+    watch.request(RecordDeliveryStatus(provider_id="CA1", status=status))
     assert escalate(watch) == 1
     assert [to for to, _ in watch.telephone.rings] == [FIRST, SECOND]
 
 
-def test_rejected_number_escalates_immediately(watch: Desk) -> None:
+def test_rejected_number_escalates_immediately(watch: Driver) -> None:
     watch.telephone.planned = [Refused("twilio 21211")]
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
     assert watch.emitted("page_accepted") == []
     assert escalate(watch) == 1
@@ -197,9 +197,9 @@ def test_rejected_number_escalates_immediately(watch: Desk) -> None:
     assert len(watch.emitted("page_accepted")) == 1
 
 
-def test_rate_limited_provider_is_retried_within_seconds(watch: Desk) -> None:
+def test_rate_limited_provider_is_retried_within_seconds(watch: Driver) -> None:
     watch.telephone.planned = [NotTaken("twilio 20429"), NotTaken("twilio 20429")]
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
     watch.later(seconds=2)
     watch.deliver()
@@ -207,10 +207,10 @@ def test_rate_limited_provider_is_retried_within_seconds(watch: Desk) -> None:
     assert len(watch.emitted("page_accepted")) == 1
 
 
-def test_a_key_press_stops_everything(watch: Desk) -> None:
-    watch.ask(report())
+def test_a_key_press_stops_everything(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
-    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    watch.request(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
     watch.later(hours=1)
     assert escalate(watch) == 0
     assert len(watch.telephone.rings) == 1
@@ -220,27 +220,27 @@ def test_a_key_press_stops_everything(watch: Desk) -> None:
     assert (taken.state, taken.acknowledged_by) == ("acknowledged", "*** ** 011")
 
 
-def test_page_is_not_sent_if_the_incident_is_acknowledged_first(watch: Desk) -> None:
-    watch.ask(report())
-    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+def test_page_is_not_sent_if_the_incident_is_acknowledged_first(watch: Driver) -> None:
+    watch.request(report())
+    watch.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     watch.deliver()
     assert watch.telephone.rings == []
     assert {each.state for each in watch.deliveries()} == {"expired"}
 
 
-def test_first_acknowledgement_wins(watch: Desk) -> None:
-    watch.ask(report())
+def test_first_acknowledgement_wins(watch: Driver) -> None:
+    watch.request(report())
     earlier = clock.now() - timedelta(minutes=1)
-    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST, at=earlier))
-    again = watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    watch.request(AcknowledgeIncident(reference=REFERENCE, phone=FIRST, at=earlier))
+    again = watch.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     assert (again.acknowledged_at, again.acknowledged_by) == (earlier, "*** ** 011")
     assert len(watch.emitted("incident_acknowledged")) == 1
 
 
-def test_nobody_acknowledges_in_the_future(watch: Desk) -> None:
-    watch.ask(report())
+def test_nobody_acknowledges_in_the_future(watch: Driver) -> None:
+    watch.request(report())
     later = clock.now() + timedelta(hours=1)
-    taken = watch.ask(AcknowledgeIncident(reference=REFERENCE, at=later), DUTY)
+    taken = watch.request(AcknowledgeIncident(reference=REFERENCE, at=later), DUTY)
     assert taken.acknowledged_at is not None
     assert taken.acknowledged_at < later
 
@@ -255,35 +255,35 @@ def test_nobody_acknowledges_in_the_future(watch: Desk) -> None:
         (staff("duty_officer", utility=OTHER_UTILITY), "IncidentNotFound"),
     ],
 )
-def test_unauthorised_actors_cannot_acknowledge(watch: Desk, actor: Actor, code: str) -> None:
-    watch.ask(report())
+def test_unauthorised_actors_cannot_acknowledge(watch: Driver, actor: Actor, code: str) -> None:
+    watch.request(report())
     assert watch.refused(AcknowledgeIncident(reference=REFERENCE), actor) == code
     assert row(watch).state == "reported"
 
 
-def test_contractor_cannot_acknowledge_as_a_phone(watch: Desk) -> None:
-    watch.ask(report())
+def test_contractor_cannot_acknowledge_as_a_phone(watch: Driver) -> None:
+    watch.request(report())
     contractor = Actor(audience="contractor", user_id="x", firm_id="f", utility=UTILITY)
     pressed = AcknowledgeIncident(reference=REFERENCE, phone=FIRST)
     assert watch.refused(pressed, contractor) == "RoleMissing"
 
 
-def test_unknown_incident_cannot_be_acknowledged_or_closed(watch: Desk) -> None:
+def test_unknown_incident_cannot_be_acknowledged_or_closed(watch: Driver) -> None:
     assert watch.refused(AcknowledgeIncident(reference="A-222222"), DUTY) == "IncidentNotFound"
     closing = ResolveIncident(reference="A-222222", note="Ingenting")
     assert watch.refused(closing, DUTY) == "IncidentNotFound"
 
 
-def test_the_duty_officer_closes_it_once(watch: Desk) -> None:
-    watch.ask(report())
-    closed = watch.ask(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
+def test_the_duty_officer_closes_it_once(watch: Driver) -> None:
+    watch.request(report())
+    closed = watch.request(ResolveIncident(reference=REFERENCE, note="Reparert"), DUTY)
     assert closed.state == "resolved"
-    again = watch.ask(ResolveIncident(reference=REFERENCE, note="En gang til"), DUTY)
+    again = watch.request(ResolveIncident(reference=REFERENCE, note="En gang til"), DUTY)
     assert (again.note, again.resolved_at) == ("Reparert", closed.resolved_at)
     watch.later(hours=1)
     assert escalate(watch) == 0
-    assert watch.ask(ListIncidents(open_only=True), DUTY).items == []
-    assert len(watch.ask(ListIncidents(), DUTY).items) == 1
+    assert watch.request(ListIncidents(open_only=True), DUTY).items == []
+    assert len(watch.request(ListIncidents(), DUTY).items) == 1
 
 
 @pytest.mark.parametrize(
@@ -293,52 +293,54 @@ def test_the_duty_officer_closes_it_once(watch: Desk) -> None:
         (staff("duty_officer", utility=OTHER_UTILITY), "IncidentNotFound"),
     ],
 )
-def test_unauthorised_actors_cannot_close_an_incident(watch: Desk, actor: Actor, code: str) -> None:
-    watch.ask(report())
+def test_unauthorised_actors_cannot_close_an_incident(
+    watch: Driver, actor: Actor, code: str
+) -> None:
+    watch.request(report())
     assert watch.refused(ResolveIncident(reference=REFERENCE, note="Nei"), actor) == code
 
 
-def test_nobody_sees_another_utilitys_incidents(watch: Desk) -> None:
-    watch.ask(report())
+def test_nobody_sees_another_utilitys_incidents(watch: Driver) -> None:
+    watch.request(report())
     other = staff("duty_officer", utility=OTHER_UTILITY)
-    assert watch.ask(ListIncidents(), other).items == []
+    assert watch.request(ListIncidents(), other).items == []
     assert watch.refused(ListIncidents(), staff("editor")) == "RoleMissing"
 
 
-def test_on_call_list_is_published_with_an_increasing_revision(watch: Desk) -> None:
-    watch.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[SECOND])), DUTY)
-    told = watch.emitted("on_call_changed")
-    assert [each["revision"] for each in told] == [1, 2]
-    assert told[-1]["phones"] == [SECOND]
-    watch.ask(report())
+def test_on_call_list_is_published_with_an_increasing_revision(watch: Driver) -> None:
+    watch.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[SECOND])), DUTY)
+    reported = watch.emitted("on_call_changed")
+    assert [each["revision"] for each in reported] == [1, 2]
+    assert reported[-1]["phones"] == [SECOND]
+    watch.request(report())
     watch.deliver()
     assert watch.telephone.rings == [(SECOND, REFERENCE)]
 
 
 @pytest.mark.parametrize("actor", [staff("caseworker"), staff("duty_officer", utility="annen")])
-def test_unauthorised_actors_cannot_change_the_on_call_list(watch: Desk, actor: Actor) -> None:
+def test_unauthorised_actors_cannot_change_the_on_call_list(watch: Driver, actor: Actor) -> None:
     wanted = SetOnCall(utility=UTILITY, on_call=OnCall(phones=[SECOND]))
     assert watch.refused(wanted, actor) == "RoleMissing"
 
 
-def test_with_nobody_on_call_the_report_is_kept_and_left_to_the_lifeline(desk: Desk) -> None:
-    desk.ask(report())
-    desk.deliver()
-    assert desk.telephone.rings == []
-    assert desk.emitted("page_accepted") == []
-    assert row(desk).state == "reported"
+def test_with_nobody_on_call_the_report_is_kept_and_left_to_the_lifeline(driver: Driver) -> None:
+    driver.request(report())
+    driver.deliver()
+    assert driver.telephone.rings == []
+    assert driver.emitted("page_accepted") == []
+    assert row(driver).state == "reported"
 
 
-def test_emergencies_do_not_wait_for_other_lanes(watch: Desk) -> None:
-    watch.ask(report())
+def test_emergencies_do_not_wait_for_other_lanes(watch: Driver) -> None:
+    watch.request(report())
     assert claim("ordinary") == []
     assert claim("code") == []
     assert claim("emergency")
 
 
-def test_an_auditor_reads_incidents_and_changes_none(watch: Desk) -> None:
-    watch.ask(report())
+def test_an_auditor_reads_incidents_and_changes_none(watch: Driver) -> None:
+    watch.request(report())
     auditor = staff("auditor")
-    assert [each.reference for each in watch.ask(ListIncidents(), auditor).items] == [REFERENCE]
-    assert watch.ask(GetIncident(reference=REFERENCE), auditor).log
+    assert [each.reference for each in watch.request(ListIncidents(), auditor).items] == [REFERENCE]
+    assert watch.request(GetIncident(reference=REFERENCE), auditor).log
     assert watch.refused(ResolveIncident(reference=REFERENCE, note="Nei"), auditor) == "RoleMissing"

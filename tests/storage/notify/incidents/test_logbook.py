@@ -17,7 +17,7 @@ from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.logbook import CountIncidents, ReadLogbook
 from services.notify.contract.operations.taking import AcknowledgeIncident
 from tests.storage.notify.case_events import FIRM_EMAIL, approved, happened, local
-from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, Driver, staff
 from tests.storage.notify.incidents.test_incidents import DUTY, REFERENCE, report, watch
 from tests.storage.notify.notifications.test_work_news import order
 
@@ -25,36 +25,36 @@ __all__ = ["watch"]
 CLOSE = ResolveIncident(reference=REFERENCE, cause="service_pipe", note="Reparert av Muffe")
 
 
-def handled_by_muffe(desk: Desk) -> None:
+def handled_by_muffe(driver: Driver) -> None:
     """Report an incident, record that the firm Muffe handled it, and close it."""
-    desk.know_nora()
-    desk.hear(approved())
-    desk.ask(report())
-    desk.ask(DescribeIncident(reference=REFERENCE, severity=1, orgnr="311153056"), DUTY)
-    desk.ask(CLOSE, DUTY)
+    driver.know_nora()
+    driver.consume(approved())
+    driver.request(report())
+    driver.request(DescribeIncident(reference=REFERENCE, severity=1, orgnr="311153056"), DUTY)
+    driver.request(CLOSE, DUTY)
 
 
-def test_handling_firm_is_asked_once_for_its_documentation(watch: Desk) -> None:
+def test_handling_firm_is_asked_once_for_its_documentation(watch: Driver) -> None:
     handled_by_muffe(watch)
-    watch.ask(ReopenIncident(reference=REFERENCE), DUTY)
-    watch.ask(CLOSE, DUTY)
-    [told] = watch.emitted("firm_handled_incident")
-    assert (told["orgnr"], told["place"]) == ("311153056", "Storgata 1")
+    watch.request(ReopenIncident(reference=REFERENCE), DUTY)
+    watch.request(CLOSE, DUTY)
+    [reported] = watch.emitted("firm_handled_incident")
+    assert (reported["orgnr"], reported["place"]) == ("311153056", "Storgata 1")
     watch.deliver()
     watch.post.mails.clear()
-    watch.hear(happened(ApplicationOwed, incident=REFERENCE, number=None, contact=None))
+    watch.consume(happened(ApplicationOwed, incident=REFERENCE, number=None, contact=None))
     watch.deliver()
     ((to, mail),) = watch.post.mails
     assert to == FIRM_EMAIL
     assert "graveløyve i ettertid" in mail.text
-    page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
+    page = watch.request(GetIncident(reference=REFERENCE), DUTY)
     assert (page.log[-1].kind, page.log[-1].text) == ("application", "Muffe & Sønn AS")
     elsewhere = happened(ApplicationOwed, incident=REFERENCE, number=None, contact=None)
-    watch.hear(elsewhere, utility=OTHER_UTILITY)
-    assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
+    watch.consume(elsewhere, utility=OTHER_UTILITY)
+    assert watch.request(GetIncident(reference=REFERENCE), DUTY).log == page.log
 
 
-def test_firm_that_cannot_submit_is_told_what_to_retain_and_for_whom(watch: Desk) -> None:
+def test_firm_that_cannot_submit_is_told_what_to_retain_and_for_whom(watch: Driver) -> None:
     handled_by_muffe(watch)
     watch.deliver()
     watch.post.mails.clear()
@@ -67,32 +67,32 @@ def test_firm_that_cannot_submit_is_told_what_to_retain_and_for_whom(watch: Desk
         manual="/hjelp/rorleggermelding",
         parts=[in_all("Bilder fra åpen grøft"), in_all("Ledningsplan")],
     )
-    watch.hear(owed)
+    watch.consume(owed)
     watch.deliver()
     ((to, mail),) = watch.post.mails
     assert to == FIRM_EMAIL
     assert "– Bilder fra åpen grøft\n– Ledningsplan" in mail.text
     assert "/hjelp/rorleggermelding" in mail.text
-    page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
+    page = watch.request(GetIncident(reference=REFERENCE), DUTY)
     assert (page.log[-1].kind, page.log[-1].text) == ("documentation", "Muffe & Sønn AS")
-    watch.hear(owed, utility=OTHER_UTILITY)
-    assert watch.ask(GetIncident(reference=REFERENCE), DUTY).log == page.log
+    watch.consume(owed, utility=OTHER_UTILITY)
+    assert watch.request(GetIncident(reference=REFERENCE), DUTY).log == page.log
 
 
-def in_all(words: str) -> dict[str, str]:
+def in_all(text: str) -> dict[str, str]:
     """Return the same text for every language."""
-    return dict.fromkeys(("nb", "nn", "en"), words)
+    return dict.fromkeys(("nb", "nn", "en"), text)
 
 
-def test_related_order_is_shown_on_the_incident_page(watch: Desk) -> None:
+def test_related_order_is_shown_on_the_incident_page(watch: Driver) -> None:
     watch.know_nora()
-    watch.hear(approved())
-    watch.ask(report())
+    watch.consume(approved())
+    watch.request(report())
     registered = order(urgent=True, starts_at=None, ends_at=None, contact=None, status="accepted")
     event = happened(UrgentOrderRegistered, order=registered, incident=REFERENCE, contact=None)
-    watch.hear(event)
-    watch.ask(CLOSE, DUTY)
-    page = watch.ask(GetIncident(reference=REFERENCE), DUTY)
+    watch.consume(event)
+    watch.request(CLOSE, DUTY)
+    page = watch.request(GetIncident(reference=REFERENCE), DUTY)
     assert (page.facts.order_id, page.facts.firm) == ("order-1", "Muffe & Sønn AS")
     assert page.facts.case_number == event.number
     assert [each.text for each in page.log if each.kind == "order"] == [
@@ -101,56 +101,59 @@ def test_related_order_is_shown_on_the_incident_page(watch: Desk) -> None:
     assert watch.emitted("firm_handled_incident") == [], "it has a draft to complete already"
 
 
-def test_response_times_are_counted_by_month_and_severity(watch: Desk) -> None:
-    watch.ask(report())
+def test_response_times_are_counted_by_month_and_severity(watch: Driver) -> None:
+    watch.request(report())
     watch.later(minutes=4)
-    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    watch.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     for minutes, step in ((26, "shut_off"), (60, "turn_on")):
         watch.later(minutes=minutes)
-        watch.ask(RecordStep(reference=REFERENCE, step=step), DUTY)
-    watch.ask(report(reference="A-222222", severity=3, source="other"))
-    watch.ask(ResolveIncident(reference="A-222222", cause="false_report", note="Tull"), DUTY)
-    [counted] = watch.ask(CountIncidents(), DUTY).items
+        watch.request(RecordStep(reference=REFERENCE, step=step), DUTY)
+    watch.request(report(reference="A-222222", severity=3, source="other"))
+    watch.request(ResolveIncident(reference="A-222222", cause="false_report", note="Tull"), DUTY)
+    [counted] = watch.request(CountIncidents(), DUTY).items
     spent = (counted.minutes_to_taken, counted.minutes_to_water_off, counted.minutes_to_water_on)
     assert (counted.severity, counted.count, spent) == (1, 1, (4, 30, 90))
     assert counted.month.day == 1
     neighbour = staff("duty_officer", utility=OTHER_UTILITY)
-    assert watch.ask(CountIncidents(), neighbour).items == []
+    assert watch.request(CountIncidents(), neighbour).items == []
     assert watch.refused(CountIncidents(), staff("caseworker")) == "RoleMissing"
 
 
-def test_logbook_is_paginated(watch: Desk) -> None:
+def test_logbook_is_paginated(watch: Driver) -> None:
     references = [f"A-{number:06}" for number in range(52)]
     for reference in references:
-        watch.ask(report(reference=reference, source=reference, severity=4))
-    asked = ReadLogbook(since=clock.today(), until=clock.today())
-    first = watch.ask(asked, DUTY)
+        watch.request(report(reference=reference, source=reference, severity=4))
+    request = ReadLogbook(since=clock.today(), until=clock.today())
+    first = watch.request(request, DUTY)
     assert first.next is not None
-    rest = watch.ask(asked.model_copy(update={"cursor": first.next}), DUTY)
+    rest = watch.request(request.model_copy(update={"cursor": first.next}), DUTY)
     read = [*first.items, *rest.items]
     assert ([each.reference for each in read], rest.next) == (references, None)
     assert read[0].log[0].kind == "report"
-    assert watch.refused(asked, staff("caseworker")) == "RoleMissing"
-    assert watch.ask(asked, staff("duty_officer", utility=OTHER_UTILITY)).items == []
+    assert watch.refused(request, staff("caseworker")) == "RoleMissing"
+    assert watch.request(request, staff("duty_officer", utility=OTHER_UTILITY)).items == []
 
 
-def test_logbook_filters_by_date_and_lists_joined_reports_once(watch: Desk) -> None:
+def test_logbook_filters_by_date_and_lists_joined_reports_once(watch: Driver) -> None:
     day = date(2026, 3, 10)
     for reference, days in (("A-222222", -1), (REFERENCE, 0), ("A-333333", 0), ("A-444444", 1)):
         at = local(2026, 3, 10 + days, 12)
-        watch.ask(report(reference=reference, source=reference, reported_at=at))
-    watch.ask(JoinIncidents(reference="A-333333", into=REFERENCE), DUTY)
+        watch.request(report(reference=reference, source=reference, reported_at=at))
+    watch.request(JoinIncidents(reference="A-333333", into=REFERENCE), DUTY)
 
-    read = watch.ask(ReadLogbook(since=day, until=day), DUTY).items
+    read = watch.request(ReadLogbook(since=day, until=day), DUTY).items
 
     assert [each.reference for each in read] == [REFERENCE]
 
 
 @pytest.mark.parametrize(("within", "beyond"), [(0, -1), (3650, 3651)])
 def test_a_period_runs_forwards_and_for_ten_years_at_most(
-    desk: Desk, within: int, beyond: int
+    driver: Driver, within: int, beyond: int
 ) -> None:
     since = date(2015, 1, 1)
-    assert desk.ask(CountIncidents(since=since, until=since + timedelta(within)), DUTY).items == []
+    assert (
+        driver.request(CountIncidents(since=since, until=since + timedelta(within)), DUTY).items
+        == []
+    )
     wrong = CountIncidents(since=since, until=since + timedelta(beyond))
-    assert desk.refused(wrong, DUTY) == "InvalidRequest"
+    assert driver.refused(wrong, DUTY) == "InvalidRequest"

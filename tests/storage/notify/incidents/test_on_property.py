@@ -9,7 +9,7 @@ from services.notify.contract.operations.joining import JoinIncidents
 from services.notify.contract.operations.property_incidents import ListPropertyIncidents
 from services.notify.contract.types.emergencies import Place
 from services.notify.incidents.model.incidents import Incident
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, Driver, staff
 from tests.storage.notify.incidents.test_incidents import DUTY, report, watch
 
 __all__ = ["watch"]
@@ -18,18 +18,18 @@ ASKED = ListPropertyIncidents(
 )
 
 
-def reported(desk: Desk, number: int, **place: Any) -> str:
+def reported(driver: Driver, number: int, **place: Any) -> str:
     reference = f"A-{number:06}"
-    desk.later(minutes=1)
-    desk.ask(report(reference=reference, source=reference, place=Place(**place)))
+    driver.later(minutes=1)
+    driver.request(report(reference=reference, source=reference, place=Place(**place)))
     return reference
 
 
-def found(desk: Desk, asked: ListPropertyIncidents = ASKED) -> list[tuple[str, str]]:
-    return [(each.reference, each.matched_by) for each in desk.ask(asked, DUTY).items]
+def found(driver: Driver, request: ListPropertyIncidents = ASKED) -> list[tuple[str, str]]:
+    return [(each.reference, each.matched_by) for each in driver.request(request, DUTY).items]
 
 
-def test_incidents_match_by_number_case_address_or_position(watch: Desk) -> None:
+def test_incidents_match_by_number_case_address_or_position(watch: Driver) -> None:
     by_number = reported(watch, 1, gnr=16, bnr=12, lat=60.39, lon=5.32)
     by_case = reported(watch, 2, text="Bak skolen")
     with begin(SYSTEM) as work:
@@ -49,16 +49,16 @@ def test_incidents_match_by_number_case_address_or_position(watch: Desk) -> None
     assert found(watch, only_numbers) == [(by_number, "number")]
 
 
-def test_merged_reports_appear_once_as_their_main_incident(watch: Desk) -> None:
+def test_merged_reports_appear_once_as_their_main_incident(watch: Driver) -> None:
     main = reported(watch, 1, address="Nedre gate 9")
     for number in (2, 3):
         part = reported(watch, number, gnr=16, bnr=12)
-        watch.ask(JoinIncidents(reference=part, into=main), DUTY)
+        watch.request(JoinIncidents(reference=part, into=main), DUTY)
     assert found(watch) == [(main, "number")]
 
 
-def test_only_the_utilitys_incident_readers_get_them(watch: Desk) -> None:
+def test_only_the_utilitys_incident_readers_get_them(watch: Driver) -> None:
     reported(watch, 1, gnr=16, bnr=12)
-    assert len(watch.ask(ASKED, staff("auditor")).items) == 1
-    assert watch.ask(ASKED, staff("duty_officer", utility=OTHER_UTILITY)).items == []
+    assert len(watch.request(ASKED, staff("auditor")).items) == 1
+    assert watch.request(ASKED, staff("duty_officer", utility=OTHER_UTILITY)).items == []
     assert watch.refused(ASKED, staff("caseworker")) == "RoleMissing"

@@ -8,27 +8,27 @@ from services.chassis import clock
 from services.notify.contract.operations.closing import ResolveIncident
 from services.notify.contract.operations.incident_summary import SummariseIncidents
 from services.notify.contract.operations.taking import AcknowledgeIncident
-from tests.storage.notify.desk import OTHER_UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, Driver, staff
 from tests.storage.notify.incidents.test_incidents import DUTY, report, watch
 
 __all__ = ["watch"]
 
 
-def test_incidents_are_summarised_for_any_staff_of_the_utility(watch: Desk) -> None:
+def test_incidents_are_summarised_for_any_staff_of_the_utility(watch: Driver) -> None:
     since = clock.today()
     for number, (severity, minutes) in enumerate(((1, 2), (1, 4), (3, 30))):
         reference = f"A-{number:06}"
-        watch.ask(report(reference=reference, source=reference, severity=severity))
+        watch.request(report(reference=reference, source=reference, severity=severity))
         watch.later(minutes=minutes)
-        watch.ask(AcknowledgeIncident(reference=reference), DUTY)
-    watch.ask(report(reference="A-222222", severity=3, source="other"))
-    watch.ask(ResolveIncident(reference="A-222222", cause="false_report", note="Tull"), DUTY)
-    asked = SummariseIncidents(since=since, until=clock.today())
-    found = watch.ask(asked, staff("approver"))
+        watch.request(AcknowledgeIncident(reference=reference), DUTY)
+    watch.request(report(reference="A-222222", severity=3, source="other"))
+    watch.request(ResolveIncident(reference="A-222222", cause="false_report", note="Tull"), DUTY)
+    requested = SummariseIncidents(since=since, until=clock.today())
+    found = watch.request(requested, staff("approver"))
     assert list(found.total.model_dump().values()) == [3, 4, 30]
     assert [(row.severity, row.incidents) for row in found.by_severity] == [(1, 2), (3, 1)]
     assert sum(row.incidents for row in found.by_month) == 3
-    assert watch.ask(asked, staff("approver", utility=OTHER_UTILITY)).total.incidents == 0
+    assert watch.request(requested, staff("approver", utility=OTHER_UTILITY)).total.incidents == 0
     yesterday = since - timedelta(days=1)
-    empty = watch.ask(SummariseIncidents(since=yesterday, until=yesterday), DUTY)
+    empty = watch.request(SummariseIncidents(since=yesterday, until=yesterday), DUTY)
     assert (empty.total.median_minutes_to_taken, empty.by_month) == (None, [])

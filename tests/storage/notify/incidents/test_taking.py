@@ -14,7 +14,7 @@ from services.notify.contract.operations.taking import (
     PassOnIncident,
 )
 from services.notify.contract.types.emergencies import Place, Reporter
-from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk
+from tests.storage.notify.driver import OTHER_UTILITY, UTILITY, Driver
 from tests.storage.notify.incidents.test_incidents import (
     DUTY,
     FIRST,
@@ -34,18 +34,18 @@ def texted(phone: str = FIRST) -> AcknowledgeByText:
     return AcknowledgeByText(phone=phone, at=clock.now())
 
 
-def hang_up(desk: Desk) -> None:
+def hang_up(driver: Driver) -> None:
     """Mark each SMS as delivered and each call as completed."""
-    for sent in desk.deliveries():
-        told = "completed" if sent.channel == "call" else "delivered"
-        desk.ask(RecordDeliveryStatus(provider_id=sent.provider_id or "", status=told))
+    for sent in driver.deliveries():
+        reported = "completed" if sent.channel == "call" else "delivered"
+        driver.request(RecordDeliveryStatus(provider_id=sent.provider_id or "", status=reported))
 
 
 @pytest.mark.parametrize(("severity", "rung"), [(1, [FIRST, SECOND]), (2, [FIRST])])
 def test_unacknowledged_critical_call_escalates_within_a_minute(
-    watch: Desk, severity: int, rung: list[str]
+    watch: Driver, severity: int, rung: list[str]
 ) -> None:
-    watch.ask(report(severity=severity))
+    watch.request(report(severity=severity))
     watch.deliver()
     hang_up(watch)
     watch.later(seconds=20)
@@ -55,150 +55,150 @@ def test_unacknowledged_critical_call_escalates_within_a_minute(
     assert [to for to, _ in watch.telephone.rings] == rung
 
 
-def test_acknowledged_call_does_not_escalate(watch: Desk) -> None:
-    watch.ask(report())
+def test_acknowledged_call_does_not_escalate(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
-    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    watch.request(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
     hang_up(watch)
     watch.later(hours=1)
     assert escalate(watch) == 0
 
 
-def test_replying_1_acknowledges_the_incident_in_the_sms(watch: Desk) -> None:
-    watch.ask(report(source="one"))
+def test_replying_1_acknowledges_the_incident_in_the_sms(watch: Driver) -> None:
+    watch.request(report(source="one"))
     watch.later(minutes=1)
-    watch.ask(report(reference="A-222222", source="other"))
+    watch.request(report(reference="A-222222", source="other"))
     watch.deliver()
-    told = watch.ask(texted())
-    assert told.outcome == "taken"
-    assert "Storgata 1. Ring den som meldte: 99 90 00 09." in told.said
+    reported = watch.request(texted())
+    assert reported.outcome == "taken"
+    assert "Storgata 1. Ring den som meldte: 99 90 00 09." in reported.said
     (taken,) = watch.emitted("incident_acknowledged")
     assert taken["reference"] == "A-222222"
-    assert watch.ask(texted()).outcome == "taken"
-    assert watch.ask(texted()).outcome == "nothing_open"
+    assert watch.request(texted()).outcome == "taken"
+    assert watch.request(texted()).outcome == "nothing_open"
 
 
-def test_replying_1_acknowledges_the_most_severe_and_lists_the_rest(watch: Desk) -> None:
-    watch.ask(report(source="one", hazards=["landslide"]))
+def test_replying_1_acknowledges_the_most_severe_and_lists_the_rest(watch: Driver) -> None:
+    watch.request(report(source="one", hazards=["landslide"]))
     watch.later(minutes=1)
     low = {"severity": 4, "place": Place(address="Kaien 2"), "reporter": Reporter()}
-    watch.ask(report(reference="A-222222", source="other", **low))
+    watch.request(report(reference="A-222222", source="other", **low))
     watch.deliver()
-    assert watch.ask(texted()).said == (
+    assert watch.request(texted()).said == (
         "Takk. Du har tatt hendelsen: KRITISK. Fare: skred. Storgata 1. "
         "Ring den som meldte: 99 90 00 09. Én til venter: LAV. Kaien 2. Svar 1 for å ta den."
     )
     assert [each["reference"] for each in watch.emitted("incident_acknowledged")] == [REFERENCE]
-    assert watch.ask(texted()).said == "Takk. Du har tatt hendelsen: LAV. Kaien 2."
+    assert watch.request(texted()).said == "Takk. Du har tatt hendelsen: LAV. Kaien 2."
 
 
-def test_other_replies_acknowledge_nothing_and_get_a_hint_while_open(watch: Desk) -> None:
+def test_other_replies_acknowledge_nothing_and_get_a_hint_while_open(watch: Driver) -> None:
     yes = texted().model_copy(update={"is_one": False})
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
     assert (
-        watch.ask(yes).said
+        watch.request(yes).said
         == "Hendelsen er ikke tatt: KRITISK. Storgata 1. Svar bare 1 for å ta den."
     )
     assert row(watch).state == "reported"
-    watch.ask(texted())
-    assert watch.ask(yes).said == ""
-    watch.ask(yes.model_copy(update={"answer": True}))
+    watch.request(texted())
+    assert watch.request(yes).said == ""
+    watch.request(yes.model_copy(update={"answer": True}))
     assert "text_answer" not in [each.message for each in watch.deliveries()]
 
 
-def test_late_reply_is_answered_with_the_owners_name(watch: Desk) -> None:
+def test_late_reply_is_answered_with_the_owners_name(watch: Driver) -> None:
     watch.know_nora(person_id="dagfinn", name="Dagfinn Vakt", mobile=FIRST, staff_of=[UTILITY])
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
     watch.later(minutes=6)
     escalate(watch)
-    watch.ask(texted())
-    late = watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    watch.request(texted())
+    late = watch.request(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
     assert (late.acknowledged_by, late.acknowledged_phone) == ("Dagfinn Vakt", FIRST)
     assert (late.place, late.reporter_phone) == ("", ""), "nothing of the report"
-    told = watch.ask(texted(SECOND))
-    assert told.outcome == "nothing_open"
-    assert told.said == "Dagfinn Vakt har allerede tatt hendelsen: Storgata 1."
+    reported = watch.request(texted(SECOND))
+    assert reported.outcome == "nothing_open"
+    assert reported.said == "Dagfinn Vakt har allerede tatt hendelsen: Storgata 1."
 
 
-def test_call_reads_out_the_report_until_it_is_acknowledged(watch: Desk) -> None:
-    watch.ask(report())
+def test_call_reads_out_the_report_until_it_is_acknowledged(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
     hear = HearIncident(reference=REFERENCE, phone=SECOND)
-    heard = watch.ask(hear)
-    assert (heard.report.place.address, heard.taken_by) == ("Storgata 1", "")
-    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
-    assert watch.ask(hear).taken_by == "En kollega"
+    received = watch.request(hear)
+    assert (received.report.place.address, received.taken_by) == ("Storgata 1", "")
+    watch.request(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    assert watch.request(hear).taken_by == "En kollega"
     unknown = HearIncident(reference="A-222222", phone=SECOND)
     assert watch.refused(unknown) == "IncidentNotFound"
 
 
-def test_officer_can_pass_an_incident_on_by_phone(watch: Desk) -> None:
-    watch.ask(report())
+def test_officer_can_pass_an_incident_on_by_phone(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
     assert escalate(watch) == 0
-    watch.ask(PassOnIncident(reference=REFERENCE, phone=FIRST))
+    watch.request(PassOnIncident(reference=REFERENCE, phone=FIRST))
     assert escalate(watch) == 1
     assert [to for to, _ in watch.telephone.rings] == [FIRST, SECOND]
-    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
-    told = watch.ask(PassOnIncident(reference=REFERENCE, phone=FIRST))
-    assert (told.state, told.acknowledged_phone) == ("acknowledged", SECOND)
+    watch.request(AcknowledgeIncident(reference=REFERENCE, phone=SECOND))
+    reported = watch.request(PassOnIncident(reference=REFERENCE, phone=FIRST))
+    assert (reported.state, reported.acknowledged_phone) == ("acknowledged", SECOND)
     assert escalate(watch) == 0
     unknown = PassOnIncident(reference="A-222222", phone=FIRST)
     assert watch.refused(unknown) == "IncidentNotFound"
 
 
-def test_reply_is_answered_by_sms_when_no_direct_response_is_possible(watch: Desk) -> None:
-    watch.ask(report())
+def test_reply_is_answered_by_sms_when_no_direct_response_is_possible(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
-    told = watch.ask(texted().model_copy(update={"answer": True}))
+    reported = watch.request(texted().model_copy(update={"answer": True}))
     watch.deliver()
-    assert watch.telephone.texts[-1] == (FIRST, told.said)
-    watch.ask(texted("+4799900077").model_copy(update={"answer": True}))
+    assert watch.telephone.texts[-1] == (FIRST, reported.said)
+    watch.request(texted("+4799900077").model_copy(update={"answer": True}))
     watch.deliver()
     assert "+4799900077" not in {to for to, _ in watch.telephone.texts}
 
 
-def test_reply_from_a_phone_that_was_not_paged_reveals_nothing(watch: Desk) -> None:
-    watch.ask(report())
+def test_reply_from_a_phone_that_was_not_paged_reveals_nothing(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
-    told = watch.ask(texted("+4799900077"))
-    assert (told.outcome, told.said) == ("not_on_call", "")
+    reported = watch.request(texted("+4799900077"))
+    assert (reported.outcome, reported.said) == ("not_on_call", "")
     assert row(watch).state == "reported"
     watch.later(days=2)
-    assert watch.ask(texted()).outcome == "not_on_call", "the phone was told of it long ago"
+    assert watch.request(texted()).outcome == "not_on_call", "the phone was told of it long ago"
 
 
-def test_duty_centre_sees_the_owners_name_and_phone(watch: Desk) -> None:
+def test_duty_centre_sees_the_owners_name_and_phone(watch: Driver) -> None:
     watch.know_nora(person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY])
     watch.know_nora(person_id="ada", name="Ada", mobile=SECOND, staff_of=[UTILITY])
     watch.know_nora(mobile=FIRST)  # not of the staff
-    watch.ask(report())
+    watch.request(report())
     watch.deliver()
-    watch.ask(texted())
+    watch.request(texted())
     taken = row(watch)
     assert (taken.acknowledged_by, taken.acknowledged_phone) == ("Vera Vakt", FIRST)
 
 
-def test_phone_of_an_inactive_user_is_shown_without_a_name(watch: Desk) -> None:
+def test_phone_of_an_inactive_user_is_shown_without_a_name(watch: Driver) -> None:
     watch.know_nora(
         person_id="vera", name="Vera Vakt", mobile=FIRST, staff_of=[UTILITY], active=False
     )
-    watch.ask(report())
-    watch.ask(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
+    watch.request(report())
+    watch.request(AcknowledgeIncident(reference=REFERENCE, phone=FIRST))
     assert row(watch).acknowledged_by == "*** ** 011"
 
 
-def test_portal_acknowledgement_records_the_officers_phone(watch: Desk) -> None:
+def test_portal_acknowledgement_records_the_officers_phone(watch: Driver) -> None:
     watch.know_nora(person_id=DUTY.user_id, name=DUTY.name, mobile=SECOND, staff_of=[UTILITY])
-    watch.ask(report())
-    watch.ask(AcknowledgeIncident(reference=REFERENCE), DUTY)
+    watch.request(report())
+    watch.request(AcknowledgeIncident(reference=REFERENCE), DUTY)
     assert row(watch).acknowledged_phone == SECOND
 
 
-def test_list_shows_the_call_count_and_time_of_the_last_call(watch: Desk) -> None:
-    watch.ask(report())
+def test_list_shows_the_call_count_and_time_of_the_last_call(watch: Driver) -> None:
+    watch.request(report())
     watch.deliver()
     watch.later(minutes=6)
     escalate(watch)
@@ -209,8 +209,8 @@ def test_list_shows_the_call_count_and_time_of_the_last_call(watch: Desk) -> Non
     assert (seen.called_at - seen.paged_at).total_seconds() > 300
 
 
-def test_key_press_ignores_unknown_and_other_utilities_incidents(watch: Desk) -> None:
-    watch.ask(report())
+def test_key_press_ignores_unknown_and_other_utilities_incidents(watch: Driver) -> None:
+    watch.request(report())
     unknown = AcknowledgeIncident(reference="A-222222", phone=FIRST)
     assert watch.refused(unknown) == "IncidentNotFound"
     pressed = AcknowledgeIncident(reference=REFERENCE, phone=FIRST)

@@ -10,32 +10,32 @@ from services.chassis.db.transaction import begin
 from services.notify.contract.operations.on_call import SetOnCall
 from services.notify.contract.types.on_call import OnCall
 from services.notify.delivery.rules.outcome import NotTaken
-from tests.storage.notify.desk import SYSTEM, UTILITY, Desk
+from tests.storage.notify.driver import SYSTEM, UTILITY, Driver
 from tests.storage.notify.incidents.test_incidents import FIRST, SECOND, SEED, escalate, report
 from tests.support.collector import Collector, recording
 
 
 def test_retries_and_escalation_are_children_of_the_request(
-    desk: Desk, collector: Collector
+    driver: Driver, collector: Collector
 ) -> None:
-    desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST, SECOND])), SEED)
-    desk.telephone.planned = [NotTaken(f"no route to {FIRST}")]
+    driver.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST, SECOND])), SEED)
+    driver.telephone.planned = [NotTaken(f"no route to {FIRST}")]
     with recording(collector):
         with tracing.http_request("POST", "http", [], "r1"):
             context = tracing.traceparent()
-            desk.ask(report())
-        desk.deliver()
-        desk.later(seconds=30)
-        desk.deliver()
-        desk.later(minutes=20)
-        assert escalate(desk) == 1
+            driver.request(report())
+        driver.deliver()
+        driver.later(seconds=30)
+        driver.deliver()
+        driver.later(minutes=20)
+        assert escalate(driver) == 1
 
     request, *sent = collector.spans
     assert {(span.trace_id, span.parent_id) for span in sent} == {
         (request.trace_id, request.span_id)
     }
     # The third call repeats the second, for which the provider never sent a status.
-    assert [to for to, _ in desk.telephone.rings] == [FIRST, FIRST, FIRST, SECOND]
+    assert [to for to, _ in driver.telephone.rings] == [FIRST, FIRST, FIRST, SECOND]
     assert [
         (span.attributes["portal.attempt"], span.attributes["portal.delivery.outcome"], span.failed)
         for span in collector.named("send call")
@@ -49,12 +49,12 @@ def test_retries_and_escalation_are_children_of_the_request(
 
 
 def test_delivery_queued_while_tracing_was_off_starts_a_trace(
-    desk: Desk, collector: Collector
+    driver: Driver, collector: Collector
 ) -> None:
-    desk.ask(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
-    desk.ask(report())
+    driver.request(SetOnCall(utility=UTILITY, on_call=OnCall(phones=[FIRST])), SEED)
+    driver.request(report())
     with recording(collector):
-        desk.deliver()
+        driver.deliver()
     assert [(span.name, span.parent_id) for span in collector.spans] == [
         ("send call", ""),
         ("send sms", ""),

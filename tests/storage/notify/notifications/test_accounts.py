@@ -17,7 +17,7 @@ from services.identity.contract.events.factors import (
 )
 from services.identity.contract.events.secrets import LinkIssued
 from services.identity.contract.types.enums import Language
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, Desk, code_issued
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver, code_issued
 
 SEEN_AT = datetime(2026, 3, 2, 8, 15, tzinfo=UTC)
 
@@ -34,34 +34,34 @@ def happened(language: Language) -> list[tuple[OwnerEvent, str]]:
 
 
 @pytest.mark.parametrize("language", ["nb", "nn", "en"])
-def test_each_is_mailed_in_the_owners_language(desk: Desk, language: Language) -> None:
+def test_each_is_mailed_in_the_owners_language(driver: Driver, language: Language) -> None:
     for event, holding in happened(language):
-        desk.hear(event)
-        desk.deliver()
-        to, mail = desk.post.mails[-1]
+        driver.consume(event)
+        driver.deliver()
+        to, mail = driver.post.mails[-1]
         assert to == NORAS_EMAIL
         assert holding in mail.text
         assert "{" not in mail.text
-    assert len(desk.post.mails) == 5
+    assert len(driver.post.mails) == 5
 
 
-def test_password_change_is_also_sent_by_sms(desk: Desk) -> None:
-    desk.hear(happened("nb")[3][0])
-    desk.deliver()
-    ((to, words),) = desk.telephone.texts
+def test_password_change_is_also_sent_by_sms(driver: Driver) -> None:
+    driver.consume(happened("nb")[3][0])
+    driver.deliver()
+    ((to, words),) = driver.telephone.texts
     assert to == NORAS_MOBILE
     assert words.startswith("Passordet på brukeren din")
 
 
 @pytest.mark.parametrize("purpose", ["step_up", "mobile"])
-def test_each_code_purpose_has_its_own_message(desk: Desk, purpose: str) -> None:
-    desk.hear(code_issued().model_copy(update={"purpose": purpose}))
-    desk.deliver()
-    assert len(desk.telephone.texts) == 1
-    assert desk.delivery().message == f"{purpose}_code"
+def test_each_code_purpose_has_its_own_message(driver: Driver, purpose: str) -> None:
+    driver.consume(code_issued().model_copy(update={"purpose": purpose}))
+    driver.deliver()
+    assert len(driver.telephone.texts) == 1
+    assert driver.delivery().message == f"{purpose}_code"
 
 
-def test_password_reset_link_is_mailed(desk: Desk) -> None:
+def test_password_reset_link_is_mailed(driver: Driver) -> None:
     issued = LinkIssued(
         person_id="nora",
         purpose="password_reset",
@@ -72,8 +72,8 @@ def test_password_reset_link_is_mailed(desk: Desk) -> None:
         expires_at=clock.now() + timedelta(minutes=30),
         language="nb",
     )
-    desk.hear(issued)
-    desk.deliver()
-    ((_, mail),) = desk.post.mails
+    driver.consume(issued)
+    driver.deliver()
+    ((_, mail),) = driver.post.mails
     assert "/nytt-passord?kode=xxTOKENxxTOKENxx" in mail.text
     assert "operator." in mail.text

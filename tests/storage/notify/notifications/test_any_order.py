@@ -24,7 +24,7 @@ from services.notify.delivery.model.deliveries import Delivery
 from services.notify.directory.base import Base
 from services.notify.directory.model import CaseParty, Contact, FirmContact, FirmStanding
 from tests.storage.notify.case_events import FIRM, ITEMS, approved, happened, local, registered
-from tests.storage.notify.desk import REACTIONS, SYSTEM, Desk, code_issued
+from tests.storage.notify.driver import REACTIONS, SYSTEM, Driver, code_issued
 
 PERSON = {
     "person_id": "nora",
@@ -131,12 +131,12 @@ def messages(session: Session) -> list[str]:
 )
 @given(st.data())
 def test_each_message_is_sent_once_and_the_newest_state_is_stored(
-    desk: Desk, data: st.DataObject
+    driver: Driver, data: st.DataObject
 ) -> None:
-    told = [(event, desk.told(event)) for event in events()]
-    expected = outcome_of(told)
-    times = data.draw(st.lists(st.integers(1, 5), min_size=len(told), max_size=len(told)))
-    repeated = [pair for pair, count in zip(told, times, strict=True) for _ in range(count)]
+    envelope = [(event, driver.envelope(event)) for event in events()]
+    expected = outcome_of(envelope)
+    times = data.draw(st.lists(st.integers(1, 5), min_size=len(envelope), max_size=len(envelope)))
+    repeated = [pair for pair, count in zip(envelope, times, strict=True) for _ in range(count)]
     seen = outcome_of(data.draw(st.permutations(repeated)))
     assert seen.knowledge == expected.knowledge
     assert {*seen.messages, SMS} == {*expected.messages, SMS}

@@ -10,16 +10,16 @@ from services.identity.contract.events.api_keys import ApiKeyCreated, ApiKeyExpi
 from services.identity.contract.events.firms import FirmApproved
 from services.identity.contract.types.firms import FirmEmails
 from services.notify.delivery.enqueue import RecipientUnknown
-from tests.storage.notify.desk import Desk
+from tests.storage.notify.driver import Driver
 
 ENDS = datetime(2027, 9, 17, 8, tzinfo=UTC)
 POST = "post@muffe.example"
 
 
-def approve(desk: Desk, language: str) -> None:
+def approve(driver: Driver, language: str) -> None:
     """Deliver identity's event that the firm is approved."""
-    desk.know_nora()
-    desk.hear(
+    driver.know_nora()
+    driver.consume(
         FirmApproved.model_validate(
             {
                 "firm_id": "muffe",
@@ -33,8 +33,8 @@ def approve(desk: Desk, language: str) -> None:
             }
         )
     )
-    desk.deliver()
-    desk.post.mails.clear()
+    driver.deliver()
+    driver.post.mails.clear()
 
 
 def created() -> ApiKeyCreated:
@@ -49,11 +49,11 @@ def created() -> ApiKeyCreated:
     )
 
 
-def test_firm_is_notified_of_a_new_key_and_its_creator(desk: Desk) -> None:
-    approve(desk, "nb")
-    desk.hear(created())
-    desk.deliver()
-    ((to, mail),) = desk.post.mails
+def test_firm_is_notified_of_a_new_key_and_its_creator(driver: Driver) -> None:
+    approve(driver, "nb")
+    driver.consume(created())
+    driver.deliver()
+    ((to, mail),) = driver.post.mails
     assert (to, mail.subject) == (POST, "Ny API-nøkkel i foretaket")
     for words in (
         "Nora Muffe",
@@ -64,16 +64,16 @@ def test_firm_is_notified_of_a_new_key_and_its_creator(desk: Desk) -> None:
         assert words in mail.text
 
 
-def test_firm_is_warned_in_its_language_before_a_key_expires(desk: Desk) -> None:
-    approve(desk, "nn")
+def test_firm_is_warned_in_its_language_before_a_key_expires(driver: Driver) -> None:
+    approve(driver, "nn")
     expiring = ApiKeyExpiring(key_id="key-1", firm_id="muffe", name="Rørbok ERP", expires_at=ENDS)
-    desk.hear(expiring)
-    desk.deliver()
-    ((to, mail),) = desk.post.mails
+    driver.consume(expiring)
+    driver.deliver()
+    ((to, mail),) = driver.post.mails
     assert to == POST
     assert "Lag ein ny nøkkel" in mail.text
 
 
-def test_event_for_an_unknown_firm_is_retried(desk: Desk) -> None:
+def test_event_for_an_unknown_firm_is_retried(driver: Driver) -> None:
     with pytest.raises(RecipientUnknown):
-        desk.hear(created())
+        driver.consume(created())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.cases.contract.events.duties import DutyAnswered, DutyReminded
 from tests.storage.notify.case_events import FIRM_EMAIL, NUMBER, approved, happened, local
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, Desk
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver
 
 REPORT = {"nb": "Årsrapport for utskilleren", "nn": "Årsrapport", "en": "Yearly report"}
 
@@ -22,23 +22,23 @@ def _reminded(*, late: bool) -> DutyReminded:
     )
 
 
-def test_the_contact_is_reminded_and_the_firm_too_when_it_is_late(desk: Desk) -> None:
+def test_the_contact_is_reminded_and_the_firm_too_when_it_is_late(driver: Driver) -> None:
     """The reminder is also sent for a closed case, because the obligation outlasts it."""
-    desk.know_nora()
-    desk.hear(approved())
-    desk.deliver()
-    desk.post.mails.clear()
-    desk.hear(_reminded(late=False))
-    desk.deliver()
-    [(to, mail)] = desk.post.mails
+    driver.know_nora()
+    driver.consume(approved())
+    driver.deliver()
+    driver.post.mails.clear()
+    driver.consume(_reminded(late=False))
+    driver.deliver()
+    [(to, mail)] = driver.post.mails
     assert (to, NUMBER in mail.subject) == (NORAS_EMAIL, True)
     assert REPORT["nb"] in mail.text
     assert "7. september 2027" in mail.text
-    desk.hear(_reminded(late=True))
-    desk.deliver()
-    assert {to for to, _ in desk.post.mails[1:]} == {NORAS_EMAIL, FIRM_EMAIL}
-    texts = [text for to, text in desk.telephone.texts if to == NORAS_MOBILE]
+    driver.consume(_reminded(late=True))
+    driver.deliver()
+    assert {to for to, _ in driver.post.mails[1:]} == {NORAS_EMAIL, FIRM_EMAIL}
+    texts = [text for to, text in driver.telephone.texts if to == NORAS_MOBILE]
     assert [REPORT["nb"] in text for text in texts[-2:]] == [True, True]
-    desk.hear(happened(DutyAnswered, label=REPORT, next_due_at=None, revision=8))
-    desk.deliver()
-    assert len(desk.post.mails) == 3, "the utility finds answers where it looks for them"
+    driver.consume(happened(DutyAnswered, label=REPORT, next_due_at=None, revision=8))
+    driver.deliver()
+    assert len(driver.post.mails) == 3, "the utility finds answers where it looks for them"

@@ -31,60 +31,62 @@ from services.identity.contract.types.firms import FirmEmails
 from services.notify.delivery.rules.outcome import NotTaken, Outcome, Refused, Unknown
 from services.notify.directory.model import FirmStanding
 from tests.storage.notify.case_events import FIRM, FIRM_EMAIL, approved, registered
-from tests.storage.notify.desk import NORAS_EMAIL, SYSTEM, Desk
+from tests.storage.notify.driver import NORAS_EMAIL, SYSTEM, Driver
 
 
-def test_firm_is_notified_of_suspension_reinstatement_and_merger(desk: Desk) -> None:
+def test_firm_is_notified_of_suspension_reinstatement_and_merger(driver: Driver) -> None:
     who = {name: value for name, value in FIRM.items() if name != "professions"}
-    desk.hear(approved())
-    desk.hear(FirmSuspended(revision=3, reason="Ubetalte gebyr", **who))
-    desk.hear(SuspensionLifted(revision=4, **who))
+    driver.consume(approved())
+    driver.consume(FirmSuspended(revision=3, reason="Ubetalte gebyr", **who))
+    driver.consume(SuspensionLifted(revision=4, **who))
     other = {"into": "sluk", "into_orgnr": "312124718", "into_name": "Sluk AS"}
     merged = FirmMerged(revision=5, **other, **{**who, "emails": FirmEmails(post="p@sluk.example")})
-    desk.hear(merged)
-    desk.deliver()
-    said = [(to, mail.subject) for to, mail in desk.post.mails][1:]
-    assert said == [
+    driver.consume(merged)
+    driver.deliver()
+    output = [(to, mail.subject) for to, mail in driver.post.mails][1:]
+    assert output == [
         (FIRM_EMAIL, "Føretaket er sperra for innsending"),
         (FIRM_EMAIL, "Føretaket kan sende inn igjen"),
         ("p@sluk.example", "To føretak er slått saman"),
     ]
-    assert "Ubetalte gebyr" in desk.post.mails[1][1].text
+    assert "Ubetalte gebyr" in driver.post.mails[1][1].text
     with begin(SYSTEM) as work:
         standing = work.session.scalars(select(FirmStanding)).one()
         assert standing.status == "merged", "it is not told of freezes any more"
 
 
-def test_firm_is_notified_of_the_decision_on_its_new_name(desk: Desk) -> None:
+def test_firm_is_notified_of_the_decision_on_its_new_name(driver: Driver) -> None:
     who = {**FIRM, "name": "Muffe AS"}
     who.pop("professions")
-    asked: dict[str, Any] = {**who, "wanted": "Fjordby vann"}
-    desk.hear(FirmNameDecided(revision=3, state="refused", reason="Det er vårt", **asked))
-    desk.hear(FirmNameDecided(revision=4, state="approved", reason="", **asked))
-    desk.deliver()
-    [refused, approved] = [mail.text for _, mail in desk.post.mails]
+    requested: dict[str, Any] = {**who, "wanted": "Fjordby vann"}
+    driver.consume(FirmNameDecided(revision=3, state="refused", reason="Det er vårt", **requested))
+    driver.consume(FirmNameDecided(revision=4, state="approved", reason="", **requested))
+    driver.deliver()
+    [refused, approved] = [mail.text for _, mail in driver.post.mails]
     assert "Fjordby vann" in refused
     assert "Det er vårt" in refused
     assert "Muffe AS" in approved
 
 
-def test_firm_is_notified_of_the_decision_on_its_new_profession(desk: Desk) -> None:
+def test_firm_is_notified_of_the_decision_on_its_new_profession(driver: Driver) -> None:
     who: dict[str, Any] = {**FIRM, "wanted": with_titles(["landmaler", "rorlegger"])}
     who.pop("professions")
-    desk.hear(FirmProfessionsDecided(revision=3, state="refused", reason="Fagbrev manglar", **who))
-    desk.hear(FirmProfessionsDecided(revision=4, state="approved", reason="", **who))
-    desk.deliver()
-    [refused, approved] = [mail.text for _, mail in desk.post.mails]
+    driver.consume(
+        FirmProfessionsDecided(revision=3, state="refused", reason="Fagbrev manglar", **who)
+    )
+    driver.consume(FirmProfessionsDecided(revision=4, state="approved", reason="", **who))
+    driver.deliver()
+    [refused, approved] = [mail.text for _, mail in driver.post.mails]
     assert "Fagbrev manglar" in refused
     assert "Landmålar, Røyrleggjar" in approved
 
 
-def test_firm_is_mailed_about_its_addresses_and_qualifications(desk: Desk) -> None:
+def test_firm_is_mailed_about_its_addresses_and_qualifications(driver: Driver) -> None:
     about: dict[str, Any] = {"firm_id": "muffe", "firm_name": "Muffe AS", "language": "nb"}
     link = {"sealed_token": seal("hemmelig"), "expires_at": clock.now() + timedelta(days=7)}
     for purpose, path in (("address", "/foretak/epost?token={token}"), ("confirmation", "/b")):
         issued = {**about, **link, "purpose": purpose, "email": "ny@muffe.example", "path": path}
-        desk.hear(FirmLinkIssued(**issued))
+        driver.consume(FirmLinkIssued(**issued))
     proof = {
         **about,
         "qualification_id": "q",
@@ -92,12 +94,12 @@ def test_firm_is_mailed_about_its_addresses_and_qualifications(desk: Desk) -> No
         "number": "4711",
         "email": FIRM_EMAIL,
     }
-    desk.hear(QualificationDecided(**proof, state="verified", reason=""))
-    desk.hear(QualificationDecided(**proof, state="refused", reason="Uleselig"))
-    desk.hear(QualificationEnding(**proof, days=14, expires_on=date(2027, 1, 31)))
-    desk.deliver()
-    said = [(to, mail.subject) for to, mail in desk.post.mails]
-    assert sorted(said) == sorted(
+    driver.consume(QualificationDecided(**proof, state="verified", reason=""))
+    driver.consume(QualificationDecided(**proof, state="refused", reason="Uleselig"))
+    driver.consume(QualificationEnding(**proof, days=14, expires_on=date(2027, 1, 31)))
+    driver.deliver()
+    output = [(to, mail.subject) for to, mail in driver.post.mails]
+    assert sorted(output) == sorted(
         [
             ("ny@muffe.example", "Bekreft e-postadressen til foretaket"),
             ("ny@muffe.example", "Stemmer opplysningene om foretaket fortsatt?"),
@@ -106,7 +108,7 @@ def test_firm_is_mailed_about_its_addresses_and_qualifications(desk: Desk) -> No
             (FIRM_EMAIL, "ADK1-sertifikat går ut 31. januar 2027"),
         ]
     )
-    [proving] = [mail.text for _, mail in desk.post.mails if "Bekreft e-post" in mail.subject]
+    [proving] = [mail.text for _, mail in driver.post.mails if "Bekreft e-post" in mail.subject]
     assert "/foretak/epost?token=hemmelig" in proving
 
 
@@ -121,18 +123,18 @@ def test_firm_is_mailed_about_its_addresses_and_qualifications(desk: Desk) -> No
     ],
 )
 def test_permanently_rejected_address_is_published_as_bounced(
-    desk: Desk, outcome: Outcome, bounces: int
+    driver: Driver, outcome: Outcome, bounces: int
 ) -> None:
-    desk.hear(registered())
-    desk.post.planned.append(outcome)
-    desk.deliver()
-    told = desk.emitted("address_bounced")
-    assert len(told) == bounces
-    assert [each["email"] for each in told] == [FIRM_EMAIL] * bounces
+    driver.consume(registered())
+    driver.post.planned.append(outcome)
+    driver.deliver()
+    reported = driver.emitted("address_bounced")
+    assert len(reported) == bounces
+    assert [each["email"] for each in reported] == [FIRM_EMAIL] * bounces
 
 
-def test_rejected_firm_document_sends_no_case_notification(desk: Desk) -> None:
-    desk.hear(
+def test_rejected_firm_document_sends_no_case_notification(driver: Driver) -> None:
+    driver.consume(
         DocumentRejected(
             case_id=firm_folder("muffe", "eksempel"),
             document_id="d",
@@ -141,13 +143,13 @@ def test_rejected_firm_document_sends_no_case_notification(desk: Desk) -> None:
             reason="encrypted",
         )
     )
-    assert desk.deliveries() == []
+    assert driver.deliveries() == []
 
 
-def test_registrant_gets_the_decision_by_sms_and_mail(known: Desk) -> None:
+def test_registrant_gets_the_decision_by_sms_and_mail(known: Driver) -> None:
     who = {name: value for name, value in FIRM.items() if name != "professions"}
-    known.hear(approved(revision=3, administrators=["nora"]))
-    known.hear(FirmRejected(revision=4, reason="Konkurs", administrators=["nora"], **who))
+    known.consume(approved(revision=3, administrators=["nora"]))
+    known.consume(FirmRejected(revision=4, reason="Konkurs", administrators=["nora"], **who))
     known.deliver()
     assert [to for to, _ in known.post.mails] == [NORAS_EMAIL, FIRM_EMAIL] * 2
     (_, yes), (_, no) = known.telephone.texts
@@ -155,9 +157,9 @@ def test_registrant_gets_the_decision_by_sms_and_mail(known: Desk) -> None:
     assert "har ikke godkjent registreringen" in no
 
 
-def test_registrant_using_the_firms_address_is_mailed_once(known: Desk) -> None:
+def test_registrant_using_the_firms_address_is_mailed_once(known: Driver) -> None:
     known.know_nora(revision=2, email=FIRM_EMAIL)
-    known.hear(approved(revision=3, administrators=["nora"]))
+    known.consume(approved(revision=3, administrators=["nora"]))
     known.deliver()
     assert [to for to, _ in known.post.mails] == [FIRM_EMAIL]
     assert len(known.telephone.texts) == 1

@@ -20,7 +20,7 @@ from tests.storage.notify.case_events import (
     happened,
     local,
 )
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, Desk
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver
 from tests.storage.notify.notifications.test_case_news import freeze, mailed
 
 LATER = local(2027, 3, 21, 23)
@@ -33,66 +33,68 @@ def moved(revision: int, state: Any = "announced", **own: Any) -> FreezeChanged:
     return event.model_copy(update={"ends_at": LATER, **own})
 
 
-def told(desk: Desk) -> list[tuple[str, str]]:
+def new_mails(driver: Driver) -> list[tuple[str, str]]:
     """Return recipient and subject of the mails sent since the last call."""
-    desk.deliver()
-    said = [(to, mail.subject) for to, mail in desk.post.mails]
-    desk.post.mails.clear()
-    return said
+    driver.deliver()
+    output = [(to, mail.subject) for to, mail in driver.post.mails]
+    driver.post.mails.clear()
+    return output
 
 
-def test_moved_freeze_goes_to_the_firms_notified_before(known: Desk) -> None:
-    known.hear(freeze(1, "announced"))
-    assert len(told(known)) == 1
+def test_moved_freeze_goes_to_the_firms_notified_before(known: Driver) -> None:
+    known.consume(freeze(1, "announced"))
+    assert len(new_mails(known)) == 1
     new = {"firm_id": "ny", "orgnr": "312124718", "name": "Ny AS"}
-    known.hear(approved(**new, emails=FirmEmails(post="post@ny.example")))
-    told(known)
-    known.hear(moved(2))
-    known.hear(moved(2))
-    said = dict(told(known))
-    assert said[FIRM_EMAIL].startswith("Nedetida i Entreprenørportalen er endra")
-    assert said["post@ny.example"].startswith("Nedetid i Entreprenørportalen frå")
-    known.hear(freeze(3, "announced"))
-    assert [to for to, _ in told(known)] == [FIRM_EMAIL, "post@ny.example"], "and back again"
+    known.consume(approved(**new, emails=FirmEmails(post="post@ny.example")))
+    new_mails(known)
+    known.consume(moved(2))
+    known.consume(moved(2))
+    fields = dict(new_mails(known))
+    assert fields[FIRM_EMAIL].startswith("Nedetida i Entreprenørportalen er endra")
+    assert fields["post@ny.example"].startswith("Nedetid i Entreprenørportalen frå")
+    known.consume(freeze(3, "announced"))
+    assert [to for to, _ in new_mails(known)] == [FIRM_EMAIL, "post@ny.example"], "and back again"
 
 
-def test_changed_end_of_an_active_freeze_is_announced(known: Desk) -> None:
-    known.hear(freeze(1, "announced"))
-    known.hear(freeze(2, "active"))
-    told(known)
-    known.hear(moved(3, "active"))
-    ((to, subject),) = told(known)
+def test_changed_end_of_an_active_freeze_is_announced(known: Driver) -> None:
+    known.consume(freeze(1, "announced"))
+    known.consume(freeze(2, "active"))
+    new_mails(known)
+    known.consume(moved(3, "active"))
+    ((to, subject),) = new_mails(known)
     assert (to, "endra" in subject) == (FIRM_EMAIL, True)
-    known.hear(moved(4, "ended"))
-    assert told(known) == []
+    known.consume(moved(4, "ended"))
+    assert new_mails(known) == []
 
 
-def test_changed_reason_or_scope_goes_to_the_firms_notified_before(known: Desk) -> None:
-    known.hear(freeze(1, "announced"))
-    told(known)
+def test_changed_reason_or_scope_goes_to_the_firms_notified_before(known: Driver) -> None:
+    known.consume(freeze(1, "announced"))
+    new_mails(known)
     changed = freeze(2, "announced").model_copy(update={"reason": {"nb": "Strømbrudd"}})
-    known.hear(changed)
+    known.consume(changed)
     assert "Strømbrudd" in mailed(known)[FIRM_EMAIL], "in bokmål, where nothing else is written"
-    known.hear(changed.model_copy(update={"revision": 3, "blocks": ["orders"]}))
+    known.consume(changed.model_copy(update={"revision": 3, "blocks": ["orders"]}))
     assert "bestillingar" in mailed(known)[FIRM_EMAIL]
-    told(known)
-    known.hear(changed.model_copy(update={"revision": 4, "blocks": ["orders"], "state": "active"}))
-    assert told(known) == []
+    new_mails(known)
+    known.consume(
+        changed.model_copy(update={"revision": 4, "blocks": ["orders"], "state": "active"})
+    )
+    assert new_mails(known) == []
 
 
-def test_cancellation_also_reaches_a_firm_suspended_meanwhile(known: Desk) -> None:
-    known.hear(freeze(1, "announced"))
-    told(known)
+def test_cancellation_also_reaches_a_firm_suspended_meanwhile(known: Driver) -> None:
+    known.consume(freeze(1, "announced"))
+    new_mails(known)
     facts = {name: value for name, value in FIRM.items() if name != "language"}
-    known.hear(FirmChanged(revision=3, status="suspended", **facts))
-    known.hear(freeze(2, "cancelled"))
-    assert told(known) == [(FIRM_EMAIL, "Nedetida i Entreprenørportalen er avlyst")]
+    known.consume(FirmChanged(revision=3, status="suspended", **facts))
+    known.consume(freeze(2, "cancelled"))
+    assert new_mails(known) == [(FIRM_EMAIL, "Nedetida i Entreprenørportalen er avlyst")]
 
 
-def test_cancelling_an_unannounced_freeze_sends_nothing(known: Desk) -> None:
-    known.hear(freeze(1, "planned"))
-    known.hear(freeze(2, "cancelled"))
-    assert told(known) == []
+def test_cancelling_an_unannounced_freeze_sends_nothing(known: Driver) -> None:
+    known.consume(freeze(1, "planned"))
+    known.consume(freeze(2, "cancelled"))
+    assert new_mails(known) == []
 
 
 @pytest.mark.parametrize(
@@ -100,7 +102,7 @@ def test_cancelling_an_unannounced_freeze_sends_nothing(known: Desk) -> None:
     [(None, "alle sakene dykkar", "/"), (NUMBER, f"sak {NUMBER}", f"/saker/{CASE}")],
 )
 def test_exemption_notification_gives_its_scope_and_end(
-    known: Desk, case: str | None, words: str, link: str
+    known: Driver, case: str | None, words: str, link: str
 ) -> None:
     event = ExemptionGranted(
         exemption_id="x",
@@ -111,7 +113,7 @@ def test_exemption_notification_gives_its_scope_and_end(
         reason="Avtalt med sona",
         ends_at=LATER,
     )
-    known.hear(event)
+    known.consume(event)
     mail = mailed(known)[FIRM_EMAIL]
     assert words in mail
     assert "Avtalt med sona" in mail
@@ -130,27 +132,27 @@ def comes_up() -> FreezeComesUp:
     )
 
 
-def test_a_firm_with_something_outstanding_is_reminded_by_text_and_mail(known: Desk) -> None:
-    known.hear(comes_up())
+def test_a_firm_with_something_outstanding_is_reminded_by_text_and_mail(known: Driver) -> None:
+    known.consume(comes_up())
     assert set(mailed(known)) == {NORAS_EMAIL, FIRM_EMAIL}
     ((to, words),) = known.telephone.texts
     assert (to, NUMBER in words) == (NORAS_MOBILE, True)
 
 
-def test_a_firm_that_answered_in_the_meantime_is_not_reminded(known: Desk) -> None:
-    known.hear(comes_up())
+def test_a_firm_that_answered_in_the_meantime_is_not_reminded(known: Driver) -> None:
+    known.consume(comes_up())
     answered = comes_up().model_copy(update={"status": "supplemented", "revision": 9})
-    known.hear(answered)
+    known.consume(answered)
     assert mailed(known) == {}
     assert known.telephone.texts == []
 
 
-def test_each_firm_reads_it_in_the_language_it_chose_last(known: Desk) -> None:
+def test_each_firm_reads_it_in_the_language_it_chose_last(known: Driver) -> None:
     new = {"firm_id": "ny", "orgnr": "312124718", "emails": FirmEmails(post="post@ny.example")}
-    known.hear(approved(5, **new, language="en"))
-    known.hear(approved(4, **new, language="nb"))
+    known.consume(approved(5, **new, language="en"))
+    known.consume(approved(4, **new, language="nb"))
 
-    known.hear(freeze(1, "announced"))
+    known.consume(freeze(1, "announced"))
 
     written = [each for each in known.deliveries() if each.message == "freeze_announced"]
     assert {each.recipient: each.language for each in written} == {

@@ -28,14 +28,14 @@ from services.cases.contract.events.waiting import (
     WorkStarted,
 )
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, ITEMS, NUMBER, happened, local
-from tests.storage.notify.desk import NORAS_EMAIL, NORAS_MOBILE, Desk
+from tests.storage.notify.driver import NORAS_EMAIL, NORAS_MOBILE, Driver
 
 DAY = local(2026, 9, 17, 22)
 
 
-def _mailed(desk: Desk) -> dict[str, str]:
-    desk.deliver()
-    return {to: f"{mail.subject}\n{mail.text}" for to, mail in desk.post.mails}
+def _mailed(driver: Driver) -> dict[str, str]:
+    driver.deliver()
+    return {to: f"{mail.subject}\n{mail.text}" for to, mail in driver.post.mails}
 
 
 def _reminded(when: str) -> LetterReminded:
@@ -147,8 +147,8 @@ def _reminded(when: str) -> LetterReminded:
     ],
     ids=lambda value: type(value).__name__ if isinstance(value, CaseEvent) else "",
 )
-def test_firm_is_notified_once(known: Desk, event: CaseEvent, said: list[str]) -> None:
-    envelope = known.hear(event)
+def test_firm_is_notified_once(known: Driver, event: CaseEvent, said: list[str]) -> None:
+    envelope = known.consume(event)
     known.react(event, envelope)
     mails = _mailed(known)
     assert set(mails) == {NORAS_EMAIL, FIRM_EMAIL}
@@ -157,23 +157,23 @@ def test_firm_is_notified_once(known: Desk, event: CaseEvent, said: list[str]) -
         assert words in mails[NORAS_EMAIL]
 
 
-def test_start_of_work_sends_no_mail(known: Desk) -> None:
-    known.hear(happened(WorkStarted, status="approved"))
+def test_start_of_work_sends_no_mail(known: Driver) -> None:
+    known.consume(happened(WorkStarted, status="approved"))
     assert _mailed(known) == {}
 
 
 @pytest.mark.parametrize("when", ["before", "overdue"])
-def test_a_reminder_goes_out_while_the_letter_waits(known: Desk, when: str) -> None:
-    known.hear(_reminded(when))
+def test_a_reminder_goes_out_while_the_letter_waits(known: Driver, when: str) -> None:
+    known.consume(_reminded(when))
     mails = _mailed(known)
     assert "til og med 17. september 2026" in mails[NORAS_EMAIL]
     assert ("til og med 1. oktober 2026" in mails[NORAS_EMAIL]) == (when == "overdue")
     assert [to for to, _ in known.telephone.texts] == [NORAS_MOBILE]
 
 
-def test_reminder_is_dropped_if_the_firm_answers_before_it_is_sent(known: Desk) -> None:
-    known.hear(_reminded("before"))
-    known.hear(
+def test_reminder_is_dropped_if_the_firm_answers_before_it_is_sent(known: Driver) -> None:
+    known.consume(_reminded("before"))
+    known.consume(
         happened(
             SupplementSent,
             revision=6,
@@ -191,8 +191,8 @@ def test_reminder_is_dropped_if_the_firm_answers_before_it_is_sent(known: Desk) 
 
 
 @pytest.mark.parametrize("late", [True, False])
-def test_both_sides_are_mailed_about_an_appeal(known: Desk, *, late: bool) -> None:
-    known.hear(
+def test_both_sides_are_mailed_about_an_appeal(known: Driver, *, late: bool) -> None:
+    known.consume(
         happened(
             CaseAppealed,
             status="appealed",
@@ -212,9 +212,9 @@ def test_both_sides_are_mailed_about_an_appeal(known: Desk, *, late: bool) -> No
     assert "Feil avstand" not in "".join(mails.values()), "what was written stays in the portal"
 
 
-def test_expiring_draft_is_notified_by_mail_only(known: Desk) -> None:
+def test_expiring_draft_is_notified_by_mail_only(known: Driver) -> None:
     forgotten = happened(DraftExpiring, status="draft", revision=900, expires_at=DAY)
-    known.hear(forgotten)
+    known.consume(forgotten)
     mails = _mailed(known)
     assert set(mails) == {NORAS_EMAIL, FIRM_EMAIL}
     assert "slettes 18. september 2026" in mails[NORAS_EMAIL]

@@ -15,7 +15,7 @@ from services.cases.contract.events.opinions import (
     OpinionRequestWithdrawn,
 )
 from tests.storage.notify.case_events import CASE, NUMBER
-from tests.storage.notify.desk import Desk
+from tests.storage.notify.driver import Driver
 from tests.storage.notify.notifications.test_case_news import mailed
 from tests.storage.notify.notifications.test_staff_news import (
     BY_GEIR,
@@ -48,10 +48,10 @@ REQUEST: dict[str, Any] = {
     ],
 )
 def test_members_and_mailbox_of_the_unit_are_mailed(
-    known: Desk, event: type[OpinionEvent], expected: tuple[str, ...]
+    known: Driver, event: type[OpinionEvent], expected: tuple[str, ...]
 ) -> None:
-    known.hear(colleague("geir", "approver"))
-    known.hear(event(**REQUEST, recipient_ids=["geir"], mailbox=MAILBOX))
+    known.consume(colleague("geir", "approver"))
+    known.consume(event(**REQUEST, recipient_ids=["geir"], mailbox=MAILBOX))
 
     mails = mailed(known)
 
@@ -60,9 +60,9 @@ def test_members_and_mailbox_of_the_unit_are_mailed(
         assert text in mails[GEIR]
 
 
-def test_answer_is_mailed_to_the_caseworker(known: Desk) -> None:
-    known.hear(colleague("sara", "caseworker"))
-    known.hear(OpinionAnswered(**REQUEST, recipient_ids=["sara"], answered_by=BY_GEIR))
+def test_answer_is_mailed_to_the_caseworker(known: Driver) -> None:
+    known.consume(colleague("sara", "caseworker"))
+    known.consume(OpinionAnswered(**REQUEST, recipient_ids=["sara"], answered_by=BY_GEIR))
 
     mails = mailed(known)
 

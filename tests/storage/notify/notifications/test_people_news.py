@@ -23,14 +23,14 @@ from services.identity.contract.events.standing import (
 )
 from services.notify.directory.model import Contact
 from tests.storage.notify.case_events import approved
-from tests.storage.notify.desk import NORA, NORAS_EMAIL, NORAS_MOBILE, SYSTEM, Desk
+from tests.storage.notify.driver import NORA, NORAS_EMAIL, NORAS_MOBILE, SYSTEM, Driver
 
 TOKEN = "xxTOKENxxTOKENxx"
 CHECKED = "Møtte opp på kontoret"
 
 
 def invitation(**changes: Any) -> InvitationSent:
-    told: dict[str, Any] = {
+    reported: dict[str, Any] = {
         "invitation_id": "i1",
         "person_id": "per",
         "firm_id": "muffe",
@@ -45,7 +45,7 @@ def invitation(**changes: Any) -> InvitationSent:
         "language": "nn",
         **changes,
     }
-    return InvitationSent(**told)
+    return InvitationSent(**reported)
 
 
 def standing(what: str, **changes: Any) -> StandingChanged:
@@ -77,21 +77,21 @@ def person(revision: int = 1) -> PersonChanged:
     )
 
 
-def test_invitation_names_inviter_and_firm_and_its_token_is_not_stored(desk: Desk) -> None:
-    desk.hear(invitation())
-    assert TOKEN not in desk.everything_kept()
-    desk.deliver()
-    ((to, mail),) = desk.post.mails
+def test_invitation_names_inviter_and_firm_and_its_token_is_not_stored(driver: Driver) -> None:
+    driver.consume(invitation())
+    assert TOKEN not in driver.everything_stored()
+    driver.deliver()
+    ((to, mail),) = driver.post.mails
     assert to == "per@muffe.example"
     assert mail.subject == "Du er invitert til Entreprenørportalen"
     assert "Nora Nordvik inviterer deg til å bli brukar" in mail.text
     assert f"/invitasjon/{TOKEN}" in mail.text
-    assert TOKEN not in desk.everything_kept()
+    assert TOKEN not in driver.everything_stored()
 
 
-def test_staff_are_invited_to_the_operator_portal(desk: Desk) -> None:
-    desk.hear(invitation(portal="operator", firm_id="", place="Bergen Vann"))
-    found = desk.delivery()
+def test_staff_are_invited_to_the_operator_portal(driver: Driver) -> None:
+    driver.consume(invitation(portal="operator", firm_id="", place="Bergen Vann"))
+    found = driver.delivery()
     assert found.message == "staff_invitation"
     assert "operator." in found.values["link"]
 
@@ -107,93 +107,95 @@ def test_staff_are_invited_to_the_operator_portal(desk: Desk) -> None:
         ("left", "Du har meldt deg ut av Muffe og Kran AS."),
     ],
 )
-def test_person_is_notified_of_access_changes(desk: Desk, what: str, words: str) -> None:
-    desk.hear(standing(what))
-    desk.deliver()
-    ((to, mail),) = desk.post.mails
+def test_person_is_notified_of_access_changes(driver: Driver, what: str, words: str) -> None:
+    driver.consume(standing(what))
+    driver.deliver()
+    ((to, mail),) = driver.post.mails
     assert to == NORAS_EMAIL
     assert words in mail.text
 
 
-def test_phone_release_is_notified_by_sms_and_mail(desk: Desk) -> None:
+def test_phone_release_is_notified_by_sms_and_mail(driver: Driver) -> None:
     who = {"person_id": NORA, "email": NORAS_EMAIL, "checked": CHECKED, "language": "nb"}
-    asked = PhoneReleaseAsked.model_validate({**who, "release_id": "r", "mobile": NORAS_MOBILE})
-    desk.hear(asked)
-    desk.hear(PhoneReleased.model_validate({**who, "old_mobile": NORAS_MOBILE}))
-    desk.deliver()
-    assert [to for to, _ in desk.telephone.texts] == [NORAS_MOBILE] * 2
-    assert [to for to, _ in desk.post.mails] == [NORAS_EMAIL] * 2
-    assert "er fjernet" in desk.telephone.texts[1][1]
+    requested = PhoneReleaseAsked.model_validate({**who, "release_id": "r", "mobile": NORAS_MOBILE})
+    driver.consume(requested)
+    driver.consume(PhoneReleased.model_validate({**who, "old_mobile": NORAS_MOBILE}))
+    driver.deliver()
+    assert [to for to, _ in driver.telephone.texts] == [NORAS_MOBILE] * 2
+    assert [to for to, _ in driver.post.mails] == [NORAS_EMAIL] * 2
+    assert "er fjernet" in driver.telephone.texts[1][1]
 
 
-def test_inactivity_warning_gives_the_date(desk: Desk) -> None:
+def test_inactivity_warning_gives_the_date(driver: Driver) -> None:
     rests_at = clock.now() + timedelta(days=30)
-    desk.hear(InactivityWarned(person_id=NORA, email=NORAS_EMAIL, language="nb", rests_at=rests_at))
-    desk.deliver()
-    ((_, mail),) = desk.post.mails
+    driver.consume(
+        InactivityWarned(person_id=NORA, email=NORAS_EMAIL, language="nb", rests_at=rests_at)
+    )
+    driver.deliver()
+    ((_, mail),) = driver.post.mails
     assert "/logg-inn" in mail.text
     assert str(rests_at.year) in mail.text
 
 
-def test_an_erased_person_is_found_nowhere(desk: Desk) -> None:
-    desk.hear(person())
-    desk.hear(standing("roles"))
-    desk.deliver()
-    desk.hear(standing("locked"))
-    desk.hear(PersonErased(person_id=NORA, revision=2))
-    assert NORAS_EMAIL not in desk.everything_kept()
-    assert NORAS_MOBILE not in desk.everything_kept()
-    assert [each.state for each in desk.deliveries()] == ["sent", "expired"]
-    desk.deliver()
-    assert len(desk.post.mails) == 1
+def test_an_erased_person_is_found_nowhere(driver: Driver) -> None:
+    driver.consume(person())
+    driver.consume(standing("roles"))
+    driver.deliver()
+    driver.consume(standing("locked"))
+    driver.consume(PersonErased(person_id=NORA, revision=2))
+    assert NORAS_EMAIL not in driver.everything_stored()
+    assert NORAS_MOBILE not in driver.everything_stored()
+    assert [each.state for each in driver.deliveries()] == ["sent", "expired"]
+    driver.deliver()
+    assert len(driver.post.mails) == 1
 
 
 def test_erasure_also_clears_the_address_on_unlinked_deliveries(
-    desk: Desk,
+    driver: Driver,
 ) -> None:
     """An invitation predates the account. Its delivery row remains, without the address."""
-    desk.hear(invitation(email=NORAS_EMAIL.upper()))
-    desk.deliver()
-    desk.hear(invitation(email="andre@muffe.example", invitation_id="i2"))
-    desk.hear(person())
-    for envelope in (desk.told(invitation(email=NORAS_EMAIL)), desk.told(person())):
+    driver.consume(invitation(email=NORAS_EMAIL.upper()))
+    driver.deliver()
+    driver.consume(invitation(email="andre@muffe.example", invitation_id="i2"))
+    driver.consume(person())
+    for envelope in (driver.envelope(invitation(email=NORAS_EMAIL)), driver.envelope(person())):
         with begin(SYSTEM) as work:
             inbox.store(work.session, envelope, work.now)
             work.session.execute(update(Inbox).values(handled_at=work.now))
-    desk.hear(PersonErased(person_id=NORA, revision=2))
-    everything = desk.everything_kept().lower()
+    driver.consume(PersonErased(person_id=NORA, revision=2))
+    everything = driver.everything_stored().lower()
     assert NORAS_EMAIL not in everything
     assert "andre@muffe.example" in everything
-    assert [each.state for each in desk.deliveries()] == ["sent", "waiting"]
+    assert [each.state for each in driver.deliveries()] == ["sent", "waiting"]
 
 
 def test_erasure_spares_other_recipients_and_pending_mail_to_a_firm(
-    desk: Desk,
+    driver: Driver,
 ) -> None:
-    desk.know_nora()
-    desk.hear(invitation())
-    desk.deliver()
-    desk.hear(approved(emails={"post": NORAS_EMAIL}))
+    driver.know_nora()
+    driver.consume(invitation())
+    driver.deliver()
+    driver.consume(approved(emails={"post": NORAS_EMAIL}))
 
-    desk.hear(PersonErased(person_id=NORA, revision=2))
+    driver.consume(PersonErased(person_id=NORA, revision=2))
 
-    assert [(each.recipient, each.state) for each in desk.deliveries()] == [
+    assert [(each.recipient, each.state) for each in driver.deliveries()] == [
         ("per@muffe.example", "sent"),
         (NORAS_EMAIL, "waiting"),
     ]
 
 
-def test_pending_inbox_event_is_not_scrubbed(desk: Desk) -> None:
+def test_pending_inbox_event_is_not_scrubbed(driver: Driver) -> None:
     """An unhandled inbox event keeps its personal data when `PersonErased` arrives after it."""
     with begin(SYSTEM) as work:
-        inbox.store(work.session, desk.told(person()), work.now)
-    desk.hear(PersonErased(person_id=NORA, revision=2))
-    assert NORAS_EMAIL in desk.everything_kept()
+        inbox.store(work.session, driver.envelope(person()), work.now)
+    driver.consume(PersonErased(person_id=NORA, revision=2))
+    assert NORAS_EMAIL in driver.everything_stored()
 
 
-def test_older_event_does_not_restore_an_erased_person(desk: Desk) -> None:
-    desk.hear(PersonErased(person_id=NORA, revision=2))
-    desk.hear(person(revision=1))
+def test_older_event_does_not_restore_an_erased_person(driver: Driver) -> None:
+    driver.consume(PersonErased(person_id=NORA, revision=2))
+    driver.consume(person(revision=1))
     with begin(SYSTEM) as work:
         known = work.session.get(Contact, NORA)
         assert known is not None

@@ -17,7 +17,7 @@ from services.cases.contract.events.firm_requests import (
 )
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from tests.storage.notify.case_events import CASE, FIRM_EMAIL, happened
-from tests.storage.notify.desk import Desk
+from tests.storage.notify.driver import Driver
 from tests.storage.notify.notifications.test_case_news import mailed
 from tests.storage.notify.notifications.test_staff_news import SARA, colleague
 
@@ -27,34 +27,38 @@ MUFFE = FirmRef(firm_id="muffe", name="Muffe & Sønn AS", orgnr="311153056")
 BY_SLUK: dict[str, Any] = {"taken_by": SLUK, "asked_by": PersonRef(person_id="stig", name="Stig")}
 
 
-def test_request_on_an_unassigned_case_goes_to_the_caseworkers(known: Desk) -> None:
-    known.hear(colleague("sara", "caseworker"))
-    asked = {"time_limit": "letter", "due_on": date(2026, 11, 2), "reason": "Se https://a.example"}
-    known.hear(happened(TimeRequested, caseworker=None, **asked))
+def test_request_on_an_unassigned_case_goes_to_the_caseworkers(known: Driver) -> None:
+    known.consume(colleague("sara", "caseworker"))
+    requested = {
+        "time_limit": "letter",
+        "due_on": date(2026, 11, 2),
+        "reason": "Se https://a.example",
+    }
+    known.consume(happened(TimeRequested, caseworker=None, **requested))
     mail = mailed(known)[SARA]
     assert "svarfristen på mangelbrevet til 2. november 2026" in mail
     assert "operator." in mail
     assert "https://a.example" not in mail
 
 
-def test_firm_gets_the_answer_with_the_deadline_that_applies(known: Desk) -> None:
+def test_firm_gets_the_answer_with_the_deadline_that_applies(known: Driver) -> None:
     answer = {"time_limit": "permit", "settled": "granted", "due_at": AT, "reason": ""}
-    known.hear(happened(TimeRequestSettled, **answer))
+    known.consume(happened(TimeRequestSettled, **answer))
     assert "er innvilga. Arbeidet må starte innan 2. november 2026." in mailed(known)[FIRM_EMAIL]
 
 
-def test_applicant_is_asked_for_consent_and_staff_are_notified_of_it(known: Desk) -> None:
-    known.hear(colleague("sara", "caseworker"))
-    known.hear(happened(TakeoverRequested, **BY_SLUK, reason="Avtalt", expires_at=AT))
-    known.hear(happened(TakeoverSettled, **BY_SLUK, reason="", settled="granted"))
+def test_applicant_is_asked_for_consent_and_staff_are_notified_of_it(known: Driver) -> None:
+    known.consume(colleague("sara", "caseworker"))
+    known.consume(happened(TakeoverRequested, **BY_SLUK, reason="Avtalt", expires_at=AT))
+    known.consume(happened(TakeoverSettled, **BY_SLUK, reason="", settled="granted"))
     mails = mailed(known)
     assert "/foresporsler" in mails[FIRM_EMAIL]
     assert "samtykket i at Sluk AS overtar" in mails[SARA]
 
 
-def test_declined_firm_learns_nothing_about_the_case(known: Desk) -> None:
+def test_declined_firm_learns_nothing_about_the_case(known: Driver) -> None:
     parties = {"firm": SLUK, "taken_by": MUFFE, "asked_by": PersonRef(person_id="nora", name="N")}
-    known.hear(happened(TakeoverSettled, **parties, reason="Nei", settled="refused"))
+    known.consume(happened(TakeoverSettled, **parties, reason="Nei", settled="refused"))
     mail = mailed(known)[FIRM_EMAIL]
     assert "er avslått" in mail
     assert not any(secret in mail for secret in ("Storgata", "Sluk", "Røyrleggjarmelding"))
@@ -69,9 +73,9 @@ def test_declined_firm_learns_nothing_about_the_case(known: Desk) -> None:
     ],
 )
 def test_closing_message_links_to_the_completion_letter(
-    known: Desk, event: CaseClosed | DocumentationApproved, has_link: bool
+    known: Driver, event: CaseClosed | DocumentationApproved, has_link: bool
 ) -> None:
-    known.hear(event)
+    known.consume(event)
     mail = mailed(known)[FIRM_EMAIL]
     assert (f"/saker/{CASE}/ferdigbrev" in mail) == has_link
     assert "\u200b" not in mail

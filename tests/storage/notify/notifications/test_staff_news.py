@@ -12,7 +12,7 @@ from services.cases.contract.types.parties import PersonRef
 from services.identity.contract.events.people import PersonChanged
 from services.identity.contract.types.people import StaffPost
 from tests.storage.notify.case_events import CASE, NUMBER, happened
-from tests.storage.notify.desk import Desk
+from tests.storage.notify.driver import Driver
 from tests.storage.notify.notifications.test_case_news import mailed
 
 SARA, GEIR = "sara@vann.example", "geir@vann.example"
@@ -38,28 +38,28 @@ def colleague(person_id: str, *roles: str, utility: str = "eksempel") -> PersonC
 
 
 @pytest.fixture
-def office(known: Desk) -> Desk:
+def office(known: Driver) -> Driver:
     """The service with Sara (caseworker and approver), Geir (approver) and Rita (auditor)."""
-    known.hear(colleague("sara", "caseworker", "approver"))
-    known.hear(colleague("geir", "approver"))
-    known.hear(colleague("rita", "auditor"))
-    known.hear(colleague("olav", "approver", utility="vestvik"))
+    known.consume(colleague("sara", "caseworker", "approver"))
+    known.consume(colleague("geir", "approver"))
+    known.consume(colleague("rita", "auditor"))
+    known.consume(colleague("olav", "approver", utility="vestvik"))
     return known
 
 
-def test_every_approver_except_the_author_is_notified_of_a_proposal(office: Desk) -> None:
+def test_every_approver_except_the_author_is_notified_of_a_proposal(office: Driver) -> None:
     proposed = happened(
         DecisionProposed, status="awaiting_approval", outcome="refused", proposed_by=BY_SARA
     )
-    office.hear(proposed)
-    told = mailed(office)
-    assert set(told) == {GEIR}
+    office.consume(proposed)
+    reported = mailed(office)
+    assert set(reported) == {GEIR}
     for words in (f"Sak {NUMBER} venter på godkjenning", "Sara Sak", "avslått", f"/saker/{CASE}"):
-        assert words in told[GEIR]
-    assert "operator." in told[GEIR]
+        assert words in reported[GEIR]
+    assert "operator." in reported[GEIR]
 
 
-def test_author_is_notified_why_a_proposal_was_declined(office: Desk) -> None:
+def test_author_is_notified_why_a_proposal_was_declined(office: Driver) -> None:
     declined = happened(
         ProposalDeclined,
         proposed_by=BY_SARA,
@@ -67,42 +67,42 @@ def test_author_is_notified_why_a_proposal_was_declined(office: Desk) -> None:
         reason="Mangler hjemmel.",
         caseworker=None,
     )
-    office.hear(declined)
-    told = mailed(office)
-    assert set(told) == {SARA}
-    assert "Geir Godkjenner har sendt tilbake" in told[SARA]
-    assert "Mangler hjemmel." in told[SARA]
-    assert "operator." in told[SARA]
+    office.consume(declined)
+    reported = mailed(office)
+    assert set(reported) == {SARA}
+    assert "Geir Godkjenner har sendt tilbake" in reported[SARA]
+    assert "Mangler hjemmel." in reported[SARA]
+    assert "operator." in reported[SARA]
 
 
-def test_former_caseworker_is_notified_of_a_takeover(office: Desk) -> None:
-    office.hear(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=BY_GEIR))
-    told = mailed(office)
-    assert set(told) == {SARA}
-    assert "Geir Godkjenner har overtatt saken." in told[SARA]
-    assert NUMBER in told[SARA]
+def test_former_caseworker_is_notified_of_a_takeover(office: Driver) -> None:
+    office.consume(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=BY_GEIR))
+    reported = mailed(office)
+    assert set(reported) == {SARA}
+    assert "Geir Godkjenner har overtatt saken." in reported[SARA]
+    assert NUMBER in reported[SARA]
 
 
-def test_both_are_notified_when_a_third_person_reassigns_a_case(office: Desk) -> None:
-    office.hear(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=RITA))
-    told = mailed(office)
-    assert set(told) == {SARA, GEIR}
-    assert "Rita Leder har gitt saken til Geir Godkjenner." in told[SARA]
-    assert f"Rita Leder har gitt deg sak {NUMBER}" in told[GEIR]
+def test_both_are_notified_when_a_third_person_reassigns_a_case(office: Driver) -> None:
+    office.consume(happened(CaseAssigned, former=BY_SARA, caseworker=BY_GEIR, assigned_by=RITA))
+    reported = mailed(office)
+    assert set(reported) == {SARA, GEIR}
+    assert "Rita Leder har gitt saken til Geir Godkjenner." in reported[SARA]
+    assert f"Rita Leder har gitt deg sak {NUMBER}" in reported[GEIR]
 
 
-def test_bulk_reassignment_sends_one_notification_each(office: Desk) -> None:
+def test_bulk_reassignment_sends_one_notification_each(office: Driver) -> None:
     many = {"former": BY_SARA, "caseworker": BY_GEIR, "assigned_by": RITA, "with_others": True}
-    office.hear(happened(CaseAssigned, **many))
+    office.consume(happened(CaseAssigned, **many))
     assert mailed(office) == {}
     handed_over = CasesHandedOver(
         handover_id="1", given_by=RITA, given_to=BY_GEIR, count=12, taken_from={"sara": 9}
     )
-    office.hear(handed_over)
-    told = mailed(office)
-    assert set(told) == {SARA, GEIR}
-    assert "Rita Leder har gitt deg saker å behandle.\n\nAntall: 12" in told[GEIR]
-    assert "Rita Leder har gitt saker du hadde" in told[SARA]
+    office.consume(handed_over)
+    reported = mailed(office)
+    assert set(reported) == {SARA, GEIR}
+    assert "Rita Leder har gitt deg saker å behandle.\n\nAntall: 12" in reported[GEIR]
+    assert "Rita Leder har gitt saker du hadde" in reported[SARA]
 
 
 @pytest.mark.parametrize(
@@ -115,14 +115,14 @@ def test_bulk_reassignment_sends_one_notification_each(office: Desk) -> None:
     ],
 )
 def test_nobody_is_notified_of_their_own_action(
-    office: Desk, who: dict[str, PersonRef | None]
+    office: Driver, who: dict[str, PersonRef | None]
 ) -> None:
-    office.hear(happened(CaseAssigned, **who))
+    office.consume(happened(CaseAssigned, **who))
     assert mailed(office) == {}
 
 
-def test_taking_over_many_cases_does_not_notify_the_taker(office: Desk) -> None:
-    office.hear(
+def test_taking_over_many_cases_does_not_notify_the_taker(office: Driver) -> None:
+    office.consume(
         CasesHandedOver(
             handover_id="1", given_by=BY_GEIR, given_to=BY_GEIR, count=9, taken_from={"sara": 9}
         )
@@ -131,7 +131,7 @@ def test_taking_over_many_cases_does_not_notify_the_taker(office: Desk) -> None:
     assert set(mailed(office)) == {SARA}
 
 
-def test_mentioned_colleagues_get_a_link_to_the_note(office: Desk) -> None:
+def test_mentioned_colleagues_get_a_link_to_the_note(office: Driver) -> None:
     mention = ColleaguesMentioned(
         case_id=CASE,
         number=NUMBER,
@@ -141,7 +141,7 @@ def test_mentioned_colleagues_get_a_link_to_the_note(office: Desk) -> None:
         by=BY_SARA,
         mentioned=[BY_GEIR, RITA],
     )
-    office.hear(mention)
+    office.consume(mention)
     mails = mailed(office)
     assert set(mails) == {GEIR, "rita@vann.example"}
     for text in ("Sara Sak har nevnt deg", "operator.", f"/saker/{CASE}#meldinger"):

@@ -8,7 +8,7 @@ from services.chassis.db.transaction import begin
 from services.notify.contract.operations.escalation import ListEscalationPlans, SetEscalationPlan
 from services.notify.contract.types.escalation import EscalationStep
 from services.notify.incidents.sweeps import escalate_incidents
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, Driver, staff
 from tests.storage.notify.duty_roster import ADA, CATO, RESERVE, deliver, officer, roster
 from tests.storage.notify.incidents.test_incidents import escalate, report
 
@@ -19,10 +19,10 @@ ONE_AFTER_THE_OTHER = [
 ]
 
 
-def test_steps_are_repeated_before_the_reserve_is_called(roster: Desk) -> None:
+def test_steps_are_repeated_before_the_reserve_is_called(roster: Driver) -> None:
     plan = SetEscalationPlan(severity=1, steps=ONE_AFTER_THE_OTHER, times=2)
-    roster.ask(plan, officer("ada"))
-    roster.ask(report())
+    roster.request(plan, officer("ada"))
+    roster.request(report())
     deliver(roster)
     for minutes in (1, 2, 1, 2):
         roster.later(minutes=minutes, seconds=-5)
@@ -33,15 +33,15 @@ def test_steps_are_repeated_before_the_reserve_is_called(roster: Desk) -> None:
     assert [to for to, _ in roster.telephone.rings] == [ADA, CATO, ADA, CATO, RESERVE]
 
 
-def test_only_non_critical_plans_may_be_sms_only(roster: Desk) -> None:
+def test_only_non_critical_plans_may_be_sms_only(roster: Driver) -> None:
     quiet = [EscalationStep(line="first", calls=False, minutes=30)]
     critical = SetEscalationPlan(severity=1, steps=quiet)
     assert roster.refused(critical, officer("ada")) == "CriticalIsCalled"
     slow = [EscalationStep(line="first", minutes=16)]
     late = SetEscalationPlan(severity=1, steps=slow)
     assert roster.refused(late, officer("ada")) == "InvalidRequest"
-    roster.ask(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
-    roster.ask(report(severity=4))
+    roster.request(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
+    roster.request(report(severity=4))
     roster.deliver()
     assert roster.telephone.rings == []
     assert [to for to, _ in roster.telephone.texts] == [ADA]
@@ -51,15 +51,15 @@ def test_only_non_critical_plans_may_be_sms_only(roster: Desk) -> None:
     assert [to for to, _ in roster.telephone.rings] == [RESERVE]
 
 
-def test_plans_are_the_utilitys_own(roster: Desk) -> None:
-    seen = roster.ask(ListEscalationPlans(), officer("ada")).items[1].version
+def test_plans_are_the_utilitys_own(roster: Driver) -> None:
+    seen = roster.request(ListEscalationPlans(), officer("ada")).items[1].version
     plan = SetEscalationPlan(severity=2, steps=ONE_AFTER_THE_OTHER, seen=seen)
-    roster.ask(plan, officer("ada"))
+    roster.request(plan, officer("ada"))
     assert roster.refused(plan, officer("birk")) == "Overtaken"
     waits = {
         utility: [
             [step.minutes for step in each.steps]
-            for each in roster.ask(ListEscalationPlans(), officer("ada", utility)).items
+            for each in roster.request(ListEscalationPlans(), officer("ada", utility)).items
         ]
         for utility in (officer("ada").utility, OTHER_UTILITY)
     }
@@ -69,12 +69,12 @@ def test_plans_are_the_utilitys_own(roster: Desk) -> None:
     ]
     assert roster.refused(plan, staff("caseworker")) == "RoleMissing"
     assert roster.refused(ListEscalationPlans(), staff("caseworker")) == "RoleMissing"
-    [(_, facts)] = roster.trail("escalation_plan_set")
+    [(_, facts)] = roster.audit_log("escalation_plan_set")
     assert (facts["severity"], [step["minutes"] for step in facts["steps"]]) == (2, [1, 2])
 
 
-def test_overdue_step_runs_once(roster: Desk) -> None:
-    roster.ask(report())
+def test_overdue_step_runs_once(roster: Driver) -> None:
+    roster.request(report())
     deliver(roster)
     roster.later(minutes=30)
 
@@ -88,10 +88,10 @@ def test_overdue_step_runs_once(roster: Desk) -> None:
     assert [to for to, _ in roster.telephone.rings] == [ADA, CATO]
 
 
-def test_batched_incident_is_called_even_under_an_sms_only_plan(roster: Desk) -> None:
+def test_batched_incident_is_called_even_under_an_sms_only_plan(roster: Driver) -> None:
     quiet = [EscalationStep(line="first", calls=False, minutes=30)]
-    roster.ask(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
-    roster.ask(report(severity=4, source="one", source_count=9))
+    roster.request(SetEscalationPlan(severity=4, steps=quiet), officer("ada"))
+    roster.request(report(severity=4, source="one", source_count=9))
     roster.later(seconds=11)
 
     escalate(roster)

@@ -18,7 +18,7 @@ from services.notify.contract.operations.practice import ListPracticeMessages
 from services.notify.contract.operations.reporting import ReportEmergency
 from services.notify.contract.operations.roster import SetRotation
 from services.notify.contract.types.emergencies import EmergencyReport, Place, Reporter
-from tests.storage.notify.desk import CODE, SYSTEM, UTILITY, Desk, code_issued, staff
+from tests.storage.notify.driver import CODE, SYSTEM, UTILITY, Driver, code_issued, staff
 
 PRACTICE = "ovingsvann-0123456789ab"
 PLAYER = staff("duty_officer", utility=PRACTICE)
@@ -40,9 +40,9 @@ def report(utility: str, reference: str) -> ReportEmergency:
 
 
 @pytest.fixture
-def practising(desk: Desk) -> Desk:
+def practising(driver: Driver) -> Driver:
     """The service with a practice utility that has a phone on call and a reported leak."""
-    desk.know_nora()
+    driver.know_nora()
     there = UtilityConfigured(
         utility_id=PRACTICE,
         name="ØVELSE Øvingsvann",
@@ -50,7 +50,7 @@ def practising(desk: Desk) -> Desk:
         duty_phone="+4712345678",
         training=True,
     )
-    desk.hear(there, utility=PRACTICE)
+    driver.consume(there, utility=PRACTICE)
     player = PersonChanged(
         person_id="vakt",
         revision=1,
@@ -63,17 +63,17 @@ def practising(desk: Desk) -> Desk:
         staff_roles=["duty_officer"],
         posts=[{"utility": PRACTICE, "roles": ["duty_officer"]}],
     )
-    desk.hear(player, utility=PRACTICE)
+    driver.consume(player, utility=PRACTICE)
     begins_on, hand_over = clock.today().replace(day=1), "08:00"
     turns = {"begins_on": begins_on, "hand_over": hand_over, "days": 7, "people": ["vakt"]}
-    desk.ask(SetRotation.model_validate({"line": "first", **turns}), PLAYER)
-    desk.ask(report(PRACTICE, "A-222222"))
-    desk.hear(code_issued(), utility=PRACTICE)
-    desk.deliver()
-    return desk
+    driver.request(SetRotation.model_validate({"line": "first", **turns}), PLAYER)
+    driver.request(report(PRACTICE, "A-222222"))
+    driver.consume(code_issued(), utility=PRACTICE)
+    driver.deliver()
+    return driver
 
 
-def test_no_phone_rings_and_no_mail_leaves(practising: Desk) -> None:
+def test_no_phone_rings_and_no_mail_leaves(practising: Driver) -> None:
     phone = practising.telephone
     assert (phone.rings, phone.texts, practising.post.mails) == ([], [], [])
     assert {row.state for row in practising.deliveries()} == {"delivered"}
@@ -81,22 +81,22 @@ def test_no_phone_rings_and_no_mail_leaves(practising: Desk) -> None:
     practising.later(minutes=6)
     assert not practising.telephone.rings
 
-    shown = practising.ask(ListPracticeMessages(), PLAYER).items
+    shown = practising.request(ListPracticeMessages(), PLAYER).items
     assert {message.channel for message in shown} == {"call", "sms"}
     assert any("Eksempelveien 14" in message.body for message in shown)
     assert CODE not in " ".join(message.body for message in shown)
     assert practising.refused(ListPracticeMessages(), staff("duty_officer")) == "NotPractising"
 
 
-def test_ended_practice_is_erased_and_real_data_is_not(practising: Desk) -> None:
-    practising.ask(report(UTILITY, "A-333333"))
-    practising.hear(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
-    assert practising.ask(ListIncidents(), PLAYER).items == []
+def test_ended_practice_is_erased_and_real_data_is_not(practising: Driver) -> None:
+    practising.request(report(UTILITY, "A-333333"))
+    practising.consume(PracticeErased(utility_id=PRACTICE), utility=PRACTICE)
+    assert practising.request(ListIncidents(), PLAYER).items == []
     assert PRACTICE not in stored(SYSTEM)
-    assert len(practising.ask(ListIncidents(), staff("duty_officer")).items) == 1
-    practising.ask(WriteIncidentLog(reference="A-333333", text="Sett"), staff("duty_officer"))
+    assert len(practising.request(ListIncidents(), staff("duty_officer")).items) == 1
+    practising.request(WriteIncidentLog(reference="A-333333", text="Sett"), staff("duty_officer"))
     with pytest.raises(ValueError, match="only a practice"):
-        practising.hear(PracticeErased(utility_id=UTILITY), utility=PRACTICE)
+        practising.consume(PracticeErased(utility_id=UTILITY), utility=PRACTICE)
     with pytest.raises(DBAPIError, match="of a practice"), begin(SYSTEM) as work:
         work.session.execute(text("DELETE FROM incident_entry"))
 

@@ -16,7 +16,7 @@ from services.notify.contract.operations.public_files import (
     PutPicture,
     RemovePublicFile,
 )
-from tests.storage.notify.desk import OTHER_UTILITY, UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, UTILITY, Driver, staff
 from tests.storage.notify.news.test_news import EDITOR, post
 
 SLUG = "uke-9-og-10"
@@ -37,9 +37,9 @@ def inspected(document_id: str, reason: str | None = None) -> PublicFileInspecte
     return PublicFileInspected(document_id=document_id, **facts)
 
 
-def shown(desk: Desk, actor: Actor | None = None) -> dict[str, str]:
+def shown(driver: Driver, actor: Actor | None = None) -> dict[str, str]:
     """Return the state of each of the article's files, as the actor sees them."""
-    return {file.document_id: file.state for file in desk.ask(READ, actor).files}
+    return {file.document_id: file.state for file in driver.request(READ, actor).files}
 
 
 @pytest.mark.parametrize("left_out", ["alt", "caption", "credit"])
@@ -48,53 +48,53 @@ def test_a_picture_has_alternative_text_caption_and_credit(left_out: str) -> Non
         PutPicture(**{**PICTURE, left_out: "" if left_out == "credit" else {"en": "Only English"}})
 
 
-def test_readers_see_inspected_files_and_the_public_date_is_published(desk: Desk) -> None:
-    desk.ask(post(), EDITOR)
-    desk.hear(inspected("programme"))  # may arrive before the editor attaches the file
-    desk.ask(PutPicture(**PICTURE), EDITOR)
+def test_readers_see_inspected_files_and_the_public_date_is_published(driver: Driver) -> None:
+    driver.request(post(), EDITOR)
+    driver.consume(inspected("programme"))  # may arrive before the editor attaches the file
+    driver.request(PutPicture(**PICTURE), EDITOR)
     attachment = PutAttachment(shown_on=PAGE, document_id="programme", caption={"nb": "Program"})
-    desk.ask(attachment, EDITOR)
-    published_at = desk.ask(PublishNews(slug=SLUG), EDITOR).published_at
-    assert shown(desk) == {"programme": "accepted"}
-    assert shown(desk, EDITOR) == {"photo": "waiting", "programme": "accepted"}
-    desk.hear(inspected("photo"))
-    assert shown(desk) == {"photo": "accepted", "programme": "accepted"}
-    desk.hear(inspected("photo", "infected"))
-    assert shown(desk, EDITOR)["photo"] == "rejected"
-    assert shown(desk) == {"programme": "accepted"}
-    desk.ask(RemovePublicFile(document_id="photo"), EDITOR)
-    desk.ask(WithdrawNews(slug=SLUG), EDITOR)
-    told = desk.emitted("public_files_changed")
-    assert [(each["document_ids"], each["removed"]) for each in told[1:]] == [
+    driver.request(attachment, EDITOR)
+    published_at = driver.request(PublishNews(slug=SLUG), EDITOR).published_at
+    assert shown(driver) == {"programme": "accepted"}
+    assert shown(driver, EDITOR) == {"photo": "waiting", "programme": "accepted"}
+    driver.consume(inspected("photo"))
+    assert shown(driver) == {"photo": "accepted", "programme": "accepted"}
+    driver.consume(inspected("photo", "infected"))
+    assert shown(driver, EDITOR)["photo"] == "rejected"
+    assert shown(driver) == {"programme": "accepted"}
+    driver.request(RemovePublicFile(document_id="photo"), EDITOR)
+    driver.request(WithdrawNews(slug=SLUG), EDITOR)
+    reported = driver.emitted("public_files_changed")
+    assert [(each["document_ids"], each["removed"]) for each in reported[1:]] == [
         (["photo", "programme"], []),
         (["photo", "programme"], []),
         (["programme"], ["photo"]),
         (["programme"], []),
     ]
-    assert [bool(each["public_since"]) for each in told] == [False, False, True, True, False]
+    assert [bool(each["public_since"]) for each in reported] == [False, False, True, True, False]
     assert published_at is not None
 
 
-def test_file_description_is_updated_in_place(desk: Desk) -> None:
+def test_file_description_is_updated_in_place(driver: Driver) -> None:
     for slug in (SLUG, "fagdag"):
-        desk.ask(post(slug), EDITOR)
-    desk.ask(PutPicture(**PICTURE), EDITOR)
+        driver.request(post(slug), EDITOR)
+    driver.request(PutPicture(**PICTURE), EDITOR)
     other = PutPicture(**{**PICTURE, "credit": "Vera Vakt"})
-    assert desk.ask(other, EDITOR).credit == "Vera Vakt"
-    assert desk.ask(GetPublicFile(document_id="photo"), EDITOR).credit == "Vera Vakt"
+    assert driver.request(other, EDITOR).credit == "Vera Vakt"
+    assert driver.request(GetPublicFile(document_id="photo"), EDITOR).credit == "Vera Vakt"
     elsewhere = PutPicture(**{**PICTURE, "shown_on": "news:fagdag"})
-    assert desk.refused(elsewhere, EDITOR) == "PublicFileNotFound"
-    assert desk.ask(GetNews(utility=UTILITY, slug="fagdag"), EDITOR).files == []
+    assert driver.refused(elsewhere, EDITOR) == "PublicFileNotFound"
+    assert driver.request(GetNews(utility=UTILITY, slug="fagdag"), EDITOR).files == []
 
 
-def test_files_are_scoped_to_the_utility(desk: Desk) -> None:
-    desk.ask(post(), EDITOR)
-    desk.ask(PutPicture(**PICTURE), EDITOR)
+def test_files_are_scoped_to_the_utility(driver: Driver) -> None:
+    driver.request(post(), EDITOR)
+    driver.request(PutPicture(**PICTURE), EDITOR)
     neighbour = staff("editor", utility=OTHER_UTILITY)
-    assert desk.refused(PutPicture(**PICTURE), neighbour) == "NewsNotFound"
+    assert driver.refused(PutPicture(**PICTURE), neighbour) == "NewsNotFound"
     for request in (GetPublicFile(document_id="photo"), RemovePublicFile(document_id="photo")):
-        assert desk.refused(request, neighbour) == "PublicFileNotFound"
-        assert desk.refused(request, staff("caseworker")) == "RoleMissing"
-    assert desk.refused(PutPicture(**PICTURE), staff("caseworker")) == "RoleMissing"
-    desk.ask(post(), neighbour)
-    assert desk.ask(GetNews(utility=OTHER_UTILITY, slug=SLUG), neighbour).files == []
+        assert driver.refused(request, neighbour) == "PublicFileNotFound"
+        assert driver.refused(request, staff("caseworker")) == "RoleMissing"
+    assert driver.refused(PutPicture(**PICTURE), staff("caseworker")) == "RoleMissing"
+    driver.request(post(), neighbour)
+    assert driver.request(GetNews(utility=OTHER_UTILITY, slug=SLUG), neighbour).files == []

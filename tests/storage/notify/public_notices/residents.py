@@ -17,7 +17,7 @@ from services.notify.contract.operations.subscriptions import (
 from services.notify.contract.types.public_notices import PublicNoticeView
 from services.notify.public_notices.sweeps import alert_subscribers
 from tests.storage.notify.case_events import happened
-from tests.storage.notify.desk import SYSTEM, UTILITY, Desk
+from tests.storage.notify.driver import SYSTEM, UTILITY, Driver
 from tests.storage.notify.notifications.test_work_news import order
 from tests.storage.notify.public_notices.test_public_notices import SONJA
 
@@ -30,9 +30,9 @@ def at(day: int, hour: int) -> datetime:
     return datetime(2031, 3, day, hour, tzinfo=OSLO)
 
 
-def set_time(desk: Desk, instant: datetime) -> None:
+def set_time(driver: Driver, instant: datetime) -> None:
     """Move the clock to the instant."""
-    desk.later(seconds=(instant - clock.now() + timedelta(seconds=1)).total_seconds())
+    driver.later(seconds=(instant - clock.now() + timedelta(seconds=1)).total_seconds())
 
 
 def changed(revision: int, phase: str = "confirmed", **own: Any) -> OrderProgressed:
@@ -51,9 +51,9 @@ def changed(revision: int, phase: str = "confirmed", **own: Any) -> OrderProgres
     return happened(OrderProgressed, revision=revision, order=order(), outages=[outage])
 
 
-def notices(desk: Desk) -> list[PublicNoticeView]:
+def notices(driver: Driver) -> list[PublicNoticeView]:
     """Return the order's draft or latest notice, if it has one."""
-    return desk.ask(GetOrderNotice(order_id="order-1"), SONJA).items
+    return driver.request(GetOrderNotice(order_id="order-1"), SONJA).items
 
 
 def asking(**own: Any) -> SubscribeToAddress:
@@ -62,21 +62,21 @@ def asking(**own: Any) -> SubscribeToAddress:
     return SubscribeToAddress(**{**facts, "mobile": None if "email" in own else OLA, **own})
 
 
-def ask(desk: Desk, **own: Any) -> ConfirmSubscription:
+def request_subscription(driver: Driver, **own: Any) -> ConfirmSubscription:
     """Request a subscription, and return the confirmation that its SMS or mail allows."""
-    pending = desk.ask(asking(**own))
-    desk.deliver()
+    pending = driver.request(asking(**own))
+    driver.deliver()
     if "email" in own:
-        link = desk.post.mails.pop()[1].text.partition(f"/{pending.subscription_id}/")
+        link = driver.post.mails.pop()[1].text.partition(f"/{pending.subscription_id}/")
         code = link[2].split()[0]
     else:
-        code = desk.telephone.texts.pop()[1][:6]
+        code = driver.telephone.texts.pop()[1][:6]
     return ConfirmSubscription(subscription_id=pending.subscription_id, code=code)
 
 
-def subscribe(desk: Desk, **own: Any) -> None:
+def subscribe(driver: Driver, **own: Any) -> None:
     """Request and confirm a subscription."""
-    desk.ask(ask(desk, **own))
+    driver.request(request_subscription(driver, **own))
 
 
 def queue_alerts() -> None:
@@ -87,10 +87,10 @@ def queue_alerts() -> None:
             busy = alert_subscribers(work)
 
 
-def texts(desk: Desk) -> list[str]:
+def texts(driver: Driver) -> list[str]:
     """Send what is due, and return the new SMS."""
     queue_alerts()
-    desk.deliver()
-    sent = [text for _, text in desk.telephone.texts]
-    desk.telephone.texts.clear()
+    driver.deliver()
+    sent = [text for _, text in driver.telephone.texts]
+    driver.telephone.texts.clear()
     return sent

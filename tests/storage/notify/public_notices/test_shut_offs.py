@@ -15,7 +15,7 @@ from services.notify.contract.operations.public_notices import (
 )
 from services.notify.contract.types.public_notices import PublicNoticeView
 from tests.storage.notify.case_events import FIRM_EMAIL
-from tests.storage.notify.desk import UTILITY, Desk, staff
+from tests.storage.notify.driver import UTILITY, Driver, staff
 from tests.storage.notify.public_notices.residents import (
     at,
     changed,
@@ -30,66 +30,66 @@ from tests.storage.notify.public_notices.test_public_notices import (
     publish,
     release,
     shown,
-    tell,
+    write_and_publish,
 )
 
 
 @pytest.fixture
-def drafted(known: Desk) -> Desk:
+def drafted(known: Driver) -> Driver:
     """Monday noon, with a subscriber and an accepted shut-off."""
     set_time(known, at(3, 12))
     subscribe(known)
-    known.hear(changed(10))
+    known.consume(changed(10))
     return known
 
 
 @pytest.fixture
-def announced(drafted: Desk) -> Desk:
+def announced(drafted: Driver) -> Driver:
     """The same, after the notice was published and sent."""
     publish(drafted, notices(drafted)[0], SONJA)
     assert len(texts(drafted)) == 1
     return drafted
 
 
-def edit(desk: Desk, **own: Any) -> PublicNoticeView:
+def edit(driver: Driver, **own: Any) -> PublicNoticeView:
     """Edit the order's draft."""
-    (draft,) = notices(desk)
+    (draft,) = notices(driver)
     kept = draft.model_dump(include={"notice_id", "kind", "area", "shapes", "starts_at", "ends_at"})
-    return desk.ask(WritePublicNotice(**{**kept, **own}), SONJA)
+    return driver.request(WritePublicNotice(**{**kept, **own}), SONJA)
 
 
-def test_accepted_order_drafts_a_notice_that_only_staff_see(drafted: Desk) -> None:
+def test_accepted_order_drafts_a_notice_that_only_staff_see(drafted: Driver) -> None:
     (draft,) = notices(drafted)
     assert (draft.starts_at, draft.ends_at) == (at(6, 8), at(6, 12))
     assert draft.title["nb"] == "Vannet blir stengt: Storgata"
     assert set(draft.lead) == {"nb", "nn", "en"}
     assert shown(drafted) == texts(drafted) == []
-    asked = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
-    desk = drafted.ask(asked, SONJA).items[0].desk
-    assert desk
-    assert (desk.order_id, desk.subscribers) == ("order-1", 1)
+    request = GetPublicNotice(utility=UTILITY, notice_id=draft.notice_id)
+    driver = drafted.request(request, SONJA).items[0].desk
+    assert driver
+    assert (driver.order_id, driver.subscribers) == ("order-1", 1)
     of_order = GetOrderNotice(order_id="order-1")
-    assert drafted.ask(of_order, NEIGHBOUR).items == []
+    assert drafted.request(of_order, NEIGHBOUR).items == []
     assert drafted.refused(of_order, staff("caseworker")) == "RoleMissing"
 
 
-def test_urgent_order_without_time_or_position_drafts_an_acute_notice(known: Desk) -> None:
-    known.hear(changed(1, "requested"))
+def test_urgent_order_without_time_or_position_drafts_an_acute_notice(known: Driver) -> None:
+    known.consume(changed(1, "requested"))
     assert notices(known) == []
-    known.hear(changed(2, starts_at=None, lat=None, lon=None))
+    known.consume(changed(2, starts_at=None, lat=None, lon=None))
     (draft,) = notices(known)
     assert (draft.kind, draft.shapes, draft.ends_at) == ("acute_closure", [], None)
 
 
-def test_move_retains_what_staff_wrote(drafted: Desk) -> None:
+def test_move_retains_what_staff_wrote(drafted: Driver) -> None:
     note = {"nb": "Vanntank ved skolen."}
     previewed = edit(drafted, area="Storgata og Torget", note=note, ends_at=at(6, 15))
-    drafted.hear(changed(11, starts_at=at(7, 8)))
+    drafted.consume(changed(11, starts_at=at(7, 8)))
     assert drafted.refused(release(previewed), SONJA) == "PublicNoticeOvertaken"
     first = publish(drafted, notices(drafted)[0], SONJA)
     assert (first.starts_at, first.ends_at) == (at(7, 8), at(7, 15))
     texts(drafted)
-    drafted.hear(changed(12, starts_at=at(10, 10)))
+    drafted.consume(changed(12, starts_at=at(10, 10)))
     (moved,) = notices(drafted)
     assert (moved.kind, moved.starts_at, moved.ends_at) == ("changed_time", at(10, 10), at(10, 17))
     assert (moved.area, moved.note, moved.shapes) == (first.area, note, first.shapes)
@@ -98,40 +98,42 @@ def test_move_retains_what_staff_wrote(drafted: Desk) -> None:
     assert [to for to, _ in drafted.post.mails] == [FIRM_EMAIL] * 2
 
 
-def test_edited_draft_waits_for_a_postponed_order(drafted: Desk) -> None:
+def test_edited_draft_waits_for_a_postponed_order(drafted: Driver) -> None:
     edited = edit(drafted, area="Torget")
-    drafted.hear(changed(11, "postponed"))
+    drafted.consume(changed(11, "postponed"))
     assert drafted.refused(release(edited), SONJA) == "ShutOffNotConfirmed"
-    drafted.hear(changed(12, starts_at=at(7, 8)))
+    drafted.consume(changed(12, starts_at=at(7, 8)))
     assert [(each.area, each.starts_at) for each in notices(drafted)] == [("Torget", at(7, 8))]
-    drafted.hear(changed(13, "cancelled"))
+    drafted.consume(changed(13, "cancelled"))
     assert shown(drafted, "drafts", SONJA) == texts(drafted) == []
 
 
-def test_discarded_draft_returns_only_with_a_new_time(drafted: Desk) -> None:
-    drafted.ask(DiscardPublicNotice(notice_id=notices(drafted)[0].notice_id), SONJA)
-    drafted.hear(changed(11, ends_at=at(6, 14)))
+def test_discarded_draft_returns_only_with_a_new_time(drafted: Driver) -> None:
+    drafted.request(DiscardPublicNotice(notice_id=notices(drafted)[0].notice_id), SONJA)
+    drafted.consume(changed(11, ends_at=at(6, 14)))
     assert notices(drafted) == []
-    drafted.hear(changed(12, starts_at=at(7, 8)))
+    drafted.consume(changed(12, starts_at=at(7, 8)))
     assert shown(drafted, "drafts", SONJA) == ["planned_closure"]
 
 
-def test_notice_that_staff_ended_is_not_revived(announced: Desk) -> None:
+def test_notice_that_staff_ended_is_not_revived(announced: Driver) -> None:
     follows = notices(announced)[0].notice_id
-    tell(announced, WritePublicNotice(follows=follows, kind="closure_cancelled", area="Storgata"))
+    write_and_publish(
+        announced, WritePublicNotice(follows=follows, kind="closure_cancelled", area="Storgata")
+    )
     assert len(texts(announced)) == 1, "the follow-up has no shapes, and uses the earlier ones"
-    announced.hear(changed(11, starts_at=at(7, 8)))
+    announced.consume(changed(11, starts_at=at(7, 8)))
     assert shown(announced) == ["closure_cancelled"]
     assert shown(announced, "drafts", SONJA) == ["planned_closure"]
 
 
-def test_order_never_ends_a_boil_water_notice(drafted: Desk) -> None:
+def test_order_never_ends_a_boil_water_notice(drafted: Driver) -> None:
     publish(drafted, edit(drafted, kind="boil_water"))
-    drafted.hear(changed(11, "restored"))
+    drafted.consume(changed(11, "restored"))
     assert shown(drafted) == ["boil_water"]
 
 
-def test_postponing_rescheduling_and_cancelling_send_one_message_each(announced: Desk) -> None:
+def test_postponing_rescheduling_and_cancelling_send_one_message_each(announced: Driver) -> None:
     steps = [
         (changed(11), []),
         (changed(12, "postponed"), ["Stengingen er utsatt"]),
@@ -143,41 +145,41 @@ def test_postponing_rescheduling_and_cancelling_send_one_message_each(announced:
         (changed(18, "cancelled"), ["Stengingen er avlyst"]),
     ]
     for event, expected in steps:
-        announced.hear(event)
-        announced.hear(event)
+        announced.consume(event)
+        announced.consume(event)
         assert [text.split(": ")[1] for text in texts(announced)] == expected, event.revision
 
 
-def test_water_is_back_only_when_the_turn_on_is_done(announced: Desk) -> None:
-    announced.hear(changed(11, ends_at=at(6, 14)))
+def test_water_is_back_only_when_the_turn_on_is_done(announced: Driver) -> None:
+    announced.consume(changed(11, ends_at=at(6, 14)))
     assert texts(announced) == [], "the zone has not accepted the turn-on"
     turn_on = {"ends_at": at(6, 14), "end_confirmed": True}
-    announced.hear(changed(12, **turn_on))
+    announced.consume(changed(12, **turn_on))
     assert "til kl. 14:00" in texts(announced)[0]
     set_time(announced, at(6, 9))
-    announced.hear(changed(13, "off", starts_at=at(6, 9), **turn_on))
+    announced.consume(changed(13, "off", starts_at=at(6, 9), **turn_on))
     assert "Vannet er stengt: Storgata" in texts(announced)[0]
     assert notices(announced)[0].ends_at == at(6, 14)
-    announced.hear(changed(14, "restored"))
+    announced.consume(changed(14, "restored"))
     assert "Vannet er tilbake: Storgata" in texts(announced)[0]
     assert shown(announced) == ["water_back"]
 
 
-def test_shut_off_reported_after_the_announced_end_is_not_announced(announced: Desk) -> None:
+def test_shut_off_reported_after_the_announced_end_is_not_announced(announced: Driver) -> None:
     set_time(announced, at(6, 15))
-    announced.hear(changed(11, "off", starts_at=at(6, 15)))
+    announced.consume(changed(11, "off", starts_at=at(6, 15)))
     assert texts(announced) == []
 
 
 @pytest.mark.parametrize("arrival", list(permutations(range(3))))
-def test_latest_revision_wins_in_any_order(announced: Desk, arrival: tuple[int, ...]) -> None:
+def test_latest_revision_wins_in_any_order(announced: Driver, arrival: tuple[int, ...]) -> None:
     events = [
         changed(11, starts_at=at(7, 8)),
         changed(12, "postponed"),
         changed(13, starts_at=at(10, 8)),
     ]
     for index in (*arrival, *arrival):
-        announced.hear(events[index])
+        announced.consume(events[index])
     (notice,) = notices(announced)
     assert (notice.kind, notice.starts_at, notice.ends_at) == (
         "changed_time",
@@ -188,28 +190,30 @@ def test_latest_revision_wins_in_any_order(announced: Desk, arrival: tuple[int, 
     assert "mandag 10. mars" in text
 
 
-def test_acceptance_that_arrives_after_the_cancellation_drafts_nothing(known: Desk) -> None:
-    known.hear(changed(11, "cancelled"))
-    known.hear(changed(10))
+def test_acceptance_that_arrives_after_the_cancellation_drafts_nothing(known: Driver) -> None:
+    known.consume(changed(11, "cancelled"))
+    known.consume(changed(10))
     assert shown(known, "drafts", SONJA) == []
 
 
-def test_draft_has_only_an_end_that_the_zone_has_accepted(drafted: Desk) -> None:
+def test_draft_has_only_an_end_that_the_zone_has_accepted(drafted: Driver) -> None:
     ends = []
     for event in (
         changed(11, ends_at=at(7, 14)),
         changed(12, ends_at=at(7, 14), end_confirmed=True),
         changed(13),
     ):
-        drafted.hear(event)
+        drafted.consume(event)
         ends.append(notices(drafted)[0].ends_at)
     assert ends == [at(6, 12), at(7, 14), at(6, 12)]
 
 
 @pytest.mark.parametrize("requested", [None, at(10, 14)])
-def test_moved_notice_drops_the_end_of_a_rejected_turn_on(announced: Desk, requested: Any) -> None:
-    announced.hear(changed(11, ends_at=at(6, 14), end_confirmed=True))
-    announced.hear(changed(13, starts_at=at(6, 12), ends_at=requested))
+def test_moved_notice_drops_the_end_of_a_rejected_turn_on(
+    announced: Driver, requested: Any
+) -> None:
+    announced.consume(changed(11, ends_at=at(6, 14), end_confirmed=True))
+    announced.consume(changed(13, starts_at=at(6, 12), ends_at=requested))
     assert notices(announced)[0].ends_at == at(6, 18)
 
 
@@ -225,6 +229,6 @@ def test_moved_notice_drops_the_end_of_a_rejected_turn_on(announced: Desk, reque
         ("4601-164/123", "B-2026-000012"),
     ],
 )
-def test_draft_names_the_street_only(known: Desk, place: str, area: str) -> None:
-    known.hear(changed(10).model_copy(update={"place": place}))
+def test_draft_names_the_street_only(known: Driver, place: str, area: str) -> None:
+    known.consume(changed(10).model_copy(update={"place": place}))
     assert notices(known)[0].area == area

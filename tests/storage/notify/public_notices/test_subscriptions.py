@@ -13,64 +13,64 @@ from services.notify.contract.types.public_notices import PublicNoticeView
 from services.notify.public_notices import alerts, areas
 from services.notify.public_notices.sweeps import purge_unconfirmed_subscriptions
 from services.notify.settings import TextHours
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, Desk
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, Driver
 from tests.storage.notify.public_notices.residents import (
     LAT,
     LON,
     OLA,
-    ask,
     asking,
     at,
     queue_alerts,
+    request_subscription,
     set_time,
     subscribe,
     texts,
 )
-from tests.storage.notify.public_notices.test_public_notices import closure, tell
+from tests.storage.notify.public_notices.test_public_notices import closure, write_and_publish
 
 KARI = "kari@hage.example"
 
 
 @pytest.fixture(autouse=True)
-def monday_noon(desk: Desk) -> None:
-    set_time(desk, at(3, 12))
+def monday_noon(driver: Driver) -> None:
+    set_time(driver, at(3, 12))
 
 
-def announce(desk: Desk, **own: Any) -> PublicNoticeView:
+def announce(driver: Driver, **own: Any) -> PublicNoticeView:
     """Publish a shut-off on Thursday, within 100 m."""
     facts = {"shapes": areas.around(LAT, LON, 100), "starts_at": at(6, 8), "ends_at": at(6, 12)}
-    return tell(desk, closure(**{**facts, **own}))
+    return write_and_publish(driver, closure(**{**facts, **own}))
 
 
-def test_only_confirmed_subscribers_in_the_area_are_alerted_once(desk: Desk) -> None:
-    subscribe(desk)
-    subscribe(desk, address="Storgata 5", lat=LAT)
-    subscribe(desk, email=KARI.title(), language="en")
-    subscribe(desk, mobile="99900051", lon=LON + 0.0016)  # in the bounding box, not the circle
-    subscribe(desk, mobile="99900052", utility=OTHER_UTILITY)
-    ask(desk, mobile="99900053")
-    notice = announce(desk)
+def test_only_confirmed_subscribers_in_the_area_are_alerted_once(driver: Driver) -> None:
+    subscribe(driver)
+    subscribe(driver, address="Storgata 5", lat=LAT)
+    subscribe(driver, email=KARI.title(), language="en")
+    subscribe(driver, mobile="99900051", lon=LON + 0.0016)  # in the bounding box, not the circle
+    subscribe(driver, mobile="99900052", utility=OTHER_UTILITY)
+    request_subscription(driver, mobile="99900053")
+    notice = announce(driver)
     queue_alerts()
-    desk.deliver()
-    assert [to for to, _ in desk.telephone.texts] == [OLA]
-    ((to, mail),) = desk.post.mails
+    driver.deliver()
+    assert [to for to, _ in driver.telephone.texts] == [OLA]
+    ((to, mail),) = driver.post.mails
     assert (to, mail.subject) == (KARI, notice.title["en"])
     assert "/adressevarsel/stopp/" in mail.stop
 
 
-def test_new_subscriber_gets_the_notice_in_effect_once(desk: Desk) -> None:
-    announce(desk)
-    subscribe(desk)
-    assert len(texts(desk)) == 1
-    subscribe(desk)
-    assert texts(desk) == []
+def test_new_subscriber_gets_the_notice_in_effect_once(driver: Driver) -> None:
+    announce(driver)
+    subscribe(driver)
+    assert len(texts(driver)) == 1
+    subscribe(driver)
+    assert texts(driver) == []
 
 
-def test_request_reveals_nothing_and_relays_no_text(desk: Desk) -> None:
-    subscribe(desk)
+def test_request_reveals_nothing_and_relays_no_text(driver: Driver) -> None:
+    subscribe(driver)
     for mobile in (OLA, "99900051"):
-        desk.ask(asking(mobile=mobile, address="Kjøp på svindel.example"))
-    subscribed, unknown = texts(desk)
+        driver.request(asking(mobile=mobile, address="Kjøp på svindel.example"))
+    subscribed, unknown = texts(driver)
     assert subscribed[6:] == unknown[6:]
     assert "svindel" not in unknown
 
@@ -83,79 +83,79 @@ def test_recipient_is_one_norwegian_mobile_or_one_email(own: dict[str, Any]) -> 
         asking(**own)
 
 
-def test_code_allows_five_tries_in_ten_minutes(desk: Desk) -> None:
-    guessed, late = ask(desk), ask(desk)
+def test_code_allows_five_tries_in_ten_minutes(driver: Driver) -> None:
+    guessed, late = request_subscription(driver), request_subscription(driver)
     for _ in range(5):
-        assert desk.refused(guessed.model_copy(update={"code": "æ"})) == "SubscriptionCodeWrong"
-    assert desk.refused(guessed) == "SubscriptionNotFound"
-    desk.later(minutes=10)
-    assert desk.refused(late) == "SubscriptionNotFound"
+        assert driver.refused(guessed.model_copy(update={"code": "æ"})) == "SubscriptionCodeWrong"
+    assert driver.refused(guessed) == "SubscriptionNotFound"
+    driver.later(minutes=10)
+    assert driver.refused(late) == "SubscriptionNotFound"
 
 
-def test_recipient_follows_at_most_ten_addresses(desk: Desk) -> None:
+def test_recipient_follows_at_most_ten_addresses(driver: Driver) -> None:
     for number in (*range(10), 0):
-        subscribe(desk, lat=LAT + number / 100)
-    assert desk.refused(ask(desk, lat=LAT + 1)) == "TooManySubscriptions"
+        subscribe(driver, lat=LAT + number / 100)
+    assert driver.refused(request_subscription(driver, lat=LAT + 1)) == "TooManySubscriptions"
 
 
-def test_unsubscribing_deletes_every_address_and_queued_message(desk: Desk) -> None:
-    subscribe(desk)
-    subscribe(desk, address="Hytta 9", lat=LAT)
-    subscribe(desk, email=KARI)
-    announce(desk)
-    token = texts(desk)[0].rpartition("/adressevarsel/stopp/")[2]
+def test_unsubscribing_deletes_every_address_and_queued_message(driver: Driver) -> None:
+    subscribe(driver)
+    subscribe(driver, address="Hytta 9", lat=LAT)
+    subscribe(driver, email=KARI)
+    announce(driver)
+    token = texts(driver)[0].rpartition("/adressevarsel/stopp/")[2]
     for wrong in (token[:-1], token[:16] + "0" * 12, "æ"):
-        assert desk.refused(EndSubscriptions(secret=wrong)) == "SubscriptionNotFound"
-    announce(desk)
+        assert driver.refused(EndSubscriptions(secret=wrong)) == "SubscriptionNotFound"
+    announce(driver)
     queue_alerts()
-    desk.ask(EndSubscriptions(secret=token))
-    desk.ask(EndSubscriptions(secret=token))
-    assert texts(desk) == []
-    assert [to for to, _ in desk.post.mails] == [KARI] * 2
-    stored = desk.everything_kept()
+    driver.request(EndSubscriptions(secret=token))
+    driver.request(EndSubscriptions(secret=token))
+    assert texts(driver) == []
+    assert [to for to, _ in driver.post.mails] == [KARI] * 2
+    stored = driver.everything_stored()
     assert OLA not in stored
     assert "Hytta" not in stored
-    assert desk.trail("subscription_ended") == [("subscription_ended", {})]
+    assert driver.audit_log("subscription_ended") == [("subscription_ended", {})]
 
 
-def test_unconfirmed_subscription_is_purged_with_its_message(desk: Desk) -> None:
-    subscribe(desk)
-    ask(desk, email=KARI)
+def test_unconfirmed_subscription_is_purged_with_its_message(driver: Driver) -> None:
+    subscribe(driver)
+    request_subscription(driver, email=KARI)
     for hours, purged in ((23, 0), (2, 1)):
-        desk.later(hours=hours)
+        driver.later(hours=hours)
         with begin(SYSTEM) as work:
             assert purge_unconfirmed_subscriptions(work) == purged
-    assert KARI not in desk.everything_kept()
+    assert KARI not in driver.everything_stored()
 
 
-def test_alerts_wait_for_the_morning_unless_urgent_or_too_late(desk: Desk) -> None:
+def test_alerts_wait_for_the_morning_unless_urgent_or_too_late(driver: Driver) -> None:
     hours = TextHours(texts_from_hour=7, texts_until_hour=21)
-    desk.monkeypatch.setattr(alerts, "text_hours", lambda: hours)
-    subscribe(desk)
-    set_time(desk, at(3, 23))
-    first = announce(desk, area="Torsdag")
-    announce(desk, area="Rettet torsdag", follows=first.notice_id, correction=True)
-    assert texts(desk) == []
-    announce(desk, area="Tidlig", starts_at=at(4, 8))
-    announce(desk, area="Brudd", kind="acute_closure", starts_at=None)
-    acute, early = texts(desk)
+    driver.monkeypatch.setattr(alerts, "text_hours", lambda: hours)
+    subscribe(driver)
+    set_time(driver, at(3, 23))
+    first = announce(driver, area="Torsdag")
+    announce(driver, area="Rettet torsdag", follows=first.notice_id, correction=True)
+    assert texts(driver) == []
+    announce(driver, area="Tidlig", starts_at=at(4, 8))
+    announce(driver, area="Brudd", kind="acute_closure", starts_at=None)
+    acute, early = texts(driver)
     assert "Brudd" in acute
     assert "Tidlig" in early
-    set_time(desk, at(4, 7))
-    (text,) = texts(desk)
+    set_time(driver, at(4, 7))
+    (text,) = texts(driver)
     assert "Rettet: Vannet blir stengt: Rettet torsdag" in text
 
 
-def test_large_area_is_queued_gradually_and_stops_when_superseded(desk: Desk) -> None:
-    desk.monkeypatch.setattr(alerts, "AT_ONCE", 2)
-    desk.monkeypatch.setattr(alerts, "MAX_QUEUED", 1)
+def test_large_area_is_queued_gradually_and_stops_when_superseded(driver: Driver) -> None:
+    driver.monkeypatch.setattr(alerts, "AT_ONCE", 2)
+    driver.monkeypatch.setattr(alerts, "MAX_QUEUED", 1)
     for number in range(5):
-        subscribe(desk, mobile=f"9990006{number}")
-    first = announce(desk)
+        subscribe(driver, mobile=f"9990006{number}")
+    first = announce(driver)
     queue_alerts()
-    waiting = [each.urgency for each in desk.deliveries() if each.state == "waiting"]
+    waiting = [each.urgency for each in driver.deliveries() if each.state == "waiting"]
     assert waiting == ["ordinary"] * 2
-    announce(desk, follows=first.notice_id, kind="changed_time", starts_at=at(6, 9))
-    batches = [texts(desk) for _ in range(4)]
+    announce(driver, follows=first.notice_id, kind="changed_time", starts_at=at(6, 9))
+    batches = [texts(driver) for _ in range(4)]
     assert [len(each) for each in batches] == [2, 2, 1, 0]
     assert all("Ny tid" in text for batch in batches for text in batch)

@@ -10,7 +10,7 @@ from services.chassis.messages import Actor
 from services.notify.contract.operations.seminars import PublishSeminar, WriteSeminar
 from services.notify.contract.operations.sign_ups import SignUpForSeminar
 from services.notify.contract.types.seminars import SeminarView
-from tests.storage.notify.desk import UTILITY, Desk, staff
+from tests.storage.notify.driver import UTILITY, Driver, staff
 
 EDITOR = staff("editor")
 DAY = clock.today() + timedelta(days=35)
@@ -56,16 +56,16 @@ def firm(name: str = "muffe", **own: Any) -> Actor:
     return Actor(**{**facts, **own})
 
 
-def publish(desk: Desk, request: WriteSeminar) -> str:
+def publish(driver: Driver, request: WriteSeminar) -> str:
     """Create and publish a seminar, and return its slug."""
-    draft = desk.ask(request, EDITOR)
-    return desk.ask(PublishSeminar(slug=draft.slug), EDITOR).slug
+    draft = driver.request(request, EDITOR)
+    return driver.request(PublishSeminar(slug=draft.slug), EDITOR).slug
 
 
-def come(
-    desk: Desk, slug: str, headcount: int, name: str = "muffe", number: int = 1, **said: Any
+def sign_firm_up(
+    driver: Driver, slug: str, headcount: int, name: str = "muffe", number: int = 1, **fields: Any
 ) -> SeminarView:
     """Sign a firm up, or change its sign-up."""
-    return desk.ask(
-        SignUpForSeminar(slug=slug, slot=number, headcount=headcount, **said), firm(name)
+    return driver.request(
+        SignUpForSeminar(slug=slug, slot=number, headcount=headcount, **fields), firm(name)
     )

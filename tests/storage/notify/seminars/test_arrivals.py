@@ -17,7 +17,7 @@ from tests.support.waiting import until
 SYSTEM = Actor.system("notify")
 
 
-def told(aggregate: str, sequence: int) -> Envelope:
+def envelope_for(aggregate: str, sequence: int) -> Envelope:
     """Build an event envelope for an aggregate."""
     with begin(SYSTEM) as work:
         return Envelope(
@@ -33,12 +33,12 @@ def arrived(envelope: Envelope) -> inbox.Arrival:
 
 
 def test_an_event_is_new_once(database: str) -> None:
-    event = told("case", 1)
+    event = envelope_for("case", 1)
     assert [arrived(event), arrived(event)] == ["new", "known"]
 
 
 def test_event_from_a_rolled_back_transaction_is_new_again(database: str) -> None:
-    event = told("case", 1)
+    event = envelope_for("case", 1)
     try:
         with begin(SYSTEM) as work:
             assert inbox.arrive(work.session, event, work.now) == "new"
@@ -49,7 +49,7 @@ def test_event_from_a_rolled_back_transaction_is_new_again(database: str) -> Non
 
 def test_event_waits_behind_an_unhandled_event_of_its_aggregate(database: str) -> None:
     first, second, earlier, other = (
-        told(*which) for which in (("case", 5), ("case", 6), ("case", 4), ("another", 6))
+        envelope_for(*which) for which in (("case", 5), ("case", 6), ("case", 4), ("another", 6))
     )
     with begin(SYSTEM) as work:
         inbox.store(work.session, first, work.now, attempts=1)
@@ -78,10 +78,12 @@ def test_two_processes_handle_two_events_of_an_aggregate_one_after_the_other(
 
     begun, let_go, at_once = threading.Event(), threading.Event(), threading.Event()
     at_once.set()
-    first = threading.Thread(target=handle, args=(told("case", 1), threading.Event(), let_go))
+    first = threading.Thread(
+        target=handle, args=(envelope_for("case", 1), threading.Event(), let_go)
+    )
     first.start()
     until(lambda: order, what="the first one")
-    second = threading.Thread(target=handle, args=(told("case", 2), begun, at_once))
+    second = threading.Thread(target=handle, args=(envelope_for("case", 2), begun, at_once))
     second.start()
     assert begun.wait(20)
     until(_somebody_waits, what="the second one at the lock")
@@ -92,7 +94,7 @@ def test_two_processes_handle_two_events_of_an_aggregate_one_after_the_other(
 
 
 def test_retry_waits_while_another_replica_handles_an_earlier_event(database: str) -> None:
-    earlier, later = told("case", 1), told("case", 2)
+    earlier, later = envelope_for("case", 1), envelope_for("case", 2)
 
     def retry() -> bool:
         with begin(SYSTEM) as work:

@@ -46,7 +46,7 @@ from services.notify.contract.webhook_errors import (
 from services.notify.settings import AllowedTargets
 from services.notify.webhooks import client, sweeps, workers
 from tests.storage.notify.case_events import approved
-from tests.storage.notify.desk import OTHER_UTILITY, SYSTEM, UTILITY, Desk, staff
+from tests.storage.notify.driver import OTHER_UTILITY, SYSTEM, UTILITY, Driver, staff
 from tests.support.waiting import until
 from tests.support.webhook_receiver import Receiver, receiving
 
@@ -73,20 +73,22 @@ KEY = FIRM.model_copy(
 
 
 @pytest.fixture
-def receiver(known: Desk, monkeypatch: pytest.MonkeyPatch) -> Iterator[Receiver]:
+def receiver(known: Driver, monkeypatch: pytest.MonkeyPatch) -> Iterator[Receiver]:
     with receiving() as made:
         allowed = AllowedTargets(firms=(made.origin,), utility=(made.origin,))
         monkeypatch.setattr(client, "allowed_targets", lambda: allowed)
         yield made
 
 
-def create(desk: Desk, receiver: Receiver, actor: Actor = FIRM, **more: Any) -> WebhookWithSecret:
+def create(
+    driver: Driver, receiver: Receiver, actor: Actor = FIRM, **more: Any
+) -> WebhookWithSecret:
     url = f"{receiver.origin}/{actor.audience}"
-    return desk.ask(CreateWebhook(name="Ordresystem", url=url, **more), actor)
+    return driver.request(CreateWebhook(name="Ordresystem", url=url, **more), actor)
 
 
 def change(
-    desk: Desk,
+    driver: Driver,
     sequence: int,
     reader: str = FIRM_ID,
     kind: Any = "case.submitted",
@@ -106,7 +108,7 @@ def change(
         own_reference="Blåbærveien",
         order_id=None,
     )
-    desk.hear(FeedExtended(utility=utility, changes={reader: [item]}), utility=utility)
+    driver.consume(FeedExtended(utility=utility, changes={reader: [item]}), utility=utility)
     return item
 
 
@@ -119,14 +121,14 @@ def sequences(receiver: Receiver) -> list[int]:
     return [each.payload["data"]["sequence"] for each in receiver.accepted()]
 
 
-def log(desk: Desk, webhook: WebhookWithSecret) -> list[WebhookDeliveryView]:
-    return desk.ask(ListWebhookDeliveries(webhook_id=webhook.webhook_id), FIRM).items
+def log(driver: Driver, webhook: WebhookWithSecret) -> list[WebhookDeliveryView]:
+    return driver.request(ListWebhookDeliveries(webhook_id=webhook.webhook_id), FIRM).items
 
 
-def test_reference_library_verifies_a_delivery(desk: Desk, receiver: Receiver) -> None:
-    webhook, other = create(desk, receiver), create(desk, receiver, types=["case.decided"])
-    item = change(desk, 1)
-    change(desk, 1)
+def test_reference_library_verifies_a_delivery(driver: Driver, receiver: Receiver) -> None:
+    webhook, other = create(driver, receiver), create(driver, receiver, types=["case.decided"])
+    item = change(driver, 1)
+    change(driver, 1)
     send()
     [request] = receiver.received
     data = item.model_dump(mode="json")
@@ -137,7 +139,7 @@ def test_reference_library_verifies_a_delivery(desk: Desk, receiver: Receiver) -
     }
     with pytest.raises(WebhookVerificationError):
         request.verify(other.secret)
-    [logged] = log(desk, webhook)
+    [logged] = log(driver, webhook)
     assert (logged.delivery_id, logged.state) == (request.headers["webhook-id"], "delivered")
     with begin(SYSTEM) as work:
         stored = work.session.scalars(
@@ -148,49 +150,49 @@ def test_reference_library_verifies_a_delivery(desk: Desk, receiver: Receiver) -
 
 
 def test_receiver_that_is_down_for_an_hour_gets_everything_in_order(
-    desk: Desk, receiver: Receiver
+    driver: Driver, receiver: Receiver
 ) -> None:
     def refuse(*_: object) -> socket.socket:
         raise ConnectionRefusedError
 
-    desk.later(minutes=-127)  # ends at the real time, which the library compares timestamps with
-    webhook = create(desk, receiver)
+    driver.later(minutes=-127)  # ends at the real time, which the library compares timestamps with
+    webhook = create(driver, receiver)
     with pytest.MonkeyPatch.context() as outage:
         outage.setattr(client, "connect", refuse)
         for sequence in range(1, 31):
-            change(desk, sequence)
+            change(driver, sequence)
             send()
-            desk.later(minutes=2)
-    assert 5 <= sum(each.attempt_count for each in log(desk, webhook)) <= 7
-    assert desk.ask(GetWebhook(webhook_id=webhook.webhook_id), FIRM).pending == 30
-    desk.later(minutes=67)
+            driver.later(minutes=2)
+    assert 5 <= sum(each.attempt_count for each in log(driver, webhook)) <= 7
+    assert driver.request(GetWebhook(webhook_id=webhook.webhook_id), FIRM).pending == 30
+    driver.later(minutes=67)
     send()
     assert [each.verify(webhook.secret)["data"]["sequence"] for each in receiver.received] == list(
         range(1, 31)
     )
-    assert desk.ask(GetWebhook(webhook_id=webhook.webhook_id), FIRM).failing_since is None
+    assert driver.request(GetWebhook(webhook_id=webhook.webhook_id), FIRM).failing_since is None
 
 
-def test_rejected_message_does_not_block_later_ones(desk: Desk, receiver: Receiver) -> None:
-    webhook = create(desk, receiver)
+def test_rejected_message_does_not_block_later_ones(driver: Driver, receiver: Receiver) -> None:
+    webhook = create(driver, receiver)
     receiver.status = lambda payload: 500 if payload["data"]["sequence"] == 1 else 204
-    change(desk, 1)
-    change(desk, 2)
+    change(driver, 1)
+    change(driver, 2)
     send()
-    desk.later(seconds=6)
+    driver.later(seconds=6)
     send()
     assert sequences(receiver) == [2]
-    desk.later(days=3)
+    driver.later(days=3)
     send()
-    assert [each.state for each in log(desk, webhook)] == ["delivered", "failed"]
-    assert desk.ask(GetWebhook(webhook_id=webhook.webhook_id), FIRM).paused is None
+    assert [each.state for each in log(driver, webhook)] == ["delivered", "failed"]
+    assert driver.request(GetWebhook(webhook_id=webhook.webhook_id), FIRM).paused is None
 
 
 def test_hanging_receiver_takes_one_worker_and_then_leaves_the_fast_ones(
-    desk: Desk, receiver: Receiver
+    driver: Driver, receiver: Receiver
 ) -> None:
-    create(desk, receiver)
-    create(desk, receiver, ADMINISTRATOR)
+    create(driver, receiver)
+    create(driver, receiver, ADMINISTRATOR)
     entered, release = threading.Event(), threading.Event()
 
     def answer(payload: Any) -> int:
@@ -201,84 +203,91 @@ def test_hanging_receiver_takes_one_worker_and_then_leaves_the_fast_ones(
         return 503
 
     receiver.status = answer
-    change(desk, 1)
-    change(desk, 2)
+    change(driver, 1)
+    change(driver, 2)
     with ThreadPoolExecutor(1) as pool:
         hanging = pool.submit(workers.deliver_webhooks)
         until(entered.is_set, what="the hanging request")
-        change(desk, 7, reader="")
+        change(driver, 7, reader="")
         send()
         assert (sequences(receiver), hanging.done()) == ([7], False)
         release.set()
-    desk.later(minutes=1)
+    driver.later(minutes=1)
     assert (workers.deliver_webhooks(), workers.deliver_slow_webhooks()) == (0, 1)
 
 
-def test_delivery_of_a_dead_worker_is_sent_after_its_lease(desk: Desk, receiver: Receiver) -> None:
-    create(desk, receiver)
-    change(desk, 1)
+def test_delivery_of_a_dead_worker_is_sent_after_its_lease(
+    driver: Driver, receiver: Receiver
+) -> None:
+    create(driver, receiver)
+    change(driver, 1)
     with pytest.MonkeyPatch.context() as dying, pytest.raises(TypeError):  # noqa: PT012 - the patch causes it
         dying.setattr(client, "post", None)
         send()
     send()
     assert sequences(receiver) == []
-    desk.later(minutes=2)
+    driver.later(minutes=2)
     send()
     assert sequences(receiver) == [1]
 
 
 @pytest.mark.parametrize(("status", "why"), [(503, "failing"), (410, "gone")])
 def test_webhook_is_paused_with_a_mail_and_loses_nothing(
-    desk: Desk, receiver: Receiver, status: int, why: str
+    driver: Driver, receiver: Receiver, status: int, why: str
 ) -> None:
-    webhook_id = create(desk, receiver).webhook_id
+    webhook_id = create(driver, receiver).webhook_id
     receiver.status = lambda _: status
-    change(desk, 1)
+    change(driver, 1)
     for _ in range(4):
         send()
-        desk.later(days=1)
-    assert desk.ask(GetWebhook(webhook_id=webhook_id), FIRM).paused == why
-    assert [each.message for each in desk.deliveries()].count("webhook_stopped") == 1
-    assert desk.refused(SendWebhookTest(webhook_id=webhook_id), FIRM) == WebhookPaused.__name__
-    change(desk, 2)
+        driver.later(days=1)
+    assert driver.request(GetWebhook(webhook_id=webhook_id), FIRM).paused == why
+    assert [each.message for each in driver.deliveries()].count("webhook_stopped") == 1
+    assert driver.refused(SendWebhookTest(webhook_id=webhook_id), FIRM) == WebhookPaused.__name__
+    change(driver, 2)
     receiver.status = lambda _: 200
-    desk.ask(ResumeWebhook(webhook_id=webhook_id), FIRM)
+    driver.request(ResumeWebhook(webhook_id=webhook_id), FIRM)
     send()
     assert sequences(receiver) == [1, 2]
 
 
-def test_nothing_is_sent_while_the_firm_is_suspended(desk: Desk, receiver: Receiver) -> None:
-    webhook_id = create(desk, receiver).webhook_id
-    desk.hear(FirmSuspended.model_validate({**approved(3).model_dump(), "reason": "Avvik"}))
-    change(desk, 1)
+def test_nothing_is_sent_while_the_firm_is_suspended(driver: Driver, receiver: Receiver) -> None:
+    webhook_id = create(driver, receiver).webhook_id
+    driver.consume(FirmSuspended.model_validate({**approved(3).model_dump(), "reason": "Avvik"}))
+    change(driver, 1)
     send()
     assert receiver.received == []
     assert (
-        desk.refused(SendWebhookTest(webhook_id=webhook_id), FIRM)
+        driver.refused(SendWebhookTest(webhook_id=webhook_id), FIRM)
         == WebhookFirmNotApproved.__name__
     )
-    desk.hear(approved(4))
+    driver.consume(approved(4))
     send()
     assert sequences(receiver) == [1]
 
 
 def test_revoking_a_key_pauses_the_webhooks_it_created_also_after_a_resume(
-    desk: Desk, receiver: Receiver
+    driver: Driver, receiver: Receiver
 ) -> None:
-    desk.ask(ResumeWebhook(webhook_id=create(desk, receiver, KEY).webhook_id), FIRM)
-    create(desk, receiver)
-    desk.hear(
+    driver.request(ResumeWebhook(webhook_id=create(driver, receiver, KEY).webhook_id), FIRM)
+    create(driver, receiver)
+    driver.consume(
         SessionEnded(person_id="key-1", session_id="key-1", portal="contractor", why="key_revoked")
     )
-    assert [each.paused for each in desk.ask(ListWebhooks(), FIRM).items] == [None, "key_revoked"]
+    assert [each.paused for each in driver.request(ListWebhooks(), FIRM).items] == [
+        None,
+        "key_revoked",
+    ]
 
 
-def test_each_owner_has_only_its_own_webhooks_and_changes(desk: Desk, receiver: Receiver) -> None:
-    webhook_id = create(desk, receiver).webhook_id
-    create(desk, receiver, ADMINISTRATOR)
-    change(desk, 1, reader="sluk")
-    change(desk, 2, utility=OTHER_UTILITY)
-    change(desk, 3, reader="")
+def test_each_owner_has_only_its_own_webhooks_and_changes(
+    driver: Driver, receiver: Receiver
+) -> None:
+    webhook_id = create(driver, receiver).webhook_id
+    create(driver, receiver, ADMINISTRATOR)
+    change(driver, 1, reader="sluk")
+    change(driver, 2, utility=OTHER_UTILITY)
+    change(driver, 3, reader="")
     send()
     assert [(each.path, each.payload["data"]["sequence"]) for each in receiver.received] == [
         ("/operator", 3)
@@ -299,65 +308,67 @@ def test_each_owner_has_only_its_own_webhooks_and_changes(desk: Desk, receiver: 
         ListWebhookDeliveries,
     ):
         request = kind(webhook_id=webhook_id)
-        assert {desk.refused(request, other) for other in others} == {WebhookNotFound.__name__}
-        assert desk.refused(request, staff("caseworker")) == "RoleMissing"
+        assert {driver.refused(request, other) for other in others} == {WebhookNotFound.__name__}
+        assert driver.refused(request, staff("caseworker")) == "RoleMissing"
 
 
-def test_test_message_and_rotation(desk: Desk, receiver: Receiver) -> None:
-    desk.later(hours=-25)
-    first = create(desk, receiver)
-    second = desk.ask(RotateWebhookSecret(webhook_id=first.webhook_id), FIRM)
-    desk.later(hours=25)
+def test_test_message_and_rotation(driver: Driver, receiver: Receiver) -> None:
+    driver.later(hours=-25)
+    first = create(driver, receiver)
+    second = driver.request(RotateWebhookSecret(webhook_id=first.webhook_id), FIRM)
+    driver.later(hours=25)
     test = SendWebhookTest(webhook_id=first.webhook_id)
-    assert desk.ask(test, FIRM).delivery_id == desk.ask(test, FIRM).delivery_id
+    assert driver.request(test, FIRM).delivery_id == driver.request(test, FIRM).delivery_id
     send()
     assert receiver.received[0].verify(second.secret)["type"] == "webhook.test"
     with pytest.raises(WebhookVerificationError):
         receiver.received[0].verify(first.secret)
-    third = desk.ask(RotateWebhookSecret(webhook_id=first.webhook_id), FIRM)
+    third = driver.request(RotateWebhookSecret(webhook_id=first.webhook_id), FIRM)
     receiver.status = lambda _: 500
-    desk.ask(test, FIRM)
+    driver.request(test, FIRM)
     send()
     assert receiver.received[1].verify(second.secret) == receiver.received[1].verify(third.secret)
-    assert [each.state for each in log(desk, first)] == ["failed", "delivered"]
+    assert [each.state for each in log(driver, first)] == ["failed", "delivered"]
 
 
-def test_replay_sends_the_same_message_again(desk: Desk, receiver: Receiver) -> None:
-    webhook = create(desk, receiver)
-    change(desk, 1)
-    desk.later(hours=2)
-    change(desk, 2)
+def test_replay_sends_the_same_message_again(driver: Driver, receiver: Receiver) -> None:
+    webhook = create(driver, receiver)
+    change(driver, 1)
+    driver.later(hours=2)
+    change(driver, 2)
     send()
     replay = ReplayWebhook(webhook_id=webhook.webhook_id)
     for which in (
-        {"delivery_id": log(desk, webhook)[1].delivery_id},
+        {"delivery_id": log(driver, webhook)[1].delivery_id},
         {"since": clock.now() - timedelta(hours=1)},
     ):
-        assert desk.ask(replay.model_copy(update=which), FIRM).queued == 1
+        assert driver.request(replay.model_copy(update=which), FIRM).queued == 1
         send()
     sent = [(each.headers["webhook-id"], each.body) for each in receiver.received]
     assert sent[:2] == sent[2:]
-    assert desk.refused(replay, FIRM) == "InvalidRequest"
+    assert driver.refused(replay, FIRM) == "InvalidRequest"
     assert (
-        desk.refused(replay.model_copy(update={"delivery_id": "x"}), FIRM)
+        driver.refused(replay.model_copy(update={"delivery_id": "x"}), FIRM)
         == WebhookDeliveryNotFound.__name__
     )
 
 
-def test_log_is_paged_cleared_of_disposed_cases_and_purged(desk: Desk, receiver: Receiver) -> None:
-    webhook = create(desk, receiver, paused=True)
-    item = change(desk, 1)
+def test_log_is_paged_cleared_of_disposed_cases_and_purged(
+    driver: Driver, receiver: Receiver
+) -> None:
+    webhook = create(driver, receiver, paused=True)
+    item = change(driver, 1)
     more = [item.model_copy(update={"id": str(n), "sequence": n}) for n in range(2, 60)]
-    desk.hear(FeedExtended(utility=UTILITY, changes={FIRM_ID: more}))
-    change(desk, 60, kind="case.disposed")
-    asked = ListWebhookDeliveries(webhook_id=webhook.webhook_id, state="pending")
-    first = desk.ask(asked, FIRM)
-    second = desk.ask(asked.model_copy(update={"cursor": first.next}), FIRM)
+    driver.consume(FeedExtended(utility=UTILITY, changes={FIRM_ID: more}))
+    change(driver, 60, kind="case.disposed")
+    request = ListWebhookDeliveries(webhook_id=webhook.webhook_id, state="pending")
+    first = driver.request(request, FIRM)
+    second = driver.request(request.model_copy(update={"cursor": first.next}), FIRM)
     assert (len({each.delivery_id for each in first.items + second.items}), second.next) == (
         60,
         None,
     )
-    desk.later(days=36)
+    driver.later(days=36)
     with begin(SYSTEM) as work:
         references = text(
             "SELECT DISTINCT payload #>> '{data,own_reference}' FROM webhook_delivery"
@@ -366,23 +377,23 @@ def test_log_is_paged_cleared_of_disposed_cases_and_purged(desk: Desk, receiver:
         assert sweeps.purge_webhook_deliveries(work) == 60
 
 
-def test_creation_is_validated_and_limited(desk: Desk, receiver: Receiver) -> None:
+def test_creation_is_validated_and_limited(driver: Driver, receiver: Receiver) -> None:
     for bad in ({"url": "https://127.0.0.1/"}, {"url": receiver.origin, "types": ["x"]}):
-        assert desk.refused(CreateWebhook(name="Ordre", **bad), FIRM) == "InvalidRequest"
-    made = [create(desk, receiver) for _ in range(5)]
+        assert driver.refused(CreateWebhook(name="Ordre", **bad), FIRM) == "InvalidRequest"
+    made = [create(driver, receiver) for _ in range(5)]
     assert (
-        desk.refused(CreateWebhook(name="Ordre", url=receiver.origin), FIRM)
+        driver.refused(CreateWebhook(name="Ordre", url=receiver.origin), FIRM)
         == TooManyWebhooks.__name__
     )
-    change(desk, 1)
-    desk.ask(DeleteWebhook(webhook_id=made[0].webhook_id), FIRM)
-    desk.ask(PauseWebhook(webhook_id=made[1].webhook_id), FIRM)
+    change(driver, 1)
+    driver.request(DeleteWebhook(webhook_id=made[0].webhook_id), FIRM)
+    driver.request(PauseWebhook(webhook_id=made[1].webhook_id), FIRM)
     send()
     assert len(receiver.received) == 3
 
 
-def test_administrators_are_mailed_about_a_new_utility_key(known: Desk) -> None:
-    known.hear(
+def test_administrators_are_mailed_about_a_new_utility_key(known: Driver) -> None:
+    known.consume(
         PersonChanged(
             person_id="adam",
             revision=1,
@@ -396,7 +407,7 @@ def test_administrators_are_mailed_about_a_new_utility_key(known: Desk) -> None:
             posts=[StaffPost(utility=UTILITY, roles=["administrator"])],
         )
     )
-    known.hear(
+    known.consume(
         ApiKeyCreated(
             key_id="k", firm_id="", name="GIS", created_by="Adam", scopes=[], expires_at=clock.now()
         )
@@ -407,8 +418,10 @@ def test_administrators_are_mailed_about_a_new_utility_key(known: Desk) -> None:
     assert "«GIS»" in mail.text
 
 
-def mails_about_webhooks(desk: Desk) -> list[str]:
-    return sorted(each.message for each in desk.deliveries() if each.message.startswith("webhook"))
+def mails_about_webhooks(driver: Driver) -> list[str]:
+    return sorted(
+        each.message for each in driver.deliveries() if each.message.startswith("webhook")
+    )
 
 
 def expire() -> None:
@@ -417,9 +430,9 @@ def expire() -> None:
 
 
 def test_person_needs_a_step_up_to_grant_access_but_not_to_end_it(
-    desk: Desk, receiver: Receiver
+    driver: Driver, receiver: Receiver
 ) -> None:
-    webhook_id = create(desk, receiver).webhook_id
+    webhook_id = create(driver, receiver).webhook_id
     stale = FIRM.model_copy(update={"stepped_up_until": clock.now()})
     unknown = FIRM.model_copy(update={"stepped_up_until": None})
     granting: list[Any] = [
@@ -428,67 +441,69 @@ def test_person_needs_a_step_up_to_grant_access_but_not_to_end_it(
         ResumeWebhook(webhook_id=webhook_id),
     ]
     for request in granting:
-        assert {desk.refused(request, who) for who in (stale, unknown)} == {"StepUpNeeded"}
-        desk.ask(request, KEY)
-    desk.ask(PauseWebhook(webhook_id=webhook_id), stale)
-    desk.ask(DeleteWebhook(webhook_id=webhook_id), stale)
+        assert {driver.refused(request, who) for who in (stale, unknown)} == {"StepUpNeeded"}
+        driver.request(request, KEY)
+    driver.request(PauseWebhook(webhook_id=webhook_id), stale)
+    driver.request(DeleteWebhook(webhook_id=webhook_id), stale)
 
 
 def test_owner_is_mailed_about_a_new_webhook_and_a_new_secret(
-    desk: Desk, receiver: Receiver
+    driver: Driver, receiver: Receiver
 ) -> None:
-    desk.ask(RotateWebhookSecret(webhook_id=create(desk, receiver).webhook_id), FIRM)
-    assert mails_about_webhooks(desk) == ["webhook_secret_issued"] * 2
-    desk.deliver()
-    _, mail = desk.post.mails[-1]
+    driver.request(RotateWebhookSecret(webhook_id=create(driver, receiver).webhook_id), FIRM)
+    assert mails_about_webhooks(driver) == ["webhook_secret_issued"] * 2
+    driver.deliver()
+    _, mail = driver.post.mails[-1]
     assert "Nora Nippel" in mail.text
     assert "127." in mail.text
     assert "/contractor" not in mail.text, "the path may hold a token"
 
 
-def test_webhook_expires_after_a_warning_and_can_be_renewed(desk: Desk, receiver: Receiver) -> None:
-    webhook_id = create(desk, receiver).webhook_id
+def test_webhook_expires_after_a_warning_and_can_be_renewed(
+    driver: Driver, receiver: Receiver
+) -> None:
+    webhook_id = create(driver, receiver).webhook_id
     for days, warnings in ((350, 0), (2, 1), (1, 1)):
-        desk.later(days=days)
+        driver.later(days=days)
         expire()
-        assert mails_about_webhooks(desk).count("webhook_expiring") == warnings
-    desk.later(days=13)
+        assert mails_about_webhooks(driver).count("webhook_expiring") == warnings
+    driver.later(days=13)
     expire()
-    change(desk, 1)
+    change(driver, 1)
     send()
     assert receiver.received == []
-    assert desk.ask(GetWebhook(webhook_id=webhook_id), FIRM).paused == "expired"
-    assert "webhook_stopped" in mails_about_webhooks(desk)
-    desk.ask(ResumeWebhook(webhook_id=webhook_id), KEY)
-    desk.later(days=355)
+    assert driver.request(GetWebhook(webhook_id=webhook_id), FIRM).paused == "expired"
+    assert "webhook_stopped" in mails_about_webhooks(driver)
+    driver.request(ResumeWebhook(webhook_id=webhook_id), KEY)
+    driver.later(days=355)
     expire()
     send()
     assert sequences(receiver) == [1]
-    assert mails_about_webhooks(desk).count("webhook_expiring") == 2
+    assert mails_about_webhooks(driver).count("webhook_expiring") == 2
 
 
-def test_webhook_of_an_earlier_release_does_not_expire(desk: Desk, receiver: Receiver) -> None:
-    webhook_id = create(desk, receiver).webhook_id
+def test_webhook_of_an_earlier_release_does_not_expire(driver: Driver, receiver: Receiver) -> None:
+    webhook_id = create(driver, receiver).webhook_id
     with begin(SYSTEM) as work:
         work.session.execute(text("UPDATE webhook SET expires_at = NULL"))
-    desk.ask(ResumeWebhook(webhook_id=webhook_id), KEY)
-    desk.later(days=800)
+    driver.request(ResumeWebhook(webhook_id=webhook_id), KEY)
+    driver.later(days=800)
     expire()
-    change(desk, 1)
+    change(driver, 1)
     send()
     assert sequences(receiver) == [1]
 
 
-def test_practice_sends_nothing(desk: Desk, receiver: Receiver) -> None:
+def test_practice_sends_nothing(driver: Driver, receiver: Receiver) -> None:
     practice = "ovingsvann-0123456789ab"
-    create(desk, receiver, ADMINISTRATOR)
+    create(driver, receiver, ADMINISTRATOR)
     with begin(SYSTEM) as work:  # as an earlier release allowed
         work.session.execute(text("UPDATE webhook SET utility = :code"), {"code": practice})
-    change(desk, 1, reader="", utility=practice)
+    change(driver, 1, reader="", utility=practice)
     send()
     assert receiver.received == []
     player = FIRM.model_copy(update={"utility": practice})
     assert (
-        desk.refused(CreateWebhook(name="Ordre", url=receiver.origin), player)
+        driver.refused(CreateWebhook(name="Ordre", url=receiver.origin), player)
         == "WebhookInPractice"
     )

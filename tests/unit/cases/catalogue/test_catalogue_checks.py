@@ -69,15 +69,15 @@ def _rows(**changes: Any) -> dict[str, Any]:
     return {**group, **changes}
 
 
-def _duty(source: Source, **said: Any) -> None:
-    duty = {"code": "report", "label": TEXT, "help": TEXT, **said}
+def _duty(source: Source, **fields: Any) -> None:
+    duty = {"code": "report", "label": TEXT, "help": TEXT, **fields}
     source["work"] = {"duties": [duty]}
 
 
-def _rule(source: Source, **said: Any) -> None:
+def _rule(source: Source, **fields: Any) -> None:
     _fields(source).append({"name": "n", "type": "number", "label": TEXT, "help": TEXT})
     _fields(source).append(_rows())
-    source["rules"] = [{"kind": "order", "fields": ["n", "g.length"], "says": TEXT, **said}]
+    source["rules"] = [{"kind": "order", "fields": ["n", "g.length"], "says": TEXT, **fields}]
 
 
 SPOILT: list[tuple[FaultCode, str, Callable[[Source], object]]] = [

@@ -34,8 +34,8 @@ def _without(source: Source, name: str) -> None:
         step["fields"] = [field for field in step["fields"] if field["name"] != name]
 
 
-def _added(source: Source, **said: Any) -> None:
-    new = {"name": "fresh", "type": "yes_no", "label": TEXT, "help": TEXT, **said}
+def _added(source: Source, **fields: Any) -> None:
+    new = {"name": "fresh", "type": "yes_no", "label": TEXT, "help": TEXT, **fields}
     source["steps"][1]["fields"].append(new)
 
 

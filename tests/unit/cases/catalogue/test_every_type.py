@@ -69,8 +69,8 @@ def test_each_missing_required_column_is_reported(kind: CaseType) -> None:
 
 @_types()
 def test_all_texts_exist_in_three_languages(kind: CaseType) -> None:
-    said = json.dumps(kind.view(clock.now()).model_dump(mode="json"), ensure_ascii=False)
-    assert "{" not in "".join(_texts(json.loads(said))), "a number was not put into its text"
+    fields = json.dumps(kind.view(clock.now()).model_dump(mode="json"), ensure_ascii=False)
+    assert "{" not in "".join(_texts(json.loads(fields))), "a number was not put into its text"
     nb, nn = kind.definition.summary["nb"], kind.definition.summary["nn"]
     assert nb != nn, "nynorsk is written, not copied"
 

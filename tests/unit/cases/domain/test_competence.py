@@ -45,8 +45,8 @@ def test_seven_types_list_qualifications() -> None:
 
 @pytest.mark.parametrize("code", sorted(SHOWN))
 def test_what_the_page_shows_is_what_the_form_asks_for(code: str) -> None:
-    asked = SHOWN[code].fields["qualification"]
-    assert [choice.label for choice in asked.choices] == SHOWN[code].definition.competence
+    requested = SHOWN[code].fields["qualification"]
+    assert [choice.label for choice in requested.choices] == SHOWN[code].definition.competence
     assert _says(code) == set(), "complete as it is"
     assert _says(code, qualification=None) == {("qualification", "required")}
 

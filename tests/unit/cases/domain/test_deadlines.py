@@ -58,8 +58,8 @@ def test_weeks_end_with_a_working_day(received: datetime, weeks: int, last: date
 
 def test_minor_deficiency_pauses_the_deadline() -> None:
     start = _oslo(2026, 3, 2, 10)
-    asked, answered = _oslo(2026, 3, 4, 15), _oslo(2026, 3, 9, 8)
-    turns = [Turn("utility", start, asked), Turn("firm", asked, answered)]
+    requested, answered = _oslo(2026, 3, 4, 15), _oslo(2026, 3, 9, 8)
+    turns = [Turn("utility", start, requested), Turn("firm", requested, answered)]
     assert expected_by(turns, TWO_WEEKS) is None, (
         "nobody promises a day while it is the firm's turn"
     )
@@ -69,21 +69,21 @@ def test_minor_deficiency_pauses_the_deadline() -> None:
 
 def test_answer_on_the_same_day_does_not_move_the_deadline() -> None:
     start = _oslo(2026, 3, 2, 10)
-    asked, answered = _oslo(2026, 3, 4, 9), _oslo(2026, 3, 4, 11)
+    requested, answered = _oslo(2026, 3, 4, 9), _oslo(2026, 3, 4, 11)
     turns = [
-        Turn("utility", start, asked),
-        Turn("firm", asked, answered),
+        Turn("utility", start, requested),
+        Turn("firm", requested, answered),
         Turn("utility", answered),
     ]
     assert expected_by(turns, TWO_WEEKS) == _midnight_after(date(2026, 3, 16))
 
 
 def test_major_deficiency_restarts_the_deadline() -> None:
-    start, asked = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15)
+    start, requested = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15)
     answered, minor, done = _oslo(2026, 4, 8, 8), _oslo(2026, 4, 9, 8), _oslo(2026, 4, 10, 8)
     turns = [
-        Turn("utility", start, asked),
-        Turn("firm", asked, answered, resets=True),
+        Turn("utility", start, requested),
+        Turn("firm", requested, answered, resets=True),
         Turn("utility", answered, minor),
         Turn("firm", minor, done),
         Turn("utility", done),
@@ -134,10 +134,10 @@ def test_working_days_skip_weekends_and_holidays_and_pauses_count_in_them_too() 
     received = _oslo(2026, 5, 11, 9)
     start = [Turn("utility", received)]
     assert expected_by(start, TEN_WORKING_DAYS) == _midnight_after(date(2026, 5, 27))
-    asked, answered = _oslo(2026, 5, 12, 9), _oslo(2026, 5, 18, 9)
+    requested, answered = _oslo(2026, 5, 12, 9), _oslo(2026, 5, 18, 9)
     turns = [
-        Turn("utility", received, asked),
-        Turn("firm", asked, answered),
+        Turn("utility", received, requested),
+        Turn("firm", requested, answered),
         Turn("utility", answered),
     ]
     assert expected_by(turns, TEN_WORKING_DAYS) == _midnight_after(date(2026, 6, 1)), (
@@ -177,15 +177,15 @@ def test_extension_ends_on_the_stated_day(rule: DeadlineRule, hours: int, days: 
 
 
 def test_major_deficiency_voids_an_extension_and_a_pause_shifts_it() -> None:
-    start, asked, back = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15), _oslo(2026, 3, 11, 8)
-    said = Extension(_oslo(2026, 3, 3, 9), 7)
+    start, requested, back = _oslo(2026, 3, 2, 10), _oslo(2026, 3, 4, 15), _oslo(2026, 3, 11, 8)
+    output = Extension(_oslo(2026, 3, 3, 9), 7)
     for resets, last in ((False, date(2026, 3, 30)), (True, date(2026, 3, 25))):
         turns = [
-            Turn("utility", start, asked),
-            Turn("firm", asked, back, resets=resets),
+            Turn("utility", start, requested),
+            Turn("firm", requested, back, resets=resets),
             Turn("utility", back),
         ]
-        assert expected_by(turns, TWO_WEEKS, [said]) == _midnight_after(last)
+        assert expected_by(turns, TWO_WEEKS, [output]) == _midnight_after(last)
 
 
 def test_deadline_is_paused_while_another_body_decides() -> None:

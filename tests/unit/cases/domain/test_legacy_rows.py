@@ -30,14 +30,14 @@ def words() -> Vocabulary:
     return vocabulary([CaseType(source) for source in read_types()], explained, "4601")
 
 
-def understood(words: Vocabulary, **said: str) -> LegacyCase:
-    case, problems = read_row("2019/1", {**ROW, **said}, words, today=TODAY, repeated=False)
+def understood(words: Vocabulary, **fields: str) -> LegacyCase:
+    case, problems = read_row("2019/1", {**ROW, **fields}, words, today=TODAY, repeated=False)
     assert case is not None, problems
     return case
 
 
-def faults(words: Vocabulary, **said: str) -> dict[str, str]:
-    _, problems = read_row("2019/1", {**ROW, **said}, words, today=TODAY, repeated=False)
+def faults(words: Vocabulary, **fields: str) -> dict[str, str]:
+    _, problems = read_row("2019/1", {**ROW, **fields}, words, today=TODAY, repeated=False)
     return {problem.column: problem.code for problem in problems}
 
 
@@ -103,9 +103,9 @@ def test_invalid_row_is_excluded_with_its_problems(
 
 
 def test_a_case_that_has_ended_may_lack_firm_and_property(words: Vocabulary) -> None:
-    said = {"status": "Avsluttet", "ended": "12.03.2019", "orgnr": "", "gnr": ""}
-    assert understood(words, **said).has_ended
-    assert faults(words, **said) == {"orgnr": "orgnr_missing", "gnr": "property_missing"}
+    fields = {"status": "Avsluttet", "ended": "12.03.2019", "orgnr": "", "gnr": ""}
+    assert understood(words, **fields).has_ended
+    assert faults(words, **fields) == {"orgnr": "orgnr_missing", "gnr": "property_missing"}
 
 
 def test_status_has_only_the_meaning_it_was_mapped_to() -> None:

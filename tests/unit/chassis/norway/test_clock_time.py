@@ -9,8 +9,8 @@ from services.cases.contract.types.orders import Hours
 
 
 def test_hours_round_trip_as_hh_mm() -> None:
-    said = {"from": "08:00", "to": "09:30"}
-    assert Hours.model_validate(said).model_dump(mode="json") == said
+    fields = {"from": "08:00", "to": "09:30"}
+    assert Hours.model_validate(fields).model_dump(mode="json") == fields
 
 
 def test_a_time_with_a_zone_is_refused_beside_one_without() -> None:

@@ -46,8 +46,8 @@ def test_a_second_before_ten_is_in_time_and_ten_is_too_late() -> None:
 
 
 def test_lead_time_and_cutoff_are_configurable() -> None:
-    told = order_deadline(FRIDAY, working_days=2, cutoff=time(14, 30))
-    assert told.astimezone(OSLO) == datetime(2023, 3, 22, 14, 30, tzinfo=OSLO)
+    reported = order_deadline(FRIDAY, working_days=2, cutoff=time(14, 30))
+    assert reported.astimezone(OSLO) == datetime(2023, 3, 22, 14, 30, tzinfo=OSLO)
 
 
 def test_the_utilitys_closed_days_do_not_count() -> None:

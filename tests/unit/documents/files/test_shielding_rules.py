@@ -12,7 +12,8 @@ from pydantic import ValidationError
 from services.chassis.messages import Actor, InvalidRequest, RoleMissing
 from services.documents.catalogue import legal_bases
 from services.documents.catalogue.legal_bases import Bases
-from services.documents.journal.rules import ends_at, ensure_may_shield, ensure_not_past, names_file
+from services.documents.contract.operations import ShieldDocument
+from services.documents.journal.rules import ends_at, ensure_not_past, names_file
 
 
 def test_every_legal_basis_has_a_restriction_and_a_reference() -> None:
@@ -89,10 +90,10 @@ def test_today_in_oslo_is_the_earliest_last_day() -> None:
 def test_who_may_shield(role: str, may: bool) -> None:
     actor = Actor(audience="operator", user_id="s", utility="u", roles=frozenset({role}))
     if may:
-        ensure_may_shield(actor)
+        ShieldDocument.access.ensure(actor)
     else:
         with pytest.raises(RoleMissing):
-            ensure_may_shield(actor)
+            ShieldDocument.access.ensure(actor)
 
 
 @pytest.mark.parametrize(

@@ -35,8 +35,8 @@ def test_every_hostile_file_gets_a_verdict(capsys: pytest.CaptureFixture[str]) -
     verdicts, longest = Counter[str](), 0.0
     with ThreadPoolExecutor(AT_ONCE) as readers:
         for _ in range(0, FILES, 100):
-            for said, seconds in readers.map(timed, [hostile.next() for _ in range(100)]):
-                verdicts[said] += 1
+            for output, seconds in readers.map(timed, [hostile.next() for _ in range(100)]):
+                verdicts[output] += 1
                 longest = max(longest, seconds)
     end_servers()
     with capsys.disabled():

@@ -115,18 +115,18 @@ def test_hostile_office_files_end_within_their_limits(capsys: pytest.CaptureFixt
     files = [hostile.next() for _ in range(FILES)]
     if len(OFFICE_BOMBS) <= FILES:
         files[: len(OFFICE_BOMBS)] = [(name, make()) for name, make in OFFICE_BOMBS.items()]
-    said, longest = Counter[str](), 0.0
+    output, longest = Counter[str](), 0.0
     for name, content in files:
         began = clock.monotonic()
         try:
-            said["shown" if pdf_of(content, name.rpartition(".")[2]) else "not shown"] += 1
+            output["shown" if pdf_of(content, name.rpartition(".")[2]) else "not shown"] += 1
         except InspectionFailed:
-            said["given up"] += 1
+            output["given up"] += 1
         longest = max(longest, clock.monotonic() - began)
     with capsys.disabled():
-        print(f"\nmeasured: {FILES} hostile Office files: {dict(said)}, longest {longest:.0f} s")  # noqa: T201 - a measurement
+        print(f"\nmeasured: {FILES} hostile Office files: {dict(output)}, longest {longest:.0f} s")  # noqa: T201 - a measurement
 
-    assert said.total() == FILES
+    assert output.total() == FILES
     assert longest < DEADLINE_SECONDS + 5
     assert not list(Path(tempfile.gettempdir()).glob("office-*")), "nothing stays behind"
     assert verdict("a.docx", docx_method()) == "accepted"

@@ -58,8 +58,8 @@ def answer(content: bytes, format: str, page: int = 1, *sizes: str) -> bytes:
 
 def drawn(content: bytes, format: str, page: int = 1) -> tuple[dict[str, int], Image.Image]:
     """Render a page and return its metadata and image."""
-    said, _, picture = answer(content, format, page).partition(b"\n")
-    return json.loads(said), Image.open(io.BytesIO(picture), formats=["WEBP"])
+    output, _, picture = answer(content, format, page).partition(b"\n")
+    return json.loads(output), Image.open(io.BytesIO(picture), formats=["WEBP"])
 
 
 @pytest.mark.parametrize("format", DRAWN)
@@ -173,8 +173,8 @@ def test_animated_image_has_only_one_page() -> None:
 
 
 def test_a_page_is_read_as_text() -> None:
-    said, _, words = answer(DRAWN["pdf"], "pdf", 1, "text").partition(b"\n")
-    assert json.loads(said)["lengths"] == [len(words)]
+    output, _, words = answer(DRAWN["pdf"], "pdf", 1, "text").partition(b"\n")
+    assert json.loads(output)["lengths"] == [len(words)]
     assert "Eksempelveien 14, Bergen" in words.decode()
     assert answer(DRAWN["png"], "png", 1, "text").endswith(b"\n\n"), "a picture has no words"
 
@@ -195,10 +195,10 @@ def test_image_stays_within_the_byte_limit(monkeypatch: pytest.MonkeyPatch) -> N
     monkeypatch.setattr(page_pictures, "MAX_BYTES", 20_000)
     out = io.BytesIO()
     Image.effect_noise((900, 900), 90).save(out, "PNG")
-    said, _, picture = page_pictures.draw(io.BytesIO(out.getvalue()), "png", 1, ["page"]).partition(
-        b"\n"
-    )
-    assert json.loads(said)["lengths"] == [len(picture)]
+    output, _, picture = page_pictures.draw(
+        io.BytesIO(out.getvalue()), "png", 1, ["page"]
+    ).partition(b"\n")
+    assert json.loads(output)["lengths"] == [len(picture)]
     assert len(picture) <= 20_000
 
 
@@ -222,13 +222,13 @@ def test_hostile_files_crash_only_their_own_process(capsys: pytest.CaptureFixtur
     """`HOSTILE_PAGES` sets the number of files."""
     originals = {f"fil.{format}": content for format, content in DRAWN.items()}
     hostile = HostileFiles({**originals, "progressiv.jpeg": progressive_jpeg()}, Random("20261223"))
-    said = Counter[str]()
+    output = Counter[str]()
     for _ in range(FILES):
         name, content = hostile.next()
         begun = answer(content, name.rpartition(".")[2])[:40]
-        said["drawn" if begun.startswith(b"{") else begun.decode() or "died"] += 1
+        output["drawn" if begun.startswith(b"{") else begun.decode() or "died"] += 1
     with capsys.disabled():
-        print(f"\nmeasured: {FILES} hostile files as pages: {dict(said.most_common())}")  # noqa: T201 - a measurement
+        print(f"\nmeasured: {FILES} hostile files as pages: {dict(output.most_common())}")  # noqa: T201 - a measurement
 
-    assert said.total() == FILES
+    assert output.total() == FILES
     assert isolation.idle.qsize() == 1

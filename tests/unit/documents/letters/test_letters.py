@@ -60,7 +60,7 @@ def test_translations_are_consistent() -> None:
 def test_every_letter_names_sender_recipient_and_case(kind: LetterKind, language: Language) -> None:
     text = text_of(written(kind, language))
 
-    for said in (
+    for output in (
         SENDER,
         "Fjell & Fjord Rør AS",
         "310 529 915",
@@ -74,7 +74,7 @@ def test_every_letter_names_sender_recipient_and_case(kind: LetterKind, language
         "sone.sor@vann.example",
         "55 56 78 15",
     ):
-        assert said in text
+        assert output in text
 
 
 @pytest.mark.parametrize(("kind", "language"), EVERY_LETTER)
@@ -85,8 +85,8 @@ def test_every_letter_is_accessible_and_archivable(kind: LetterKind, language: L
 
     assert root["/MarkInfo"]["/Marked"].value is True
     assert str(root["/Lang"]).startswith(language)
-    said = root["/Metadata"].get_data().decode()
-    assert {"pdfuaid:part", "pdfaid:part"} <= set(re.findall(r"pdfu?aid:part", said))
+    output = root["/Metadata"].get_data().decode()
+    assert {"pdfuaid:part", "pdfaid:part"} <= set(re.findall(r"pdfu?aid:part", output))
     assert "/OutputIntents" in root
     assert reader.metadata is not None
     assert reader.metadata.title == letter.title
@@ -141,9 +141,9 @@ def test_the_receipt() -> None:
 
 
 def test_receipt_translates_the_answers() -> None:
-    said = {"nb": "1. desember 2026", "nn": "1. desember 2026", "en": "1 December 2026"}
-    start = [{"nb": "Oppstart", "nn": "Oppstart", "en": "Start"}, said["nb"]]
-    facts = {"summary": [*LETTERS["receipt"]["summary"], start], "translations": {1: said}}
+    fields = {"nb": "1. desember 2026", "nn": "1. desember 2026", "en": "1 December 2026"}
+    start = [{"nb": "Oppstart", "nn": "Oppstart", "en": "Start"}, fields["nb"]]
+    facts = {"summary": [*LETTERS["receipt"]["summary"], start], "translations": {1: fields}}
 
     assert "Start 1 December 2026" in text_of(written("receipt", "en", **facts))
     assert "Oppstart 1. desember 2026" in text_of(written("receipt", "nn", **facts))
@@ -201,8 +201,8 @@ def test_every_outcome_explains_how_to_appeal(outcome: str, language: Language) 
     for reference in ("29", "32", "18", "19", "42"):
         assert reference in text
     assert catalogue().text("decision.appeal_limit", language, weeks=3) in text
-    for said in ("how", "who", "rights"):
-        assert catalogue().text(f"decision.appeal_{said}", language) in text
+    for output in ("how", "who", "rights"):
+        assert catalogue().text(f"decision.appeal_{output}", language) in text
 
 
 def test_the_decision() -> None:
@@ -365,8 +365,8 @@ def test_a_decision_about_a_firm_names_it_and_no_case(decision: str, language: L
     facts = {**common, **about_no_case, "decision": decision, "words": "Først.\n\nSå."}
     letter = write("firm_decision", language, facts, SENDER)
     text = text_of(letter)
-    for said in ("Fjell & Fjord Rør AS", "310 529 915", SENDER, "Først.", "Så.", letter.title):
-        assert said in text
+    for output in ("Fjell & Fjord Rør AS", "310 529 915", SENDER, "Først.", "Så.", letter.title):
+        assert output in text
     assert letter.title == catalogue().bound(language)(f"firm_decision.title.{decision}")
     assert letter.filename.endswith(".pdf")
     assert " .pdf" not in letter.filename

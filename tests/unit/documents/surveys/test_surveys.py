@@ -43,13 +43,13 @@ def faults(text: str | bytes, format: str, expected: Expected = UTM_32) -> list[
 
 @every_format
 def test_same_survey_gives_the_same_report_in_every_format(format: str) -> None:
-    told = report(GOOD[format], format)
+    reported = report(GOOD[format], format)
 
-    assert told.survey.ok, told.survey.faults
-    assert told.survey.coordinate_system == "EPSG:25832"
-    assert (told.survey.points, told.survey.lines) == (4, 1)
-    assert told.survey.objects == {"kum": 1, "ledning": 1}
-    assert [(shape.code, shape.at) for shape in told.shapes] == [
+    assert reported.survey.ok, reported.survey.faults
+    assert reported.survey.coordinate_system == "EPSG:25832"
+    assert (reported.survey.points, reported.survey.lines) == (4, 1)
+    assert reported.survey.objects == {"kum": 1, "ledning": 1}
+    assert [(shape.code, shape.at) for shape in reported.shapes] == [
         ("VL", [list(point[1:]) for point in PIPE]),
         ("KUM", [[EAST, NORTH, 12.345]]),
     ]
@@ -74,15 +74,17 @@ def test_crlf_gives_the_same_line_numbers(format: str) -> None:
     ],
 )
 def test_sosi_is_read_in_the_character_set_it_names(charset: str, encoding: str) -> None:
-    told = report(sosi([("Påkobling", EAST, NORTH, 1.0)], charset=charset).encode(encoding), "sosi")
-    assert told.survey.objects == {"pakobling": 1, "ledning": 1}
-    assert [fault.code for fault in told.survey.faults] == ["object_missing"]
+    reported = report(
+        sosi([("Påkobling", EAST, NORTH, 1.0)], charset=charset).encode(encoding), "sosi"
+    )
+    assert reported.survey.objects == {"pakobling": 1, "ledning": 1}
+    assert [fault.code for fault in reported.survey.faults] == ["object_missing"]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "cp865", "cp850"])
 def test_encoding_is_detected_in_formats_that_declare_none(encoding: str) -> None:
-    told = report(kof([("utløp", EAST, NORTH, 1.0)]).encode(encoding), "kof")
-    assert told.survey.objects == {"utlop": 1, "ledning": 1}
+    reported = report(kof([("utløp", EAST, NORTH, 1.0)]).encode(encoding), "kof")
+    assert reported.survey.objects == {"utlop": 1, "ledning": 1}
 
 
 @pytest.mark.parametrize(
@@ -121,8 +123,8 @@ def test_kof_with_easting_first_gives_the_same_position() -> None:
     ],
 )
 def test_free_format_kof_is_split_on_whitespace(row: str) -> None:
-    told = report(f" 00 Projeksjon: NORWAY-EUREF89 UTM 32\n{row}\n", "kof")
-    assert [shape.at for shape in told.shapes] == [[[EAST, NORTH, 12.5]]]
+    reported = report(f" 00 Projeksjon: NORWAY-EUREF89 UTM 32\n{row}\n", "kof")
+    assert [shape.at for shape in reported.shapes] == [[[EAST, NORTH, 12.5]]]
 
 
 def test_disabled_kof_lines_are_ignored() -> None:
@@ -226,9 +228,9 @@ def test_invalid_json_is_reported_with_its_line() -> None:
 
 def test_repeated_faults_are_capped_and_the_rest_counted() -> None:
     many = kof([("KUM", EAST, NORTH, None)] * 25)
-    told = report(many, "kof").survey.faults
-    assert [fault.code for fault in told] == ["height_missing"] * MAX_FAULTS_PER_CODE
-    assert [fault.more for fault in told] == [0] * (MAX_FAULTS_PER_CODE - 1) + [
+    reported = report(many, "kof").survey.faults
+    assert [fault.code for fault in reported] == ["height_missing"] * MAX_FAULTS_PER_CODE
+    assert [fault.more for fault in reported] == [0] * (MAX_FAULTS_PER_CODE - 1) + [
         25 - MAX_FAULTS_PER_CODE
     ]
 
@@ -269,8 +271,8 @@ def test_a_code_in_both_lists_is_classified_by_its_geometry() -> None:
 
 
 def test_map_shows_the_survey_at_its_measured_position() -> None:
-    told = report(sosi(), "sosi")
-    (pipe, manhole) = survey_map("EPSG:25832", told.shapes).features
+    reported = report(sosi(), "sosi")
+    (pipe, manhole) = survey_map("EPSG:25832", reported.shapes).features
     assert (pipe.geometry.type, len(pipe.geometry.coordinates)) == ("LineString", 3)
     assert manhole.properties == {"kind": "kum", "code": "KUM", "line": 12}
     lon, lat, height = manhole.geometry.coordinates

@@ -121,7 +121,7 @@ async def test_the_host_decides_the_utility(client: AsyncClient, bus: Bus) -> No
     bus.answer(FindFirms, FirmHits(items=[]))
     for host in ("localhost:8000", "vestvik.localhost:8000"):
         await client.get("/api/v1/firms?q=muffe", headers={"Host": host})
-    assert [asked.request.utility for asked in bus.of(FindFirms)] == ["fjordby", "vestvik"]
+    assert [requested.request.utility for requested in bus.of(FindFirms)] == ["fjordby", "vestvik"]
 
 
 async def test_new_utility_is_served_at_once_and_after_a_restart(

@@ -64,7 +64,7 @@ def spool(tmp_path: Path) -> Spool:
     return Spool(tmp_path / "spool")
 
 
-def kept(settings: GatewaySettings) -> EmergencyReport:
+def spooled_report(settings: GatewaySettings) -> EmergencyReport:
     """Return the only report in the gateway's spool."""
     spool = Spool(Path(settings.spool_dir))
     (report,) = [spool.report(each) for each in spool.references()]
@@ -110,14 +110,14 @@ async def test_unknown_utility_falls_back_to_the_default(
 ) -> None:
     bus.answer(ListUtilities, Utilities(items=[utility("fjordby"), utility("vestvik")]))
     await client.post("/api/v1/emergencies", json=REPORT | {"utility": stated})
-    assert kept(settings).utility == rings
+    assert spooled_report(settings).utility == rings
 
 
 async def test_stated_utility_is_used_while_identity_is_down(
     client: AsyncClient, settings: GatewaySettings
 ) -> None:
     await client.post("/api/v1/emergencies", json=REPORT | {"utility": "vestvik"})
-    assert kept(settings).utility == "vestvik"
+    assert spooled_report(settings).utility == "vestvik"
 
 
 async def test_unstorable_characters_do_not_block_a_report(
@@ -131,7 +131,7 @@ async def test_unstorable_characters_do_not_block_a_report(
         "reporter.phone": "90000077",
     }
     assert (await client.post("/akutt", data=form)).status_code == 303
-    report = kept(settings)
+    report = spooled_report(settings)
     assert (report.place.address, report.description) == ("Ved broen", "Vannet spruter")
     assert report.reporter.name == "Kari Forbi"
 
@@ -158,7 +158,7 @@ async def test_invalid_coordinates_do_not_block_a_report(
         "reporter.phone": "90000077",
     }
     assert (await client.post("/akutt", data=form)).status_code == 303
-    report = kept(settings)
+    report = spooled_report(settings)
     assert (report.place.lat, report.place.lon, report.place.text) == place
 
 
@@ -183,7 +183,7 @@ async def test_invalid_name_or_phone_does_not_block_a_report(
         "reporter.phone": written,
     }
     assert (await client.post("/akutt", data=form)).status_code == 303
-    assert kept(settings).reporter.phone == kept_as
+    assert spooled_report(settings).reporter.phone == kept_as
 
 
 @pytest.mark.parametrize(("waited", "is_late"), [("3600", True), ("30", False), ("lenge", False)])
@@ -197,12 +197,12 @@ async def test_report_queued_offline_says_when_it_was_written(
         "waited": waited,
     }
     assert (await client.post("/akutt", data=form)).status_code == 303
-    report = kept(settings)
+    report = spooled_report(settings)
     assert (report.written_at is not None) == is_late
     if report.written_at:
         assert timedelta(hours=1) <= clock.now() - report.written_at < timedelta(hours=2)
-    told = page_values(report, "")["description"]
-    assert ("uten dekning til nå. Vannet spruter." in told) == is_late
+    reported = page_values(report, "")["description"]
+    assert ("uten dekning til nå. Vannet spruter." in reported) == is_late
 
 
 async def test_full_disk_shows_an_error_and_preserves_the_form(
@@ -243,58 +243,58 @@ async def test_different_report_with_the_same_key_is_also_accepted(lane: Emergen
 
 
 async def test_report_is_forwarded_when_notify_recovers(lane: EmergencyLane, bus: Bus) -> None:
-    kept = await lane.take_in(FACTS, "key", ADDRESS)
+    spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
     for failure in (ServiceUnavailable("notify"), CallTimedOut("notify")):
         bus.answer(ReportEmergency, failure)
         await lane.drain.round()
-        assert lane.spool.marked(kept.reference, "handed") is None
-    bus.answer(ReportEmergency, incident(kept.reference))
+        assert lane.spool.marked(spooled_report.reference, "handed") is None
+    bus.answer(ReportEmergency, incident(spooled_report.reference))
     await lane.drain.round()
     await lane.drain.round()
-    assert lane.spool.marked(kept.reference, "handed") is not None
+    assert lane.spool.marked(spooled_report.reference, "handed") is not None
     calls = bus.of(ReportEmergency)
     assert len(calls) == 3
-    assert {call.key for call in calls} == {kept.reference}
-    assert calls[-1].request.report == kept
+    assert {call.key for call in calls} == {spooled_report.reference}
+    assert calls[-1].request.report == spooled_report
 
 
 async def test_lifeline_call_is_reported_to_notify(lane: EmergencyLane, bus: Bus) -> None:
-    kept = await lane.take_in(FACTS, "key", ADDRESS)
+    spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
     rung_at = clock.now()
-    lane.spool.mark(kept.reference, "rung", at=rung_at.isoformat())
-    bus.answer(ReportEmergency, incident(kept.reference))
+    lane.spool.mark(spooled_report.reference, "rung", at=rung_at.isoformat())
+    bus.answer(ReportEmergency, incident(spooled_report.reference))
     await lane.drain.round()
     (call,) = bus.of(ReportEmergency)
     assert call.request.paged_by_lifeline == rung_at
-    assert call.key == f"{kept.reference}.rung"
+    assert call.key == f"{spooled_report.reference}.rung"
 
 
 async def test_an_acknowledgement_reaches_notify_after_the_report(
     lane: EmergencyLane, bus: Bus
 ) -> None:
-    kept = await lane.take_in(FACTS, "key", ADDRESS)
+    spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
     at = clock.now()
-    await lane.acknowledge(kept.reference, "+4799900001", at)
+    await lane.acknowledge(spooled_report.reference, "+4799900001", at)
     await lane.drain.round()
     assert bus.of(AcknowledgeIncident) == []
-    bus.answer(ReportEmergency, incident(kept.reference))
-    bus.answer(AcknowledgeIncident, incident(kept.reference))
+    bus.answer(ReportEmergency, incident(spooled_report.reference))
+    bus.answer(AcknowledgeIncident, incident(spooled_report.reference))
     await lane.drain.round()
     await lane.drain.round()
     (call,) = bus.of(AcknowledgeIncident)
     assert (call.request.phone, call.request.at) == ("+4799900001", at)
-    assert lane.spool.is_settled(kept.reference)
+    assert lane.spool.is_settled(spooled_report.reference)
 
 
 async def test_colleague_can_take_over_an_accepted_report_by_keypress(
     lane: EmergencyLane, bus: Bus
 ) -> None:
-    kept = await lane.take_in(FACTS, "key", ADDRESS)
-    bus.answer(ReportEmergency, incident(kept.reference))
-    bus.answer(AcknowledgeIncident, incident(kept.reference))
-    await lane.acknowledge(kept.reference, "+4799900001", clock.now())
+    spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
+    bus.answer(ReportEmergency, incident(spooled_report.reference))
+    bus.answer(AcknowledgeIncident, incident(spooled_report.reference))
+    await lane.acknowledge(spooled_report.reference, "+4799900001", clock.now())
     await lane.drain.round()
-    await lane.acknowledge(kept.reference, "+4799900002", clock.now())
+    await lane.acknowledge(spooled_report.reference, "+4799900002", clock.now())
     assert [call.request.phone for call in bus.of(AcknowledgeIncident)] == [
         "+4799900001",
         "+4799900002",
@@ -305,20 +305,20 @@ async def test_corrupt_spool_file_does_not_block_other_reports(
     lane: EmergencyLane, bus: Bus, tmp_path: Path
 ) -> None:
     (tmp_path / "spool" / "A-222222.json").write_text("{")
-    kept = await lane.take_in(FACTS, "key", ADDRESS)
-    bus.answer(ReportEmergency, incident(kept.reference))
+    spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
+    bus.answer(ReportEmergency, incident(spooled_report.reference))
     await lane.drain.round()
-    assert lane.spool.marked(kept.reference, "handed") is not None
+    assert lane.spool.marked(spooled_report.reference, "handed") is not None
 
 
 async def test_settled_report_is_purged_after_a_week(
     lane: EmergencyLane, bus: Bus, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    kept = await lane.take_in(FACTS, "key", ADDRESS)
-    bus.answer(ReportEmergency, incident(kept.reference))
+    spooled_report = await lane.take_in(FACTS, "key", ADDRESS)
+    bus.answer(ReportEmergency, incident(spooled_report.reference))
     await lane.drain.round()
     now = clock.now()
-    for days, left in ((6, [kept.reference]), (8, [])):
+    for days, left in ((6, [spooled_report.reference]), (8, [])):
         later = now + timedelta(days=days)
         monkeypatch.setattr(clock, "now", lambda at=later: at)
         await lane.drain.round()

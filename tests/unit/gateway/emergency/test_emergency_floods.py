@@ -95,18 +95,18 @@ async def test_few_reports_are_tried_and_none_lost_while_notify_is_down(
 async def test_keypress_acknowledges_every_report_in_the_lifeline_call(
     lane: EmergencyLane, bus: Bus
 ) -> None:
-    told = [await lane.take_in(FACTS, str(number), ATTACKER) for number in range(3)]
+    reported = [await lane.take_in(FACTS, str(number), ATTACKER) for number in range(3)]
     other = await lane.take_in(FACTS, "other", NEIGHBOUR)
     at = clock.now()
-    for each in told:
+    for each in reported:
         lane.spool.mark(each.reference, "rung", at=at.isoformat(), sid="CA1")
     lane.spool.mark(other.reference, "rung", at=at.isoformat(), sid="CA2")
-    await lane.acknowledge(told[1].reference, "+4799900001", at + timedelta(seconds=9))
+    await lane.acknowledge(reported[1].reference, "+4799900001", at + timedelta(seconds=9))
     bus.answer(ReportEmergency, lambda request: incident(request.report.reference))
     bus.answer(AcknowledgeIncident, lambda request: incident(request.reference))
     await lane.drain.round()
     taken = {call.request.reference for call in bus.of(AcknowledgeIncident)}
-    assert taken == {each.reference for each in told}
+    assert taken == {each.reference for each in reported}
 
 
 @pytest.mark.parametrize(

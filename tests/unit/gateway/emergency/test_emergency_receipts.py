@@ -19,7 +19,7 @@ from services.notify.contract.operations.housekeeping import ExportMine
 from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.types.emergencies import ReportProgress
 from tests.unit.gateway.bus import Bus
-from tests.unit.gateway.emergency.test_emergencies import REPORT, kept
+from tests.unit.gateway.emergency.test_emergencies import REPORT, spooled_report
 from tests.unit.gateway.people import KARI, by_cookie
 
 pytestmark = pytest.mark.anyio
@@ -64,8 +64,8 @@ async def test_status_page_polls_notify_and_skips_unchanged_updates(
     taken = await client.get(f"{own_page}?vist=received", headers=asks)
     assert "Vakten har tatt meldingen" in taken.text
     bus.answer(FollowReport, progress(acknowledged_at=clock.now(), photos_refused=1))
-    told = await client.get(f"{own_page}?vist=taken", headers=asks)
-    assert "Ett av bildene dine lot seg ikke åpne" in told.text
+    reported = await client.get(f"{own_page}?vist=taken", headers=asks)
+    assert "Ett av bildene dine lot seg ikke åpne" in reported.text
     assert (await client.get(f"{own_page}?vist=taken1", headers=asks)).status_code == 204
     later = clock.now() + timedelta(hours=2)
     bus.answer(FollowReport, progress(acknowledged_at=clock.now(), resolved_at=later))
@@ -96,9 +96,9 @@ async def test_name_and_phone_are_prefilled_for_a_logged_in_user(
     assert f'value="{KARI.name}"' in form
     assert 'value="99 90 00 01"' in form
     assert '<option value="rorlegger" selected' in form
-    said = {"place.address": "Storgata 1", "description": "Vann i gata", "severity": "1"}
-    await client.post("/akutt", data={**said, "from_device": "yes"}, headers=headers)
-    reporter = kept(settings).reporter
+    fields = {"place.address": "Storgata 1", "description": "Vann i gata", "severity": "1"}
+    await client.post("/akutt", data={**fields, "from_device": "yes"}, headers=headers)
+    reporter = spooled_report(settings).reporter
     assert (reporter.name, reporter.phone, reporter.role) == (KARI.name, "+4799900001", "rorlegger")
     bus.answer(CheckSession, TimeoutError())
     assert DUTY_PHONE in (await client.get("/akutt", headers=headers)).text

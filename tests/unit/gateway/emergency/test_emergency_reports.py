@@ -15,7 +15,7 @@ from gateway.settings import GatewaySettings
 from services.chassis.norway import Property
 from services.notify.incidents.texts import page_values
 from tests.unit.gateway.bus import Bus
-from tests.unit.gateway.emergency.test_emergencies import kept
+from tests.unit.gateway.emergency.test_emergencies import spooled_report
 from tests.unit.gateway.people import KARI, by_cookie
 
 pytestmark = pytest.mark.anyio
@@ -47,7 +47,7 @@ async def test_retry_with_a_longer_wait_is_the_same_report(
 ) -> None:
     tries = [await client.post("/akutt", data={**FORM, "waited": each}) for each in ("0", "15")]
     assert tries[0].headers["location"] == tries[1].headers["location"]
-    assert kept(settings).reference in tries[0].headers["location"]
+    assert spooled_report(settings).reference in tries[0].headers["location"]
 
 
 async def test_bare_position_gets_the_nearest_address(
@@ -55,7 +55,7 @@ async def test_bare_position_gets_the_nearest_address(
 ) -> None:
     monkeypatch.setattr(Kartverket, "find", two_houses)
     await client.post("/akutt", data=FORM)
-    report = kept(settings)
+    report = spooled_report(settings)
     assert page_values(report, "")["place"] == "Ved Kaien 4"
     assert "Kritisk hendelse. Ved Kaien 4. Lekkasje." in alarm(report)
     assert (report.place.lat, report.place.lon) == (60.3931, 5.3277)
@@ -67,7 +67,7 @@ async def test_address_lookup_timeout_does_not_block_or_duplicate_a_report(
     for register in (no_answer, two_houses):
         monkeypatch.setattr(Kartverket, "find", register)
         assert (await client.post("/akutt", data=FORM)).status_code == 303
-    assert page_values(kept(settings), "")["place"] == "Posisjon 60.39310, 5.32770"
+    assert page_values(spooled_report(settings), "")["place"] == "Posisjon 60.39310, 5.32770"
 
 
 async def test_report_includes_the_logged_in_users_firm(
@@ -78,7 +78,7 @@ async def test_report_includes_the_logged_in_users_firm(
     page = await client.get("/akutt", headers=by_cookie("kari"))
     assert 'name="reporter.orgnr" value="311153056"' in page.text
     await client.post("/akutt", data={**FORM, "from_device": "yes"}, headers=by_cookie("kari"))
-    report = kept(settings)
+    report = spooled_report(settings)
     assert report.reporter.orgnr == "311153056"
     assert page_values(report, "")["reporter"].endswith(", Muffe Rør AS")
 
@@ -87,8 +87,8 @@ async def test_the_form_asks_where_and_what_first_and_presets_no_answer(
     client: AsyncClient,
 ) -> None:
     page = (await client.get("/akutt")).text
-    asked = ("place.address", "description", "severity", "water_off", "hazards")
-    assert sorted(asked, key=lambda name: page.index(f'name="{name}"')) == list(asked)
+    requested = ("place.address", "description", "severity", "water_off", "hazards")
+    assert sorted(requested, key=lambda name: page.index(f'name="{name}"')) == list(requested)
     assert 'name="water_off" value="unknown"' in page
     assert " checked" not in page
 
@@ -97,6 +97,6 @@ async def test_an_unanswered_water_question_is_unknown_and_not_read_out(
     client: AsyncClient, settings: GatewaySettings
 ) -> None:
     await client.post("/akutt", data=FORM)
-    report = kept(settings)
+    report = spooled_report(settings)
     assert report.water_off == "unknown"
     assert "stengt" not in alarm(report) + " ".join(page_values(report, "").values())

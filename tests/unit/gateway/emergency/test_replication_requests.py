@@ -53,8 +53,8 @@ async def test_names_cannot_escape_the_spool(replicas: list[Replica], tmp_path: 
 
 def test_reply_is_valid_only_for_its_own_request() -> None:
     cipher = Cipher(SECRET)
-    asked, other = cipher.encrypt(request()), cipher.encrypt(request())
-    reply = cipher.encrypt(Reply(node="peer"), asked)
-    assert Reply.model_validate_json(cipher.decrypt(reply, asked)).node == "peer"
+    requested, other = cipher.encrypt(request()), cipher.encrypt(request())
+    reply = cipher.encrypt(Reply(node="peer"), requested)
+    assert Reply.model_validate_json(cipher.decrypt(reply, requested)).node == "peer"
     with pytest.raises(NotAuthentic):
         cipher.decrypt(reply, other)

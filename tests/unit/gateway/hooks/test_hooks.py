@@ -55,8 +55,8 @@ def gateway(app: FastAPI) -> Gateway:
 
 async def test_a_status_is_recorded(client: AsyncClient, bus: Bus) -> None:
     bus.answer(RecordDeliveryStatus, Nothing())
-    told = {"MessageSid": "SM1", "MessageStatus": "undelivered", "ErrorCode": "30003"}
-    answer = await provider(client, "/hooks/twilio/status?delivery=d1", told)
+    reported = {"MessageSid": "SM1", "MessageStatus": "undelivered", "ErrorCode": "30003"}
+    answer = await provider(client, "/hooks/twilio/status?delivery=d1", reported)
     assert answer.status_code == 204
     (call,) = bus.of(RecordDeliveryStatus)
     assert call.request == RecordDeliveryStatus(
@@ -67,8 +67,8 @@ async def test_a_status_is_recorded(client: AsyncClient, bus: Bus) -> None:
 
 
 async def test_status_returns_503_while_notify_is_down(client: AsyncClient) -> None:
-    told = {"MessageSid": "SM1", "MessageStatus": "delivered"}
-    answer = await provider(client, "/hooks/twilio/status", told)
+    reported = {"MessageSid": "SM1", "MessageStatus": "delivered"}
+    answer = await provider(client, "/hooks/twilio/status", reported)
     assert answer.status_code == 503
 
 
@@ -80,13 +80,13 @@ async def test_wrong_signature_is_refused(client: AsyncClient, path: str, bus: B
 
 
 async def test_a_signature_covers_every_parameter(client: AsyncClient) -> None:
-    path, told = "/hooks/twilio/voice/ack?ref=A-222222", {"Digits": "2"}
-    signature = RequestValidator("twilio-token").compute_signature(HOME + path, told)
+    path, reported = "/hooks/twilio/voice/ack?ref=A-222222", {"Digits": "2"}
+    signature = RequestValidator("twilio-token").compute_signature(HOME + path, reported)
     headers = {"X-Twilio-Signature": signature}
-    assert (await client.post(path, data=told, headers=headers)).status_code == 200
+    assert (await client.post(path, data=reported, headers=headers)).status_code == 200
     assert (await client.post(path, data={"Digits": "1"}, headers=headers)).status_code == 403
     other = path.replace("222222", "333333")
-    assert (await client.post(other, data=told, headers=headers)).status_code == 403
+    assert (await client.post(other, data=reported, headers=headers)).status_code == 403
 
 
 async def test_the_alarm_is_read_from_the_spool(client: AsyncClient, gateway: Gateway) -> None:
@@ -95,8 +95,8 @@ async def test_the_alarm_is_read_from_the_spool(client: AsyncClient, gateway: Ga
     address = f"/hooks/twilio/voice/announce?ref={kept.reference}"
     answer = await provider(client, address, {"CallSid": "CA1"})
     assert answer.headers["content-type"].startswith("text/xml")
-    said = "Kritisk hendelse. Eksempelveien 14. Vann &amp; is i gaten &lt;nå&gt;! Trykk 1"
-    assert said in answer.text
+    text = "Kritisk hendelse. Eksempelveien 14. Vann &amp; is i gaten &lt;nå&gt;! Trykk 1"
+    assert text in answer.text
     assert 'language="nb-NO"' in answer.text
     assert f"{HOME}/hooks/twilio/voice/ack?ref={kept.reference}" in answer.text
     assert 'numDigits="1"' in answer.text
@@ -156,9 +156,9 @@ async def test_second_officer_is_informed_who_accepted_first(
     bus.answer(ReportEmergency, incident(kept.reference))
     bus.answer(AcknowledgeIncident, incident(kept.reference).model_copy(update=dagfinn))
     await gateway.part(EmergencyLane).drain.round()
-    heard = await press(client, kept.reference, "1", second)
-    assert "Dagfinn Vakt har allerede tatt hendelsen." in heard
-    assert "<Gather" not in heard
+    received = await press(client, kept.reference, "1", second)
+    assert "Dagfinn Vakt har allerede tatt hendelsen." in received
+    assert "<Gather" not in received
     assert "Du har tatt hendelsen" in await press(client, kept.reference, "1")
 
 
@@ -190,21 +190,23 @@ async def test_keys_for_details_and_for_escalation(
 async def test_incident_from_notify_is_read_with_hazards_water_and_reporter(
     client: AsyncClient, bus: Bus
 ) -> None:
-    said = {
+    fields = {
         "reference": "A-222222",
         "reported_at": clock.now(),
         "hazards": ["electricity", "undermining"],
         "water_off": "yes",
         "reporter": {"name": "Nora Muffe", "phone": "+4799900009", "role": "rorlegger"},
     }
-    report = EmergencyReport.model_validate(FACTS | said)
+    report = EmergencyReport.model_validate(FACTS | fields)
     bus.answer(HearIncident, Alarm(report=report))
-    heard = await provider(client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"})
+    received = await provider(
+        client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"}
+    )
     assert (
         "Kritisk hendelse. Fare: strøm, undergraving. Vannet er stengt. Eksempelveien 14. "
         "Meldt av rørlegger. Vannet spruter opp av gaten. Trykk 1"
-    ) in heard.text
-    assert ">Kritisk hendelse." in heard.text, "nobody has asked for this call"
+    ) in received.text
+    assert ">Kritisk hendelse." in received.text, "nobody has asked for this call"
     bus.answer(HearIncident, Alarm(report=report, taken_by="Dagfinn Vakt"))
     late = await provider(client, "/hooks/twilio/voice/announce?ref=A-222222", {"CallSid": "CA1"})
     assert "Dagfinn Vakt har allerede tatt hendelsen." in late.text
@@ -235,24 +237,24 @@ async def test_sms_reply_1_is_answered(
     client: AsyncClient, bus: Bus, outcome: Any, said: str
 ) -> None:
     bus.answer(AcknowledgeByText, TextAnswer(outcome=outcome, said=said))
-    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": " 1.\r\n"}
-    answer = await provider(client, "/hooks/twilio/sms", told)
+    reported = {"MessageSid": "SM7", "From": "+4799900001", "Body": " 1.\r\n"}
+    answer = await provider(client, "/hooks/twilio/sms", reported)
     assert said in answer.text
     assert ("<Message>" in answer.text) == bool(said)
     assert [call.request.phone for call in bus.of(AcknowledgeByText)] == ["+4799900001"]
 
 
 async def test_unrecorded_sms_reply_1_gets_an_error_reply(client: AsyncClient) -> None:
-    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "1"}
-    answer = await provider(client, "/hooks/twilio/sms", told)
+    reported = {"MessageSid": "SM7", "From": "+4799900001", "Body": "1"}
+    answer = await provider(client, "/hooks/twilio/sms", reported)
     assert "Trykk 1 når vi ringer" in answer.text
 
 
 async def test_other_sms_replies_are_answered_only_by_notify(client: AsyncClient, bus: Bus) -> None:
-    told = {"MessageSid": "SM7", "From": "+4799900001", "Body": "Ja"}
-    assert "<Message>" not in (await provider(client, "/hooks/twilio/sms", told)).text
+    reported = {"MessageSid": "SM7", "From": "+4799900001", "Body": "Ja"}
+    assert "<Message>" not in (await provider(client, "/hooks/twilio/sms", reported)).text
     bus.answer(AcknowledgeByText, TextAnswer(outcome="not_understood", said="Svar bare 1."))
-    assert "Svar bare 1." in (await provider(client, "/hooks/twilio/sms", told)).text
+    assert "Svar bare 1." in (await provider(client, "/hooks/twilio/sms", reported)).text
     assert {call.request.is_one for call in bus.of(AcknowledgeByText)} == {False}
 
 

@@ -41,8 +41,8 @@ def settings(settings: GatewaySettings, tmp_path: Path) -> GatewaySettings:
         {"starts_at": (now + timedelta(hours=away)).isoformat(), "phones": phones}
         for away, phones in ((-9, [BIRK]), (-1, [ADA, BIRK]), (7, [BIRK]))
     ]
-    kept = {"fjordby": {"revision": 3, "phones": [RESERVE], "shifts": shifts}}
-    (tmp_path / "on_call.json").write_text(json.dumps(kept))
+    spooled_report = {"fjordby": {"revision": 3, "phones": [RESERVE], "shifts": shifts}}
+    (tmp_path / "on_call.json").write_text(json.dumps(spooled_report))
     return settings.model_copy(update={"lifeline_dir": str(tmp_path)})
 
 
@@ -52,26 +52,26 @@ def gateway(app: FastAPI) -> Gateway:
     return gateway
 
 
-def kept(gateway: Gateway) -> EmergencyReport | None:
+def spooled_report(gateway: Gateway) -> EmergencyReport | None:
     """Return the call's spooled report, or None."""
     return gateway.part(EmergencyLane).spool.report(reference_for(CALL))
 
 
-async def ring(client: AsyncClient, step: int = 0, **told: str) -> str:
+async def post_step(client: AsyncClient, step: int = 0, **reported: str) -> str:
     """Post a step of an incoming call and return the TwiML response."""
-    answer = await provider(client, f"{VOICE}?utility=fjordby&step={step}", {**TOLD, **told})
+    answer = await provider(client, f"{VOICE}?utility=fjordby&step={step}", {**TOLD, **reported})
     assert answer.status_code == 200, answer.text
     return answer.text
 
 
 async def test_caller_is_connected_along_the_escalation_steps(client: AsyncClient) -> None:
     dialled = [
-        [phone for phone in (ADA, BIRK, RESERVE) if phone in await ring(client, step)]
+        [phone for phone in (ADA, BIRK, RESERVE) if phone in await post_step(client, step)]
         for step in range(3)
     ]
     assert dialled == [[ADA], [BIRK], [ADA, BIRK, RESERVE]]
-    assert "step=1" in await ring(client)
-    assert "<Hangup" in await ring(client, 1, DialBridged="true", DialCallStatus="completed")
+    assert "step=1" in await post_step(client)
+    assert "<Hangup" in await post_step(client, 1, DialBridged="true", DialCallStatus="completed")
 
 
 async def test_officer_who_answers_accepts_the_incident_without_paging(
@@ -79,15 +79,15 @@ async def test_officer_who_answers_accepts_the_incident_without_paging(
 ) -> None:
     about = urlencode({"utility": "fjordby", "call": CALL})
     leg = {"CallSid": "CA78", "From": CALLER, "To": ADA}
-    asked = await provider(client, f"{VOICE}/screen?{about}", leg)
-    assert "Trykk 1" in asked.text
+    requested = await provider(client, f"{VOICE}/screen?{about}", leg)
+    assert "Trykk 1" in requested.text
     voicemail = await provider(client, f"{VOICE}/answered?{about}", leg)
     assert "<Hangup" in voicemail.text
-    assert kept(gateway) is None
+    assert spooled_report(gateway) is None
     await provider(client, f"{VOICE}/answered?{about}", {**leg, "Digits": "1"})
     ended = await provider(client, f"{VOICE}/ended?utility=fjordby", TOLD)
     assert ended.status_code == 204
-    report = kept(gateway)
+    report = spooled_report(gateway)
     assert report is not None
     assert (report.reporter.phone, report.severity) == (CALLER, 3)
     assert (gateway.part(EmergencyLane).spool.marked(report.reference, "acked") or {})[
@@ -95,18 +95,18 @@ async def test_officer_who_answers_accepts_the_incident_without_paging(
     ] == ADA
     assert len(list(gateway.part(EmergencyLane).spool.references())) == 1
     await gateway.part(EmergencyLane).drain.round()
-    assert {asked.request.taken for asked in bus.of(ReportEmergency)} == {True}
+    assert {requested.request.taken for requested in bus.of(ReportEmergency)} == {True}
 
 
 async def test_unanswered_call_is_critical_and_recorded(
     client: AsyncClient, gateway: Gateway, bus: Bus
 ) -> None:
-    said = await ring(client, 4)
-    report = kept(gateway)
+    output = await post_step(client, 4)
+    report = spooled_report(gateway)
     assert report is not None
     assert (report.severity, report.unwritten) == (1, True)
-    assert "<Record" in said
-    assert f"ref={report.reference}" in said
+    assert "<Record" in output
+    assert f"ref={report.reference}" in output
     recording = {"RecordingSid": "RE1", "RecordingUrl": "https://opptak.example/RE1"}
     address = f"{VOICE}/recorded?ref={report.reference}"
     assert (await provider(client, address, {"RecordingSid": "RE1"})).status_code == 204
@@ -118,8 +118,8 @@ async def test_unanswered_call_is_critical_and_recorded(
     bus.answer(KeepRecording, Nothing())
     for _ in range(2):
         await gateway.part(EmergencyLane).drain.round()
-    (told,) = bus.of(KeepRecording)
-    assert told.request.recording == recording["RecordingUrl"]
+    (reported,) = bus.of(KeepRecording)
+    assert reported.request.recording == recording["RecordingUrl"]
 
 
 async def test_hang_up_or_withheld_number_still_creates_a_report(
@@ -127,7 +127,7 @@ async def test_hang_up_or_withheld_number_still_creates_a_report(
 ) -> None:
     hidden = {**TOLD, "From": "anonymous", "To": "+4755567815"}
     await provider(client, f"{VOICE}/ended?utility=fjordby", hidden)
-    report = kept(gateway)
+    report = spooled_report(gateway)
     assert report is not None
     assert ("la på" in report.description, report.severity) == (True, 2)
     assert (report.reporter.name, report.reporter.phone) == (
@@ -177,5 +177,5 @@ async def test_each_recording_of_a_call_reaches_notify_under_its_own_key(
 async def test_reserves_are_dialled_without_phones_that_may_go_to_voicemail(
     client: AsyncClient,
 ) -> None:
-    document = await ring(client, 3)
+    document = await post_step(client, 3)
     assert [phone for phone in (ADA, BIRK, RESERVE) if phone in document] == [RESERVE]

@@ -50,28 +50,28 @@ def address(step: str, secret: str = SECRET, **about: object) -> str:
 async def provider(
     client: AsyncClient,
     path: str,
-    told: dict[str, Any],
+    reported: dict[str, Any],
     *,
     key: str = SECRET,
     signed: dict[str, Any] | None = None,
     age: int = 0,
 ) -> Response:
     """Post a signed Vonage request. If given, `signed` is signed instead of the actual body."""
-    body = json.dumps(signed or told).encode()
+    body = json.dumps(signed or reported).encode()
     claims = {
         "iat": int(clock.now().timestamp()) - age,
         "payload_hash": hashlib.sha256(body).hexdigest(),
     }
     headers = {"Authorization": f"Bearer {jwt.encode(claims, key, algorithm='HS256')}"}
-    return await client.post(path, content=json.dumps(told), headers=headers)
+    return await client.post(path, content=json.dumps(reported), headers=headers)
 
 
 async def test_alarm_is_played_and_pressing_1_acknowledges(
     client: AsyncClient, gateway: Gateway
 ) -> None:
     kept = await gateway.part(EmergencyLane).take_in(FACTS, "key", "192.0.2.1")
-    heard = await provider(client, address("announce", ref=kept.reference, more=2), PRESSED)
-    talk, listen = heard.json()
+    received = await provider(client, address("announce", ref=kept.reference, more=2), PRESSED)
+    talk, listen = received.json()
     assert "Kritisk hendelse. Eksempelveien 14." in talk["text"]
     assert "to meldinger til" in talk["text"]
     assert (talk["language"], talk["bargeIn"]) == ("nb-NO", True)
@@ -140,14 +140,16 @@ async def test_a_status_is_recorded(
 
 
 async def test_sms_reply_1_is_answered_by_notify(client: AsyncClient, bus: Bus) -> None:
-    told = {"message_uuid": "u1", "from": "4799900001", "text": "1"}
-    assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 503
+    reported = {"message_uuid": "u1", "from": "4799900001", "text": "1"}
+    assert (await provider(client, "/hooks/vonage/sms", reported)).status_code == 503
     bus.answer(AcknowledgeByText, TextAnswer(outcome="taken", said="Takk."))
-    assert (await provider(client, "/hooks/vonage/sms", told)).status_code == 200
-    assert (await provider(client, "/hooks/vonage/sms", {**told, "text": "Hei"})).status_code == 200
-    asked = [call.request for call in bus.of(AcknowledgeByText)]
-    assert {(each.phone, each.answer) for each in asked} == {("+4799900001", True)}
-    assert [each.is_one for each in asked] == [True, True, False]
+    assert (await provider(client, "/hooks/vonage/sms", reported)).status_code == 200
+    assert (
+        await provider(client, "/hooks/vonage/sms", {**reported, "text": "Hei"})
+    ).status_code == 200
+    requested = [call.request for call in bus.of(AcknowledgeByText)]
+    assert {(each.phone, each.answer) for each in requested} == {("+4799900001", True)}
+    assert [each.is_one for each in requested] == [True, True, False]
 
 
 async def test_webhooks_are_refused_when_vonage_is_not_configured(

@@ -55,7 +55,7 @@ def _cases(count: int) -> list[GetCase]:
 
 
 async def test_queries_from_nested_gathers_share_one_message() -> None:
-    broker, asked = Broker(), _cases(3)
+    broker, requested = Broker(), _cases(3)
 
     async def nested(first: GetCase, *rest: GetCase) -> list[str]:
         if not rest:
@@ -63,14 +63,14 @@ async def test_queries_from_nested_gathers_share_one_message() -> None:
         own, others = await asyncio.gather(broker.send(first), nested(*rest))
         return [own, *others]
 
-    assert await nested(*asked) == [each.model_dump_json() for each in asked]
+    assert await nested(*requested) == [each.model_dump_json() for each in requested]
     assert broker.sent == [["get_case"] * 3]
 
 
 async def test_a_full_batch_is_followed_by_another() -> None:
-    broker, asked = Broker(), _cases(MAX_QUERIES + 2)
-    replies = await asyncio.gather(*map(broker.send, asked))
-    assert replies == [each.model_dump_json() for each in asked]
+    broker, requested = Broker(), _cases(MAX_QUERIES + 2)
+    replies = await asyncio.gather(*map(broker.send, requested))
+    assert replies == [each.model_dump_json() for each in requested]
     assert [len(each) for each in broker.sent] == [MAX_QUERIES, 2]
 
 
@@ -100,8 +100,8 @@ async def test_a_failed_message_fails_all_its_queries(outcome: bytes | Exception
 
 
 async def test_a_cancelled_query_does_not_affect_the_others() -> None:
-    broker, asked = Broker(), _cases(2)
-    first, second = (asyncio.create_task(broker.send(each)) for each in asked)
+    broker, requested = Broker(), _cases(2)
+    first, second = (asyncio.create_task(broker.send(each)) for each in requested)
     await asyncio.sleep(0)
     first.cancel()
-    assert await second == asked[1].model_dump_json()
+    assert await second == requested[1].model_dump_json()

@@ -48,8 +48,8 @@ def responses(app: FastAPI) -> Iterator[tuple[str, dict[str, Any]]]:
 async def test_every_schema_reference_resolves(app: FastAPI) -> None:
     document = openapi(app)
     schemas = {f"#/components/schemas/{name}" for name in document["components"]["schemas"]}
-    asked = {part["$ref"] for part in parts(document) if isinstance(part.get("$ref"), str)}
-    assert asked - schemas == set()
+    requested = {part["$ref"] for part in parts(document) if isinstance(part.get("$ref"), str)}
+    assert requested - schemas == set()
 
 
 async def test_no_two_schemas_have_the_same_name(app: FastAPI) -> None:
@@ -67,8 +67,8 @@ async def test_an_answer_without_a_body_is_described_as_empty(app: FastAPI) -> N
 
 
 async def test_document_download_allows_any_media_type(app: FastAPI) -> None:
-    said = {name: list(answer.get("content", {})) for name, answer in responses(app)}
-    assert said["read_document 200"] == said["read_document 206"] == ["*/*"]
+    fields = {name: list(answer.get("content", {})) for name, answer in responses(app)}
+    assert fields["read_document 200"] == fields["read_document 206"] == ["*/*"]
 
 
 async def test_numbers_and_booleans_are_not_coerced(client: AsyncClient, bus: Bus) -> None:

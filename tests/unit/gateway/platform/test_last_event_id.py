@@ -49,11 +49,11 @@ def id_of(text: bytes) -> str:
 async def test_events_missed_while_disconnected_are_sent_to_their_readers(
     gateway: Gateway, bus: Bus, later: Later
 ) -> None:
-    bus.tell(created().model_copy(update={"case_id": "seen-before"}))
+    bus.deliver(created().model_copy(update={"case_id": "seen-before"}))
     later(10)
     last = id_at()
     later(20)
-    bus.tell(created())
+    bus.deliver(created())
     later(100)
     for actor, expected in ((KARI, ["case-1"]), (OLA, [])):
         stream = await stream_of(gateway, bus, actor)

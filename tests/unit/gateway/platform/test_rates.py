@@ -37,9 +37,9 @@ def wait(monkeypatch: pytest.MonkeyPatch) -> Callable[[float], None]:
 
 def refused(rate: Rate, who: str) -> int:
     """Assert that the request is rate-limited and return its Retry-After."""
-    with pytest.raises(TooManyRequests) as said:
+    with pytest.raises(TooManyRequests) as output:
         rate.count(who)
-    return said.value.retry_after or 0
+    return output.value.retry_after or 0
 
 
 def test_a_bucket_empties_and_refills_by_the_clock(wait: Callable[[float], None]) -> None:
@@ -82,8 +82,8 @@ def test_ensure_room_consumes_no_token(wait: Callable[[float], None]) -> None:
 async def test_anonymous_write_limit_does_not_block_reads(
     client: AsyncClient, wait: Callable[[float], None]
 ) -> None:
-    said = [(await client.post("/api/v1/sessions", json={})).status_code for _ in range(61)]
-    assert said == [422] * 60 + [429]
+    output = [(await client.post("/api/v1/sessions", json={})).status_code for _ in range(61)]
+    assert output == [422] * 60 + [429]
     refused = await client.post("/api/v1/sessions", json={})
     assert (refused.json()["code"], refused.headers["retry-after"]) == ("TooManyRequests", "4")
     assert (await client.get("/api/v1/problems/CaseNotFound")).status_code == 200
@@ -110,11 +110,11 @@ async def test_token_guessing_is_limited_without_affecting_valid_sessions(
 ) -> None:
     bus.open_session("kari", KARI)
     assert (await client.get("/api/v1/me", headers=by_token("kari"))).status_code == 503
-    said = [
+    output = [
         (await client.get("/api/v1/me", headers=by_token(f"guess {n}"))).status_code
         for n in range(100)
     ]
-    assert said == [401] * 30 + [429] * 70
+    assert output == [401] * 30 + [429] * 70
     assert len(bus.of(CheckSession)) == 31
     assert (await client.get("/api/v1/me", headers=by_token("kari"))).status_code == 503
 

@@ -39,7 +39,7 @@ async def test_the_same_form_in_a_new_session_is_the_same_request(
     for secret in ("first", "second"):
         assert (await send(client, secret)).status_code == 303
     await send(client, back="/")
-    keys = [asked.key for asked in bus.of(DropView)]
+    keys = [requested.key for requested in bus.of(DropView)]
     assert keys[0] == keys[1] != keys[2]
 
 
@@ -58,8 +58,8 @@ async def test_form_counts_as_accepted_when_the_next_step_renders_directly(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.answer(BeginJoining, JoiningStep(hint="*** ** 837", resend_after=60, warnings=[]))
-    said = {"key": FORM, "name": "Kari", "mobile": "90000011", "password": "et langt passord"}
-    code_page = await client.post("/invitasjon/x", data=said)
+    fields = {"key": FORM, "name": "Kari", "mobile": "90000011", "password": "et langt passord"}
+    code_page = await client.post("/invitasjon/x", data=fields)
     assert "Skriv inn koden" in code_page.text
     assert f"__Host-taken={FORM};" in code_page.headers["set-cookie"]
 
@@ -73,8 +73,8 @@ async def test_cookie_is_set_on_the_next_page_after_a_lost_response(
     assert "__Host-taken" not in missed.headers.get("set-cookie", ""), "it was another's"
     part = await client.get(NEXT_PAGE, headers={**by_cookie("first"), "HX-Request": "true"})
     assert "set-cookie" not in part.headers, "the page may be left before the part arrives"
-    told = await client.get(NEXT_PAGE, headers=by_cookie("first"))
-    assert told.headers["set-cookie"].startswith(f"__Host-taken={FORM};")
+    reported = await client.get(NEXT_PAGE, headers=by_cookie("first"))
+    assert reported.headers["set-cookie"].startswith(f"__Host-taken={FORM};")
     once = await client.get(NEXT_PAGE, headers=by_cookie("first"))
     assert "set-cookie" not in once.headers
 

@@ -46,7 +46,7 @@ async def test_cached_session_expires(
 async def test_an_ended_session_is_refused_at_once(check: SessionCheck, bus: Bus) -> None:
     await check.check("kari", "contractor")
     bus.end_session("kari")
-    bus.tell(
+    bus.deliver(
         SessionEnded(
             person_id="kari", session_id="session-kari", portal="contractor", why="logged_out"
         )
@@ -59,7 +59,7 @@ async def test_firm_merge_updates_cached_sessions_at_once(check: SessionCheck, b
     await check.check("kari", "contractor")
     bus.open_session("kari", KARI.model_copy(update={"firm_id": "larger"}))
     for merged, acts_for in (("another", KARI.firm_id), (KARI.firm_id, "larger")):
-        bus.tell(FirmMerged.model_construct(firm_id=merged, into="larger"))
+        bus.deliver(FirmMerged.model_construct(firm_id=merged, into="larger"))
         assert (await check.check("kari", "contractor")).actor.firm_id == acts_for
 
 
@@ -67,7 +67,7 @@ async def test_an_open_stream_keeps_no_idle_session_alive(check: SessionCheck, b
     await check.check("kari", "contractor", passive=True)
     await check.check("kari", "contractor", passive=True)
     await check.check("kari", "contractor")
-    assert [asked.request.passive for asked in bus.of(CheckSession)] == [True, False]
+    assert [requested.request.passive for requested in bus.of(CheckSession)] == [True, False]
 
 
 async def test_background_fetch_does_not_extend_the_session(client: AsyncClient, bus: Bus) -> None:
@@ -75,4 +75,4 @@ async def test_background_fetch_does_not_extend_the_session(client: AsyncClient,
     headers = by_cookie("kari", csrf=False)
     await client.get("/saker", headers={**headers, "X-Unattended": "1"})
     await client.get("/saker", headers=headers)
-    assert [asked.request.passive for asked in bus.of(CheckSession)] == [True, False]
+    assert [requested.request.passive for requested in bus.of(CheckSession)] == [True, False]

@@ -83,7 +83,7 @@ def uploaded() -> DocumentUploaded:
 
 async def test_draft_event_reaches_only_its_firm(gateway: Gateway, bus: Bus) -> None:
     kari, ola, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
-    bus.tell(created(), sequence=4)
+    bus.deliver(created(), sequence=4)
     assert kari.taken() == [case_note("case-1", 4)]
     assert kari.taken() == []
     assert ola.taken() == []
@@ -92,7 +92,7 @@ async def test_draft_event_reaches_only_its_firm(gateway: Gateway, bus: Bus) -> 
 
 async def test_submitted_case_event_also_reaches_staff(gateway: Gateway, bus: Bus) -> None:
     kari, ola, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, OLA, SIGRID)]
-    bus.tell(created("received"))
+    bus.deliver(created("received"))
     assert [len(stream.taken()) for stream in (kari, ola, sigrid)] == [1, 0, 1]
 
 
@@ -100,16 +100,16 @@ async def test_submitted_case_event_also_reaches_staff(gateway: Gateway, bus: Bu
 async def test_another_utility_receives_nothing(gateway: Gateway, bus: Bus, actor: Actor) -> None:
     elsewhere = actor.model_copy(update={"utility": "ovingsvann"})
     stream = await stream_of(gateway, bus, elsewhere)
-    bus.tell(created("received"))
-    bus.tell(uploaded())
-    bus.tell(IncidentReported(reference="A-222222", severity=1))
+    bus.deliver(created("received"))
+    bus.deliver(uploaded())
+    bus.deliver(IncidentReported(reference="A-222222", severity=1))
     assert (stream.taken(), dict(stream.unresolved)) == ([], {})
 
 
 async def test_burst_of_events_for_one_case_is_coalesced(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
     for sequence in range(1, 6):
-        bus.tell(created(), sequence=sequence)
+        bus.deliver(created(), sequence=sequence)
     assert stream.taken() == [case_note("case-1", 5)]
 
 
@@ -125,13 +125,13 @@ async def test_freeze_reaches_everyone_and_an_incident_only_staff(
 ) -> None:
     kari, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, SIGRID)]
     now = clock.now()
-    bus.tell(
+    bus.deliver(
         FreezeChanged(
             freeze_id="f", revision=1, starts_at=now, ends_at=now, blocks=[], reason={},
             state="active",
         )
     )  # fmt: skip
-    bus.tell(IncidentReported(reference="A-222222", severity=1))
+    bus.deliver(IncidentReported(reference="A-222222", severity=1))
     assert [note.name for note in kari.taken()] == ["notices"]
     assert [note.name for note in sigrid.taken()] == ["notices", "incident"]
 
@@ -140,21 +140,21 @@ async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway
     """A newly started gateway has received no events about older cases."""
     ola = await stream_of(gateway, bus, OLA)
     bus.answer(GetCase, RemoteRefusal("CaseNotFound", "not_found"))
-    bus.tell(uploaded())
+    bus.deliver(uploaded())
     assert list(ola.unresolved) == ["case-1"]
     texts = feed(gateway, ola)
     await opening(texts)
     gateway.part(Streams).learn("case-2", CaseAudience("firm-2", "fjordby", draft=True))
     ola.push(case_note("case-2", 1))
     assert b"case-2" in await anext(texts)
-    assert [asked.token for asked in bus.of(GetCase)] == ["token of Kari Rør"]
+    assert [requested.token for requested in bus.of(GetCase)] == ["token of Kari Rør"]
     await texts.aclose()
 
 
 async def test_failed_case_lookup_is_retried(gateway: Gateway, bus: Bus) -> None:
     kari = await stream_of(gateway, bus, KARI)
     bus.answer(GetCase, ServiceUnavailable("cases"))
-    bus.tell(uploaded())
+    bus.deliver(uploaded())
     texts = feed(gateway, kari)
     await opening(texts)
     kari.push(case_note("case-2", 1))
@@ -173,7 +173,7 @@ async def test_a_stream_says_why_it_ends(gateway: Gateway, bus: Bus) -> None:
     stream = await stream_of(gateway, bus, KARI)
     texts = feed(gateway, stream)
     await opening(texts)
-    bus.tell(
+    bus.deliver(
         SessionEnded(
             person_id="kari", session_id="session-kari", portal="contractor", why="logged_out"
         )
@@ -222,7 +222,7 @@ async def test_new_stream_replaces_the_old_one(gateway: Gateway, bus: Bus) -> No
     new = await stream_of(gateway, bus, KARI)
     assert (old.ended, new.ended) == ("replaced", "")
     gateway.part(Streams).close(old)
-    bus.tell(created())
+    bus.deliver(created())
     assert new.taken()
 
 
@@ -245,12 +245,12 @@ async def test_a_new_stream_replays_the_recent_events_that_concern_it(
 
     assert await replayed(KARI, at=0, seconds=3600) == ["resync"]
     assert await replayed(KARI, at=100, seconds=1) == []
-    bus.tell(created())
+    bus.deliver(created())
     assert await replayed(KARI, at=102, seconds=1) == ["case"]
     assert await replayed(OLA, at=102, seconds=1) == []
     assert await replayed(KARI, at=110, seconds=1) == []
     assert await replayed(OLA, at=500, seconds=450) == []
-    bus.tell(uploaded())  # evicts the first event
+    bus.deliver(uploaded())  # evicts the first event
     assert await replayed(OLA, at=500, seconds=450) == ["resync"]
     assert await replayed(OLA, at=500, seconds=1) == []
     bus.connect()

@@ -41,32 +41,32 @@ def about(**more: Any) -> dict[str, Any]:
 
 
 def accepted() -> PartyAnswered:
-    said = about(parties={"firm-2": "read"}, party=RIVAL, role="PRO", accepted=True)
-    return PartyAnswered(**said)
+    output = about(parties={"firm-2": "read"}, party=RIVAL, role="PRO", accepted=True)
+    return PartyAnswered(**output)
 
 
 async def test_firm_receives_events_while_it_is_a_party(gateway: Gateway, bus: Bus) -> None:
     kari, ola = [await stream_of(gateway, bus, who) for who in (KARI, OLA)]
-    bus.tell(created("in_progress"), sequence=1)
+    bus.deliver(created("in_progress"), sequence=1)
     assert ola.taken() == []
-    bus.tell(accepted(), sequence=2)
-    bus.tell(uploaded(), sequence=3)
+    bus.deliver(accepted(), sequence=2)
+    bus.deliver(uploaded(), sequence=3)
     assert ola.taken() == [case_note("case-1", 3)]
-    bus.tell(PartyEnded(**about(party=RIVAL, role="PRO")), sequence=4)
+    bus.deliver(PartyEnded(**about(party=RIVAL, role="PRO")), sequence=4)
     assert ola.taken() == [case_note("case-1", 4)], "its open page is not left as it was"
-    bus.tell(uploaded(), sequence=5)
+    bus.deliver(uploaded(), sequence=5)
     assert ola.taken() == []
     assert kari.taken() == [case_note("case-1", 5)]
 
 
 async def test_former_firm_receives_only_its_removal(gateway: Gateway, bus: Bus) -> None:
     kari, ola = [await stream_of(gateway, bus, who) for who in (KARI, OLA)]
-    bus.tell(created("in_progress"), sequence=1)
-    bus.tell(FirmChangedOnCase(**about(firm=RIVAL, former=OWN, reason="Byttet")), sequence=2)
+    bus.deliver(created("in_progress"), sequence=1)
+    bus.deliver(FirmChangedOnCase(**about(firm=RIVAL, former=OWN, reason="Byttet")), sequence=2)
     assert kari.taken() == [case_note("case-1", 2)]
-    bus.tell(uploaded(), sequence=3)
-    said = about(firm=RIVAL, message_id="m", kind="question", side="firm", by=BY)
-    bus.tell(MessageSent(**said), sequence=4)
+    bus.deliver(uploaded(), sequence=3)
+    output = about(firm=RIVAL, message_id="m", kind="question", side="firm", by=BY)
+    bus.deliver(MessageSent(**output), sequence=4)
     assert kari.taken() == []
     assert ola.taken() == [case_note("case-1", 4)]
 
@@ -78,31 +78,31 @@ async def test_former_firms_view_is_not_cached_as_the_case_owner(
     kari = await stream_of(gateway, bus, KARI)
     seen = {"standing": "former", "firm": OWN, "utility": "fjordby", "status": "in_progress"}
     bus.answer(GetCase, CaseView.model_construct(**seen))
-    bus.tell(uploaded(), sequence=3)
+    bus.deliver(uploaded(), sequence=3)
     texts = feed(gateway, kari)
     await opening(texts)
     kari.push(case_note("case-2", 1))
     assert b"case-2" in await anext(texts)
-    bus.tell(uploaded(), sequence=4)
+    bus.deliver(uploaded(), sequence=4)
     assert (kari.taken(), list(kari.unresolved)) == ([], ["case-1"]), "still nobody's"
     await texts.aclose()
 
 
 async def test_internal_note_reaches_only_staff(gateway: Gateway, bus: Bus) -> None:
     kari, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, SIGRID)]
-    bus.tell(created("in_progress"), sequence=1)
+    bus.deliver(created("in_progress"), sequence=1)
     kari.taken(), sigrid.taken()
-    bus.tell(NoteWritten(case_id="case-1", message_id="m", by=BY), sequence=2)
+    bus.deliver(NoteWritten(case_id="case-1", message_id="m", by=BY), sequence=2)
     assert kari.taken() == []
     assert sigrid.taken() == [case_note("case-1", 2)]
 
 
 async def test_internal_journal_event_reaches_only_staff(gateway: Gateway, bus: Bus) -> None:
     kari, sigrid = [await stream_of(gateway, bus, who) for who in (KARI, SIGRID)]
-    bus.tell(created("in_progress"), sequence=1)
+    bus.deliver(created("in_progress"), sequence=1)
     kari.taken(), sigrid.taken()
     kept = {"case_id": "case-1", "document_id": "d", "journal_type": "X", "what": "accepted"}
-    bus.tell(JournalKept.model_validate(kept), sequence=2)
+    bus.deliver(JournalKept.model_validate(kept), sequence=2)
     assert kari.taken() == list(kari.unresolved) == []
     assert sigrid.taken() == [case_note("case-1", 2)]
 
@@ -111,11 +111,11 @@ async def test_firm_is_notified_to_reload_when_a_document_is_shielded(
     gateway: Gateway, bus: Bus
 ) -> None:
     kari = await stream_of(gateway, bus, KARI)
-    bus.tell(created("in_progress"), sequence=1)
+    bus.deliver(created("in_progress"), sequence=1)
     kari.taken()
-    said = {"document_id": "d", "filename": "f", "kind": "ANNET", "revision": 1}
+    fields = {"document_id": "d", "filename": "f", "kind": "ANNET", "revision": 1}
     ground = {"media_type": None, "basis": "SIKRING", "reason": "Fordi"}
-    bus.tell(DocumentShielded(case_id="case-1", **said, **ground), sequence=2)
+    bus.deliver(DocumentShielded(case_id="case-1", **fields, **ground), sequence=2)
     assert kari.taken() == [case_note("case-1", 2)], "thin: no name, no ground"
 
 
@@ -125,5 +125,5 @@ async def test_unrelated_firm_is_not_notified_when_a_party_leaves(
     third = OLA.model_copy(update={"firm_id": "firm-3"})
     stream = await stream_of(gateway, bus, third)
     for sequence in (1, 2):  # the case is not cached on the first pass
-        bus.tell(PartyEnded(**about(party=RIVAL, role="PRO")), sequence=sequence)
+        bus.deliver(PartyEnded(**about(party=RIVAL, role="PRO")), sequence=sequence)
     assert stream.taken() == []

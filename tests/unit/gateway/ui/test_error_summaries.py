@@ -19,18 +19,18 @@ _LINK = re.compile(r'<li><a href="#([\w-]+)">(.*?)</a></li>')
 async def test_an_empty_form_names_every_field_to_fill_in(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
     page = (await client.post("/registrer", data={"orgnr": "", "firm.phone": "12"})).text
-    said = dict(_LINK.findall(page))
-    assert said["f-orgnr"] == "Organisasjonsnummer: Dette må fylles ut."
-    assert said["f-firm-phone"] == "Telefon: Skriv et gyldig telefonnummer."
-    assert said["f-firm-emails-post"].endswith(": Dette må fylles ut.")
-    assert said["f-professions"] == "Fagområder: Velg minst ett fagområde."
-    assert all(": " in words for words in said.values())
+    fields = dict(_LINK.findall(page))
+    assert fields["f-orgnr"] == "Organisasjonsnummer: Dette må fylles ut."
+    assert fields["f-firm-phone"] == "Telefon: Skriv et gyldig telefonnummer."
+    assert fields["f-firm-emails-post"].endswith(": Dette må fylles ut.")
+    assert fields["f-professions"] == "Fagområder: Velg minst ett fagområde."
+    assert all(": " in words for words in fields.values())
 
 
 async def test_an_emergency_says_that_its_severity_is_missing(client: AsyncClient) -> None:
     page = (await client.post("/akutt", data={"description": "Vann i gaten"})).text
-    said = dict(_LINK.findall(page))
-    assert said["f-severity"].endswith(": Dette må fylles ut.")
+    fields = dict(_LINK.findall(page))
+    assert fields["f-severity"].endswith(": Dette må fylles ut.")
 
 
 def test_labels_omit_markup_and_the_optional_marker() -> None:

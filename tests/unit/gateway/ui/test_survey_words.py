@@ -25,10 +25,10 @@ FACTS = {
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("code", get_args(SurveyFaultCode))
 def test_every_fault_is_a_sentence(code: SurveyFaultCode, language: Language) -> None:
-    said = fault_message(SurveyFault(line=1, code=code, facts=FACTS), language)
-    assert said.endswith(".")
-    assert "{" not in said
-    assert "EPSG" not in said
+    output = fault_message(SurveyFault(line=1, code=code, facts=FACTS), language)
+    assert output.endswith(".")
+    assert "{" not in output
+    assert "EPSG" not in output
 
 
 def test_numbers_names_and_further_lines() -> None:

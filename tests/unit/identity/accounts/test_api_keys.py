@@ -8,10 +8,10 @@ from services.chassis.messages import Actor, RoleMissing
 from services.identity.api_keys.rules import (
     MAX_KEYS,
     ensure_below_key_limit,
-    ensure_may_manage_keys,
     role_of,
 )
 from services.identity.contract.errors import TooManyApiKeys
+from services.identity.contract.operations.api_keys import CreateApiKey
 
 
 @pytest.mark.parametrize(
@@ -29,9 +29,13 @@ def test_a_key_is_a_reader_until_it_may_write(scopes: list[str], role: str) -> N
 
 @pytest.mark.parametrize("role", ["applicant", "field_worker", "reader", "administrator"])
 def test_only_the_firms_administrator_manages_keys(role: str) -> None:
-    ensure_may_manage_keys(Actor(roles=frozenset({"firm_admin"})))
+    CreateApiKey.access.ensure(
+        Actor(audience="contractor", firm_id="f", roles=frozenset({"firm_admin"}))
+    )
     with pytest.raises(RoleMissing):
-        ensure_may_manage_keys(Actor(roles=frozenset({role})))
+        CreateApiKey.access.ensure(
+            Actor(audience="contractor", firm_id="f", roles=frozenset({role}))
+        )
 
 
 def test_key_limit_is_twenty() -> None:

@@ -10,8 +10,8 @@ from services.notify.contract.errors import ContactUnreachable, EmergencyNumberS
 from services.notify.contract.types.contacts import NewContactPoint
 
 
-def point(purpose: str = "project", **said: str) -> NewContactPoint:
-    return NewContactPoint.model_validate({"purpose": purpose, "name": "Kari", **said})
+def point(purpose: str = "project", **fields: str) -> NewContactPoint:
+    return NewContactPoint.model_validate({"purpose": purpose, "name": "Kari", **fields})
 
 
 @pytest.mark.parametrize(

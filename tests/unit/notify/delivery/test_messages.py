@@ -14,7 +14,7 @@ from services.notify.delivery.messages.catalogue import (
     FaultyMessages,
     load,
     messages,
-    words,
+    phrases,
 )
 from services.notify.delivery.messages.previews import examples
 from services.notify.delivery.messages.rendering import MAY_LINK, email_of, sms_of
@@ -115,7 +115,7 @@ def test_a_missing_value_is_an_error() -> None:
 
 
 def test_translations_are_consistent() -> None:
-    assert words().problems() == []
+    assert phrases().problems() == []
 
 
 @pytest.fixture

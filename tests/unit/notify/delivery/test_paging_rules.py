@@ -104,5 +104,11 @@ def test_call_starts_with_the_newest_report_of_the_quietest_source() -> None:
 
 def test_the_lifeline_calls_a_phone_three_times_within_a_minute() -> None:
     use, first = PhoneUse(), datetime(2026, 3, 2, 3, tzinfo=UTC)
-    asked = [first + timedelta(seconds=seconds) for seconds in (0, 1, 2, 59, 75)]
-    assert [use.may_call("+4799900011", 1, at) for at in asked] == [True, True, True, False, True]
+    requested = [first + timedelta(seconds=seconds) for seconds in (0, 1, 2, 59, 75)]
+    assert [use.may_call("+4799900011", 1, at) for at in requested] == [
+        True,
+        True,
+        True,
+        False,
+        True,
+    ]

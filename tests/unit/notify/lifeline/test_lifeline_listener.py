@@ -24,7 +24,7 @@ AT = datetime(2026, 3, 1, 2, tzinfo=UTC)
 RUNG = PageAccepted(reference=ONE, channel="call", at=AT)
 
 
-def hear(folder: Path, event: Event, source: str = "notify") -> None:
+def consume(folder: Path, event: Event, source: str = "notify") -> None:
     envelope = Envelope(
         id="e1",
         type=event.type_name(),
@@ -59,12 +59,12 @@ def stood_down(folder: Path) -> set[str]:
 def test_call_is_cancelled_when_paged_acknowledged_or_closed(
     tmp_path: Path, event: Event, references: set[str]
 ) -> None:
-    hear(tmp_path, event)
+    consume(tmp_path, event)
     assert stood_down(tmp_path) == references
     assert event.type_name() in EXTRA_LISTENERS[QUEUE][1], "and its queue gets the event"
 
 
 def test_event_from_another_service_does_not_cancel_the_call(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="another service"):
-        hear(tmp_path, RUNG, "documents")
+        consume(tmp_path, RUNG, "documents")
     assert stood_down(tmp_path) == set()

@@ -7,7 +7,7 @@ import pytest
 from gateway.features.accounts.audit_facts import FactWriter
 from services.chassis.i18n import LANGUAGES
 from tests.architecture.services_map import every_event
-from tests.architecture.vocabularies import words_of
+from tests.architecture.vocabularies import literal_values
 
 WRITER = FactWriter("nb", {"PERSONLIGE_FORHOLD": "offl. § 13, jf. fvl. § 13"})
 ID = "01a2" * 8
@@ -23,7 +23,7 @@ AUDITED = sorted(
         if event.audited
         for name, field in event.model_fields.items()
         if name not in event.unaudited | TECHNICAL and not name.endswith(("_id", "_ids"))
-        for word in ("", *map(str, words_of(field.annotation)))
+        for word in ("", *map(str, literal_values(field.annotation)))
     }
 )
 

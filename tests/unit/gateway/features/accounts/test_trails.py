@@ -99,8 +99,8 @@ async def test_date_filter_includes_the_whole_last_day(staff_client: AsyncClient
     )
     bus.answer(ListTrail, trail(1))
     await staff_client.get("/sporing?since=2026-05-04&until=2026-05-05", headers=by_cookie("rita"))
-    [asked] = bus.of(ListTrail)
-    assert (asked.request.since, asked.request.until) == (
+    [requested] = bus.of(ListTrail)
+    assert (requested.request.since, requested.request.until) == (
         datetime(2026, 5, 3, 22, tzinfo=UTC),
         datetime(2026, 5, 5, 22, tzinfo=UTC),
     )
@@ -118,8 +118,8 @@ async def test_export_has_every_page_in_words_and_no_formula(
 ) -> None:
     answer_other_logs(bus)
     bus.answer(notify.ListTrail, TrailPage(items=[], chains=[], next=None))
-    said = {"actor_name": "=Kari()", "facts": {"status": "received"}}
-    last = trail(1).model_copy(update={"items": [entry(1).model_copy(update=said)]})
+    fields = {"actor_name": "=Kari()", "facts": {"status": "received"}}
+    last = trail(1).model_copy(update={"items": [entry(1).model_copy(update=fields)]})
     bus.answer(ListTrail, lambda request: last if request.cursor else trail(3, 2, more=True))
     exported = await staff_client.get("/api/v1/operator/audit.csv", headers=by_cookie("staff"))
     rows = list(csv.DictReader(exported.text.lstrip("\ufeff").splitlines(), delimiter=";"))

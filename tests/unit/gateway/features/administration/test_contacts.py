@@ -64,15 +64,15 @@ async def test_change_shows_at_once_and_is_cached_during_an_outage(
     assert "Kari project" in (await client.get("/kontakt")).text
     named(bus, "Ola")
     assert "Kari project" in (await client.get("/kontakt")).text, "asked lately"
-    told = ContactPointChanged(
+    reported = ContactPointChanged(
         utility_id="fjordby", purpose="project", name="Ola", phone="", email="", hours=""
     )
-    bus.tell(told, "vestvik")
+    bus.deliver(reported, "vestvik")
     assert "Kari project" in (await client.get("/kontakt")).text, "another utility's"
-    bus.tell(told)
+    bus.deliver(reported)
     assert "Ola project" in (await client.get("/kontakt")).text
     bus.answer(ListContacts, ServiceUnavailable("notify"))
-    bus.tell(told)
+    bus.deliver(reported)
     assert "Ola project" in (await client.get("/kontakt")).text
 
 
@@ -85,11 +85,11 @@ async def test_new_duty_number_reaches_pages_and_report_responses(
 
     assert await answered() == "+4712345678", "the installation's, while nobody has said"
     number(bus, "+4755500090")
-    bus.tell(configured("+4755500090"))
+    bus.deliver(configured("+4755500090"))
     assert "tel:+4755500090" in (await client.get("/kontakt")).text
     assert await answered() == "+4755500090"
     bus.answer(ListUtilities, ServiceUnavailable("identity"))
-    bus.tell(configured("+4755500091"))
+    bus.deliver(configured("+4755500091"))
     assert "tel:+4755500090" in (await client.get("/kontakt")).text, "the last known, not none"
 
 

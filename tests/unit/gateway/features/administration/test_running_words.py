@@ -45,10 +45,10 @@ def test_every_message_has_a_label_in_each_language(key: str) -> None:
 
 
 def test_every_failure_reason_is_translated() -> None:
-    for said in SAID:
-        told = {problem(said, language) for language in LANGUAGES}
-        assert said not in told
-        assert len(told) > 1, said
+    for output in SAID:
+        reported = {problem(output, language) for language in LANGUAGES}
+        assert output not in reported
+        assert len(reported) > 1, output
 
 
 def test_provider_error_label_includes_the_code() -> None:

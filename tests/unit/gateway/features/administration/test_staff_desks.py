@@ -70,8 +70,8 @@ async def test_journal_download_includes_every_page_of_the_period(
     assert lines[0].startswith("VA-2026-000001;3;Utgående;Vedtak: avslag;brev.pdf;")
     assert "fvl. § 19;2026-12-31" in lines[0], "the last day, not the midnight after it"
     asked = [each.request for each in bus.of(ListJournal)][1:]
-    said = [(each.view, str(each.since), str(each.until), each.cursor) for each in asked]
-    assert said == [("period", "2026-12-01", "2026-12-07", cursor) for cursor in ("", "two")]
+    output = [(each.view, str(each.since), str(each.until), each.cursor) for each in asked]
+    assert output == [("period", "2026-12-01", "2026-12-07", cursor) for cursor in ("", "two")]
 
 
 async def test_next_case_is_the_following_one_that_is_still_waiting(
@@ -84,12 +84,12 @@ async def test_next_case_is_the_following_one_that_is_still_waiting(
     assert (
         'href="/neste?sak=case-1"' in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     )
-    for asked, leads_to in (
+    for requested, leads_to in (
         ("sak=first&etter=second&etter=third&etter=fourth", "/saker/third"),
         ("sak=fourth", "/saker/first"),
         ("sak=gone", "/saker/first"),
     ):
-        address = f"/neste?vis=godkjenning&sort=due&{asked}"
+        address = f"/neste?vis=godkjenning&sort=due&{requested}"
         answer = await staff_client.get(address, headers=SIGNED)
         assert (answer.status_code, answer.headers["location"]) == (303, leads_to)
     assert {tuple(each.request.status) for each in bus.of(ListCases)} == {("awaiting_approval",)}

@@ -107,8 +107,8 @@ async def test_rate_limited_key_gets_retry_after(
     moment = [clock.monotonic()]
     monkeypatch.setattr(clock, "monotonic", lambda: moment[0])
     bus.make_key("epk_other", ERP.model_copy(update={"session_id": "key-2"}), "cases:read")
-    said = [(await client.get("/api/v1/me", headers=KEY)).status_code for _ in range(61)]
-    assert said == [403] * 60 + [429]
+    output = [(await client.get("/api/v1/me", headers=KEY)).status_code for _ in range(61)]
+    assert output == [403] * 60 + [429]
     refused = await client.get("/api/v1/me", headers=KEY)
     assert (refused.status_code, refused.headers["retry-after"]) == (429, "1")
     other = await client.get("/api/v1/me", headers=by_token("epk_other"))
@@ -120,7 +120,7 @@ async def test_rate_limited_key_gets_retry_after(
 async def test_revocation_event_evicts_the_cached_key(client: AsyncClient, bus: Bus) -> None:
     assert (await client.get("/api/v1/me", headers=KEY)).status_code == 403
     bus.answer(CheckApiKey, RemoteRefusal("SessionEnded", "unauthenticated"))
-    bus.tell(
+    bus.deliver(
         SessionEnded(person_id="key-1", session_id="key-1", portal="contractor", why="key_revoked")
     )
     assert (await client.get("/api/v1/me", headers=KEY)).status_code == 401
@@ -129,10 +129,10 @@ async def test_revocation_event_evicts_the_cached_key(client: AsyncClient, bus: 
 async def test_openapi_documents_the_scope_of_each_operation(client: AsyncClient) -> None:
     document = (await client.get("/api/v1/openapi.json")).json()
     assert document["components"]["securitySchemes"]["key"]["bearerFormat"] == "epk_..."
-    told = {
+    reported = {
         f"{method.upper()} {path}": operation["x-key-scope"]
         for path, methods in document["paths"].items()
         for method, operation in methods.items()
         if "x-key-scope" in operation
     }
-    assert told == SCOPE_OF
+    assert reported == SCOPE_OF

@@ -80,9 +80,9 @@ async def test_feed_contains_orders_and_deadlines(client: AsyncClient, feed: Bus
     assert (deadline["starts"], deadline["ends"]) == ("2026-03-30", "2026-03-31")
     assert deadline["summary"] == "Siste dag å svare: Melding"
     assert (cancelled["status"], cancelled["summary"]) == ("CANCELLED", "Avbestilt: Vannstenging")
-    assert [asked.token for asked in feed.asked if isinstance(asked.request, GetCalendar)] == [
-        "karis"
-    ]
+    assert [
+        requested.token for requested in feed.asked if isinstance(requested.request, GetCalendar)
+    ] == ["karis"]
 
 
 async def test_feed_covers_two_weeks_back_and_100_days_ahead(
@@ -90,8 +90,8 @@ async def test_feed_covers_two_weeks_back_and_100_days_ahead(
 ) -> None:
     monkeypatch.setattr(clock, "now", lambda: AT)
     await client.get(PATH)
-    [asked] = feed.of(GetCalendar)
-    assert (asked.request.from_, asked.request.to) == (date(2026, 2, 16), date(2026, 6, 10))
+    [requested] = feed.of(GetCalendar)
+    assert (requested.request.from_, requested.request.to) == (date(2026, 2, 16), date(2026, 6, 10))
 
 
 async def test_unchanged_feed_returns_304(client: AsyncClient, feed: Bus) -> None:
@@ -112,15 +112,18 @@ async def test_revoked_url_returns_404_and_guesses_are_rate_limited(
     assert (answers[0].status_code, answers[0].json()["code"]) == (404, "CalendarAddressNotFound")
     assert answers[-1].status_code == 429
     assert len(bus.of(CheckCalendarAddress)) < 40, "further guesses are not tried"
-    assert len([asked for asked in bus.asked if isinstance(asked.request, GetCalendar)]) == 0
+    assert (
+        len([requested for requested in bus.asked if isinstance(requested.request, GetCalendar)])
+        == 0
+    )
 
 
 def test_long_lines_are_folded_at_character_boundaries() -> None:
-    said = "Grøft, kum; og \\ rør\npå " + "åæø" * 60
-    event = CalendarEvent("u1", said, "", "", "http://x", date(2026, 1, 1), "CONFIRMED", 1, AT)
+    text = "Grøft, kum; og \\ rør\npå " + "åæø" * 60
+    event = CalendarEvent("u1", text, "", "", "http://x", date(2026, 1, 1), "CONFIRMED", 1, AT)
     written = write("Rør", [event])
     assert max(len(line) for line in written.split(b"\r\n")) <= 75
-    assert read_calendar(written)["events"][0]["summary"] == said
+    assert read_calendar(written)["events"][0]["summary"] == text
 
 
 def test_empty_calendar_is_valid() -> None:

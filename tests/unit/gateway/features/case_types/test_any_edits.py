@@ -85,14 +85,17 @@ class Edits:
 def possible_answers(field):
     """Yield each answer to a field with all that gives it meaning."""
     kind, label = field["type"], field["label"]
-    asked = (kind, field.get("unit"), label["en"] if kind in ("text", "rows") else label)
+    requested = (kind, field.get("unit"), label["en"] if kind in ("text", "rows") else label)
     for choice in field.get("choices", []):
-        yield choice["value"] if kind == "choice" else [choice["value"]], (asked, choice["label"])
+        yield (
+            choice["value"] if kind == "choice" else [choice["value"]],
+            (requested, choice["label"]),
+        )
     for column in field.get("columns", []):
         for cell, meaning in possible_answers(column):
-            yield [{column["name"]: cell}], (asked, meaning)
+            yield [{column["name"]: cell}], (requested, meaning)
     if kind in (plain := {"text": "1", "number": 1, "yes_no": False}):
-        yield plain[kind], asked
+        yield plain[kind], requested
 
 
 def answers_to(case_type):

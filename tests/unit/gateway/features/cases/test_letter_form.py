@@ -18,8 +18,8 @@ def _written(**changes: str) -> PostedForm:
 
 def test_untouched_item_is_skipped_and_partial_item_requires_text() -> None:
     letter, read = FORMS["mangelbrev"]
-    asked = validate(letter, {"case_id": "c", **read(_written())})
-    assert [each["text"] for each in asked.model_dump()["missing"]] == ["Kum mangler"]
+    requested = validate(letter, {"case_id": "c", **read(_written())})
+    assert [each["text"] for each in requested.model_dump()["missing"]] == ["Kum mangler"]
     for begun in ({"code": "replace_document"}, {"reason": "illegible"}, {"target": "sketch"}):
         with pytest.raises(InvalidRequest) as refused:
             validate(letter, {"case_id": "c", **read(_written(**begun))})

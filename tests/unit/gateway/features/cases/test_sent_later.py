@@ -102,10 +102,10 @@ async def test_earlier_message_does_not_answer_a_later_question(
     client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("kari", KARI)
-    asked = _said(("utility", "question"))
-    bus.answer(ListMessages, asked)
+    requested = _said(("utility", "question"))
+    bus.answer(ListMessages, requested)
     for minutes, waits in ((-1, True), (1, False)):
-        at = asked.items[0].at + timedelta(minutes=minutes)
+        at = requested.items[0].at + timedelta(minutes=minutes)
         show_case(bus, MORE.model_copy(update={"at": at}))
         page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
         assert ("Vi har spurt dere om noe" in page) is waits

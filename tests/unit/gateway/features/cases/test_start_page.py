@@ -46,13 +46,13 @@ async def test_each_count_opens_the_list_with_its_filter(client: AsyncClient, bu
         GetOverview, Overview.model_validate({**counts, "tasks": {"question": 2, "work": 0}})
     )
     tiles = re.findall(r'href="([^"]+)"><strong>(\d+)', await opened(client, "/saker"))
-    asked = {}
+    requested = {}
     for address, count in tiles:
         bus.asked.clear()
         await opened(client, unescape(address))
         request = bus.of(ListCases)[0].request
-        asked[count] = (request.task, request.shared, request.news)
-    assert asked == {
+        requested[count] = (request.task, request.shared, request.news)
+    assert requested == {
         "2": (["question"], False, False),
         "3": (["question", "work"], True, False),
         "4": ([], False, True),
@@ -65,8 +65,8 @@ async def test_todays_orders_are_shown_unless_cancelled(client: AsyncClient, bus
     items = [{**entry, "entry_id": status, "status": status} for status in ("planned", "cancelled")]
     bus.answer(GetCalendar, Calendar.model_validate({"items": items}))
     assert re.findall(r'href="/bestillinger/(\w+)"', await opened(client, "/saker")) == ["planned"]
-    [asked] = bus.of(GetCalendar)
-    assert (asked.request.from_, asked.request.to) == (SATURDAY, SATURDAY)
+    [requested] = bus.of(GetCalendar)
+    assert (requested.request.from_, requested.request.to) == (SATURDAY, SATURDAY)
 
 
 async def test_a_row_leads_with_the_job_and_escapes_it(client: AsyncClient, bus: Bus) -> None:
@@ -88,8 +88,8 @@ async def test_the_calendar_opens_on_today_unless_a_week_is_chosen(
 ) -> None:
     bus.answer(GetCalendar, Calendar(items=[]))
     shown = re.findall(r'<h3><time datetime="([\d-]+)"', await opened(client, f"/kalender{query}"))
-    [asked] = bus.of(GetCalendar)
-    assert (asked.request.from_, asked.request.to) == (first, last)
+    [requested] = bus.of(GetCalendar)
+    assert (requested.request.from_, requested.request.to) == (first, last)
     assert len(shown) == 5
     assert min(shown) >= first.isoformat()
 

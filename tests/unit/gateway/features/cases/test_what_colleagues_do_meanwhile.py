@@ -50,15 +50,15 @@ async def test_edit_conflict_shows_the_saved_and_typed_values(
     bus.answer(ListIncidents, Incidents(items=[]))
     bus.answer(DescribeIncident, Overtaken())
     address, headers = "/hendelser/A-222222/opplysninger", by_cookie("vigdis")
-    said = {"seen": "1", "severity": "2", "streets": "", "crew": "Lag 2"}
-    page = await staff_client.post(address, data=said, headers=headers)
+    fields = {"seen": "1", "severity": "2", "streets": "", "crew": "Lag 2"}
+    page = await staff_client.post(address, data=fields, headers=headers)
     assert page.status_code == 409
     assert 'value="Lag 2"' in page.text
     assert "Nå er dette lagret: Storgata 1-9" in page.text
     assert "Nå er dette lagret: Kritisk" in page.text
     assert 'name="seen" value="2"' in page.text, "so that it can be saved after all"
     alone = await staff_client.post(
-        address, data={**said, "untouched": "streets severity"}, headers=headers
+        address, data={**fields, "untouched": "streets severity"}, headers=headers
     )
     assert ">Storgata 1-9</textarea>" in alone.text, (
         "what they saved stands where nothing was changed"
@@ -66,8 +66,8 @@ async def test_edit_conflict_shows_the_saved_and_typed_values(
     assert '<option value="1" selected>' in alone.text
     assert "Nå er dette lagret" not in alone.text
     assert 'name="untouched" value="streets severity"' in alone.text
-    del said["seen"]
-    unsaid = await staff_client.post(address, data=said, headers=headers)
+    del fields["seen"]
+    unsaid = await staff_client.post(address, data=fields, headers=headers)
     assert unsaid.status_code == 422, "no form forgets to say what it was filled in from"
 
 
@@ -99,7 +99,7 @@ async def test_phone_number_conflict_shows_the_saved_and_typed_values(
     bus.answer(GetSeminar, SEMINAR.model_copy(update={"desk": desk}))
     bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
     bus.answer(WriteSeminar, Overtaken())
-    said = {
+    fields = {
         "seen": "1",
         "title.nb": "Fagdag",
         "about.nb": "Om portalen",
@@ -111,7 +111,7 @@ async def test_phone_number_conflict_shows_the_saved_and_typed_values(
         "slots.0.capacity": "80",
     }
     address = "/fagdager/fagdag/endre"
-    page = await staff_client.post(address, data=said, headers=by_cookie("sigrid"))
+    page = await staff_client.post(address, data=fields, headers=by_cookie("sigrid"))
     assert page.status_code == 409
     assert "Nå er dette lagret: 100" in page.text
     assert "Nå er dette lagret: Møterommet" in page.text
@@ -207,7 +207,7 @@ async def test_an_outcome_stays_chosen_unless_the_case_has_changed_meanwhile(
     bus.open_session("sigrid", SIGRID, "operator")
     show_case(bus, status="awaiting_approval", actions=[{"name": "decide", "enabled": True}])
     bus.answer(DecideCase, RemoteRefusal(code, "conflict"))
-    said = {"outcome": "refused", "text": "For nær ledningen"}
-    page = await staff_client.post("/saker/case-1/vedtak", data=said, headers=by_cookie("sigrid"))
+    fields = {"outcome": "refused", "text": "For nær ledningen"}
+    page = await staff_client.post("/saker/case-1/vedtak", data=fields, headers=by_cookie("sigrid"))
     assert page.status_code == 409
     assert re.findall(r'name="outcome" value="(\w+)" checked', page.text) == chosen

@@ -45,8 +45,8 @@ async def test_a_search_from_any_tab_looks_in_all_cases(
     bus.answer(ListCases, CasePage(items=[]))
     page = (await staff_client.get("/?vis=mine", headers=SIGNED)).text
     search = page[page.index('role="search"') :].partition("</form>")[0]
-    asked = dict(re.findall(r'<input type="hidden" name="(\w+)" value="(\w+)"', search))
-    await staff_client.get("/", params={**asked, "q": "300"}, headers=SIGNED)
+    requested = dict(re.findall(r'<input type="hidden" name="(\w+)" value="(\w+)"', search))
+    await staff_client.get("/", params={**requested, "q": "300"}, headers=SIGNED)
     in_tab, searched = (each.request for each in bus.of(ListCases))
     assert (in_tab.assignee, in_tab.waiting_on) == ("me", "somebody")
     assert searched == ListCases(q="300", sort=searched.sort, limit=searched.limit, with_total=True)
@@ -70,8 +70,8 @@ async def test_case_page_shows_the_firms_contact(staff_client: AsyncClient, bus:
     page = (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     assert 'href="tel:+4799999999"' in page
     assert 'href="mailto:kari@ror.example"' in page
-    [asked] = bus.of(GetContact)
-    assert (asked.request.firm_id, asked.request.person_id) == ("firm-1", "kari")
+    [requested] = bus.of(GetContact)
+    assert (requested.request.firm_id, requested.request.person_id) == ("firm-1", "kari")
 
 
 async def test_later_page_links_to_the_first_page(staff_client: AsyncClient, bus: Bus) -> None:
@@ -88,13 +88,13 @@ async def test_incomplete_case_is_not_shown_as_complete(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
-    told = {"received_at": clock.now(), "complete_at": clock.now()}
-    show_case(bus, **told)
+    reported = {"received_at": clock.now(), "complete_at": clock.now()}
+    show_case(bus, **reported)
     assert (
         "Venter på opplysninger"
         not in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     )
-    show_case(bus, status="information_requested", **told)
+    show_case(bus, status="information_requested", **reported)
     assert (
         "Venter på opplysninger" in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     )
@@ -105,11 +105,11 @@ async def test_changes_link_is_shown_only_when_there_are_changes(
 ) -> None:
     bus.open_session("staff", SIGRID, "operator")
     letter = {"number": 1, "sent_at": clock.now(), "due_at": clock.now(), "items": []}
-    asked = {"deficiencies": [{**letter, "severity": "minor"}]}
-    show_case(bus, **asked)
+    requested = {"deficiencies": [{**letter, "severity": "minor"}]}
+    show_case(bus, **requested)
     assert CHANGED not in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
     answered = TimelineEntry(at=clock.now(), action="supplement", status="supplemented", by="Kari")
-    show_case(bus, answered, **asked)
+    show_case(bus, answered, **requested)
     assert CHANGED in (await staff_client.get("/saker/case-1", headers=SIGNED)).text
 
 
@@ -135,7 +135,7 @@ async def test_distant_date_is_sent_after_confirmation(staff_client: AsyncClient
     assert "mer enn tolv uker fram i tid" in page.text
     assert 'name="sure"' in page.text
     await staff_client.post("/saker/case-1/forleng", data={**typed, "sure": "yes"}, headers=SIGNED)
-    assert [asked.request.sure for asked in bus.of(ExtendCase)] == [False, True]
+    assert [requested.request.sure for requested in bus.of(ExtendCase)] == [False, True]
 
 
 def firm(**own: Any) -> FirmView:
@@ -168,8 +168,8 @@ async def test_new_professions_are_accepted_as_shown_on_the_page(
     button = page[page.index('action="/foretak/firm-1/godta-fagomrader"') :].partition("</form>")[0]
     shown = {"professions": re.findall(r'name="professions" value="(\w+)"', button)}
     await staff_client.post("/foretak/firm-1/godta-fagomrader", data=shown, headers=SIGNED)
-    [asked] = bus.of(ApproveFirmProfessions)
-    assert asked.request.professions == ["landmaler", "rorlegger"]
+    [requested] = bus.of(ApproveFirmProfessions)
+    assert requested.request.professions == ["landmaler", "rorlegger"]
 
 
 @pytest.mark.parametrize("warned", [True, False])
@@ -280,11 +280,11 @@ async def test_pasted_conditions_lose_their_list_markers(
     bus.open_session("staff", SIGRID, "operator")
     bus.answer(ProposeDecision, show_case(bus))
     conditions = {"conditions": "•\tA\n• B\nC", "undocumented": "• Vi stenger vannet"}
-    said = {"outcome": "approved_with_conditions", "text": "I orden.", **conditions}
-    await staff_client.post("/saker/case-1/foresla", data=said, headers=SIGNED)
-    [asked] = bus.of(ProposeDecision)
-    assert asked.request.conditions == ["A", "B", "C"]
-    assert asked.request.undocumented == ["Vi stenger vannet"]
+    fields = {"outcome": "approved_with_conditions", "text": "I orden.", **conditions}
+    await staff_client.post("/saker/case-1/foresla", data=fields, headers=SIGNED)
+    [requested] = bus.of(ProposeDecision)
+    assert requested.request.conditions == ["A", "B", "C"]
+    assert requested.request.undocumented == ["Vi stenger vannet"]
 
 
 async def test_firms_delivery_can_be_reviewed_regardless_of_its_approval(

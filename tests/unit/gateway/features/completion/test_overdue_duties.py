@@ -37,8 +37,8 @@ async def test_overdue_obligation_links_to_its_case(staff_client: AsyncClient, b
     bus.open_session("staff", SIGRID, "operator")
     bus.answer(ListDuties, Duties(items=[LATE], next="more"))
     page = (await staff_client.get("/plikter", headers=by_cookie("staff"))).text
-    [asked] = bus.of(ListDuties)
-    assert asked.request == ListDuties(overdue=True)
+    [requested] = bus.of(ListDuties)
+    assert requested.request == ListDuties(overdue=True)
     assert 'href="/saker/case-1#plikter"' in page
     for words in ("Måleren leveres tilbake", "Muffe Rør AS", "VA-2026-000007", "cursor=more"):
         assert words in page

@@ -55,15 +55,15 @@ async def test_large_file_gets_an_upload_url_per_part(client: AsyncClient, bus: 
         arrived=[2],
         expires_at=clock.now() + timedelta(hours=1),
     )
-    heard = iter([RemoteRefusal("CaseUnknown", "not_found"), upload])
-    bus.answer(StartUpload, lambda _: next(heard))
+    received = iter([RemoteRefusal("CaseUnknown", "not_found"), upload])
+    bus.answer(StartUpload, lambda _: next(received))
     body = {"filename": "æøå.pdf", "size": 25, "kind": "FOTO"}
     answer = await client.post("/api/v1/cases/case-1/uploads", json=body, headers=by_token("kari"))
     assert answer.status_code == 201
     parts = answer.json()["parts"]
     assert [(part["number"], part["size"]) for part in parts] == [(1, 10), (3, 5)]
     assert urlsplit(parts[0]["url"]).netloc == "localhost:8000"
-    keys = {asked.key for asked in bus.of(StartUpload)}
+    keys = {requested.key for requested in bus.of(StartUpload)}
     assert len(keys) == 1  # retries for a case unknown to documents share one key
 
 

@@ -80,5 +80,5 @@ def test_a_step_gives_its_script_enough_to_agree_with_the_server(
 def test_kind_of_work_decides_the_questions_about_parties() -> None:
     rorm = next(kind for kind in TYPES if kind.definition.code == "RORM")
     parties = next(step for step in rorm.view(clock.now()).steps if step.key == "parties")
-    said = {"work_kind": "repair", "closes_public_line": False, "owner_kind": "person"}
-    assert answers_from_other_steps(parties, said) == {"work_kind": ["repair"]}
+    fields = {"work_kind": "repair", "closes_public_line": False, "owner_kind": "person"}
+    assert answers_from_other_steps(parties, fields) == {"work_kind": ["repair"]}

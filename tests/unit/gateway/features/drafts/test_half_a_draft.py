@@ -38,8 +38,8 @@ async def test_partial_property_is_saved_and_flagged_on_continuing(
     assert bus.of(SaveForm)[-1].request.values == half
     on = await client.post(STEP, data={**typed, "go": "next"}, headers=headers)
     assert "Eiendom 1, Gnr.:" in on.text
-    told = await client.post(STEP, data={**typed, "go": "autosave"}, headers=headers)
-    assert "Noen felt må rettes" in told.json()["words"]
+    reported = await client.post(STEP, data={**typed, "go": "autosave"}, headers=headers)
+    assert "Noen felt må rettes" in reported.json()["words"]
 
 
 async def test_picked_address_is_saved_but_an_empty_row_is_not(

@@ -41,13 +41,13 @@ async def test_step_stops_once_for_a_warning(client: AsyncClient, bus: Bus) -> N
     open_draft(bus, PASSED)
     posted = {"start": PASSED.value, "version": "1", "go": "next"}
 
-    asked = await client.post(STEP, data=posted, headers=HEADERS)
+    requested = await client.post(STEP, data=posted, headers=HEADERS)
     again = await client.post(
         STEP, data={**posted, "confirmed_warnings": "passed"}, headers=HEADERS
     )
 
-    assert "Datoen har passert" in asked.text
-    assert 'name="confirmed_warnings" value="passed"' in asked.text
+    assert "Datoen har passert" in requested.text
+    assert 'name="confirmed_warnings" value="passed"' in requested.text
     assert again.headers["location"] == "/saker/case-1/oppsummering"
 
 

@@ -54,8 +54,8 @@ async def test_login_page_names_the_firm_and_passes_it_on(client: AsyncClient, b
     bus.answer(BeginLogin, step)
     typed = {"email": "a@muffe.example", "password": "x", "firm": "f1", "utility": "vestvik"}
     await client.post("/logg-inn", data=typed, headers=host)
-    [asked] = bus.of(BeginLogin)
-    assert (asked.request.firm_id, asked.request.utility) == ("f1", "vestvik")
+    [requested] = bus.of(BeginLogin)
+    assert (requested.request.firm_id, requested.request.utility) == ("f1", "vestvik")
 
 
 async def test_searches_are_rate_limited_per_address(client: AsyncClient, bus: Bus) -> None:
@@ -98,7 +98,7 @@ async def test_org_number_is_searched_but_national_id_is_not(client: AsyncClient
     page = await client.get("/finn-firma?q=018190 00049")
     assert 'value="018190' not in page.text
     await client.get("/finn-firma?q=311153056")
-    assert [asked.request.q for asked in bus.of(FindFirms)] == ["311153056"]
+    assert [requested.request.q for requested in bus.of(FindFirms)] == ["311153056"]
 
 
 async def test_a_search_of_only_invisible_characters_is_too_short(client: AsyncClient) -> None:

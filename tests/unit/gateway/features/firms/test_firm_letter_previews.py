@@ -42,11 +42,11 @@ async def test_preview_opens_in_a_new_window_and_decides_nothing(
     bus.answer(PreviewFirmLetter, LetterPreview(filename="Vedtak om foretaket.pdf", pdf=pdf))
     page = (await staff_client.get("/foretak/muffe", headers=SIGNED)).text
     assert 'formaction="/foretak/muffe/forhandsvis/sperr" formtarget="_blank"' in page
-    said = {"reason": "Tre grøfter uten melding."}
+    fields = {"reason": "Tre grøfter uten melding."}
     address = "/foretak/muffe/forhandsvis/sperr"
-    answer = await staff_client.post(address, data=said, headers=SIGNED)
+    answer = await staff_client.post(address, data=fields, headers=SIGNED)
     assert (answer.content, answer.headers["content-type"]) == (b"%PDF", "application/pdf")
-    [asked] = bus.of(PreviewFirmLetter)
-    assert (asked.request.decision, asked.request.words) == ("suspended", said["reason"])
+    [requested] = bus.of(PreviewFirmLetter)
+    assert (requested.request.decision, requested.request.words) == ("suspended", fields["reason"])
     assert bus.of(SuspendFirm) == []
     assert (await staff_client.post(address, data={}, headers=SIGNED)).status_code == 422

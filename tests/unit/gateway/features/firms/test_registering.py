@@ -71,8 +71,8 @@ async def test_confirmation_email_can_be_resent(client: AsyncClient, bus: Bus) -
 
 async def test_all_form_errors_are_shown_at_once(client: AsyncClient, bus: Bus) -> None:
     bus.answer(ListTrades, Trades(professions=[], qualifications=[]))
-    said = {"orgnr": "311153057", "firm.name": "Rør AS", "admin.mobile": "12"}
-    page = (await client.post("/registrer", data=said)).text
+    fields = {"orgnr": "311153057", "firm.name": "Rør AS", "admin.mobile": "12"}
+    page = (await client.post("/registrer", data=fields)).text
     assert not bus.of(RegisterFirm)
     for field in ("orgnr", "admin-mobile", "admin-password"):
         assert f'id="f-{field}-wrong"' in page

@@ -42,10 +42,10 @@ async def test_front_page_is_cached_and_a_new_article_shows_at_once(
     assert (len(bus.of(ListNews)), len(bus.of(ListCaseTypes))) == (1, 1)
 
     bus.answer(ListNews, post("Vannet er tilbake"))
-    bus.tell(NewsPublished(slug="nytt", published_at=clock.now()))
+    bus.deliver(NewsPublished(slug="nytt", published_at=clock.now()))
     assert "Vannet er tilbake" in (await client.get("/")).text
     bus.answer(ListNews, ServiceUnavailable("notify"))
-    bus.tell(NewsPublished(slug="nytt", published_at=clock.now()))
+    bus.deliver(NewsPublished(slug="nytt", published_at=clock.now()))
     assert "Vannet er tilbake" in (await client.get("/")).text, "as last known"
 
 

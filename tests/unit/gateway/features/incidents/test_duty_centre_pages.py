@@ -94,9 +94,13 @@ async def test_takeover_request_is_shown_at_the_top_of_the_page(
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
     bus.open_session("birgit", BIRGIT, "operator")
-    asked = {"acknowledged_by": "Dagfinn Døgnvakt", "asked": "Vigdis Vakt", "asked_id": "vigdis"}
+    requested = {
+        "acknowledged_by": "Dagfinn Døgnvakt",
+        "asked": "Vigdis Vakt",
+        "asked_id": "vigdis",
+    }
     known = incident("A-222222", "Storgata 1").model_copy(
-        update=asked | {"acknowledged_by_id": "dagfinn", "asked_phone": "+4790000015"}
+        update=requested | {"acknowledged_by_id": "dagfinn", "asked_phone": "+4790000015"}
     )
     bus.answer(GetIncident, known)
     bus.answer(ListIncidents, Incidents(items=[]))
@@ -121,8 +125,8 @@ async def test_invalid_bulk_close_of_incidents_preserves_the_form(
     bus.answer(ListIncidents, Incidents(items=flood))
     bus.answer(ListShiftNotes, ShiftNotes(items=[]))
     address, headers = "/hendelser/A-222222/lukk-alle", by_cookie("vigdis")
-    said = {"note": "Tø", "only": "A-222222"}
-    page = (await staff_client.post(address, data=said, headers=headers)).text
+    fields = {"note": "Tø", "only": "A-222222"}
+    page = (await staff_client.post(address, data=fields, headers=headers)).text
     assert page.count("Lukk flere fra samme internettlinje") == 1
     assert re.findall(r'value="(A-\d+)"( checked)?', page) == [
         ("A-222222", " checked"),
@@ -147,7 +151,7 @@ async def test_phone_report_is_recorded_on_the_calls_incident(
     form = (await staff_client.get(address, headers=headers)).text
     assert 'value="90 00 00 77"' in form, "the number they ring from"
     assert "Vakten svarte" not in form
-    said = {
+    fields = {
         "seen": "nothing",
         "reference": "A-222222",
         "place.position": "ved broen",
@@ -160,12 +164,12 @@ async def test_phone_report_is_recorded_on_the_calls_incident(
         "reporter.role": "subscriber",
     }
     refused = await staff_client.post(
-        "/ny-hendelse", data={**said, "severity": ""}, headers=headers
+        "/ny-hendelse", data={**fields, "severity": ""}, headers=headers
     )
     assert refused.status_code == 422
     assert "Vannet renner inn i kjelleren</textarea>" in refused.text
     bus.answer(WriteDownReport, called)
-    answer = await staff_client.post("/ny-hendelse", data=said, headers=headers)
+    answer = await staff_client.post("/ny-hendelse", data=fields, headers=headers)
     assert answer.headers["location"] == "/hendelser/A-222222"
     (call,) = bus.of(WriteDownReport)
     written = call.request
@@ -184,13 +188,13 @@ async def test_statistics_reject_an_invalid_year(staff_client: AsyncClient, bus:
     address = "/vaktstatistikk?until=9999-12-31"
     page = await staff_client.get(address, headers=by_cookie("vigdis"))
     assert page.status_code == 422
-    assert [asked.request.until for asked in bus.of(CountIncidents)] == [None]
+    assert [requested.request.until for requested in bus.of(CountIncidents)] == [None]
 
 
 async def test_both_officers_see_who_takes_which_shift_in_a_swap(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
-    asks, asked = (
+    asks, requested = (
         PersonOnCall(person_id=each.user_id, name=each.name, phone=None)
         for each in (VIGDIS, BIRGIT)
     )
@@ -201,19 +205,19 @@ async def test_both_officers_see_who_takes_which_shift_in_a_swap(
         starts_at=begins,
         ends_at=ends,
         asked_by=asks,
-        asked=asked,
+        asked=requested,
         return_line="second",
         return_starts_at=ends,
         return_ends_at=ends + timedelta(days=1),
     )
     bus.answer(ListRosters, Rosters(items=[], flaws=[], swaps=[swap], people=[], phones=[]))
-    said = {}
+    fields = {}
     for person in (VIGDIS, BIRGIT):
         bus.open_session(person.user_id, person, "operator")
         headers = by_cookie(person.user_id)
-        said[person.name] = (await staff_client.get("/vaktplan", headers=headers)).text
-    assert "Til gjengjeld tar du: Bakvakt" in said["Vigdis Vakt"]
-    assert "Til gjengjeld tar Vigdis Vakt: Bakvakt" in said["Birgit Bakvakt"]
+        fields[person.name] = (await staff_client.get("/vaktplan", headers=headers)).text
+    assert "Til gjengjeld tar du: Bakvakt" in fields["Vigdis Vakt"]
+    assert "Til gjengjeld tar Vigdis Vakt: Bakvakt" in fields["Birgit Bakvakt"]
 
 
 @pytest.mark.parametrize(("begins", "is_marked"), [(15, True), (13, False), (18, False)])
@@ -251,7 +255,7 @@ async def test_rotation_is_saved_as_entered(staff_client: AsyncClient, bus: Bus)
     begins_on = clock.today()
     rotation = RotationView(begins_on=begins_on, hand_over=time(8), days=7, people=[])
     bus.answer(SetRotation, rotation)
-    said = {
+    fields = {
         "line": "first",
         "begins_on": begins_on.isoformat(),
         "hand_over": "08:00",
@@ -260,13 +264,13 @@ async def test_rotation_is_saved_as_entered(staff_client: AsyncClient, bus: Bus)
         "seen": "1",
     }
     headers = by_cookie("vigdis")
-    saved = await staff_client.post("/vaktplan/turnus", data=said, headers=headers)
+    saved = await staff_client.post("/vaktplan/turnus", data=fields, headers=headers)
     assert saved.status_code == 303
-    (asked,) = bus.of(SetRotation)
-    assert (asked.request.days, asked.request.people) == (7, ["vigdis", "birgit"])
+    (requested,) = bus.of(SetRotation)
+    assert (requested.request.days, requested.request.people) == (7, ["vigdis", "birgit"])
     bus.answer(SetRotation, Overtaken())
     bus.answer(ListRosters, Rosters(items=[], flaws=[], swaps=[], people=[], phones=[]))
-    page = (await staff_client.post("/vaktplan/turnus", data=said, headers=headers)).text
+    page = (await staff_client.post("/vaktplan/turnus", data=fields, headers=headers)).text
     assert "Noen andre har endret dette" in page
     assert "Nå er feltet tomt" not in page, "the form is of new turns"
 
@@ -276,9 +280,9 @@ async def test_invalid_reserve_phone_shows_a_field_error(
 ) -> None:
     bus.open_session("vigdis", VIGDIS, "operator")
     bus.answer(ListRosters, Rosters(items=[], flaws=[], swaps=[], people=[], phones=[]))
-    said = {"phones": "+47 99 90 00 01\n12"}
+    fields = {"phones": "+47 99 90 00 01\n12"}
     headers = by_cookie("vigdis")
-    page = (await staff_client.post("/vaktplan/telefoner", data=said, headers=headers)).text
+    page = (await staff_client.post("/vaktplan/telefoner", data=fields, headers=headers)).text
     assert '<a href="#f-phones">Reservetelefoner: Skriv et gyldig telefonnummer.' in page
 
 
@@ -289,9 +293,9 @@ async def test_long_escalation_plan_is_shown_in_full_with_step_errors(
     step = EscalationStep(line="first", calls=True, minutes=15)
     plan = EscalationPlanView(severity=2, steps=[step] * 7, times=1)
     bus.answer(ListEscalationPlans, EscalationPlans(items=[plan]))
-    said = {"line-0": "first", "calls-0": "yes", "minutes-0": "", "times": "1"}
+    fields = {"line-0": "first", "calls-0": "yes", "minutes-0": "", "times": "1"}
     headers = by_cookie("vigdis")
-    page = (await staff_client.post("/vaktplan/varsling/2", data=said, headers=headers)).text
+    page = (await staff_client.post("/vaktplan/varsling/2", data=fields, headers=headers)).text
     assert '<a href="#plan-2">Dette må fylles ut.' in page
     assert 'name="line-7"' in page, "room for one more"
 

@@ -37,12 +37,12 @@ def _documents(bus: Bus) -> None:
     bus.answer(CompleteUpload, document())
 
 
-def upload(asked: StartPhoto) -> UploadView:
+def upload(request: StartPhoto) -> UploadView:
     return UploadView(
         upload_id="photo-1",
-        case_id=asked.reference,
-        filename=asked.filename,
-        size=asked.size,
+        case_id=request.reference,
+        filename=request.filename,
+        size=request.size,
         part_size=PHOTO_LIMIT,
         parts=1,
         arrived=[],
@@ -70,13 +70,13 @@ async def test_a_reporter_adds_a_photo_without_a_login(
     client: AsyncClient, app: FastAPI, bus: Bus, own_page: str
 ) -> None:
     bus.answer(FollowReport, progress(utility="vestvik", source="home"))
-    said = {"at": "2026-09-07T10:00:00Z", "lat": "60.39", "lon": "5.32"}
+    fields = {"at": "2026-09-07T10:00:00Z", "lat": "60.39", "lon": "5.32"}
     address = f"/api/v1{own_page.replace('akutt', 'emergencies')}/photos"
-    answer = await client.post(address, files=FILES, data=said)
+    answer = await client.post(address, files=FILES, data=fields)
     assert answer.status_code == 204
-    [asked] = [each.request for each in bus.of(StartPhoto)]
-    assert (asked.reference, asked.utility) == (own_page.split("/")[2], "vestvik")
-    assert (asked.size, asked.taken.lat, asked.source) == (len(PICTURE), 60.39, "home")
+    [requested] = [each.request for each in bus.of(StartPhoto)]
+    assert (requested.reference, requested.utility) == (own_page.split("/")[2], "vestvik")
+    assert (requested.size, requested.taken.lat, requested.source) == (len(PICTURE), 60.39, "home")
     assert b"".join(app.state.gateway.objects.get(part_key("photo-1", 1))) == PICTURE
     odd = await client.post(address, files=FILES, data={"lat": "here"})
     assert odd.status_code == 204, "a photo is not refused for where it was taken"
@@ -131,7 +131,7 @@ async def test_duty_officer_can_view_and_add_photos_and_export_their_links(
     for way in (f"{address}/photos", "/hendelser/A-222222/bilder"):
         answer = await staff_client.post(way, files=FILES, headers=headers)
         assert answer.status_code in (204, 303)
-    assert [asked.token for asked in bus.of(StartPhoto)] == ["token of Vigdis Vakt"] * 2
+    assert [requested.token for requested in bus.of(StartPhoto)] == ["token of Vigdis Vakt"] * 2
     bus.answer(GetIncident, RemoteRefusal("IncidentNotFound", "not_found"))
     answer = await staff_client.post(f"{address}/photos", files=FILES, headers=headers)
     assert answer.status_code == 404

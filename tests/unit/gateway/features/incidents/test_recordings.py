@@ -40,9 +40,9 @@ async def test_only_the_incidents_own_recording_is_fetched_from_the_account(
     assert (part.status_code, part.content) == (206, b"sound")
     assert part.headers["content-range"] == "bytes 4-8/9"
     assert (await staff_client.get(f"{RECORDINGS}/{ANOTHER}", headers=headers)).status_code == 404
-    [asked] = provider.call_args_list
-    assert asked.args == (f"{NOBODY_THERE}/2010-04-01/Accounts/AC1/Recordings/{NAME}.wav",)
-    assert asked.kwargs["auth"] == ("AC1", "twilio-token")
+    [requested] = provider.call_args_list
+    assert requested.args == (f"{NOBODY_THERE}/2010-04-01/Accounts/AC1/Recordings/{NAME}.wav",)
+    assert requested.kwargs["auth"] == ("AC1", "twilio-token")
 
 
 async def test_unreachable_provider_returns_out_of_service(

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.anyio
 
 async def test_wrong_screen_urls_are_rate_limited(staff_client: AsyncClient, bus: Bus) -> None:
     bus.answer(CheckScreen, RemoteRefusal("ScreenNotFound", "not_found"))
-    said = [(await staff_client.get(f"/tavle/gjettet{guess}")).status_code for guess in range(40)]
-    assert (said[0], said[-1]) == (404, 429)
-    assert len(bus.of(CheckScreen)) == said.count(404)
+    output = [(await staff_client.get(f"/tavle/gjettet{guess}")).status_code for guess in range(40)]
+    assert (output[0], output[-1]) == (404, 429)
+    assert len(bus.of(CheckScreen)) == output.count(404)
     assert bus.of(ListIncidents) == []

@@ -97,11 +97,11 @@ async def test_login_with_a_lost_reply_continues_to_the_code_step(
     typed = {"email": "nora@muffe.example", "password": "vann-og-avlop-2026", "key": "a-form"}
     answers = [await client.post("/logg-inn", data=typed) for _ in range(2)]
     assert [answer.headers["location"] for answer in answers] == ["/logg-inn/kode"] * 2
-    named = {asked.request.attempt for asked in bus.of(BeginLogin)}
+    named = {requested.request.attempt for requested in bus.of(BeginLogin)}
     assert named == {answer.cookies[cookies.ATTEMPT] for answer in answers}
     assert len(named) == 1, "pressed twice it is the same login"
 
     signed = {"Cookie": f"{cookies.ATTEMPT}={named.copy().pop()}"}
     assert "Skriv koden når den kommer" in (await client.get("/logg-inn/kode", headers=signed)).text
     await client.post("/logg-inn/kode", data={"code": "123456"}, headers=signed)
-    assert {asked.request.attempt for asked in bus.of(CompleteFactor)} == named
+    assert {requested.request.attempt for requested in bus.of(CompleteFactor)} == named

@@ -78,10 +78,10 @@ async def test_a_sensitive_form_is_not_shown_before_the_step_up(
 async def test_original_request_is_resubmitted_after_the_step_up(
     client: AsyncClient, bus: Bus, kari: dict[str, str]
 ) -> None:
-    asked = await client.post("/brukere/inviter", data={**INVITED, "key": "k1"}, headers=kari)
-    assert "Bekreft at det er deg" in asked.text
+    requested = await client.post("/brukere/inviter", data={**INVITED, "key": "k1"}, headers=kari)
+    assert "Bekreft at det er deg" in requested.text
     bus.answer(SendStepUpCode, Nothing())
-    sending = posted(asked.text)
+    sending = posted(requested.text)
     sent = await client.post(STEP_UP, data={**sending, "go": "send"}, headers=kari)
     bus.answer(StepUp, OpenedSession.model_construct(secret="fresh"))
     proof = {**posted(sent.text), "code": "123456"}
@@ -99,8 +99,8 @@ async def test_password_is_never_written_into_a_page(
     client: AsyncClient, kari: dict[str, str]
 ) -> None:
     sent = {**INVITED, "password": "Hemmelig passord"}
-    asked = await client.post("/brukere/inviter", data=sent, headers=kari)
-    assert (asked.status_code, asked.headers["location"].split("?")[0]) == (303, STEP_UP)
+    requested = await client.post("/brukere/inviter", data=sent, headers=kari)
+    assert (requested.status_code, requested.headers["location"].split("?")[0]) == (303, STEP_UP)
 
 
 async def test_code_field_remains_when_a_resend_is_refused(

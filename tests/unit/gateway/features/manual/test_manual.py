@@ -26,7 +26,7 @@ EXPLAIN_THEMSELVES = {
     "/uten-nett",
     "/offentlig-journal",
 }
-MOST_BYTES_OF_PICTURES = 1_000_000
+MAX_BYTES_OF_PICTURES = 1_000_000
 LINK = re.compile(r"\]\((/[^)]*)\)")
 ASKED: dict[tuple[Portal, Language], dict[str, str]] = {
     ("contractor", "nb"): {
@@ -114,12 +114,13 @@ def places(portal: Portal) -> set[str]:
 def test_natural_question_ranks_its_answer_first(portal: Portal, language: Language) -> None:
     manual = shipped_manual(portal, language)
     found = {
-        asked: [address(hit) for hit in manual.search(asked)] for asked in ASKED[portal, language]
+        requested: [address(hit) for hit in manual.search(requested)]
+        for requested in ASKED[portal, language]
     }
     wrong = {
-        asked: found[asked][:3]
-        for asked, answer in ASKED[portal, language].items()
-        if found[asked][:1] != [answer]
+        requested: found[requested][:3]
+        for requested, answer in ASKED[portal, language].items()
+        if found[requested][:1] != [answer]
     }
     assert wrong == {}
 
@@ -177,7 +178,7 @@ def test_pictures_exist_are_used_and_are_small() -> None:
     files = {file.stem: file.stat().st_size for file in (FOLDER / "pictures").glob("*")}
     shown = {name for portal in PORTALS for each in chapters(portal) for name in each.pictures}
     assert shown == files.keys()
-    assert sum(files.values()) < MOST_BYTES_OF_PICTURES
+    assert sum(files.values()) < MAX_BYTES_OF_PICTURES
 
 
 @pytest.mark.anyio
@@ -188,14 +189,14 @@ async def test_manual_can_be_read_searched_and_reached_from_a_page(client: Async
     chapter = await client.get("/hjelp/sende-inn", headers={"Accept-Language": "en"})
     assert '<h2 id="finn-riktig-skjema">Find the right form</h2>' in chapter.text
     assert "which form" not in chapter.text, "words to search with are not read"
-    asked = {"q": "hvordan bestiller jeg vannstenging"}
+    requested = {"q": "hvordan bestiller jeg vannstenging"}
     answer = "/hjelp/bestille#steng-eller-apne-vannet"
-    hits = (await client.get("/hjelp", params=asked)).text
+    hits = (await client.get("/hjelp", params=requested)).text
     assert re.findall(r'class="cover" href="([^"]+)"', hits)[0] == answer
-    [first, *_] = (await client.get("/api/v1/manual", params=asked)).json()["items"]
+    [first, *_] = (await client.get("/api/v1/manual", params=requested)).json()["items"]
     assert (first["address"], first["heading"]) == (answer, "Steng eller åpne vannet")
-    told = (await client.get(f"/api/v1/manual/{first['slug']}")).json()
-    assert told["title"] == "Bestill arbeid av oss"
+    reported = (await client.get(f"/api/v1/manual/{first['slug']}")).json()
+    assert reported["title"] == "Bestill arbeid av oss"
     assert (await client.get("/api/v1/manual/saksbehandling")).status_code == 404, "staff's"
 
 

@@ -69,7 +69,7 @@ async def test_edited_chapter_is_shown_searchable_and_cached(client: AsyncClient
     fees = own("gebyrer", "Gebyrer", "# For kaien\n\nDet koster.", asked_as={"nb": "festeavgift"})
     starting = own("kom-i-gang", "Velkommen til oss", "Ring Kari.")
     bus.answer(ListManualChapters, ManualChapters(items=[fees, starting]))
-    bus.tell(ManualChanged(slug="gebyrer", number=1, dropped=False))
+    bus.deliver(ManualChanged(slug="gebyrer", number=1, dropped=False))
     found = (
         await client.get("/hjelp?q=hva er festeavgift", headers={"Accept-Language": "en"})
     ).text
@@ -80,7 +80,7 @@ async def test_edited_chapter_is_shown_searchable_and_cached(client: AsyncClient
     await client.get("/hjelp?q=parkeringsbot&takk=1")
     assert len(bus.of(NoteManualQuestion)) == 1, "what was noted is not asked once more"
     bus.answer(ListManualChapters, ServiceUnavailable("notify"))
-    bus.tell(ManualChanged(slug="gebyrer", number=2, dropped=False))
+    bus.deliver(ManualChanged(slug="gebyrer", number=2, dropped=False))
     assert "Oppdatert" in (await client.get("/hjelp/kom-i-gang")).text
     assert (await client.get("/hjelp/sende-inn")).status_code == 200
 
@@ -88,10 +88,10 @@ async def test_edited_chapter_is_shown_searchable_and_cached(client: AsyncClient
 async def test_editor_sees_questions_and_changed_chapters(
     staff_client: AsyncClient, bus: Bus
 ) -> None:
-    asked = ManualQuestion(
+    requested = ManualQuestion(
         portal="contractor", words="hva koster det", times=4, asked_at=clock.now()
     )
-    bus.answer(ListManualQuestions, ManualQuestions(items=[asked]))
+    bus.answer(ListManualQuestions, ManualQuestions(items=[requested]))
     old = own("nedetid", "Nedetid hos oss", "Om natta.", shipped="an older text")
     fresh = own("nyheter", "Nyhetene våre", "Les dem.")
     bus.answer(ListManualChapters, ManualChapters(items=[old, fresh]))
@@ -117,7 +117,7 @@ async def test_answering_a_question_creates_a_searchable_chapter(
     assert 'value="Hva koster det"' in page
     bus.answer(WriteManualChapter, own("hva-koster-det", "Hva koster det", "Ingenting."))
     bus.answer(SettleManualQuestion, Nothing())
-    said = {
+    fields = {
         "place": "contractor:apply",
         "title.nb": "Hva koster det",
         "text.nb": "Ingenting.",
@@ -127,14 +127,14 @@ async def test_answering_a_question_creates_a_searchable_chapter(
         "seen": "nothing",
     }
     assert 'name="seen" value="nothing"' in page
-    sent = await staff_client.post("/hjelpesider/ny", data=said, headers=RAVN)
+    sent = await staff_client.post("/hjelpesider/ny", data=fields, headers=RAVN)
     assert sent.headers["location"] == "/hjelpesider/hva-koster-det"
     [written] = [each.request for each in bus.of(WriteManualChapter)]
     assert (written.slug, written.part, written.seen) == ("hva-koster-det", "apply", "nothing")
     assert [each.request.words for each in bus.of(SettleManualQuestion)] == ["hva koster det"]
-    seen = await staff_client.post("/hjelpesider/vakt/forhandsvis", data=said, headers=RAVN)
+    seen = await staff_client.post("/hjelpesider/vakt/forhandsvis", data=fields, headers=RAVN)
     assert seen.text.count("<h1>Hva koster det</h1>") == 1
-    await staff_client.post("/hjelpesider/ny", data=said | {"title.nb": "Nedetid"}, headers=RAVN)
+    await staff_client.post("/hjelpesider/ny", data=fields | {"title.nb": "Nedetid"}, headers=RAVN)
     assert bus.of(WriteManualChapter)[-1].request.slug == "nedetid-2", "the portal's own stays"
 
 
@@ -145,10 +145,10 @@ async def test_pdf_is_cached_by_content_and_filtered_by_role(
     for _ in range(2):
         printed = await client.get("/api/v1/manual.pdf", headers={"Accept-Language": "nn"})
     assert (printed.content, printed.headers["content-type"]) == (b"%PDF", "application/pdf")
-    [asked] = [each.request for each in bus.of(PrintManual)]
-    assert (asked.language, asked.home) == ("nn", "http://localhost:8000")
+    [requested] = [each.request for each in bus.of(PrintManual)]
+    assert (requested.language, requested.home) == ("nn", "http://localhost:8000")
     bus.answer(ListManualChapters, ManualChapters(items=[own("nyheter", "Våre", "{{freeze}}Les.")]))
-    bus.tell(ManualChanged(slug="nyheter", number=1, dropped=False))
+    bus.deliver(ManualChanged(slug="nyheter", number=1, dropped=False))
     await staff_client.get("/api/v1/manual.pdf", headers=RAVN)
     written = {
         each.title: each.text

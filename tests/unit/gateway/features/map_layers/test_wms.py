@@ -52,9 +52,9 @@ def test_the_box_has_the_axis_order_of_the_negotiated_version(
     wms.version, wms.system = version, system
     allowed = InternalTargets(utility=(wms.origin,))
     png = asyncio.run(client.get_picture(connect(wms), allowed, (5, 60, 6, 61), (20, 10)))
-    asked = wms.requests[-1]
-    assert tuple(map(float, asked["BBOX"].split(","))) == pytest.approx(bbox, abs=0.01)
-    assert (asked["MAP"], asked["TRANSPARENT"], png[1:4]) == ("va.map", "TRUE", b"PNG")
+    requested = wms.requests[-1]
+    assert tuple(map(float, requested["BBOX"].split(","))) == pytest.approx(bbox, abs=0.01)
+    assert (requested["MAP"], requested["TRANSPARENT"], png[1:4]) == ("va.map", "TRUE", b"PNG")
 
 
 def test_credentials_are_sent_and_stored_encrypted(wms: Wms) -> None:

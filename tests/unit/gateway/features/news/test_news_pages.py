@@ -76,9 +76,9 @@ async def test_edit_conflict_merges_the_other_editors_changes(
     saved = {"lead": {"nb": "Fra 1. mars"}, "version": "2"}
     bus.answer(GetNews, post().model_copy(update=saved))
     bus.answer(WriteNews, Overtaken())
-    said = {"title.nb": "Nye krav", "lead.nb": "Fra 1. februar", "body.nb": "Les", "seen": "1"}
+    fields = {"title.nb": "Nye krav", "lead.nb": "Fra 1. februar", "body.nb": "Les", "seen": "1"}
     untouched = {"untouched": "lead.nb"}
-    refused = await staff_client.post("/nyheter/fagdag", data=said | untouched, headers=RAVN)
+    refused = await staff_client.post("/nyheter/fagdag", data=fields | untouched, headers=RAVN)
     assert refused.status_code == 409
     assert 'value="Nye krav"' in refused.text
     assert "Nå er dette lagret: Fagdag" in refused.text
@@ -125,8 +125,8 @@ async def test_subscribing_and_unsubscribing_need_a_button_press(
     assert 'action="/nyheter/abonner"' in (await client.get("/nyheter")).text
     odd = await client.post("/nyheter/abonner", data={"email": "ola"})
     assert (odd.status_code, bus.of(AskForNews)) == (422, [])
-    asked = await client.post("/nyheter/abonner", data={"email": "ola@hage.example"})
-    assert "Sjekk e-posten din" in asked.text
+    requested = await client.post("/nyheter/abonner", data={"email": "ola@hage.example"})
+    assert "Sjekk e-posten din" in requested.text
     for way, done in (("bekreft", ConfirmNews), ("avslutt", EndNews)):
         address = f"/nyheter/{way}/{'s' * 43}"
         await client.get(address)
@@ -153,8 +153,8 @@ async def test_preferences_page_saves_choices_and_lists_mandatory_messages(
     chosen: dict[str, Any] = {"chosen": ["texts"], "quiet_from": "22", "quiet_until": "6"}
     saved = await client.post("/min-side/varsler", data=chosen, headers=headers)
     assert "Lagret." in (await client.get(saved.headers["location"], headers=headers)).text
-    [asked] = [each.request for each in bus.of(SetPreferences)]
-    assert (asked.texts, asked.gathered, asked.quiet_from) == (True, False, 22)
+    [requested] = [each.request for each in bus.of(SetPreferences)]
+    assert (requested.texts, requested.gathered, requested.quiet_from) == (True, False, 22)
     assert (
         "bare varsler om vedtak" in (await client.get("/min-side/varsler/c1", headers=headers)).text
     )

@@ -143,8 +143,8 @@ async def test_rescheduling_an_urgent_order_asks_for_the_skipped_details(
     page = (await client.get("/bestillinger/B-1", headers=headers)).text
     assert "Hvem mister vannet?" in page
     assert "Er tilknytningsgebyret betalt?" not in page
-    said = {"window": f"{SATURDAY}T08:00", "affected": "Storgata 1 til 9"}
-    await client.post("/bestillinger/B-1/change", data=said, headers=headers)
+    fields = {"window": f"{SATURDAY}T08:00", "affected": "Storgata 1 til 9"}
+    await client.post("/bestillinger/B-1/change", data=fields, headers=headers)
     [sent] = bus.of(ChangeOrder)
     assert sent.request.details.affected.who == "Storgata 1 til 9"
 
@@ -159,8 +159,8 @@ async def test_next_window_is_preselected_when_the_chosen_one_is_taken(
     following = {"date": SATURDAY.isoformat(), "from": "10:00", "to": "12:00"}
     bus.answer(PlaceOrder, RemoteRefusal("WindowTaken", "conflict", {"next": following}))
     address = "/saker/case-1/bestill?type=inspection"
-    said = {"window": f"{SATURDAY}T08:00", "on_site": "Kari"}
-    page = (await client.post(address, data=said, headers=by_cookie("kari"))).text
+    fields = {"window": f"{SATURDAY}T08:00", "on_site": "Kari"}
+    page = (await client.post(address, data=fields, headers=by_cookie("kari"))).text
     [chosen] = re.findall(r'name="window" value="([^"]*)" checked', page)
     assert chosen == f"{SATURDAY}T10:00"
     other = await client.get("/saker/case-1/bestill", headers=by_cookie("kari"))
@@ -180,15 +180,15 @@ async def test_shut_off_and_turn_on_are_ordered_in_one_form(client: AsyncClient,
     following = {"date": SATURDAY.isoformat(), "from": "08:00", "to": "10:00"}
     refused = RemoteRefusal("WindowTaken", "conflict", {"next": following}, errors=[taken])
     bus.answer(PlaceOrder, refused)
-    said = {"window": f"{SATURDAY}T10:00", "window_on": f"{SATURDAY}T08:00", "on_site": "Kari"}
+    fields = {"window": f"{SATURDAY}T10:00", "window_on": f"{SATURDAY}T08:00", "on_site": "Kari"}
     address = "/saker/case-1/bestill?type=shut_off"
-    page = (await client.post(address, data=said, headers=by_cookie("kari"))).text
+    page = (await client.post(address, data=fields, headers=by_cookie("kari"))).text
     [sent] = bus.of(PlaceOrder)
     assert (sent.request.wanted.from_, sent.request.turn_on.from_) == (time(10), time(8))
     assert f'<option value="{SATURDAY}T08:00" selected>lørdag 12. september' in page
     assert 'id="f-window_on-wrong"' in page
     [chosen] = re.findall(r'name="window" value="([^"]*)" checked', page)
-    assert chosen == said["window"], "its own time was free"
+    assert chosen == fields["window"], "its own time was free"
 
 
 async def test_start_can_be_reported_when_ordering_is_disabled(
@@ -214,12 +214,12 @@ async def test_shut_off_without_a_turn_on_is_flagged_and_listed_first(
     bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=[]))
     stays_off = FieldError(field="reason", code="water_stays_off")
     bus.answer(RejectOrder, InvalidRequest(errors=[stays_off]))
-    said, headers = {"reason": "Frost"}, by_cookie("zone")
-    page = (await staff_client.post("/bestillinger/B-1/reject", data=said, headers=headers)).text
+    output, headers = {"reason": "Frost"}, by_cookie("zone")
+    page = (await staff_client.post("/bestillinger/B-1/reject", data=output, headers=headers)).text
     assert "Vannet er stengt her" in page
     assert "Avvis likevel" in page
-    said["sure"] = "yes"
-    await staff_client.post("/bestillinger/B-1/reject", data=said, headers=headers)
+    output["sure"] = "yes"
+    await staff_client.post("/bestillinger/B-1/reject", data=output, headers=headers)
     assert [asked.request.sure for asked in bus.of(RejectOrder)] == [False, True]
 
     bus.answer(ListZones, Zones(items=[]))
@@ -239,14 +239,14 @@ async def test_cancelling_a_turn_on_needs_confirmation(client: AsyncClient, bus:
     on = order(kind="turn_on", actions=[ActionView(name="cancel", enabled=True)])
     bus.answer(GetOrder, on)
     show_case(bus)
-    asked = FieldError(field="reason", code="who_turns_on")
-    bus.answer(CancelOrder, InvalidRequest(errors=[asked]))
-    said, headers = {"reason": ""}, by_cookie("kari")
-    page = (await client.post("/bestillinger/B-1/cancel", data=said, headers=headers)).text
+    requested = FieldError(field="reason", code="who_turns_on")
+    bus.answer(CancelOrder, InvalidRequest(errors=[requested]))
+    fields, headers = {"reason": ""}, by_cookie("kari")
+    page = (await client.post("/bestillinger/B-1/cancel", data=fields, headers=headers)).text
     assert "Vannet er stengt. Hvem setter det på?" in page
     assert 'name="sure"' in page
-    said = {"reason": "Sonen", "sure": "yes"}
-    await client.post("/bestillinger/B-1/cancel", data=said, headers=headers)
+    fields = {"reason": "Sonen", "sure": "yes"}
+    await client.post("/bestillinger/B-1/cancel", data=fields, headers=headers)
     assert [each.request.sure for each in bus.of(CancelOrder)] == [False, True]
 
 
@@ -289,8 +289,8 @@ async def test_failed_trench_inspection_requires_a_report_of_the_fix(
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
     assert "Ikke fyll igjen grøften før vi har sett på den på nytt." in page
     assert "Hva har dere rettet?" in page
-    asked = InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
-    bus.answer(DeliverCompletion, asked)
+    requested = InvalidRequest(errors=[FieldError(field="text", code="trench_not_in_order")])
+    bus.answer(DeliverCompletion, requested)
     page = (await client.post("/saker/case-1/ferdig", headers=by_cookie("kari"))).text
     assert 'id="f-built-wrong"' in page, "beside its own question, and not that of an appeal"
 
@@ -316,17 +316,17 @@ async def test_inspection_result_is_shown_on_the_order_and_the_case(
     headers = by_cookie("zone")
     page = (await staff_client.get("/bestillinger/B-1", headers=headers)).text
     assert re.findall(r"<summary>([^<]+)<", page) == ["I orden", "Ikke i orden"]
-    said = {"reason": "Røret ligger for høyt", "seen": "1"}
-    await staff_client.post("/bestillinger/B-1/report_fault", data=said, headers=headers)
+    fields = {"reason": "Røret ligger for høyt", "seen": "1"}
+    await staff_client.post("/bestillinger/B-1/report_fault", data=fields, headers=headers)
     [sent] = bus.of(ReportFault)
-    assert (sent.request.reason, sent.request.seen) == (said["reason"], 1)
+    assert (sent.request.reason, sent.request.seen) == (fields["reason"], 1)
 
     at = datetime(2026, 9, 4, 10, tzinfo=OSLO)
-    entry = {"at": at, "action": "report_fault", "status": "not_in_order", "by": "Sonja", **said}
+    entry = {"at": at, "action": "report_fault", "status": "not_in_order", "by": "Sonja", **fields}
     del entry["seen"]
     failed = order(kind="inspection", status="not_in_order", log=[entry])
     show_case(bus, status="approved", orders=[failed])
     page = (await client.get("/saker/case-1", headers=by_cookie("kari"))).text
     assert "Ikke i orden" in page
-    assert said["reason"] in page
+    assert fields["reason"] in page
     assert "4. september 2026 kl. 10:00" in page, "when somebody came, not when it was planned"

@@ -58,8 +58,8 @@ async def test_no_turn_on_is_offered_before_the_first_shut_off(client: AsyncClie
 async def test_early_turn_on_is_named_in_the_heading(client: AsyncClient, bus: Bus) -> None:
     early = FieldError(field="turn_on", code="before_shut_off")
     bus.answer(PlaceOrder, RemoteRefusal("NoWorkThatDay", "conflict", errors=[early]))
-    said = {"window": f"{WEDNESDAY}T08:00", "window_on": f"{TUESDAY}T08:00"}
-    page = (await client.post(FORM, data=said, headers=by_cookie("kari"))).text
+    fields = {"window": f"{WEDNESDAY}T08:00", "window_on": f"{TUESDAY}T08:00"}
+    page = (await client.post(FORM, data=fields, headers=by_cookie("kari"))).text
     assert "<h2>Vannet kan ikke settes på før det er stengt.</h2>" in page
 
 

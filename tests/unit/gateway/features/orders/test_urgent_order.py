@@ -83,8 +83,8 @@ async def test_crew_can_be_dispatched_for_an_unapproved_firm(send: Any, bus: Bus
     page = await send(orgnr="312124718")
     assert 'formaction="/bestillinger/haster/uten-foretak"' in page
     found = incident("A-222222", "Storgata 1").model_copy(update={"steps": ["send_crew"]})
-    for asked in (WriteDownReport, WriteIncidentLog, GetIncident, RecordStep):
-        bus.answer(asked, found)
+    for requested in (WriteDownReport, WriteIncidentLog, GetIncident, RecordStep):
+        bus.answer(requested, found)
     there = await send(orgnr="312124718", on_site="Nora 900 00 001", to="/uten-foretak")
     assert there == "/hendelser/A-222222"
     [written] = bus.of(WriteDownReport)

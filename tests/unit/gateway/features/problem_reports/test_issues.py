@@ -38,8 +38,8 @@ async def test_status_page_works_while_all_services_are_down(client: AsyncClient
     page = await client.get("/status")
     assert page.status_code == 200
     assert "Noe virker ikke akkurat nå" in page.text
-    told = (await client.get("/api/v1/status")).json()
-    assert (working(told["tasks"]), told["issues"]) == (["emergencies"], None)
+    reported = (await client.get("/api/v1/status")).json()
+    assert (working(reported["tasks"]), reported["issues"]) == (["emergencies"], None)
     issue = KnownIssue(
         title={"nb": "Kartet er tomt"}, workaround={}, published_at=clock.now(), mended_at=None
     )
@@ -62,9 +62,9 @@ async def test_report_records_the_page_without_its_secrets(client: AsyncClient, 
     form = {**fields, "text": "Knappen virker ikke", "email": "ola@hage.example"}
     sent = await client.post("/meld-feil", data=form, headers=FIREFOX)
     assert sent.headers["location"] == OWN_PAGE
-    [asked] = [each.request for each in bus.of(ReportIssue)]
-    assert (asked.seen.page, asked.seen.browser) == ("/nyheter/avslutt/…", "Firefox/128.0")
-    assert re.fullmatch("[0-9a-f]{32}", asked.seen.request_id)
+    [requested] = [each.request for each in bus.of(ReportIssue)]
+    assert (requested.seen.page, requested.seen.browser) == ("/nyheter/avslutt/…", "Firefox/128.0")
+    assert re.fullmatch("[0-9a-f]{32}", requested.seen.request_id)
 
 
 async def test_report_form_opens_from_a_truncated_url(client: AsyncClient, bus: Bus) -> None:

@@ -95,9 +95,9 @@ async def test_the_timeline_merges_both_services(staff_client: AsyncClient, bus:
         *("separator_duty", "survey", "incident", "completed", "started", "order", "decided"),
         *("meter_fitted", "submitted"),
     ]
-    asked = bus.of(ListPropertyIncidents)[0].request
-    assert (asked.case_ids, asked.addresses) == (["c1"], ["Storgata 1"])
-    assert asked.positions == [(60.39, 5.32)]
+    requested = bus.of(ListPropertyIncidents)[0].request
+    assert (requested.case_ids, requested.addresses) == (["c1"], ["Storgata 1"])
+    assert requested.positions == [(60.39, 5.32)]
     page = (await staff_client.get(PAGE, headers=headers)).text
     for shown in ("/saker/c1", "7700", "Feller", "/bestillinger/o1", "/hendelser/A-000001"):
         assert shown in page

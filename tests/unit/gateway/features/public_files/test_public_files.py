@@ -83,8 +83,12 @@ async def test_nothing_is_stored_until_the_form_is_valid(
     assert bus.of(StartPublicFile) == []
     added = await staff_client.post(address, files=PHOTO, data=WORDS, headers=headers)
     assert (added.status_code, added.headers["location"]) == (303, "/nyheter/fagdag#filer")
-    [asked] = [each.request for each in bus.of(PutPicture)]
-    assert (asked.shown_on, asked.document_id, asked.alt.nb) == ("news:fagdag", "d", "To rør")
+    [requested] = [each.request for each in bus.of(PutPicture)]
+    assert (requested.shown_on, requested.document_id, requested.alt.nb) == (
+        "news:fagdag",
+        "d",
+        "To rør",
+    )
 
 
 async def test_readers_and_editors_see_the_files_of_an_article(

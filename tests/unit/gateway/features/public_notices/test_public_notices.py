@@ -46,8 +46,8 @@ async def test_feed_has_the_full_notice_in_the_requested_language(
     item = ElementTree.fromstring(answer.content)[0].find("item")  # noqa: S314 - our own feed
     assert item is not None
     assert item.findtext("title") == "Kok vannet (en)"
-    said = "Boil it.<br>\nGjelder &lt;b&gt;også&lt;/b&gt; skolen.<br>\nBoil.<br>\nCool."
-    assert item.findtext("description") == said
+    text = "Boil it.<br>\nGjelder &lt;b&gt;også&lt;/b&gt; skolen.<br>\nBoil.<br>\nCool."
+    assert item.findtext("description") == text
     assert item.findtext("guid") == "http://localhost:8000/driftsmeldinger/1"
 
 
@@ -55,10 +55,10 @@ async def test_front_page_shows_active_notices_and_renders_without_them(
     client: AsyncClient, bus: Bus
 ) -> None:
     assert "driftsmeldinger/1" not in (await client.get("/")).text
-    told = notice("1", "Kok vannet")
-    bus.answer(ListPublicNotices, PublicNotices(items=[told]))
-    facts = told.model_dump(exclude={"published_at", "holds", "desk"})
-    bus.tell(PublicNoticePublished(**facts))
+    reported = notice("1", "Kok vannet")
+    bus.answer(ListPublicNotices, PublicNotices(items=[reported]))
+    facts = reported.model_dump(exclude={"published_at", "holds", "desk"})
+    bus.deliver(PublicNoticePublished(**facts))
     assert 'href="/driftsmeldinger/1"' in (await client.get("/")).text
     assert {call.request.which for call in bus.of(ListPublicNotices)} == {"holding"}
 

@@ -65,10 +65,10 @@ async def test_the_page_asks_scans_and_summarises_what_the_type_declares(
     client: AsyncClient, bus: Bus
 ) -> None:
     page = (await client.get(PATH, headers=by_cookie("kari"))).text
-    asked, _, folded = page.partition("Dette melder du også")
-    assert "<h1>Enkelt regnbed</h1>" in asked
-    assert 'name="area"' in asked
-    assert 'name="photos.files.valve_number"' in asked
+    requested, _, folded = page.partition("Dette melder du også")
+    assert "<h1>Enkelt regnbed</h1>" in requested
+    assert 'name="area"' in requested
+    assert 'name="photos.files.valve_number"' in requested
     assert 'name="has_overflow" value="no" checked' in folded
     assert re.findall(r'<li data-answer="\w+">(.*?)</li>', folded) == [
         "Har det overløp? <b>Nei</b>",
@@ -120,7 +120,7 @@ async def test_a_retry_has_the_same_key_and_does_not_overwrite_the_draft(
     await _post(client, csrf="first")
     bus.answer(GetCase, draft.model_copy(update={"version": 3}))
     await _post(client, csrf="after a new login")
-    assert len({asked.key for asked in bus.of(CreateCase)}) == 1
+    assert len({requested.key for requested in bus.of(CreateCase)}) == 1
     assert (len(bus.of(SaveForm)), len(bus.of(SubmitCase))) == (1, 2)
 
 

@@ -89,8 +89,8 @@ async def test_api_adds_the_incidents_of_the_same_period(
 ) -> None:
     body = (await staff_client.get(API, headers=STAFF)).json()
     assert (body["total"]["median_days"], body["incidents"]["total"]["incidents"]) == (10, 7)
-    [asked] = bus.of(SummariseIncidents)
-    assert (asked.request.since, asked.request.until) == (REPORT.since, REPORT.until)
+    [requested] = bus.of(SummariseIncidents)
+    assert (requested.request.since, requested.request.until) == (REPORT.since, REPORT.until)
 
 
 @pytest.mark.parametrize("language", ["nb", "nn", "en"])

@@ -16,11 +16,11 @@ from sqlalchemy import text
 
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, Request
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import SYSTEM
 from tests.storage.cases.statements import observed
 
-MOST_STATEMENTS = 60
+MAX_STATEMENTS = 60
 WRITES = ("INSERT", "UPDATE", "DELETE")
 TABLES = (
     '"case"',
@@ -66,9 +66,9 @@ def failing_at(number: int) -> Iterator[list[int]]:
         yield seen
 
 
-def everything(desk: Desk) -> list[Any]:
+def everything(driver: Driver) -> list[Any]:
     """Return every row of the tables that a case action may change."""
-    del desk
+    del driver
     with begin(SYSTEM) as work:
         return [
             sorted(map(repr, work.session.execute(text(f"SELECT * FROM {table}"))))  # noqa: S608 - the table is one of eight constants
@@ -82,7 +82,7 @@ def moves_made() -> Counter[str]:
         return Counter(work.session.scalars(text("SELECT action FROM case_history")))
 
 
-class CarefulDesk(Desk):
+class FaultInjectingDriver(Driver):
     """A test client that fails each case action at every write, and records the actions covered."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -90,15 +90,15 @@ class CarefulDesk(Desk):
         super().__init__(monkeypatch)
         self.broken: set[str] = set()
 
-    def ask(self, request: Request[Any], actor: Actor | None = None) -> Any:
+    def request(self, request: Request[Any], actor: Actor | None = None) -> Any:
         """Send a request with injected failures, except when creating, saving or reading a case."""
         if request.operation() in {"create_case", "save_form", "get_case"}:
-            return super().ask(request, actor)
-        return self.break_at_each(lambda: super(CarefulDesk, self).ask(request, actor))
+            return super().request(request, actor)
+        return self.break_at_each(lambda: super(FaultInjectingDriver, self).request(request, actor))
 
-    def swept(self, name: str) -> int:
+    def run_task(self, name: str) -> int:
         """Run a periodic task with injected failures, to check that it is atomic."""
-        handled: int = self.break_at_each(lambda: super(CarefulDesk, self).swept(name))
+        handled: int = self.break_at_each(lambda: super(FaultInjectingDriver, self).run_task(name))
         return handled
 
     def break_at_each(self, move: Callable[[], Any]) -> Any:
@@ -112,18 +112,18 @@ class CarefulDesk(Desk):
         return done
 
 
-def nothing_or_all(desk: Desk, move: Callable[[], Any]) -> Any:
+def nothing_or_all(driver: Driver, move: Callable[[], Any]) -> Any:
     """Fail each database write of the callable `move` in turn, check the rollback, then run it."""
-    before = everything(desk)
-    for number in range(1, MOST_STATEMENTS):
+    before = everything(driver)
+    for number in range(1, MAX_STATEMENTS):
         try:
             with failing_at(number) as seen:
                 done = move()
         except Broken:
-            assert everything(desk) == before, f"something was left after write {number}"
+            assert everything(driver) == before, f"something was left after write {number}"
             continue
         assert seen[0] == number - 1, "each write was broken once"
-        after = everything(desk)
+        after = everything(driver)
         touched = {name for name, a, b in zip(TABLES, before, after, strict=True) if a != b}
         assert {'"case"', "case_history", "audit", "outbox"} <= touched
         return done

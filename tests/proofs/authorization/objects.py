@@ -10,7 +10,7 @@ from tests.journeys.cases import sent_in
 from tests.journeys.seminars import seminar_plan
 from tests.journeys.test_main_job_api import accepted, attach_and_submit, the_letter
 from tests.journeys.visitor import Visitor
-from tests.proofs.borders.callers import AWAY, Town
+from tests.proofs.authorization.callers import AWAY, Town
 from tests.support.waiting import until
 
 Objects = dict[str, str]
@@ -23,7 +23,7 @@ def objects_of(town: Town) -> Objects:
     case = str(admin.post("/cases", {"type": "RORM"})["case_id"])
     attach_and_submit(admin, case)
     until(
-        lambda: town["caseworker"].ask("GET", f"/cases/{case}").status_code == 200,
+        lambda: town["caseworker"].request("GET", f"/cases/{case}").status_code == 200,
         what="the case at the utility",
     )
     listed = admin.get(f"/cases/{case}/documents")["items"]
@@ -126,7 +126,7 @@ def _of_integrations(town: Town) -> Objects:
     idle = {**webhook, "types": ["case.disposed"]}
     for earlier in administrator.get("/webhooks")["items"]:
         if earlier["name"] == "Grense":
-            administrator.ask("DELETE", f"/webhooks/{earlier['webhook_id']}")
+            administrator.request("DELETE", f"/webhooks/{earlier['webhook_id']}")
     return {
         "utility_key": str(administrator.post("/operator/api-keys", key)["key_id"]),
         "utility_key_2": str(administrator.post("/operator/api-keys", key)["key_id"]),
@@ -169,11 +169,13 @@ def _of_the_utility(town: Town) -> Objects:
     page = {"shown_on": f"news:{slug}", "caption": words}
     attachment, picture = f"vedlegg-{slug}", f"bilde-{slug}"
     editor = town["editor"]
-    editor.did("PUT", f"/operator/public-files/{attachment}/attachment", json=page)
+    editor.request_json("PUT", f"/operator/public-files/{attachment}/attachment", json=page)
     seen = {**page, "alt": words, "credit": "Ola"}
-    editor.did("PUT", f"/operator/public-files/{picture}/picture", json=seen)
+    editor.request_json("PUT", f"/operator/public-files/{picture}/picture", json=seen)
     zone = slug[-20:]
-    town["administrator"].did("PUT", f"/operator/zones/{zone}", json={"name": "Grensesonen"})
+    town["administrator"].request_json(
+        "PUT", f"/operator/zones/{zone}", json={"name": "Grensesonen"}
+    )
     notice = duty.post("/operator/public-notices", {"kind": "boil_water", "area": "Grensegata"})
     seminar, another = (_seminar(town["editor"]) for _ in "12")
     issue = town["stranger"].post("/issues", {"text": "Grenseprøve: feil i portalen"})
@@ -203,14 +205,14 @@ def _of_case_handling(town: Town) -> Objects:
     rule = administrator.post("/operator/case-rules", terms)
     member = administrator.get("/operator/units")["staff"][0]["person_id"]
     unit = administrator.post("/operator/units", {"name": rule["rule_id"], "member_ids": [member]})
-    asked = town["archivist"].post("/operator/access-requests", {"subject": "Grenseprøve"})
+    requested = town["archivist"].post("/operator/access-requests", {"subject": "Grenseprøve"})
     for case_type in ("GRENSE-A", "GRENSE-B"):
         proposal = {"type": case_type, "years": 100, "basis": "Grenseprøve"}
         retention = administrator.post("/operator/retention-rules", proposal)["items"]
     return {
         "retention_id": str(retention[0]["rule_id"]),
         "retention_id_2": str(retention[1]["rule_id"]),
-        "access_request": str(asked["request_id"]),
+        "access_request": str(requested["request_id"]),
         "rule_id": str(rule["rule_id"]),
         "unit_id": str(unit["unit_id"]),
         "opinion_id": "none",

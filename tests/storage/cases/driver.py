@@ -37,14 +37,14 @@ SWEEPS = {spec.name: spec.run for spec in declared(CasesService, SweepSpec)}
 
 
 @dataclass
-class Desk:
+class Driver:
     """A test client for the cases service: calls operations, delivers events and moves the
     clock.
     """
 
     monkeypatch: pytest.MonkeyPatch
 
-    def ask(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
+    def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work:
             reply: Reply = OPERATIONS[request.operation()](request, work)
@@ -52,20 +52,20 @@ class Desk:
 
     def refused(self, request: Request[Any], actor: Actor | None = None) -> Refusal:
         """Return the domain error that the operation raises. Fails if it raises none."""
-        with pytest.raises(Refusal) as said:
-            self.ask(request, actor)
-        return said.value
+        with pytest.raises(Refusal) as output:
+            self.request(request, actor)
+        return output.value
 
-    def hear(self, event: Event, actor: Actor = SYSTEM) -> None:
+    def consume(self, event: Event, actor: Actor = SYSTEM) -> None:
         """Deliver another service's event to its handler."""
         with begin(actor) as work:
             REACTIONS[type(event)](event, work)
 
     def sweep(self) -> int:
         """Run the periodic task `announce_freezes` once, and return the number of items handled."""
-        return self.swept("announce_freezes")
+        return self.run_task("announce_freezes")
 
-    def swept(self, name: str) -> int:
+    def run_task(self, name: str) -> int:
         """Run the named periodic task once and return the number of items handled."""
         with begin(Actor.system("cases")) as work:
             handled: int = SWEEPS[name](work)
@@ -74,9 +74,9 @@ class Desk:
     def sweep_all(self) -> None:
         """Run the periodic tasks that advance submitted cases, once each."""
         for name in ("remind_of_letters", "give_interim_answers", "lapse_approvals"):
-            self.swept(name)
+            self.run_task(name)
 
-    def told(self, kind: str = "") -> list[dict[str, Any]]:
+    def published(self, kind: str = "") -> list[dict[str, Any]]:
         """Return the outbox events whose type starts with `kind`, oldest first.
 
         Each event's type is under the key `told`.
@@ -94,7 +94,7 @@ class Desk:
 
     def noted(self, case: CaseView, action: str, actor: Actor = FIRM) -> list[dict[str, Any]]:
         """Return the details of the case's timeline entries for this action, oldest first."""
-        steps = self.ask(GetTimeline(case_id=case.case_id), actor).items
+        steps = self.request(GetTimeline(case_id=case.case_id), actor).items
         return [step.facts for step in steps if step.action == action]
 
     def at(self, instant: datetime) -> None:
@@ -113,7 +113,7 @@ class Desk:
         `changes` override answers; None removes one.
         """
         return self.filled(
-            self.ask(CreateCase(type=kind, title="Storgata"), actor), actor, **changes
+            self.request(CreateCase(type=kind, title="Storgata"), actor), actor, **changes
         )
 
     def filled(self, case: CaseView, actor: Actor = FIRM, **changes: Any) -> CaseView:
@@ -123,12 +123,14 @@ class Desk:
         for name, value in values.items():
             if isinstance(value, list) and str(value[0]).endswith(ATTACHED):
                 values[name] = [self.uploaded(case, filename) for filename in value]
-        return self.ask(SaveForm(case_id=case.case_id, version=case.version, values=values), actor)
+        return self.request(
+            SaveForm(case_id=case.case_id, version=case.version, values=values), actor
+        )
 
     def uploaded(self, case: CaseView, filename: str = "kart.pdf", kind: str = "ANNET") -> str:
         """Register an uploaded, uninspected file on the case and return its id."""
         document_id = seeded.identifier()
-        self.hear(
+        self.consume(
             DocumentUploaded(
                 case_id=case.case_id,
                 document_id=document_id,
@@ -143,7 +145,7 @@ class Desk:
 
     def rejected(self, case: CaseView, document_id: str) -> None:
         """Deliver a `DocumentRejected` event for the file."""
-        self.hear(
+        self.consume(
             DocumentRejected(
                 case_id=case.case_id,
                 document_id=document_id,
@@ -155,22 +157,22 @@ class Desk:
 
     def submitted(self, kind: str = "RORM", actor: Actor = FIRM, **changes: Any) -> CaseView:
         """Create a submitted case."""
-        return self.ask(SubmitCase(case_id=self.draft(kind, actor, **changes).case_id), actor)
+        return self.request(SubmitCase(case_id=self.draft(kind, actor, **changes).case_id), actor)
 
     def assigned(self, kind: str = "RORM", actor: Actor = FIRM, **changes: Any) -> CaseView:
         """Create a case that is assigned to a caseworker."""
         case = self.submitted(kind, actor, **changes)
-        return self.ask(AssignCase(case_id=case.case_id), CASEWORKER)
+        return self.request(AssignCase(case_id=case.case_id), CASEWORKER)
 
     def assigned_elsewhere(self, firm: Actor, staff: Actor) -> CaseView:
         """Create a plumber's notice at another utility and assign it to `staff`."""
         case = self.submitted("RORM", firm)
-        return self.ask(AssignCase(case_id=case.case_id), staff)
+        return self.request(AssignCase(case_id=case.case_id), staff)
 
     def asked(self, *texts: str, severity: Any = "minor", due_on: date | None = None) -> CaseView:
         """Create a case with a sent deficiency letter."""
         case = self.assigned()
-        return self.ask(
+        return self.request(
             RequestInformation(
                 case_id=case.case_id,
                 missing=[MissingItem(text=text) for text in texts or ("Mangler kart",)],
@@ -188,12 +190,12 @@ class Desk:
         propose = ProposeDecision(
             case_id=case.case_id, outcome=outcome, conditions=conditions, text="Vurdert"
         )
-        self.ask(propose, CASEWORKER)
-        return self.ask(DecideCase(case_id=case.case_id), APPROVER)
+        self.request(propose, CASEWORKER)
+        return self.request(DecideCase(case_id=case.case_id), APPROVER)
 
     def look(self, case: CaseView, actor: Actor = FIRM) -> CaseView:
         """Return the case as `actor` sees it."""
-        return self.ask(GetCase(case_id=case.case_id), actor)
+        return self.request(GetCase(case_id=case.case_id), actor)
 
 
 def reasons(case: CaseView) -> dict[str, str | None]:

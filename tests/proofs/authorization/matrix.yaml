@@ -1,6 +1,6 @@
 # The expected response of each route to each caller, for an object of one firm at one utility.
 #
-# A route that is missing here fails tests/architecture/test_borders.py. Add it to the rule that states its intended
+# A route that is missing here fails tests/architecture/test_access_rules.py. Add it to the rule that states its intended
 # (not its observed) behaviour, or write a new rule:
 #
 # - of: the routes' portal: contractor, operator or both. Users of the other portal get 404 for API routes. A page's
@@ -18,7 +18,7 @@
 # firm and a suspended firm), key (an API key with every scope), staff (each role separately) and neighbour (all roles,
 # at another utility). Anonymous clients get 401 on every route here.
 
-- rule: Everybody has themselves
+- rule: Every user manages their own account
   of: both
   in: [firm, foreign, staff, neighbour]
   403: [key]
@@ -85,7 +85,7 @@
     DELETE /api/v1/sessions/current: {last: self}
     POST /logg-ut: {last: self}
 
-- rule: What is somebody else's own, or was never begun, is nobody's
+- rule: Another user's item, or an unknown one, is not found
   of: both
   404: [firm, foreign, staff, neighbour]
   403: [key]
@@ -121,7 +121,7 @@
     DELETE /api/v1/me/ansattporten:
     POST /min-side/sikkerhet/ansattporten/fjern: {form: {}}
 
-- rule: A session is ended by its owner
+- rule: Only its owner ends a session
   of: both
   in: [firm_admin]
   403: [key]
@@ -130,7 +130,7 @@
     DELETE /api/v1/sessions/{session_id}: {last: true}
     POST /min-side/okter/{session_id}/avslutt: {last: true, form: {}, with: {session_id: spare_session_2}}
 
-- rule: One acts for one's own firm
+- rule: A user can switch only to their own firms
   of: both
   in: [firm]
   404: [foreign, staff, neighbour]
@@ -139,7 +139,7 @@
     PUT /api/v1/sessions/current/acting: {body: {firm_id: "{firm_id}", utility: fjordby}}
     POST /min-side/foretak: {form: {acting: "{firm_id}@fjordby"}}
 
-- rule: Each sees their own collection, a machine too
+- rule: Users and API keys list their own cases
   of: both
   in: [firm, foreign, key, staff, neighbour]
   routes:
@@ -147,7 +147,7 @@
     GET /api/v1/cases.csv:
     GET /api/v1/events:
 
-- rule: Each firm sees its own collection, a machine too
+- rule: A firm's users and API keys list the firm's own data
   of: contractor
   in: [firm, foreign, key]
   routes:
@@ -179,14 +179,14 @@
     GET /sjekk-innmaling:
     POST /sjekk-innmaling: {form: {}}
 
-- rule: A page shows again what the browser sent, with names only of documents one may see
+- rule: A redisplayed form names only documents that the caller may read
   of: both
   in: [firm, foreign, staff, neighbour]
   403: [key]
   routes:
     GET /saker/{case_id}/filer/{name}: {with: {case_id: draft}}
 
-- rule: A case is read by its firm, its machine, and staff with an errand in cases
+- rule: A case is readable by its firm, the firm's API keys and staff who read cases
   of: both
   in: [firm, key, readers]
   404: [foreign, blind, neighbour]
@@ -206,7 +206,7 @@
     GET /api/v1/documents/{document_id}/geojson:
     GET /api/v1/documents/{document_id}/page:
 
-- rule: A case is read on pages by the same people
+- rule: Shared case pages have the same readers, except API keys
   of: both
   in: [firm, readers]
   404: [foreign, blind, neighbour]
@@ -217,7 +217,7 @@
     GET /saker/{case_id}/kart:
     GET /saker/{case_id}/vist: {query: "dokument={document_id}"}
 
-- rule: Its pages, for the firm
+- rule: A firm reads the pages of its own case
   of: contractor
   in: [firm]
   404: [foreign]
@@ -235,7 +235,7 @@
     GET /saker/{case_id}/oppsummering: {with: {case_id: draft}}
     GET /saker/{case_id}/rask: {with: {case_id: draft}}
 
-- rule: Its pages, for the utility
+- rule: Staff read the pages of their own utility's case
   of: operator
   in: [readers]
   404: [blind, neighbour]
@@ -250,7 +250,7 @@
     POST /saker/{case_id}/tilstede: {form: {}}
     POST /saker/{case_id}/fjern-fil/{document_id}: {form: {}}
 
-- rule: A document is shielded, and shown again, by those who handle cases and who keeps the archive
+- rule: Caseworkers, approvers and archivists shield documents and lift shieldings
   of: operator
   in: [caseworker, approver, archivist]
   404: [neighbour]
@@ -272,8 +272,7 @@
     POST /saker/{case_id}/dokumenter/{document_id}/sladdet: {form: {}, with: {document_id: letter_id}}
     POST /saker/{case_id}/dokumenter/{document_id}/vis: {form: {reason: Grenseprøve}, with: {document_id: letter_id}}
 
-- rule: The utility's own documents are put on a case, and followed up, by those who handle it and who
-    keeps the archive
+- rule: Case handlers and archivists add and follow up the utility's documents
   of: operator
   in: [caseworker, approver, zone_operator, archivist]
   404: [neighbour]
@@ -331,21 +330,21 @@
     GET /innsyn/{request_id}/svar: {with: {request_id: access_request}}
     POST /innsyn/{request_id}/svar: {form: {}, with: {request_id: access_request}}
 
-- rule: A draft is the firm's alone
+- rule: Only its firm reads a draft
   of: contractor
   in: [firm, key]
   404: [foreign]
   routes:
     GET /api/v1/cases/{case_id}/check: {with: {case_id: draft}}
 
-- rule: Whoever writes in a firm begins, and machines
+- rule: A firm's writers and API keys create cases
   of: contractor
   in: [firm_admin, applicant, foreign, key]
   403: [field_worker, reader]
   routes:
     POST /api/v1/cases: {body: {type: RORM}}
 
-- rule: Whoever writes in a firm begins, on a page
+- rule: A firm's writers create cases on pages
   of: contractor
   in: [firm_admin, applicant, foreign]
   403: [field_worker, reader, key]
@@ -354,7 +353,7 @@
     GET /saker/ny/{code}/rask: {with: {code: case_type}}
     POST /saker/ny/{code}/rask: {with: {code: case_type}, form: {go: wizard}}
 
-- rule: The firm's draft is written by those who write
+- rule: A firm's writers edit its draft
   of: contractor
   in: [firm_admin, applicant, key]
   403: [field_worker, reader]
@@ -369,7 +368,7 @@
       body: {answers: [{item_id: none, text: Svar, document_ids: []}]}
     POST /api/v1/cases/{case_id}/actions/withdraw: {last: true}
 
-- rule: The same on pages
+- rule: A firm's writers edit its draft on pages
   of: contractor
   in: [firm_admin, applicant]
   403: [field_worker, reader, key]
@@ -385,7 +384,7 @@
     POST /api/v1/cases/{case_id}/form/restore: {body: {version: 1, to: 1}, with: {case_id: draft}}
     POST /saker/{case_id}/trekk: {last: true, form: {reason: Nei}}
 
-- rule: Who takes part in a case is said by those who write for its firm
+- rule: The applicant's writers manage the parties of a case
   of: contractor
   in: [firm_admin, applicant, key]
   403: [field_worker, reader]
@@ -396,7 +395,7 @@
     PUT /api/v1/cases/{case_id}/own-reference: {body: {own_reference: P-1}}
     POST /api/v1/cases/{case_id}/time-requests: {body: {until: "2020-01-15", reason: Ferie}}
 
-- rule: The same on pages, where no machine comes
+- rule: API keys cannot use the pages for parties
   of: contractor
   in: [firm_admin, applicant]
   403: [field_worker, reader, key]
@@ -407,7 +406,7 @@
     POST /saker/{case_id}/kontakt: {form: {}}
     POST /saker/{case_id}/mer-tid: {form: {until: "2020-01-15", reason: Ferie}}
 
-- rule: A part somebody else has in a case is nobody's
+- rule: Another firm's party record is not found
   of: contractor
   404: [firm, foreign, key]
   routes:
@@ -416,7 +415,7 @@
     POST /api/v1/takeover-requests/{firm_request_id}/answer: {body: {consent: true}}
     POST /api/v1/case-invitations/{party_id}/{answer}: {with: {answer: accept}}
 
-- rule: Nor on pages, where no machine comes
+- rule: Another firm's party record is not found on pages
   of: contractor
   404: [firm, foreign]
   403: [key]
@@ -426,7 +425,7 @@
     POST /saker/invitasjoner/{party_id}: {form: {answer: accept}}
     POST /saker/{case_id}/foretak/{party_id}/avslutt: {form: {}}
 
-- rule: What is not open now is open to nobody of the firm, and unknown to others
+- rule: An unavailable action is refused for the firm, and not found for other firms
   of: contractor
   409: [firm, key]
   404: [foreign]
@@ -435,7 +434,7 @@
     POST /api/v1/cases/{case_id}/actions/withdraw_appeal:
     POST /api/v1/cases/{case_id}/actions/report_start:
 
-- rule: The same on pages, closed to machines
+- rule: An unavailable action is also refused on pages
   of: contractor
   in: [firm]
   404: [foreign]
@@ -446,7 +445,7 @@
     POST /saker/{case_id}/trekk-klage: {form: {}}
     POST /saker/{case_id}/oppstart: {form: {started_on: "2026-01-15"}}
 
-- rule: A case is taken by a caseworker
+- rule: Caseworkers take cases
   of: operator
   in: [caseworker]
   404: [blind, neighbour]
@@ -463,7 +462,7 @@
     POST /: {form: {}}
     POST /api/v1/cases/bulk-actions: {body: {action: accept, cases: [{case_id: none, seen: "2026-01-15T10:00:00Z"}]}}
 
-- rule: Many cases are given to a colleague by a caseworker
+- rule: Caseworkers hand several cases over to a colleague
   of: operator
   in: [caseworker, neighbour]
   else: 403
@@ -472,7 +471,7 @@
     POST /fordel: {form: {}}
     POST /api/v1/cases/hand-over: {body: {case_ids: [none], person_id: none}}
 
-- rule: What is not open now is open to nobody of the utility
+- rule: An unavailable action is refused for all staff
   of: operator
   409: [readers]
   404: [blind, neighbour]
@@ -506,7 +505,7 @@
     POST /api/v1/cases/{case_id}/previews/close_unanswered: {body: {reason: Nye opplysninger}}
     POST /saker/{case_id}/forhandsvis/{move}: {with: {move: mangelbrev}, form: {missing.0.text: "Hvor dypt?"}}
 
-- rule: A case is given more time by a caseworker or an approver
+- rule: Caseworkers and approvers extend a case
   of: operator
   in: [caseworker, approver]
   404: [blind, neighbour]
@@ -514,7 +513,7 @@
   routes:
     POST /api/v1/cases/{case_id}/actions/extend: {body: {reason: Vi venter på måling., until: "$FUTURE_YEAR-01-15"}}
 
-- rule: A case changes firm by a caseworker's or an approver's hand
+- rule: Caseworkers and approvers transfer a case to another firm
   of: operator
   in: [caseworker, approver]
   404: [neighbour]
@@ -527,14 +526,14 @@
     GET /saker/{case_id}/rett-foretak:
     POST /saker/{case_id}/rett-foretak: {form: {person_id: none}}
 
-- rule: What a firm is on a case is corrected by the same, where there is such a firm
+- rule: Caseworkers and approvers correct a party; an unknown one is not found
   of: operator
   404: [caseworker, approver, neighbour]
   else: 403
   routes:
     PATCH /api/v1/parties/{party_id}: {body: {role: PRO, right: read}}
 
-- rule: A case is sent to another zone by those who handle cases or the zone
+- rule: Caseworkers, approvers and zone operators route a case to another zone
   of: operator
   in: [caseworker, approver, zone_operator]
   404: [neighbour]
@@ -543,7 +542,7 @@
     POST /api/v1/cases/{case_id}/zone: {body: {zone: fordeling}}
     POST /saker/{case_id}/sone: {form: {zone: fordeling}}
 
-- rule: A caseworker gives a case on, or up
+- rule: Caseworkers reassign or release a case
   of: operator
   in: [caseworker]
   404: [neighbour]
@@ -584,7 +583,7 @@
   routes:
     GET /api/v1/operator/colleagues:
 
-- rule: Files come from those who do the work
+- rule: Only users who work on a case upload files
   of: both
   in: [firm_admin, applicant, field_worker, key]
   403: [reader]
@@ -592,7 +591,7 @@
   routes:
     POST /api/v1/cases/{case_id}/uploads: {body: {filename: a.pdf, size: 10, kind: ANNET}, with: {case_id: draft}}
 
-- rule: An upload is the firm's
+- rule: Only its firm reads or completes an upload
   of: both
   in: [firm, key]
   404: [foreign, staff, neighbour]
@@ -600,7 +599,7 @@
     GET /api/v1/uploads/{upload_id}:
     POST /api/v1/uploads/{upload_id}/complete:
 
-- rule: The firm's administrator runs the firm
+- rule: A firm's administrator manages the firm
   of: contractor
   in: [firm_admin, foreign]
   else: 403
@@ -622,14 +621,14 @@
     GET /brukere:
     POST /brukere/inviter: {form: {email: fire.til@grense.example, roles: reader}}
 
-- rule: What the firm does not have is not found even by its administrator
+- rule: An unknown item is not found by a firm's administrator
   of: contractor
   404: [firm_admin, foreign]
   else: 403
   routes:
     DELETE /api/v1/firm/qualifications/{qualification_id}:
 
-- rule: The firm's administrator, and no other firm's
+- rule: A firm's administrator manages only that firm's items
   of: contractor
   in: [firm_admin]
   404: [foreign]
@@ -649,7 +648,7 @@
     GET /brukere/{person_id}:
     POST /brukere/{person_id}/{what}: {with: {what: roller}, form: {seen: "", roles: reader}}
 
-- rule: Anybody leaves
+- rule: Every user may leave their firm
   of: contractor
   in: [firm, foreign]
   403: [key]
@@ -657,14 +656,14 @@
     POST /api/v1/firm/leave: {last: self}
     POST /min-side/forlat-foretak: {last: self, form: {}}
 
-- rule: An account is ended by its owner
+- rule: Only its owner deletes an account
   of: both
   in: [firm, foreign, staff, neighbour]
   403: [key]
   routes:
     DELETE /api/v1/me: {last: self}
 
-- rule: Every member of staff sees it
+- rule: All staff read the utility's general pages and settings
   of: operator
   in: [staff, neighbour]
   routes:
@@ -733,7 +732,7 @@
     POST /api/v1/operator/archive/entries/{document_id}/resend: {with: {document_id: letter_id}}
     POST /api/v1/operator/archive/entries/{document_id}/confirm: {body: {}, with: {document_id: letter_id}}
 
-- rule: Numbers and lists of cases are for those with an errand in cases
+- rule: Staff who read cases see case lists and counts
   of: operator
   in: [readers, neighbour]
   403: [blind]
@@ -852,7 +851,7 @@
     POST /kassasjon: {form: {}}
     POST /api/v1/operator/retention-rules: {body: {years: 0}}
 
-- rule: They also approve and end their own utility's retention rules
+- rule: Archivists and administrators approve and end their own utility's retention rules
   of: operator
   in: [archivist, administrator]
   404: [neighbour]
@@ -1008,7 +1007,7 @@
     POST /saker/{case_id}/uttalelser/{opinion_id}/svar: {form: {answer: Greit}}
     POST /api/v1/cases/{case_id}/opinions/{opinion_id}/answer: {body: {answer: Greit}}
 
-- rule: Approvers and administrators say who is away
+- rule: Approvers and administrators record absences
   of: operator
   in: [approver, administrator, neighbour]
   else: 403
@@ -1021,7 +1020,7 @@
       body: {person_id: none, stand_in_id: none, starts_on: "$FUTURE_YEAR-01-15", ends_on: "$FUTURE_YEAR-01-16"}
     DELETE /api/v1/operator/absences/{person_id}:
 
-- rule: The utility's firms are read by those who answer for them
+- rule: Registrars, administrators and auditors list firms
   of: operator
   in: [firm_registrar, administrator, auditor, neighbour]
   else: 403
@@ -1034,7 +1033,7 @@
     GET /kompetanse:
     GET /api/v1/operator/firms/{firm_id}/letters:
 
-- rule: One of the utility's firms
+- rule: Registrars, administrators and auditors read a firm of their utility
   of: operator
   in: [firm_registrar, administrator, auditor]
   404: [neighbour]
@@ -1044,7 +1043,7 @@
     GET /api/v1/operator/firms/{firm_id}:
     GET /brukere/{firm_id}/{person_id}:
 
-- rule: What is not there is not found even by the registrar
+- rule: An unknown item is not found by a registrar
   of: operator
   404: [firm_registrar, neighbour]
   else: 403
@@ -1053,7 +1052,7 @@
     POST /api/v1/operator/qualifications/{qualification_id}/verify:
     POST /kompetanse/{qualification_id}: {form: {go: verify}}
 
-- rule: What is not there is not found even by those who let through a freeze
+- rule: An unknown freeze exemption is not found
   of: operator
   404: [approver, zone_operator, neighbour]
   else: 403
@@ -1061,7 +1060,7 @@
     DELETE /api/v1/operator/exemptions/{exemption_id}:
     POST /nedetid/unntak/{exemption_id}/avslutt: {form: {}}
 
-- rule: Single firms are let through a freeze
+- rule: Zone operators and approvers exempt a firm from a freeze
   of: operator
   in: [approver, zone_operator]
   404: [neighbour]
@@ -1070,7 +1069,7 @@
     POST /api/v1/operator/freeze-windows/{freeze_id}/exemptions: {body: {orgnr: "{own_orgnr}", reason: Haster}}
     POST /nedetid/{freeze_id}/unntak: {form: {orgnr: "{own_orgnr}", exemption_reason: Haster}}
 
-- rule: The registrar lets in firms from a file
+- rule: Registrars import firms
   of: operator
   in: [firm_registrar, neighbour]
   else: 403
@@ -1099,7 +1098,7 @@
     POST /foretak/{firm_id}/forhandsvis/{move}: {with: {move: approve_page}, form: {}}
     POST /api/v1/operator/firms/{firm_id}/letter-preview: {body: {decision: suspended, words: Nei}}
 
-- rule: Registrar and administrator see to people of firms
+- rule: Registrars and administrators manage firms' users
   of: operator
   in: [firm_registrar, administrator]
   404: [neighbour]
@@ -1131,7 +1130,7 @@
   routes:
     GET /api/v1/operator/users/invitations: {query: "firm_id={firm_id}"}
 
-- rule: The administrator and the auditor look over the staff
+- rule: Administrators and auditors list staff
   of: operator
   in: [administrator, auditor, neighbour]
   else: 403
@@ -1152,7 +1151,7 @@
   routes:
     GET /ansatte/{person_id}: {with: {person_id: spare_staff}}
 
-- rule: The administrator runs the utility's portal
+- rule: Administrators configure the portal
   of: operator
   in: [administrator, neighbour]
   else: 403
@@ -1251,7 +1250,7 @@
     GET /brukere/import:
     POST /brukere/import: {form: {}}
 
-- rule: The administrator, and no other utility's
+- rule: Administrators change only their own utility's items
   of: operator
   in: [administrator]
   404: [neighbour]
@@ -1278,7 +1277,7 @@
     POST /ansatte/{person_id}/{what}: {with: {person_id: spare_staff, what: roller}, form: {seen: "", roles: editor}}
     POST /ansatte/invitasjoner/{invitation_id}/{what}: {with: {what: send, invitation_id: staff_invitation}, form: {}}
 
-- rule: What does not exist is not found even by the administrator
+- rule: An unknown item is not found by an administrator
   of: operator
   404: [administrator, neighbour]
   else: 403
@@ -1291,7 +1290,7 @@
     GET /import/rad: {query: "nr=none"}
     POST /import/rad: {query: "nr=none", form: {}}
 
-- rule: The editor's desk
+- rule: Editors manage news
   of: operator
   in: [editor, neighbour]
   else: 403
@@ -1301,7 +1300,7 @@
     GET /nyheter/ny:
     POST /nyheter/ny: {form: {title.nb: a, lead.nb: a, body.nb: a}}
 
-- rule: The manual is written in by the editor
+- rule: Editors change the manual
   of: operator
   in: [editor, neighbour]
   else: 403
@@ -1320,7 +1319,7 @@
     POST /hjelpesider/{slug}: {with: {slug: chapter}, form: {seen: "", title.nb: a, text.nb: a}}
     POST /hjelpesider/{slug}/forhandsvis: {with: {slug: chapter}, form: {title.nb: a, text.nb: a}}
 
-- rule: Files for a page of the utility's
+- rule: Editors attach files to their utility's pages
   of: operator
   in: [editor, neighbour]
   else: 403
@@ -1339,7 +1338,7 @@
   routes:
     GET /nytt-bilde/{document_id}:
 
-- rule: A picture of the utility's post
+- rule: Editors manage the pictures of their utility's article
   of: operator
   in: [editor]
   404: [neighbour]
@@ -1353,21 +1352,21 @@
     POST /filer/{document_id}: {with: {document_id: picture}, form: {alt.nb: a, caption.nb: a, credit: a}}
     POST /filer/{document_id}/fjern: {last: true, with: {document_id: picture}, form: {}}
 
-- rule: A message that did not arrive is sent again by whoever handles cases
+- rule: Case handlers resend a failed message
   of: operator
   404: [caseworker, approver, zone_operator, administrator, neighbour]
   else: 403
   routes:
     POST /api/v1/operator/deliveries/{delivery_id}/resend:
 
-- rule: The same from the page of its case
+- rule: Case handlers resend a failed message from the case page
   of: operator
   404: [caseworker, approver, zone_operator, administrator, blind, neighbour]
   else: 403
   routes:
     POST /saker/{case_id}/meldinger/{delivery_id}/pa-nytt: {form: {}}
 
-- rule: Whom one turns to is set by the editor and the administrator
+- rule: Editors and administrators set contact points
   of: operator
   in: [editor, administrator, neighbour]
   else: 403
@@ -1375,7 +1374,7 @@
     DELETE /api/v1/operator/contacts/{purpose}: {with: {purpose: emergency}}
     POST /kontaktpunkter/{purpose}/fjern: {with: {purpose: emergency}, form: {}}
 
-- rule: The duty centre's number is its own and the administrator's
+- rule: Duty officers and administrators set the duty number
   of: operator
   in: [duty_officer, administrator, neighbour]
   else: 403
@@ -1384,7 +1383,7 @@
     PUT /api/v1/operator/contacts/{purpose}: {with: {purpose: emergency}, body: {name: Vakt, phone: ""}}
     POST /kontaktpunkter/{purpose}: {with: {purpose: emergency}, form: {seen: "", name: Vakt, phone: ""}}
 
-- rule: How a zone is reached
+- rule: Only the listed roles set a zone's contact details
   of: operator
   in: [editor, zone_operator, administrator]
   404: [neighbour]
@@ -1394,7 +1393,7 @@
     GET /kontaktpunkter/soner/{code}: {with: {code: zone}}
     POST /kontaktpunkter/soner/{code}: {with: {code: zone}, form: {seen: "", phone: "55500023"}}
 
-- rule: A post of the utility's
+- rule: Editors change their own utility's article
   of: operator
   in: [editor]
   404: [neighbour]
@@ -1410,7 +1409,7 @@
     GET /nyheter/{slug}/publiser:
     POST /nyheter/{slug}/publiser: {form: {}}
 
-- rule: Public notices are written on duty and in the zones
+- rule: Duty officers, zone operators and administrators write public notices
   of: operator
   in: [duty_officer, zone_operator, administrator, neighbour]
   else: 403
@@ -1422,7 +1421,7 @@
     GET /driftsmeldinger/ny:
     POST /driftsmeldinger/ny: {form: {seen: "", kind: boil_water, area: Grensegata}}
 
-- rule: A public notice that waits to be released
+- rule: Authors of notices read and release their own utility's draft
   of: operator
   in: [duty_officer, zone_operator, administrator]
   404: [neighbour]
@@ -1447,7 +1446,7 @@
     GET /fagdager/ny:
     POST /fagdager/ny: {form: {seen: "", title.nb: a}}
 
-- rule: A seminar of the utility's
+- rule: Editors change their own utility's seminar
   of: operator
   in: [editor]
   404: [neighbour]
@@ -1493,7 +1492,7 @@
     GET /fagdager/{slug}/oppmote: {with: {slug: seminar}}
     POST /fagdager/{slug}/oppmote/{number}: {with: {slug: seminar}, form: {came: "0"}}
 
-- rule: Nobody has asked anything at the seminar
+- rule: An unknown seminar question is not found
   of: operator
   404: [editor, neighbour]
   else: 403
@@ -1517,7 +1516,7 @@
   routes:
     GET /api/v1/seminar-mail:
 
-- rule: Whoever speaks for a firm signs it up for a seminar
+- rule: A firm's users, except readers, sign it up for a seminar
   of: contractor
   in: [firm_admin, applicant, field_worker, foreign]
   403: [reader, key]
@@ -1543,7 +1542,7 @@
     GET /api/v1/operator/incidents:
     GET /api/v1/operator/shift-notes:
 
-- rule: Who is on duty, says the duty centre
+- rule: The duty centre manages who is on call
   of: operator
   in: [duty_officer, neighbour]
   else: 403
@@ -1552,7 +1551,7 @@
     POST /vaktnotat: {form: {text: Alt rolig}}
     PUT /api/v1/operator/on-call: {body: {on_call: {phones: ["+4799900001", "+4799900002"]}}}
 
-- rule: The duty officer writes down what is phoned in
+- rule: Duty officers record phoned reports
   of: operator
   in: [duty_officer, neighbour]
   else: 403
@@ -1562,7 +1561,7 @@
     POST /bestillinger/haster/uten-foretak: {form: {}}
     POST /api/v1/operator/incidents: {body: {place: {address: Kaien 2}, description: Vann i veien, severity: 4, reporter: {name: Kari, phone: "+4790000077"}}}
 
-- rule: The duty centre lets screens show its board
+- rule: The duty centre authorises wall displays
   of: operator
   in: [duty_officer, administrator, neighbour]
   else: 403
@@ -1572,7 +1571,7 @@
     GET /api/v1/operator/screens:
     POST /api/v1/operator/screens: {body: {}}
 
-- rule: A screen that nobody has made is nobody's
+- rule: An unknown wall display is not found
   of: operator
   404: [duty_officer, administrator, neighbour]
   else: 403
@@ -1580,7 +1579,7 @@
     POST /skjermer/{screen_id}/avslutt: {form: {}}
     DELETE /api/v1/operator/screens/{screen_id}:
 
-- rule: Everybody may search for a property
+- rule: Every user may search for a property
   of: both
   in: [firm, foreign, staff, neighbour]
   403: [key]
@@ -1594,7 +1593,7 @@
   routes:
     GET /eiendommer/{key}: {with: {key: property}}
 
-- rule: A firm and its machine read their own part of a property
+- rule: A firm's users and API keys read their own part of a property
   of: contractor
   in: [firm, foreign, key]
   routes:
@@ -1629,14 +1628,14 @@
     GET /api/v1/operator/incidents/{reference}/nearby:
     GET /api/v1/operator/incidents/{reference}/nearby/map:
 
-- rule: The duty centre hears no recording that the log of its incident does not name
+- rule: A recording that is not in the incident's log is not found
   of: operator
   404: [duty_officer, administrator, auditor, neighbour]
   else: 403
   routes:
     GET /api/v1/operator/incidents/{reference}/recordings/{recording}: {with: {recording: reference}}
 
-- rule: The roster is the duty centre's
+- rule: The duty centre manages the roster
   of: operator
   in: [duty_officer, administrator, neighbour]
   else: 403
@@ -1659,7 +1658,7 @@
     GET /api/v1/operator/escalation-plans:
     PUT /api/v1/operator/escalation-plans/{severity}: {body: {steps: []}}
 
-- rule: What nobody has entered in the roster is nobody's
+- rule: An unknown roster entry is not found
   of: operator
   404: [duty_officer, administrator, neighbour]
   else: 403
@@ -1670,7 +1669,7 @@
     POST /vaktplan/vikar/{override_id}/fjern: {form: {}}
     POST /vaktplan/bytte/{swap_id}/{answer}: {form: {}}
 
-- rule: An incident of the utility's
+- rule: Duty officers handle their own utility's incident
   of: operator
   in: [duty_officer]
   404: [neighbour]
@@ -1695,14 +1694,14 @@
     POST /hendelser/{reference}/lukk: {form: {note: Ferdig}}
     POST /hendelser/{reference}/lukk-alle: {form: {note: Ferdig, only: "{reference}"}}
 
-- rule: A colleague of the duty centre is asked, and nobody else
+- rule: Only a colleague at the duty centre can be asked to help
   of: operator
   403: [caseworker, approver, zone_operator, editor, firm_registrar, archivist, administrator, auditor]
   else: 404
   routes:
     POST /api/v1/operator/incidents/{reference}/actions/ask-colleague: {body: {person_id: nobody}}
 
-- rule: Everybody sees what can be ordered, and their own orders and duties
+- rule: Every user lists the kinds of order, and their own orders and duties
   of: both
   in: [firm, foreign, key, staff, neighbour]
   routes:
@@ -1712,7 +1711,7 @@
     GET /api/v1/orders:
     GET /api/v1/order-kinds:
 
-- rule: The orders and papers of a case are read by those who read the case
+- rule: Readers of a case read its orders and checklist
   of: both
   in: [firm, key, readers]
   404: [foreign, blind, neighbour]
@@ -1723,13 +1722,13 @@
     GET /api/v1/cases/{case_id}/as-built.zip:
     GET /api/v1/order-kinds/{kind}/windows: {query: "case_id={case_id}"}
 
-- rule: An order that nobody has placed is nobody's
+- rule: An unknown order is not found
   of: both
   404: [firm, foreign, key, staff, neighbour]
   routes:
     GET /api/v1/orders/{order_id}:
 
-- rule: An address of a calendar that nobody has made is nobody's
+- rule: An unknown calendar address is not found
   of: both
   404: [firm, foreign, staff, neighbour]
   403: [key]
@@ -1737,7 +1736,7 @@
     DELETE /api/v1/calendar-addresses/{address_id}:
     POST /min-side/kalender/{address_id}/avslutt: {form: {}}
 
-- rule: Nor is it changed by a firm
+- rule: A firm cannot change an unknown order
   of: contractor
   404: [firm, foreign, key]
   routes:
@@ -1745,7 +1744,7 @@
     POST /api/v1/orders/{order_id}/actions/cancel:
     POST /api/v1/orders/{order_id}/actions/report_told:
 
-- rule: Nor by the utility
+- rule: Staff cannot change an unknown order
   of: operator
   404: [staff, neighbour]
   routes:
@@ -1760,7 +1759,7 @@
     POST /api/v1/orders/{order_id}/actions/wasted_trip: {body: {reason: Bomtur}}
     GET /bestillinger/{order_id}:
 
-- rule: Nor on a firm's pages, where no machine comes
+- rule: An unknown order is not found on a firm's pages
   of: contractor
   404: [firm, foreign]
   403: [key]
@@ -1781,7 +1780,7 @@
     POST /api/v1/cases/{case_id}/checklist/{item}: {body: {text: Se bildene}}
     POST /api/v1/cases/{case_id}/checklist/{item}/take-back: {body: {document_id: fil}}
 
-- rule: The pages for it are the firm's
+- rule: Only its firm opens a case's pages for orders and documentation
   of: contractor
   in: [firm]
   404: [foreign]
@@ -1797,7 +1796,7 @@
     POST /saker/{case_id}/ferdig: {form: {}}
     POST /saker/{case_id}/lever: {form: {}}
 
-- rule: A duty that no approval has brought is on no page
+- rule: An unknown duty has no page
   of: contractor
   404: [firm, foreign]
   403: [key]
@@ -1821,7 +1820,7 @@
   routes:
     GET /api/v1/operator/orders/{order_id}/contact:
 
-- rule: The utility's people see the week of their utility, and what firms owe it
+- rule: Staff see their utility's calendar and the documentation that firms owe
   of: operator
   in: [staff, neighbour]
   routes:
@@ -1838,7 +1837,7 @@
   routes:
     POST /bestillinger/{order_id}/{move}: {with: {move: accept}, form: {}}
 
-- rule: The duty centre and the zone send a crew at once
+- rule: Duty officers and zone operators place urgent orders
   of: operator
   in: [zone_operator, duty_officer, neighbour]
   else: 403
@@ -1848,7 +1847,7 @@
     POST /api/v1/orders/urgent:
       body: {orgnr: "999999999", kind: shut_off, place: Storgata 1, details: {description: Brudd, on_site: Vakta}}
 
-- rule: How orders are taken is set by administrators, and crews by zones
+- rule: Administrators set order rules, and zone operators set crews
   of: operator
   in: [administrator, zone_operator, neighbour]
   else: 403
@@ -1857,7 +1856,7 @@
     GET /bestillinger/regler:
     POST /bestillinger/regler: {form: {seen: "", crews: ""}}
 
-- rule: What was built is checked by those who know it
+- rule: Caseworkers, approvers and zone operators check documentation
   of: operator
   409: [caseworker, approver, zone_operator]
   404: [neighbour]
@@ -1866,7 +1865,7 @@
     POST /api/v1/cases/{case_id}/checklist/{item}/check: {body: {approved: true, reason: Sett på stedet}}
     POST /saker/{case_id}/kontroll/{item}: {form: {go: approve, reason: Sett på stedet}}
 
-- rule: Each side follows its own feed, a machine too
+- rule: Users and API keys read their own feed
   of: both
   in: [firm, foreign, key, readers, neighbour]
   403: [blind]
@@ -1891,7 +1890,7 @@
     GET /webhooks:
     POST /webhooks: {form: {}}
 
-- rule: They manage only their own utility's API keys and webhooks
+- rule: Administrators manage only their own utility's API keys and webhooks
   of: operator
   in: [administrator]
   404: [neighbour]
@@ -1902,7 +1901,7 @@
     GET /webhooks/{webhook_id}: {with: {webhook_id: utility_webhook}}
     POST /webhooks/{webhook_id}: {form: {action: pause}, with: {webhook_id: utility_webhook}}
 
-- rule: Administrators of either side list and create webhooks, a machine too
+- rule: Administrators and API keys list and create webhooks
   of: both
   in: [firm_admin, foreign, key, administrator, neighbour]
   else: 403
@@ -1910,7 +1909,7 @@
     GET /api/v1/webhooks:
     POST /api/v1/webhooks: {body: {name: Grense, url: ingen}}
 
-- rule: A firm's webhook is the firm's alone
+- rule: Only its firm manages a webhook
   of: both
   in: [firm_admin, key]
   404: [foreign, administrator, neighbour]
@@ -1933,7 +1932,7 @@
     GET /foretak/webhooks:
     POST /foretak/webhooks: {form: {}}
 
-- rule: And the pages of the firm's own webhooks
+- rule: A firm's administrator opens only that firm's webhooks
   of: contractor
   in: [firm_admin]
   404: [foreign]

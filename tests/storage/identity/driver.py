@@ -37,7 +37,7 @@ OPERATIONS = {spec.name: spec.run for spec in declared(IdentityService, Operatio
 
 
 @dataclass
-class Desk:
+class Driver:
     """Test driver that runs identity's operations, decrypts sent secrets and moves the clock."""
 
     seal_key: str
@@ -45,7 +45,7 @@ class Desk:
     passed: float = 0.0
     tokens: dict[str, Actor] = field(default_factory=dict)
 
-    def ask(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
+    def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work:
             reply: Reply = OPERATIONS[request.operation()](request, work)
@@ -53,9 +53,9 @@ class Desk:
 
     def refused(self, request: Request[Any], actor: Actor | None = None) -> Refusal:
         """Run the operation and return its domain error; fail if it succeeds."""
-        with pytest.raises(Refusal) as said:
-            self.ask(request, actor)
-        return said.value
+        with pytest.raises(Refusal) as output:
+            self.request(request, actor)
+        return output.value
 
     def later(self, seconds: float) -> None:
         """Advance the clock."""
@@ -63,7 +63,7 @@ class Desk:
         self.monkeypatch.setenv("ENVIRONMENT", "sandbox")
         self.monkeypatch.setenv("CLOCK_OFFSET", str(self.passed))
 
-    def told(self, kind: str) -> list[dict[str, Any]]:
+    def published(self, kind: str) -> list[dict[str, Any]]:
         """Return the payloads of the published events of one type, oldest first."""
         with begin(SYSTEM) as work:
             return list(
@@ -86,12 +86,12 @@ class Desk:
 
     def code(self, mobile: str = NORAS_MOBILE) -> str:
         """Return the latest code sent to a mobile number."""
-        sent = [data for data in self.told("code_issued") if data["mobile"] == mobile]
+        sent = [data for data in self.published("code_issued") if data["mobile"] == mobile]
         return unseal(sent[-1]["sealed_code"], self.seal_key)
 
     def link(self, email: str = NORA) -> str:
         """Return the token from the latest link e-mailed to an address."""
-        sent = [data for data in self.told("link_issued") if data["email"] == email]
+        sent = [data for data in self.published("link_issued") if data["email"] == email]
         return unseal(sent[-1]["sealed_token"], self.seal_key)
 
     def other_than(self, code: str) -> str:
@@ -108,22 +108,22 @@ class Desk:
                 duty_phone="+4712345678",
                 training=utility == TRAINING,
             )
-            self.ask(ConfigureUtility(view=view), SYSTEM)
+            self.request(ConfigureUtility(view=view), SYSTEM)
 
     def register(self, **changes: Any) -> RegistrationReceipt:
         """Submit Nora's firm registration."""
-        return self.ask(registration(**changes))
+        return self.request(registration(**changes))
 
     def registered(self, **changes: Any) -> RegistrationReceipt:
         """Register Nora's firm and verify her mobile number and e-mail address."""
         request = registration(**changes)
-        receipt = self.ask(request)
-        self.ask(
+        receipt = self.request(request)
+        self.request(
             ProveMobile(
                 registration_id=receipt.registration_id, code=self.code(request.admin.mobile)
             )
         )
-        return self.ask(
+        return self.request(
             ProveEmail(
                 registration_id=receipt.registration_id, token=self.link(request.admin.email)
             )
@@ -138,7 +138,7 @@ class Desk:
             professions=["rorlegger"],
             **changes,
         )
-        return self.ask(request, SYSTEM).firm_id
+        return self.request(request, SYSTEM).firm_id
 
     def person(
         self,
@@ -162,7 +162,7 @@ class Desk:
             firm_roles=list(firm_roles),
             staff_roles=list(staff_roles),
         )
-        return self.ask(request, SYSTEM).person_id
+        return self.request(request, SYSTEM).person_id
 
     def registrar(self, utility: str = BERGEN) -> Actor:
         """Return an actor with the utility's firm registrar role."""
@@ -176,7 +176,7 @@ class Desk:
             email, mobile=mobile, orgnr=None, utility=utility, staff_roles=("firm_registrar",)
         )
         begun = self.begin_login(email, portal="operator")
-        opened = self.ask(
+        opened = self.request(
             CompleteFactor(attempt=begun.attempt, method="sms", code=self.code(mobile))
         )
         return self.actor(opened, "operator")
@@ -185,18 +185,20 @@ class Desk:
         self, email: str = NORA, password: str = PASSWORD, portal: Portal = "contractor"
     ) -> LoginStep:
         """Start a login by submitting the password."""
-        return self.ask(BeginLogin(email=email, password=password, portal=portal, utility=BERGEN))
+        return self.request(
+            BeginLogin(email=email, password=password, portal=portal, utility=BERGEN)
+        )
 
     def log_in(
         self, email: str = NORA, mobile: str = NORAS_MOBILE, portal: Portal = "contractor"
     ) -> OpenedSession:
         """Log in with password and SMS code."""
         attempt = self.begin_login(email, portal=portal).attempt
-        return self.ask(CompleteFactor(attempt=attempt, method="sms", code=self.code(mobile)))
+        return self.request(CompleteFactor(attempt=attempt, method="sms", code=self.code(mobile)))
 
     def actor(self, opened: OpenedSession, portal: Portal = "contractor") -> Actor:
         """Return the actor that the session authenticates."""
-        return self.ask(CheckSession(secret=opened.secret, portal=portal)).actor
+        return self.request(CheckSession(secret=opened.secret, portal=portal)).actor
 
 
 def new_firm(**changes: Any) -> NewFirm:
@@ -219,7 +221,7 @@ def registration(**changes: Any) -> RegisterFirm:
         "password": PASSWORD,
         **changes.pop("admin", {}),
     }
-    asked: dict[str, Any] = {
+    requested: dict[str, Any] = {
         "utility": BERGEN,
         "orgnr": ORGNR,
         "firm": new_firm(**changes.pop("firm", {})),
@@ -227,4 +229,4 @@ def registration(**changes: Any) -> RegisterFirm:
         "admin": NewAdmin(**admin),
         **changes,
     }
-    return RegisterFirm(**asked)
+    return RegisterFirm(**requested)

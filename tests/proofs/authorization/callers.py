@@ -59,7 +59,7 @@ class Caller:
 class Town:
     """All callers by name, including two anonymous ones, and spare users to act on."""
 
-    bed: Description
+    testbed: Description
     callers: dict[str, Caller]
     firm_id: str
     spare: dict[str, str]
@@ -77,12 +77,12 @@ class _Account:
 
 
 @contextmanager
-def town(bed: Description) -> Iterator[Town]:
+def town(testbed: Description) -> Iterator[Town]:
     """Create and log in users of four firms, every staff role, and another tenant's staff."""
     with ExitStack() as stack:
-        founder = _Founder(bed)
+        founder = _Founder(testbed)
         accounts, firm_id, spare = founder.found()
-        visitors = [stack.enter_context(Visitor(bed, account.portal)) for account in accounts]
+        visitors = [stack.enter_context(Visitor(testbed, account.portal)) for account in accounts]
         with ThreadPoolExecutor(2) as pool:  # matches the password hashing concurrency
             entered = pool.map(
                 lambda pair: pair[1].log_in_anew(pair[0].email, pair[0].mobile),
@@ -93,19 +93,19 @@ def town(bed: Description) -> Iterator[Town]:
                 for account, visitor, me in zip(accounts, visitors, entered, strict=True)
             }
         keys = [_new_key(callers["firm_admin"].visitor) for _ in range(KEYS)]
-        machine = stack.enter_context(Visitor(bed))
+        machine = stack.enter_context(Visitor(testbed))
         callers["key"] = Caller("key", "contractor", machine, keys=itertools.cycle(keys))
         for name, portal in (("stranger", "contractor"), ("stranger at work", "operator")):
-            visitor = stack.enter_context(Visitor(bed, portal))  # type: ignore[arg-type]  # one of the two
+            visitor = stack.enter_context(Visitor(testbed, portal))  # type: ignore[arg-type]  # one of the two
             callers[name] = Caller(name, portal, visitor)  # type: ignore[arg-type]  # as above
         account = next(account for account in accounts if account.name == "firm_admin")
         for name in ("spare_session", "spare_session_2"):
-            again = stack.enter_context(Visitor(bed))
+            again = stack.enter_context(Visitor(testbed))
             spare[name] = str(again.log_in_anew(account.email, account.mobile)["session_id"])
         stopped = callers["suspended"].visitor.get("/firm")["firm_id"]
         registrar = callers["firm_registrar"].visitor
         registrar.post(f"/operator/firms/{stopped}/suspend", {"reason": "Grenseprøve"})
-        yield Town(bed, callers, firm_id, spare)
+        yield Town(testbed, callers, firm_id, spare)
 
 
 def _new_key(admin: Visitor) -> str:
@@ -116,9 +116,9 @@ def _new_key(admin: Visitor) -> str:
 class _Founder:
     """Imports firms and users as the system actor, each with a unique number."""
 
-    def __init__(self, bed: Description) -> None:
-        self._bed = bed
-        every = json.loads(Path(bed.environment_file).read_text())
+    def __init__(self, testbed: Description) -> None:
+        self._bed = testbed
+        every = json.loads(Path(testbed.environment_file).read_text())
         self._signer = TokenSigner(every["identity"]["TOKEN_PRIVATE_KEYS"])
         self._run = seeded.word()
         self._orgnrs: dict[str, str] = {}
@@ -134,7 +134,7 @@ class _Founder:
         try:
             firm_id = ""
             for firm in ("own", *FOREIGN):
-                found = await self._ask(services, self._firm(firm))
+                found = await self._call(services, self._firm(firm))
                 firm_id = firm_id or found.firm_id
             accounts = []
             for role in get_args(FirmRole):
@@ -154,7 +154,7 @@ class _Founder:
         finally:
             await services.stop()
 
-    async def _ask(self, services: Services, request: Request[Any]) -> Any:
+    async def _call(self, services: Services, request: Request[Any]) -> Any:
         token = self._signer.sign(Actor(audience="system", user_id="proof", name="Proof"))
         return await services.call(
             request, token=token, key=seeded.identifier(), trace="authorization"
@@ -179,11 +179,11 @@ class _Founder:
 
     async def _id(self, services: Services, name: str, **place: Any) -> str:
         request, _ = self._request(name, **place)
-        return str((await self._ask(services, request)).person_id)
+        return str((await self._call(services, request)).person_id)
 
     async def _person(self, services: Services, name: str, **place: Any) -> _Account:
         request, account = self._request(name, **place)
-        await self._ask(services, request)
+        await self._call(services, request)
         return account
 
     def _request(

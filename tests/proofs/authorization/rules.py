@@ -1,4 +1,4 @@
-"""Load the access rules in borders.yaml."""
+"""Load the access rules in matrix.yaml."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from services.cases.contract.types.moves import StaffMove
 from services.chassis import clock
 from services.chassis.messages.contracts import declared_in
 from services.identity.contract.types.enums import FirmRole, StaffRole
-from tests.proofs.borders.asking import Door
-from tests.proofs.borders.callers import CONTRACTOR, FOREIGN, OPERATOR
+from tests.proofs.authorization.callers import CONTRACTOR, FOREIGN, OPERATOR
+from tests.proofs.authorization.requesting import Endpoint
 
-FILE = Path(__file__).with_name("borders.yaml")
+FILE = Path(__file__).with_name("matrix.yaml")
 MOVES = "POST /api/v1/cases/{case_id}/actions/"
 IN = "in"
 BLIND = ("editor", "firm_registrar")
@@ -41,13 +41,13 @@ class Rule:
     name: str
     portals: tuple[Portal, ...]
     said: dict[str, Any]
-    doors: tuple[Door, ...]
+    endpoints: tuple[Endpoint, ...]
 
     @property
     def groups(self) -> Iterator[tuple[Any, list[str]]]:
         """Yield each outcome with the callers who should get it."""
         for outcome in dict.fromkeys(self.said.values()):
-            yield outcome, [who for who, said in self.said.items() if said == outcome]
+            yield outcome, [who for who, output in self.said.items() if output == outcome]
 
 
 @lru_cache(maxsize=1)
@@ -57,8 +57,8 @@ def rules() -> tuple[Rule, ...]:
     written = yaml.safe_load(FILE.read_text("utf-8").replace("$FUTURE_YEAR", future_year))
     named = {route for rule in written for route in rule["routes"]}
     for rule in written:
-        if asked := rule["routes"].pop(f"{MOVES}*", None):
-            rule["routes"] |= {route: asked for route in _staff_moves() if route not in named}
+        if requested := rule["routes"].pop(f"{MOVES}*", None):
+            rule["routes"] |= {route: requested for route in _staff_moves() if route not in named}
     return tuple(map(_rule, written))
 
 
@@ -73,32 +73,34 @@ def _rule(written: dict[Any, Any]) -> Rule:
         ("contractor", "operator") if written["of"] == "both" else (written["of"],)
     )
     everybody = [who for portal in portals for who in OF_PORTAL[portal]]
-    said: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     for outcome in OUTCOMES:
         for named in written.get(outcome, ()):
             for who in GROUPS.get(named, (named,)):
-                if who in said:
+                if who in fields:
                     raise ValueError(f"{name}: says two things of {who}")
-                said[who] = outcome
-    rest = [who for who in everybody if who not in said]
+                fields[who] = outcome
+    rest = [who for who in everybody if who not in fields]
     if written.get("else") == IN or (rest and "else" not in written):
         raise ValueError(f"{name}: says nothing of {', '.join(rest)}")
-    if strangers := said.keys() - set(everybody):
+    if strangers := fields.keys() - set(everybody):
         raise ValueError(f"{name}: {', '.join(strangers)} not on that portal")
-    said |= dict.fromkeys(rest, written.get("else"))
-    said |= {STRANGERS[portal]: 401 for portal in portals}
+    fields |= dict.fromkeys(rest, written.get("else"))
+    fields |= {STRANGERS[portal]: 401 for portal in portals}
     portal = portals[0] if len(portals) == 1 else None
-    doors = tuple(_door(portal, route, asked or {}) for route, asked in written["routes"].items())
-    return Rule(name, portals, said, doors)
+    endpoints = tuple(
+        _endpoint(portal, route, requested or {}) for route, requested in written["routes"].items()
+    )
+    return Rule(name, portals, fields, endpoints)
 
 
-def _door(portal: Portal | None, route: str, asked: dict[str, Any]) -> Door:
-    return Door(
+def _endpoint(portal: Portal | None, route: str, requested: dict[str, Any]) -> Endpoint:
+    return Endpoint(
         portal,
         route,
-        asked.get("body"),
-        asked.get("form"),
-        tuple(asked.get("with", {}).items()),
-        {True: "object"}.get(asked.get("last"), asked.get("last", "")),
-        asked.get("query", ""),
+        requested.get("body"),
+        requested.get("form"),
+        tuple(requested.get("with", {}).items()),
+        {True: "object"}.get(requested.get("last"), requested.get("last", "")),
+        requested.get("query", ""),
     )

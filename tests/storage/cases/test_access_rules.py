@@ -14,7 +14,7 @@ from services.cases.service import CasesService
 from services.chassis.messages import Actor, Request
 from services.chassis.messages.contracts import declared_in
 from services.chassis.transport.specs import OperationSpec, declared
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.people import (
     CASEWORKER,
     EDITOR,
@@ -73,7 +73,7 @@ def _request(kind: type[Request[Any]], case_id: str) -> Request[Any]:
     return kind(case_id=case_id, **needed)  # type: ignore[call-arg]  # generated
 
 
-def _strangers(spec: OperationSpec) -> list[Actor]:
+def _outsiders(spec: OperationSpec) -> list[Actor]:
     firm = [STRANGER, ELSEWHERE, FIRM.model_copy(update={"roles": frozenset()})]
     staff = [OTHER_STAFF, EDITOR, CASEWORKER.model_copy(update={"utility": ""})]
     return (firm if "contractor" in spec.request.access.grants else []) + (
@@ -82,28 +82,30 @@ def _strangers(spec: OperationSpec) -> list[Actor]:
 
 
 @pytest.mark.parametrize("spec", ABOUT_A_CASE, ids=lambda spec: spec.name)
-def test_a_foreign_case_is_an_unknown_case(desk: Desk, spec: OperationSpec) -> None:
-    case = desk.assigned()
-    assert _strangers(spec)
-    for stranger in _strangers(spec):
-        foreign = desk.refused(_request(spec.request, case.case_id), stranger)
-        unknown = desk.refused(_request(spec.request, "unknown"), stranger)
+def test_a_foreign_case_is_an_unknown_case(driver: Driver, spec: OperationSpec) -> None:
+    case = driver.assigned()
+    assert _outsiders(spec)
+    for outsider in _outsiders(spec):
+        foreign = driver.refused(_request(spec.request, case.case_id), outsider)
+        unknown = driver.refused(_request(spec.request, "unknown"), outsider)
         assert foreign.on_the_wire() == unknown.on_the_wire()
         assert foreign.code == "CaseNotFound"
 
 
-def test_a_draft_is_unknown_to_staff(desk: Desk) -> None:
-    assert desk.refused(GetCase(case_id=desk.draft().case_id), CASEWORKER).code == "CaseNotFound"
+def test_a_draft_is_unknown_to_staff(driver: Driver) -> None:
+    assert (
+        driver.refused(GetCase(case_id=driver.draft().case_id), CASEWORKER).code == "CaseNotFound"
+    )
 
 
 def test_every_request_of_the_contract_has_its_operation_exposed() -> None:
-    asked = declared_in("services.cases.contract.operations", Request)
-    named = {request.operation() for request in asked}
+    requested = declared_in("services.cases.contract.operations", Request)
+    named = {request.operation() for request in requested}
     exposed = {spec.name for spec in declared(CasesService, OperationSpec)}
     assert named == exposed
 
 
-def test_anonymous_and_system_callers_see_no_case(desk: Desk) -> None:
-    case = desk.submitted()
+def test_anonymous_and_system_callers_see_no_case(driver: Driver) -> None:
+    case = driver.submitted()
     for nobody in (Actor(), Actor.system("documents", FIRM.utility)):
-        assert desk.refused(GetCase(case_id=case.case_id), nobody).code == "CaseNotFound"
+        assert driver.refused(GetCase(case_id=case.case_id), nobody).code == "CaseNotFound"

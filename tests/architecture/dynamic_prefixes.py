@@ -6,7 +6,7 @@ from typing import get_args
 
 from services.documents.contract.types import LetterKind
 
-PUT_TOGETHER: dict[str, dict[str, str]] = {
+DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
     "gateway": {
         "introduction.contractor.": "ends with a step of the introduction",
         "introduction.operator.": "ends with a step of the introduction",

@@ -129,7 +129,7 @@ class MailClient:
 
 
 @dataclass
-class Desk:
+class Driver:
     """Test driver that runs notify's operations and event handlers and moves the clock."""
 
     monkeypatch: pytest.MonkeyPatch
@@ -138,7 +138,7 @@ class Desk:
     passed: float = 0.0
     sequence: int = 0
 
-    def ask(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
+    def request(self, request: Request[Reply], actor: Actor | None = None) -> Reply:
         """Run the operation in its transaction."""
         with begin(actor or Actor()) as work:
             reply: Reply = OPERATIONS[request.operation()].run(request, work)  # type: ignore[assignment] # the request's reply type
@@ -146,11 +146,11 @@ class Desk:
 
     def refused(self, request: Request[Any], actor: Actor | None = None) -> str:
         """Run the operation and return its error code; fail if it succeeds."""
-        with pytest.raises(Refusal) as said:
-            self.ask(request, actor)
-        return said.value.code
+        with pytest.raises(Refusal) as output:
+            self.request(request, actor)
+        return output.value.code
 
-    def told(self, event: Event, *, utility: str = UTILITY) -> Envelope:
+    def envelope(self, event: Event, *, utility: str = UTILITY) -> Envelope:
         """Wrap the event in an envelope, as the broker delivers it."""
         self.sequence += 1
         return Envelope(
@@ -166,9 +166,9 @@ class Desk:
             data=event.model_dump(mode="json"),
         )
 
-    def hear(self, event: Event, *, utility: str = UTILITY) -> Envelope:
+    def consume(self, event: Event, *, utility: str = UTILITY) -> Envelope:
         """Deliver the event to notify and return its envelope."""
-        envelope = self.told(event, utility=utility)
+        envelope = self.envelope(event, utility=utility)
         self.react(event, envelope)
         return envelope
 
@@ -214,15 +214,17 @@ class Desk:
     def emitted(self, kind: str) -> list[dict[str, Any]]:
         """Return the payloads of the published events of one type, oldest first."""
         with begin(SYSTEM) as work:
-            told = select(Outbox.data).where(Outbox.type == f"{kind}.v1").order_by(Outbox.sequence)
-            return list(work.session.scalars(told))
+            reported = (
+                select(Outbox.data).where(Outbox.type == f"{kind}.v1").order_by(Outbox.sequence)
+            )
+            return list(work.session.scalars(reported))
 
-    def trail(self, beginning: str) -> list[tuple[str, dict[str, Any]]]:
+    def audit_log(self, beginning: str) -> list[tuple[str, dict[str, Any]]]:
         """Return the type and data of audit entries whose type has this prefix, oldest first."""
-        found = self.ask(ListTrail(tag=beginning, limit=100), staff("auditor"))
+        found = self.request(ListTrail(tag=beginning, limit=100), staff("auditor"))
         return [(entry.tag, entry.facts) for entry in reversed(found.items)]
 
-    def everything_kept(self) -> str:
+    def everything_stored(self) -> str:
         """Return the whole database as text."""
         whole = "SELECT database_to_xml(true, false, '')::text"
         with begin(SYSTEM) as work:
@@ -237,11 +239,11 @@ class Desk:
             duty_phone="+4755500099",
             training=False,
         )
-        self.hear(known, utility=OTHER_UTILITY)
+        self.consume(known, utility=OTHER_UTILITY)
 
     def know_nora(self, **own: Any) -> None:
         """Deliver identity's events for the utility and for Nora."""
-        self.hear(
+        self.consume(
             UtilityConfigured(
                 utility_id=UTILITY,
                 name="Eksempel vann og avløp",
@@ -263,7 +265,7 @@ class Desk:
         }
         known = {**facts, **own}
         posts = [{"utility": at, "roles": known["staff_roles"]} for at in known["staff_of"]]
-        self.hear(PersonChanged(**{"posts": posts, **known}))
+        self.consume(PersonChanged(**{"posts": posts, **known}))
 
 
 def code_issued(code: str = CODE, *, expires_at: datetime | None = None) -> CodeIssued:

@@ -13,7 +13,7 @@ from gateway.platform.session.access import access_of
 
 
 @dataclass(frozen=True)
-class Door:
+class Endpoint:
     """One method of one route, and the audiences it requires."""
 
     method: str
@@ -31,36 +31,36 @@ class Door:
         return self.audiences in ((), ("public",))
 
 
-def doors(routes: Iterable[BaseRoute], prefix: str = "") -> Iterator[Door]:
+def endpoints(routes: Iterable[BaseRoute], prefix: str = "") -> Iterator[Endpoint]:
     """Yield each method of each route, including those of nested routers."""
     for route in routes:
         included: Any = route
         if hasattr(route, "original_router"):
             deeper = prefix + included.include_context.prefix
-            yield from doors(included.original_router.routes, deeper)
+            yield from endpoints(included.original_router.routes, deeper)
         else:
             yield from _methods(route, prefix)
 
 
-def _methods(route: BaseRoute, prefix: str) -> Iterator[Door]:
-    asked = access_of(route.dependant) if isinstance(route, APIRoute) else []
-    audiences = tuple(access.audience for access in asked)
+def _methods(route: BaseRoute, prefix: str) -> Iterator[Endpoint]:
+    requested = access_of(route.dependant) if isinstance(route, APIRoute) else []
+    audiences = tuple(access.audience for access in requested)
     for method in sorted(getattr(route, "methods", None) or {"ANY"}):
-        yield Door(method, prefix + str(getattr(route, "path", route)), audiences)
+        yield Endpoint(method, prefix + str(getattr(route, "path", route)), audiences)
 
 
-def open_doors(routes: Iterable[BaseRoute], public: Collection[str]) -> list[str]:
+def unguarded_routes(routes: Iterable[BaseRoute], public: Collection[str]) -> list[str]:
     """Report unlisted public routes, and routes that declare more than one audience."""
     found = []
-    for door in doors(routes):
-        if len(door.audiences) > 1:
-            found.append(f"{door.name}: names {len(door.audiences)} audiences")
-        elif door.open and door.name not in public:
-            found.append(f"{door.name}: open to anybody and not listed")
+    for endpoint in endpoints(routes):
+        if len(endpoint.audiences) > 1:
+            found.append(f"{endpoint.name}: names {len(endpoint.audiences)} audiences")
+        elif endpoint.open and endpoint.name not in public:
+            found.append(f"{endpoint.name}: open to anybody and not listed")
     return found
 
 
 def stale(routes: Iterable[BaseRoute], public: Collection[str]) -> list[str]:
     """Report listed routes that no longer exist or are no longer public."""
-    still = {door.name for door in doors(routes) if door.open}
+    still = {endpoint.name for endpoint in endpoints(routes) if endpoint.open}
     return sorted(f"{name}: listed, not an open route" for name in {*public} - still)

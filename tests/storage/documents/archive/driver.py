@@ -26,11 +26,11 @@ from services.documents.contract.operations.archive import (
 from services.documents.journal.sweeps import register_entries
 from services.documents.model import CaseAccess
 from tests.storage.documents.entries import ARCHIVIST, entered
-from tests.storage.documents.stories import CASE, SYSTEM, UTILITY, ask
+from tests.storage.documents.stories import CASE, SYSTEM, UTILITY, run_operation
 from tests.support.arkivmelding import Xml, checked_folder, receipt
 
 
-class Desk:
+class Driver:
     """The portal's workers and the archive's side of the folder, one step at a time."""
 
     def __init__(self, store: ObjectStore, root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -40,7 +40,7 @@ class Desk:
 
     def switch_on(self, days_ago: int = 0, **more: Any) -> None:
         since = clock.today() - timedelta(days=days_ago)
-        ask(SetArchiveSettings(since=since, **more), ARCHIVIST)
+        run_operation(SetArchiveSettings(since=since, **more), ARCHIVIST)
 
     def wait(self, **passed: float) -> None:
         self._offset += timedelta(**passed)
@@ -92,13 +92,13 @@ class Desk:
 
 def handover() -> ArchiveHandover:
     """Return the case's only hand-over."""
-    [found] = ask(GetCaseArchive(case_id=CASE), ARCHIVIST).items
+    [found] = run_operation(GetCaseArchive(case_id=CASE), ARCHIVIST).items
     return found
 
 
 def listed() -> list[tuple[str, str | None]]:
     """Return the state and cause of each entry on the desk."""
-    return [(each.state, each.cause) for each in ask(ListHandovers(), ARCHIVIST).items]
+    return [(each.state, each.cause) for each in run_operation(ListHandovers(), ARCHIVIST).items]
 
 
 def case_is_confirmed() -> bool:

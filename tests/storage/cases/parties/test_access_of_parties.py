@@ -11,11 +11,11 @@ from services.cases.model import Case
 from services.cases.store import access, cases
 from services.cases.store.access import Side
 from services.chassis.transport.specs import OperationSpec
-from tests.storage.cases.desk import Desk
+from tests.storage.cases.driver import Driver
 from tests.storage.cases.parties.test_parties import PRO, invited, joined, know
 from tests.storage.cases.parties.test_transfers import BOTH_SAID
 from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER
-from tests.storage.cases.test_borders import ABOUT_A_CASE, _request
+from tests.storage.cases.test_access_rules import ABOUT_A_CASE, _request
 
 A_FIRMS = [spec for spec in ABOUT_A_CASE if "contractor" in spec.request.access.grants]
 SEES_WHAT_IT_SAW = {"get_case", "get_case_map", "get_timeline"}
@@ -23,29 +23,31 @@ SEES_WHAT_IT_SAW = {"get_case", "get_case_map", "get_timeline"}
 
 
 @pytest.mark.parametrize("spec", A_FIRMS, ids=lambda spec: spec.name)
-def test_invited_departed_and_former_firms_have_no_access(desk: Desk, spec: OperationSpec) -> None:
-    asked, left, lost = (desk.assigned() for _ in range(3))
-    know(desk)
-    invited(desk, asked)
-    desk.ask(EndParty(party_id=joined(desk, left, "contribute")), FIRM)
+def test_invited_departed_and_former_firms_have_no_access(
+    driver: Driver, spec: OperationSpec
+) -> None:
+    requested, left, lost = (driver.assigned() for _ in range(3))
+    know(driver)
+    invited(driver, requested)
+    driver.request(EndParty(party_id=joined(driver, left, "contribute")), FIRM)
     transfer = TransferCase(
         case_id=lost.case_id, orgnr=PRO.firm_orgnr, reason="Byttet", confirmations=BOTH_SAID
     )
-    desk.ask(transfer, CASEWORKER)
-    for case, outsider in ((asked, PRO), (left, PRO), (lost, FIRM)):
+    driver.request(transfer, CASEWORKER)
+    for case, outsider in ((requested, PRO), (left, PRO), (lost, FIRM)):
         if outsider is FIRM and spec.name in SEES_WHAT_IT_SAW:
-            desk.ask(_request(spec.request, case.case_id), outsider)
+            driver.request(_request(spec.request, case.case_id), outsider)
             continue
-        refusal = desk.refused(_request(spec.request, case.case_id), outsider)
+        refusal = driver.refused(_request(spec.request, case.case_id), outsider)
         assert refusal.code == "CaseNotFound", outsider.firm_name
 
 
 def test_without_the_access_predicate_another_firm_can_read_the_case(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch
+    driver: Driver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    case = desk.assigned()
-    assert desk.refused(GetCase(case_id=case.case_id), STRANGER).code == "CaseNotFound"
-    assert desk.ask(ListCases(), STRANGER).items == []
+    case = driver.assigned()
+    assert driver.refused(GetCase(case_id=case.case_id), STRANGER).code == "CaseNotFound"
+    assert driver.request(ListCases(), STRANGER).items == []
 
     def open_door(_side: Side, *, lock: bool) -> Select[Case]:
         assert not lock
@@ -54,4 +56,4 @@ def test_without_the_access_predicate_another_firm_can_read_the_case(
     monkeypatch.setattr(cases, "_one_visible", open_door)
     for module in (access, cases):
         monkeypatch.setattr(module, "access_level_of", lambda _case, _actor: "read")
-    assert desk.look(case, STRANGER).number == case.number
+    assert driver.look(case, STRANGER).number == case.number

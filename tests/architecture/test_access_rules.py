@@ -1,4 +1,4 @@
-"""Every authenticated route has an access rule in borders.yaml."""
+"""Every authenticated route has an access rule in matrix.yaml."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from fastapi.routing import APIRoute, iter_route_contexts
 from gateway.platform.session.access import Public, SignedIn, access_of
 from gateway.routes import add_routes
 from tests.architecture.verdict import none_of
-from tests.proofs.borders import rules as borders
+from tests.proofs.authorization import rules as matrix
 from tests.support.scopes import SCOPE_OF
 
-WHAT_TO_DO = "not classified; put it under a rule of tests/proofs/borders/borders.yaml"
+WHAT_TO_DO = "not classified; put it under a rule of tests/proofs/authorization/matrix.yaml"
 
 
 def guarded(app: FastAPI) -> Iterator[str]:
@@ -30,9 +30,11 @@ def guarded(app: FastAPI) -> Iterator[str]:
 
 
 def classified() -> list[str]:
-    """Return `portal METHOD path` for every route in borders.yaml."""
+    """Return `portal METHOD path` for every route in matrix.yaml."""
     return [
-        f"{door.portal or 'both'} {door.route}" for rule in borders.rules() for door in rule.doors
+        f"{endpoint.portal or 'both'} {endpoint.route}"
+        for rule in matrix.rules()
+        for endpoint in rule.endpoints
     ]
 
 
@@ -51,13 +53,15 @@ def test_every_route_is_classified_once(gateway: FastAPI) -> None:
 
 def test_every_classified_route_exists(gateway: FastAPI) -> None:
     gone = set(classified()) - set(guarded(gateway))
-    none_of(sorted(f"{route}: no such route; take it out of borders.yaml" for route in gone))
+    none_of(sorted(f"{route}: no such route; take it out of matrix.yaml" for route in gone))
 
 
 def test_routes_open_to_api_keys_have_a_scope() -> None:
     """Check every route statically, since only `make proofs` requests all of them with a key."""
-    open_to_keys = (rule for rule in borders.rules() if rule.said.get("key", 403) != 403)
-    closed = {door.route for rule in open_to_keys for door in rule.doors} - SCOPE_OF.keys()
+    open_to_keys = (rule for rule in matrix.rules() if rule.said.get("key", 403) != 403)
+    closed = {
+        endpoint.route for rule in open_to_keys for endpoint in rule.endpoints
+    } - SCOPE_OF.keys()
     none_of(sorted(f"{route}: its request declares no scope" for route in closed))
 
 
@@ -87,4 +91,4 @@ def test_rule_must_give_each_caller_exactly_one_outcome(
     written: dict[object, object], complaint: str
 ) -> None:
     with pytest.raises(ValueError, match=complaint):
-        borders._rule({"rule": "planted", "of": "contractor", "routes": {}, **written})
+        matrix._rule({"rule": "planted", "of": "contractor", "routes": {}, **written})

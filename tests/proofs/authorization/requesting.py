@@ -11,15 +11,15 @@ from typing import Any
 import httpx
 
 from gateway.settings import Portal
-from tests.proofs.borders.callers import Caller, Town
-from tests.proofs.borders.objects import Objects
+from tests.proofs.authorization.callers import Caller, Town
+from tests.proofs.authorization.objects import Objects
 
 AT_ONCE = 8
 LONGEST_SECONDS = 30.0
 
 
 @dataclass(frozen=True, eq=False)
-class Door:
+class Endpoint:
     """A route and method on one portal, with the payload to send."""
 
     portal: Portal | None
@@ -42,10 +42,10 @@ class Door:
     def method(self) -> str:
         return self.route.partition(" ")[0]
 
-    def filled(self, objects: Objects) -> Door:
+    def filled(self, objects: Objects) -> Endpoint:
         """Return a copy with object ids substituted into the URL and payload."""
         names = {**objects, **{name: objects[other] for name, other in self.given}}
-        return Door(
+        return Endpoint(
             self.portal,
             self.route.format_map(names)
             + (f"?{self.query.format_map(names)}" if self.query else ""),
@@ -64,11 +64,11 @@ def _filled(value: Any, names: Objects) -> Any:
     return value
 
 
-Question = tuple[Door, str]
+Question = tuple[Endpoint, str]
 """A route and the name of the caller who requests it."""
 
 
-def ask_all(
+def request_all(
     town: Town, objects: Objects, questions: Iterable[Question], *, let_in: bool
 ) -> dict[Question, int]:
     """Send the requests concurrently and return each status code.
@@ -79,32 +79,35 @@ def ask_all(
 
     async def all_of_them() -> dict[Question, int]:
         turns, changing = asyncio.Semaphore(AT_ONCE), asyncio.Lock()
-        asked = list(questions)
-        base_url = f"http://127.0.0.1:{town.bed.port}"
+        requested = list(questions)
+        base_url = f"http://127.0.0.1:{town.testbed.port}"
         async with httpx.AsyncClient(base_url=base_url, timeout=LONGEST_SECONDS) as http:
 
             async def one(question: Question) -> int:
-                door, who = question
-                async with turns, changing if let_in and door.method != "GET" else nullcontext():
-                    return await _ask(http, door.filled(objects), town.callers[who])
+                endpoint, who = question
+                async with (
+                    turns,
+                    changing if let_in and endpoint.method != "GET" else nullcontext(),
+                ):
+                    return await _ask(http, endpoint.filled(objects), town.callers[who])
 
-            answers = await asyncio.gather(*(one(question) for question in asked))
-        return dict(zip(asked, answers, strict=True))
+            answers = await asyncio.gather(*(one(question) for question in requested))
+        return dict(zip(requested, answers, strict=True))
 
     return asyncio.run(all_of_them())
 
 
-async def _ask(http: httpx.AsyncClient, door: Door, caller: Caller) -> int:
+async def _ask(http: httpx.AsyncClient, endpoint: Endpoint, caller: Caller) -> int:
     """Return the status, counting a redirect to the login page as 401.
 
     The body is not read, because an event stream never ends.
     """
-    method, _, path = door.route.partition(" ")
+    method, _, path = endpoint.route.partition(" ")
     sent: dict[str, Any] = {}
-    if door.form is not None:
-        sent["data"] = door.form
+    if endpoint.form is not None:
+        sent["data"] = endpoint.form
     elif method not in ("GET", "DELETE"):
-        sent["json"] = door.body or {}
+        sent["json"] = endpoint.body or {}
     async with http.stream(method, path, headers=caller.headers(), **sent) as answer:
         to_login = answer.headers.get("location", "").startswith("/logg-inn?til=")
         return 401 if answer.status_code == 303 and to_login else answer.status_code

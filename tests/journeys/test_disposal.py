@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -27,7 +29,11 @@ AGEING = {
 
 
 def files_with(folder, word):
-    return [x for x in folder.rglob("*") if x.is_file() and word in text_of(x.read_bytes())]
+    found = []
+    for path in (Path(parent, name) for parent, _, names in os.walk(folder) for name in names):
+        with suppress(FileNotFoundError):  # the disposal deletes files and folders meanwhile
+            found += [path] if word in text_of(path.read_bytes()) else []
+    return found
 
 
 @pytest.mark.timeout(600)

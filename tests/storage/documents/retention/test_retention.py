@@ -29,6 +29,7 @@ from services.documents.files.sweeps import erase_removed
 from services.documents.model import Base
 from services.documents.retention.sweeps import order_disposals
 from tests.storage.documents.access_requests import steps
+from tests.storage.documents.archive import conftest as archive_fixtures
 from tests.storage.documents.archive.driver import Driver
 from tests.storage.documents.entries import ARCHIVIST, AUDITOR, shield
 from tests.storage.documents.stories import (
@@ -43,7 +44,7 @@ from tests.storage.documents.stories import (
     run_operation,
 )
 
-__all__ = ["driver"]
+driver = archive_fixtures.driver
 DISPOSED = CaseDisposed(case_id=CASE, number=NUMBER, rule_id="any")
 
 

@@ -45,11 +45,6 @@ def key(sort: str) -> Any:
     return _KEYS[sort.removeprefix("-")]
 
 
-def has_index(sort: str) -> bool:
-    """Return whether a page in this order can be read without sorting the whole list."""
-    return sort.removeprefix("-") in _INSTANTS
-
-
 def is_descending(sort: str) -> bool:
     """Return whether the highest value comes first."""
     return sort.startswith("-")

@@ -61,7 +61,7 @@ class Actor(BaseModel):
 
     def ensure_role(self, *roles: str) -> None:
         """Raise RoleMissing without one of the roles; for rules that depend on the object."""
-        if not self.has(*roles):
+        if not self.utility or not self.has(*roles):
             raise RoleMissing(needs=list(roles))
 
     def as_it_was(self) -> dict[str, str]:

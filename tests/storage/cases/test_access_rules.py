@@ -89,7 +89,8 @@ def test_a_foreign_case_is_an_unknown_case(driver: Driver, spec: OperationSpec) 
         foreign = driver.refused(_request(spec.request, case.case_id), outsider)
         unknown = driver.refused(_request(spec.request, "unknown"), outsider)
         assert foreign.on_the_wire() == unknown.on_the_wire()
-        assert foreign.code == "CaseNotFound"
+        needs_role = spec.request.access.grants[outsider.audience].roles and outsider != OTHER_STAFF
+        assert foreign.code == ("RoleMissing" if needs_role else "CaseNotFound")
 
 
 def test_a_draft_is_unknown_to_staff(driver: Driver) -> None:
@@ -108,4 +109,4 @@ def test_every_request_of_the_contract_has_its_operation_exposed() -> None:
 def test_anonymous_and_system_callers_see_no_case(driver: Driver) -> None:
     case = driver.submitted()
     for nobody in (Actor(), Actor.system("documents", FIRM.utility)):
-        assert driver.refused(GetCase(case_id=case.case_id), nobody).code == "CaseNotFound"
+        assert driver.refused(GetCase(case_id=case.case_id), nobody).code == "RoleMissing"

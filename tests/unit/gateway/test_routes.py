@@ -11,7 +11,7 @@ from httpx import AsyncClient
 
 from gateway.hooks import signature, vonage_signature
 from gateway.platform.api.description import ADDRESS, openapi
-from gateway.platform.session.access import Access, access_of
+from gateway.platform.session.access import access_of
 
 pytestmark = pytest.mark.anyio
 
@@ -111,9 +111,9 @@ async def test_only_listed_routes_allow_anonymous_access(app: FastAPI) -> None:
 async def test_operator_routes_are_on_the_operator_portal_only(app: FastAPI) -> None:
     for name, route in api_routes(app):
         if "/operator/" in name:
-            assert access_of(route.dependant)[0] == Access(
-                "operator", access_of(route.dependant)[0].roles, portal="operator"
-            ), name
+            [access] = access_of(route.dependant)
+            assert (access.audience, access.portal) == ("operator", "operator"), name
+            assert (access.look, access.any_origin) == (True, False), name
 
 
 async def test_every_webhook_requires_a_signature(app: FastAPI) -> None:

@@ -413,7 +413,7 @@ class FindRedactionMatches(Query[RedactionMatches], Redaction):
 class PreviewRedaction(Query[BoundFiles], Redaction):
     """Return the PDF that `RedactDocument` would add, without adding it."""
 
-    access = staff()
+    access = staff(*SHIELDING_ROLES)
     heavy: ClassVar[bool] = True
     seconds: ClassVar[float] = 60.0
 

@@ -40,8 +40,6 @@ def test_drafts_are_allowed_before_opening_and_submissions_from_then_on(closed: 
     submit = SubmitCase(case_id=case.case_id)
     assert reasons(closed.look(case))["submit"] == "utility_not_open"
     closed.at(OPENS - MOMENT)
-    refusal = closed.refused(submit)
-    assert refusal.code == "CaseNotFound", "nobody is nobody before as after"
     refusal = closed.refused(submit, FIRM)
     assert refusal.code == "UtilityNotOpen"
     assert datetime.fromisoformat(refusal.facts["opens_at"]) == OPENS

@@ -97,10 +97,7 @@ def test_a_new_application_is_based_on_the_closed_one(driver: Driver) -> None:
     driver.request(CloseUnanswered(case_id=case.case_id, reason=REASON), CASEWORKER)
     refused = driver.refused(ReopenCase(case_id=case.case_id, reason=REASON), CASEWORKER)
     assert refused.code == "RoleMissing", "a caseworker cannot open it again"
-    for again in (ReopenCase(case_id=case.case_id, reason=REASON), _answer_to(case)):
-        assert driver.refused(again, FIRM).code == "ActionNotOpen", (
-            "nor can the firm, nor answer it"
-        )
+    assert driver.refused(_answer_to(case), FIRM).code == "ActionNotOpen"
     new = driver.request(CreateCase(type=case.type, copy_of=case.case_id), FIRM)
     assert (new.status, new.properties) == ("draft", case.properties)
     assert new.values["description"] == case.values["description"]

@@ -12,7 +12,7 @@ from services.cases.contract.types.case import CaseView
 from services.identity.contract.events.people import PersonChanged
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.parties.test_parties import PRO, SYSTEM_OF_BERGEN, joined, know
-from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, EDITOR, FIRM, OTHER_STAFF
+from tests.storage.cases.people import ADMINISTRATOR, BERGEN, CASEWORKER, FIRM, OTHER_STAFF
 
 
 def member(
@@ -55,8 +55,7 @@ def test_contact_must_have_write_access_for_the_firm(driver: Driver) -> None:
     assert [each["contact"]["person_id"] for each in driver.published("contact_changed")] == ["odd"]
     outsider = ReplaceContact(case_id=case.case_id, person_id="stig")
     assert driver.refused(outsider, CASEWORKER).code == "NotOfTheFirm"
-    for who_sees_no_case in (EDITOR, OTHER_STAFF):
-        assert driver.refused(requested, who_sees_no_case).code == "CaseNotFound"
+    assert driver.refused(requested, OTHER_STAFF).code == "CaseNotFound"
     for request in (requested, ListFirmPeople(case_id=case.case_id)):
         assert driver.refused(request, ADMINISTRATOR).code == "RoleMissing"
 

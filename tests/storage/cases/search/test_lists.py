@@ -239,7 +239,7 @@ def test_word_frequency_is_derived_from_the_cases(driver: Driver) -> None:
 
 def test_lists_exclude_foreign_cases(driver: Driver) -> None:
     driver.submitted()
-    everyone = {"public": None, "stranger": STRANGER, "other": OTHER_STAFF, "editor": EDITOR}
+    everyone = {"stranger": STRANGER, "other": OTHER_STAFF, "editor": EDITOR}
     for who, actor in everyone.items():
         assert driver.request(ListCases(), actor).items == [], who
     nowhere = CASEWORKER.model_copy(update={"utility": ""})

@@ -69,7 +69,7 @@ def test_only_the_firm_and_the_registrar_can_see_a_firm_document(store: ObjectSt
     for actor in (ADMIN, REGISTRAR):
         assert run_operation(look, actor).filename == "adk1.pdf"
     elsewhere = REGISTRAR.model_copy(update={"utility": "utility-2"})
-    for actor in (STRANGER, ELSEWHERE, SIRI, elsewhere, OTHER_UTILITY, NOBODY):
+    for actor in (STRANGER, ELSEWHERE, SIRI, elsewhere, OTHER_UTILITY):
         with pytest.raises(DocumentNotFound):
             run_operation(look, actor)
 

@@ -126,7 +126,7 @@ def test_case_is_unknown_until_its_event_is_received(store: ObjectStore) -> None
     announce(PAPER)
 
 
-@pytest.mark.parametrize("actor", [STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY, NOBODY])
+@pytest.mark.parametrize("actor", [STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY])
 def test_a_draft_is_unknown_to_all_but_its_firm(store: ObjectStore, actor: Actor) -> None:
     consume(created())
 

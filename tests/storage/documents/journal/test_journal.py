@@ -265,7 +265,7 @@ def test_internal_document_stays_pending_until_it_is_followed_up(store: ObjectSt
     assert (done.followed_up_by, done.followed_up_at is not None) == ("Siri Saksbehandler", True)
     with pytest.raises(NothingToFollowUp):
         run_operation(settle, SIRI)
-    with pytest.raises(DocumentNotFound):
+    with pytest.raises(RoleMissing):
         run_operation(settle, KARI)
 
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from services.chassis import clock
-from services.chassis.messages import InvalidRequest
+from services.chassis.messages import InvalidRequest, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.journals import JournalPage, JournalView
 from services.documents.contract.operations import ListJournal, SettleFollowUp
@@ -54,7 +54,8 @@ def test_each_journal_view_lists_the_right_entries(
     assert run_operation(ListJournal(), OTHER_UTILITY) == JournalPage(items=[])
 
     editor = SIRI.model_copy(update={"roles": frozenset({"editor"})})
-    assert run_operation(ListJournal(), editor) == JournalPage(items=[]), "who reads no cases"
+    with pytest.raises(RoleMissing):
+        run_operation(ListJournal(), editor)
     run_operation(SettleFollowUp(document_id=waits.document_id), SIRI)
     assert listed("follow_up") == []
     monkeypatch.setenv("ENVIRONMENT", "sandbox")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.chassis.messages import Actor
+from services.chassis.messages import Actor, RoleMissing
 from services.chassis.objects import ObjectStore
 from services.documents.contract.errors import CaseUnknown, DocumentNotFound, NotAccepted
 from services.documents.contract.operations import (
@@ -88,9 +88,10 @@ def test_outsiders_get_not_found(store: ObjectStore, actor: Actor) -> None:
     consume(created(), submitted())
     document_id = document_id_of_an_accepted(store)
 
-    with pytest.raises(CaseUnknown):
+    is_user = actor.audience in ("contractor", "operator")
+    with pytest.raises(CaseUnknown if is_user else RoleMissing):
         run_operation(ListDocuments(case_id=CASE), actor)
-    with pytest.raises(DocumentNotFound):
+    with pytest.raises(DocumentNotFound if is_user else RoleMissing):
         run_operation(GetDocument(document_id=document_id), actor)
     with pytest.raises(DocumentNotFound):
         run_operation(OpenContent(document_id=document_id), actor)

@@ -229,14 +229,11 @@ def test_other_staff_roles_cannot_shield(store: ObjectStore, role: str) -> None:
 @pytest.mark.parametrize("actor", [KARI, OTHER_UTILITY])
 def test_firms_and_other_utilities_cannot_shield(store: ObjectStore, actor: Actor) -> None:
     document_id = sent(store)
-    if actor is OTHER_UTILITY:
-        with pytest.raises(DocumentNotFound):
-            shield(document_id, actor)
-    else:
-        with pytest.raises(RoleMissing):
-            shield(document_id, actor)
+    refusal = DocumentNotFound if actor is OTHER_UTILITY else RoleMissing
+    with pytest.raises(refusal):
+        shield(document_id, actor)
     shield(document_id)
-    with pytest.raises(DocumentNotFound):
+    with pytest.raises(refusal):
         lift(document_id, actor)
 
 
@@ -277,7 +274,7 @@ def test_lifting_requires_a_shielded_document(store: ObjectStore) -> None:
     with pytest.raises(NotShielded):
         lift(document_id)
     with pytest.raises(DocumentNotFound):
-        run_operation(LiftShielding(document_id="none", reason="Fordi"))
+        run_operation(LiftShielding(document_id="none", reason="Fordi"), SIRI)
 
 
 def test_firms_own_document_cannot_be_shielded(store: ObjectStore) -> None:

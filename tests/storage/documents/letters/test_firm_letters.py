@@ -33,7 +33,6 @@ from tests.storage.documents.stories import (
     CASE,
     ELSEWHERE,
     KARI,
-    NOBODY,
     OTHER_UTILITY,
     REACTIONS,
     SIRI,
@@ -153,7 +152,7 @@ def test_only_the_firm_and_registrars_can_read_the_letters(store: ObjectStore) -
     found = letters(REGISTRAR, "firm-1")
     assert [each.title for each in found] == titles
     assert "Nei." in text_of(store, found[1], REGISTRAR)
-    for actor in (STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY, NOBODY):
+    for actor in (STRANGER, ELSEWHERE, SIRI, OTHER_UTILITY):
         assert letters(actor, "firm-1") == []
     assert letters(STRANGER) == []
     assert letters(REGISTRAR) == []

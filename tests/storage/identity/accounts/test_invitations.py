@@ -208,7 +208,7 @@ def test_the_utility_invites_an_administrator_to_a_firm(driver: Driver, nora: Ac
     assert row.firm_name == "Muffe og Kran AS"
     listed = driver.request(ListInvitations(firm_id=nora.firm_id), driver.registrar()).items
     assert [each.email for each in listed] == [PER]
-    foreign = driver.registrar(TRAINING)
+    foreign = rita.model_copy(update={"utility": TRAINING})
     assert driver.refused(requested, foreign).code == "FirmNotFound"
 
 

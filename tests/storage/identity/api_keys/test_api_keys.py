@@ -7,6 +7,7 @@ from datetime import timedelta
 from services.chassis.db import ended_sessions
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, RoleMissing
+from services.chassis.messages.refusal import ScopeMissing
 from services.identity.accounts.sweeps import erase_due
 from services.identity.api_keys.rules import MAX_KEYS
 from services.identity.api_keys.sweeps import warn_of_expiring_keys
@@ -83,7 +84,7 @@ def test_creating_a_key_requires_an_administrator_with_recent_step_up(
     assert isinstance(driver.refused(RevokeApiKey(key_id="x"), applicant), RoleMissing)
     machine = driver.request(CheckApiKey(secret=make(driver, nora).secret)).actor
     as_admin = machine.model_copy(update={"roles": frozenset({"firm_admin"})})
-    assert isinstance(driver.refused(request, as_admin), StepUpNeeded)
+    assert isinstance(driver.refused(request, as_admin), ScopeMissing)
     driver.later(11 * 60)
     assert isinstance(driver.refused(request, nora), StepUpNeeded)
     assert driver.count("api_key") == 1

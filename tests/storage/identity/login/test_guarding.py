@@ -17,7 +17,7 @@ from tests.storage.identity.driver import SYSTEM, Driver
 
 def guard_stepped_up(actor: Actor) -> None:
     with begin(actor) as work:
-        ensure_stepped_up(work)
+        ensure_stepped_up(work, "any_factor")
 
 
 def test_a_login_counts_as_a_step_up_for_ten_minutes(driver: Driver, nora: Actor) -> None:

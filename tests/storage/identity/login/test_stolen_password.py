@@ -78,8 +78,7 @@ def test_hijacked_session_could_add_a_factor_without_step_up(
     driver.person()
     nora = driver.actor(driver.log_in())
     driver.later(601)
-    module = import_module("services.identity.login.operations.factors")
-    monkeypatch.setattr(module, "ensure_stepped_up", lambda *_, **__: None)
+    monkeypatch.setattr(BeginTotp, "step_up", None)
     assert outcome_of(lambda: driver.request(BeginTotp(), nora)) == "right"
 
 

@@ -109,6 +109,5 @@ def test_login_code_does_not_read_the_start_date() -> None:
         "services/identity/contract/types/utilities.py",
         "services/identity/model/firms.py",
         "services/identity/utilities/operations.py",
-        "services/identity/service.py",
         "services/identity/people/views.py",
     }

@@ -110,7 +110,8 @@ async def test_session_of_one_portal_is_invalid_on_the_other(
 
 
 async def test_staff_work_on_their_own_portal(staff_client: AsyncClient, bus: Bus) -> None:
-    bus.open_session("sigrid", SIGRID, "operator")
+    registrar = SIGRID.model_copy(update={"roles": frozenset({"firm_registrar"})})
+    bus.open_session("sigrid", registrar, "operator")
     bus.answer(ListFirms, FirmPage(items=[]))
     answer = await staff_client.get("/api/v1/operator/firms", headers=by_token("sigrid"))
     assert answer.status_code == 200

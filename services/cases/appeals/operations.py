@@ -76,7 +76,6 @@ def prepare_appeal(request: PrepareAppeal, work: Work) -> CaseView:
 
 
 def preview_appeal_letter(request: PreviewAppealLetter, work: Work) -> AppealPrepared:
-    """Return the event that `prepare_appeal` would publish, without saving; same errors."""
     return work.rehearse(lambda: prepare_appeal(request.move, work), AppealPrepared)
 
 

@@ -90,7 +90,6 @@ def get_legacy_columns(request: GetLegacyColumns, work: Work) -> ColumnSpec:
 
 
 def get_legacy_import(_request: GetLegacyImport, work: Work) -> LegacyImport:
-    """Return the status of the import, with freshly computed counts."""
     return _view(work)
 
 

@@ -23,10 +23,6 @@ def compare_survey(request: CompareSurvey, work: Work) -> SurveyComparison:
 
 
 def open_as_built_package(request: OpenAsBuiltPackage, work: Work) -> AsBuiltPackage:
-    """Prepare the package, and record a read of each of its documents.
-
-    Raises NoAsBuiltData, NotAccepted while one of the files is being inspected, and Busy.
-    """
     basis = request.basis
     if basis.approved_at is None:
         raise NoAsBuiltData

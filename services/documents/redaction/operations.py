@@ -56,7 +56,6 @@ class _Header(Message):
 
 
 def find_redaction_matches(request: FindRedactionMatches, work: Work) -> RedactionMatches:
-    """Search the PDF as a redaction does, without making a copy."""
     with staging_file() as reply:
         header, _ = _run(work, _original(work, request), request, reply, list_matches=MAX_MATCHES)
     if sum(header.matches) > MAX_MATCHES:

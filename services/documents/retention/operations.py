@@ -89,7 +89,7 @@ def list_disposals(request: ListDisposals, work: Work) -> Disposals:
 
 
 def _lock_rules(work: Work) -> None:
-    """Serialise changes to the utility's rules. Raises RoleMissing."""
+    """Serialise changes to the utility's rules."""
     store.lock_rules(work.session, work.actor.utility)
 
 

@@ -58,7 +58,6 @@ def count_practices(_request: CountPractices, work: Work) -> PracticeCount:
 
 
 def end_practices(_request: EndPractices, work: Work) -> PracticeCount:
-    """End all practice sandboxes of this utility's users; they are erased later."""
     ended = practices.lock_active(work.session, came_from=work.actor.utility)
     for each in ended:
         close_practice(work, each)

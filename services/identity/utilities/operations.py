@@ -97,7 +97,6 @@ def set_logo(request: SetLogo, work: Work) -> UtilityView:
 
 
 def get_logo(request: GetLogo, work: Work) -> Logo:
-    """Return the utility's current logo. Raises NoSuchLogo if it has none with this name."""
     utility = utilities.find(work.session, request.utility)
     picture = utility.logo_picture if utility else None
     if picture is None or name_of(picture) != request.name:

@@ -54,7 +54,7 @@ class LockedIncident:
     def load(cls, work: Work, reference: str, *, whole: bool = True) -> Self:
         """Lock an incident for a duty officer. With `whole`, lock the incident it was merged into.
 
-        Raises RoleMissing, and IncidentNotFound (also for another utility's).
+        Raises IncidentNotFound (also for another utility's).
         """
         found = find_incident(work, reference)
         row = incidents.lock(work.session, found.part_of or reference if whole else reference)

@@ -46,10 +46,6 @@ def list_manual_versions(request: ListManualVersions, work: Work) -> ManualVersi
 
 
 def write_manual_chapter(request: WriteManualChapter, work: Work) -> ChapterView:
-    """Store and publish a new version of a chapter.
-
-    Raises TextMissing, InvalidRequest for external pictures, Overtaken.
-    """
     for field in ("title", "text"):
         if not getattr(request, field).get("nb", "").strip():
             raise TextMissing(field=field)
@@ -61,10 +57,6 @@ def write_manual_chapter(request: WriteManualChapter, work: Work) -> ChapterView
 
 
 def drop_manual_chapter(request: DropManualChapter, work: Work) -> Nothing:
-    """Revert a chapter to the built-in text, or remove it if there is none.
-
-    Raises ManualChapterNotFound.
-    """
     latest = store.lock_newest(work.session, work.actor.utility, request.slug)
     if latest is None or latest.dropped:
         raise ManualChapterNotFound

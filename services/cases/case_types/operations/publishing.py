@@ -52,10 +52,6 @@ def list_type_versions(_request: ListTypeVersions, work: Work) -> TypeVersions:
 
 
 def get_type_source(request: GetTypeSource, work: Work) -> TypeSource:
-    """Return a case type version as self-contained YAML, with the next free version number.
-
-    Raises NoSuchCaseType.
-    """
     session, utility = work.session, work.actor.utility
     if request.version is None:
         case_type = case_types.get_newest(session, utility, request.code, work.now)

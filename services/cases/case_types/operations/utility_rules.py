@@ -14,7 +14,6 @@ CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered")
 
 
 def get_rules(request: GetRules, work: Work) -> RulesView:
-    """Return a utility's rules; no login is required."""
     return utility_rules.get(work.session, request.utility)
 
 

@@ -106,7 +106,7 @@ class ChangeOrder(OrderAction):
 
 
 class CancelOrder(OrderAction):
-    """Cancel an order (firm); allowed until the same cut-off as `ChangeOrder`."""
+    """Cancel an order (firm); allowed until the same cut-off as a change."""
 
     access = firm(scope="cases:write")
     action = "cancel"

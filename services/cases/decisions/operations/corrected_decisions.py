@@ -72,5 +72,4 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
 
 
 def preview_correction(request: PreviewCorrection, work: Work) -> DecisionCorrected:
-    """Return the event that `correct_decision` would publish, without saving; same errors."""
     return work.rehearse(lambda: correct_decision(request.move, work), DecisionCorrected)

@@ -81,7 +81,6 @@ def request_information(request: RequestInformation, work: Work) -> CaseView:
 def preview_information_request(
     request: PreviewInformationRequest, work: Work
 ) -> InformationRequested:
-    """Return the event that `request_information` would publish, without saving; same errors."""
     return work.rehearse(lambda: request_information(request.move, work), InformationRequested)
 
 
@@ -172,7 +171,6 @@ def close_unanswered(request: CloseUnanswered, work: Work) -> CaseView:
 
 
 def preview_closing(request: PreviewClosing, work: Work) -> CaseClosedUnanswered:
-    """Return the event that `close_unanswered` would publish, without saving; same errors."""
     return work.rehearse(lambda: close_unanswered(request.move, work), CaseClosedUnanswered)
 
 

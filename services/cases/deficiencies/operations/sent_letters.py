@@ -63,7 +63,6 @@ def add_to_letter(request: AddToLetter, work: Work) -> CaseView:
 
 
 def preview_addition(request: PreviewAddition, work: Work) -> LetterExtended:
-    """Return the event that `add_to_letter` would publish, without saving; same errors."""
     return work.rehearse(lambda: add_to_letter(request.move, work), LetterExtended)
 
 

@@ -67,7 +67,6 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
 
 
 def get_prefilled_answers(request: GetPrefilledAnswers, work: Work) -> PrefilledAnswers:
-    """Return the answers that a new draft would start with. Raises as `create_case` does."""
     case_type = _type_to_begin(work, request.type)
     known = _known_answers(work, case_type, request.applicant or Applicant(), {})
     return PrefilledAnswers(values={**only_options(case_type), **known})

@@ -58,7 +58,6 @@ def list_usual_types(_request: ListUsualTypes, work: Work) -> UsualTypes:
 
 @autocommit
 def list_fitters(_request: ListFitters, work: Work) -> Fitters:
-    """List the names by which the firm can filter its cases."""
     return Fitters(items=overview.list_fitters(work))
 
 
@@ -68,7 +67,6 @@ def count_cases(request: CountCases, work: Work) -> CaseCount:
 
 
 def mark_case_seen(request: MarkCaseSeen, work: Work) -> Nothing:
-    """Clear the case's unread marker for the caller. Raises CaseNotFound."""
     cases.ensure_visible(work, request.case_id)
     overview.mark_seen(work, request.case_id)
     return Nothing()
@@ -90,6 +88,5 @@ def save_view(request: SaveView, work: Work) -> SavedViewView:
 
 
 def drop_view(request: DropView, work: Work) -> Nothing:
-    """Delete a saved view. Raises ViewNotFound, also for another user's view."""
     saved_views.delete_view(work, request.view_id)
     return Nothing()

@@ -38,7 +38,6 @@ def list_requestable_documents(request: ListRequestableDocuments, work: Work) ->
 
 
 def add_requested_documents(request: AddRequestedDocuments, work: Work) -> AccessRequestView:
-    """Add the documents that the request does not have yet."""
     row = store.lock_open(work.session, work.actor, request.request_id)
     present = {item.document_id for item in store.list_items(work.session, row.id)}
     new = {*request.document_ids} - present

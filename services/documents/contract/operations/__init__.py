@@ -400,7 +400,7 @@ class LiftShielding(Command[DocumentView]):
 
 
 class FindRedactionMatches(Query[RedactionMatches], Redaction):
-    """List every match that `RedactDocument` would remove, and the pages that it cannot search.
+    """List every match that a redaction would remove, and the pages that it cannot search.
 
     A phrase that does not occur has the count 0. Raises InvalidRequest for over 5,000 matches.
     """

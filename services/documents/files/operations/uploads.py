@@ -92,10 +92,6 @@ def start_photo(request: StartPhoto, work: Work) -> UploadView:
 
 
 def start_public_file(request: StartPublicFile, work: Work) -> UploadView:
-    """Start an upload to the utility's public folder.
-
-    Only editors see the file until its page is published.
-    """
     folder = cases.lock_public_folder(work.session, work.actor.utility)
     return create_upload(
         work,

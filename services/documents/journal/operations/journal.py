@@ -67,7 +67,6 @@ def list_journal(request: ListJournal, work: Work) -> JournalPage:
 
 
 def list_firm_letters(request: ListFirmLetters, work: Work) -> DocumentList:
-    """List the letters in a firm's folder that the caller may read, newest first."""
     folder = firm_folder(request.firm_id or work.actor.firm_id, work.actor.utility)
     rows = documents.list_for_case(work.session, work.actor, folder)
     return DocumentList(items=[row.view() for row in reversed(rows) if row.letter])

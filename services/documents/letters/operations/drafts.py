@@ -31,7 +31,6 @@ def preview_letter(request: PreviewLetter, work: Work) -> LetterPreview:
 
 
 def preview_letter_text(request: PreviewLetterText, work: Work) -> LetterText:
-    """Return a case letter's wording without typesetting it. Raises as `preview_letter` does."""
     sheet = _case_letter(request, work).sheet
     return LetterText.model_validate({name: sheet[name] for name in LetterText.model_fields})
 

@@ -22,7 +22,6 @@ WORDINGS = Wordings(LetterWording, editable_texts)
 
 
 def list_letter_wordings(_request: ListLetterWordings, work: Work) -> LetterWordings:
-    """List the kinds of letter and where they are reworded."""
     own = current_wordings(work.session, work.actor.utility)
     return LetterWordings(
         items=[LetterSummary(key=kind, reworded=list(own.get(kind, ()))) for kind in CONTENTS]
@@ -53,5 +52,4 @@ def save_letter_wording(request: SaveLetterWording, work: Work) -> Wording:
 
 
 def restore_letter_wording(request: RestoreLetterWording, work: Work) -> Wording:
-    """Restore a version or the default. Raises as `save_letter_wording` does."""
     return WORDINGS.restore(request, work)

@@ -196,11 +196,6 @@ def resend_joining_code(request: ResendJoiningCode, work: Work) -> Nothing:
 
 
 def confirm_joining(request: ConfirmJoining, work: Work) -> Joined:
-    """Verify the SMS code, create the account and accept the invitation.
-
-    Raises LinkExpired, AccountExists if an account was created meanwhile, WrongCode, CodeExpired,
-    TooManyTries.
-    """
     invitation = invitations.get_open(work.session, request.token, work.now)
     if invitation.mobile is None:
         raise LinkExpired

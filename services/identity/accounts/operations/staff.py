@@ -39,7 +39,6 @@ from services.identity.store import staff
 
 
 def list_staff(request: ListStaff, work: Work) -> StaffPage:
-    """List staff by name, for administrators and auditors."""
     wanted = staff.Filters(
         q=request.q, person_id=request.person_id, role=request.role, state=request.state
     )

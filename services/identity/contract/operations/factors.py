@@ -28,7 +28,7 @@ class GetFactors(Query[FactorsView]):
 
 
 class BeginTotp(Command[NewTotp]):
-    """Generate a TOTP key for an authenticator app. The key is inactive until `ConfirmTotp`.
+    """Generate a TOTP key for an authenticator app. The key is inactive until it is confirmed.
 
     Raises OnHold, FactorExists.
     """

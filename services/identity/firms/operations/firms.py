@@ -66,10 +66,6 @@ def find_firms(request: FindFirms, work: Work) -> FirmHits:
 
 
 def name_firm(request: NameFirm, work: Work) -> FirmHit:
-    """Return a firm's public details.
-
-    Raises FirmNotFound unless the firm is publicly searchable.
-    """
     row = firm_search.find_public(work.session, request.firm_id, request.utility)
     if row is None:
         raise FirmNotFound

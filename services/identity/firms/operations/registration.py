@@ -76,10 +76,6 @@ def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
 
 
 def get_registration(request: GetRegistration, work: Work) -> RegistrationReceipt:
-    """Return a registration's verification progress, from any device.
-
-    Raises RegistrationNotFound.
-    """
     registration = registrations.get(work.session, request.registration_id, work.now)
     status: FirmStatus = "registering"
     if registration.done_at is not None:

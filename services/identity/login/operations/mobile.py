@@ -27,10 +27,6 @@ def begin_mobile_change(request: BeginMobileChange, work: Work) -> Nothing:
 
 
 def confirm_mobile_change(request: ConfirmMobileChange, work: Work) -> Nothing:
-    """Verify the code, switch to the new number, notify the owner and end other sessions.
-
-    The notice goes to the old number and by email. Raises CodeExpired, WrongCode, TooManyTries.
-    """
     person_id = work.actor.user_id
     change = mobile_changes.get_pending(work.session, person_id, work.now)
     person = people.get(work.session, person_id)

@@ -150,7 +150,6 @@ def act_for(request: ActFor, work: Work) -> PersonView:
 
 
 def list_security_events(request: ListSecurityEvents, work: Work) -> SecurityEvents:
-    """List the security events in the caller's audit log, newest first."""
     after = cursors.read_time(request.cursor)
     entries = audit_log.of_person(
         work.session,

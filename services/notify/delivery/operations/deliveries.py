@@ -125,7 +125,6 @@ def list_deliveries(request: ListDeliveries, work: Work) -> Deliveries:
 
 
 def list_failed_deliveries(request: ListFailedDeliveries, work: Work) -> Deliveries:
-    """List a case's failed deliveries, newest first. Empty for staff who do not handle cases."""
     if not work.actor.has(*CASE_HANDLERS):
         return Deliveries(items=[])
     failed = failed_deliveries.list_of_case(work.session, work.actor.utility, request.case_id)

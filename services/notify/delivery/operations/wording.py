@@ -56,7 +56,6 @@ def save_message_wording(request: SaveMessageWording, work: Work) -> Wording:
 
 
 def restore_message_wording(request: RestoreMessageWording, work: Work) -> Wording:
-    """Restore a version or the default. Raises as `save_message_wording` does."""
     return WORDINGS.restore(request, work)
 
 

@@ -28,9 +28,5 @@ def list_incidents(request: ListIncidents, work: Work) -> Incidents:
 
 
 def get_incident(request: GetIncident, work: Work) -> IncidentView:
-    """Return an incident with its details and log.
-
-    Raises IncidentNotFound (also for another utility's).
-    """
     incident = find_incident(work, request.reference)
     return whole_view(work.session, incident, reader=work.actor.user_id, at=work.now)

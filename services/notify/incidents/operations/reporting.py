@@ -114,7 +114,6 @@ def send_status_link(request: SendStatusLink, work: Work) -> Nothing:
 
 
 def keep_recording(request: KeepRecording, work: Work) -> Nothing:
-    """Add a voicemail's URL to the incident's log. Raises IncidentNotFound."""
     incident = work.session.get(Incident, request.reference)
     if incident is None:
         raise IncidentNotFound

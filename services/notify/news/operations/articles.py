@@ -24,7 +24,6 @@ from services.notify.public_files.rules import ensure_own_pictures, slug_of
 
 
 def list_news(request: ListNews, work: Work) -> NewsList:
-    """List published articles, newest first. The utility's editors may include drafts."""
     drafts = request.drafts and is_editor(work.actor, request.utility)
     rows = articles.list_page(
         work.session,

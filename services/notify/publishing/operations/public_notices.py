@@ -39,7 +39,6 @@ from services.notify.publishing.shut_offs import SCHEDULED
 
 
 def list_public_notices(request: ListPublicNotices, work: Work) -> PublicNotices:
-    """List notices, newest first. Only staff who write notices see drafts."""
     writes = may_write_notices(work.actor, request.utility)
     if request.which == "drafts" and not writes:
         return PublicNotices(items=[])

@@ -34,7 +34,6 @@ from services.notify.seminars.store import seminars
 
 
 def list_seminars(request: ListSeminars, work: Work) -> SeminarList:
-    """List a page of seminars. Only the utility's editors see drafts."""
     if request.which == "drafts" and not is_editor(work.actor, request.utility):
         return SeminarList(items=[])
     found = seminars.list_page(

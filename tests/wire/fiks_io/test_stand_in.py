@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
+import gc
+import socket
+import ssl
+from urllib.parse import urlsplit
+
 import pytest
 from lxml import etree
 
@@ -99,3 +104,15 @@ def test_messages_and_replies_follow_the_official_schemas(
         f"{ERROR}.ugyldigforespoersel",
     ]
     assert [len(texts(reply, "feilId")) for reply in with_xml[3:6]] == [1, 1, 0]
+
+
+def test_a_client_that_closes_first_causes_no_error(testbed, tmp_path, caplog):
+    with Fiks(tmp_path / "fiks", testbed.amqp_admin) as fiks:
+        tls = ssl.create_default_context(cafile=fiks.authority.certificate_file)
+        url = urlsplit(fiks.amqp_url)
+        plain = socket.create_connection((url.hostname, url.port), timeout=30)
+        with tls.wrap_socket(plain, server_hostname=url.hostname) as client:
+            client.unwrap()
+    gc.collect()  # a task's exception is logged when the task is deleted
+
+    assert [each.message for each in caplog.records if each.name == "asyncio"] == []

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, BaseModel, Field, model_validator
 
+from services.chassis.messages.modules import Telephony
 from services.chassis.outbound import normalise_origin
 from services.chassis.settings import ProcessSettings
 
@@ -130,6 +131,7 @@ class GatewaySettings(ProcessSettings):
     heartbeat: HeartbeatMonitor = HeartbeatMonitor()
     """External dead man's switch, requested every 30 s while no emergency report is a minute late.
     """
+    telephony: Telephony = "sms_and_calls"
     twilio_account_sid: str = ""
     twilio_auth_token: str = ""
     twilio_base_url: str = ""

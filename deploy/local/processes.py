@@ -18,6 +18,7 @@ COMMON_SETTINGS = (
     "OPERATOR_URL",
     "METRICS_PORT",
     "METRICS_HOST",
+    "TELEPHONY",
 )
 
 # Public keys for verifying service tokens and for encrypting secrets sent to notify.

@@ -13,7 +13,7 @@ from deploy.local.rabbitmq_server import amqp_uri
 # The only environment variables that child processes inherit, besides tracing's and Fiks IO's.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 # Settings that the environment may replace, in the processes that have them.
-OVERRIDABLE = ("ARCHIVE", "WEBHOOK_TARGETS")
+OVERRIDABLE = ("ARCHIVE", "WEBHOOK_TARGETS", "TELEPHONY")
 
 INTERNAL_PORTS = (
     "postgres",
@@ -75,6 +75,7 @@ VALUES = {
     "TEST_ALARMS": "{{}}",
     "NOTICE_LISTS": '{{"fjordby":["driftsvarsel@lister.example"]}}',
     "WEBHOOK_TARGETS": "{{}}",
+    "TELEPHONY": "sms_and_calls",
     "TWILIO_BASE_URL": "http://127.0.0.1:{sandbox_port}",
     "TWILIO_ACCOUNT_SID": "{twilio_sid}",
     "TWILIO_AUTH_TOKEN": "{twilio_token}",

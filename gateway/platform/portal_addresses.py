@@ -1,4 +1,4 @@
-"""The portal URLs of each utility.
+"""The portal URLs of each utility, and the modules that they leave out.
 
 They are cached in the gateway, so that pages with the emergency number load while the identity
 service is down.
@@ -14,13 +14,14 @@ from pydantic import TypeAdapter
 from gateway.settings import GatewaySettings, Portal
 from services.chassis.logging import logger
 from services.chassis.messages import utility_shown
+from services.chassis.messages.modules import unavailable_modules
 from services.identity.contract.types.utilities import Utilities
 
 log = logger(__name__)
 Addresses = dict[str, dict[str, str]]
 """URLs by utility and portal; empty means the default.
 
-A `training` key marks the training utility.
+A `training` key marks the training utility, and `modules_off` has names separated by spaces.
 """
 _PORTALS: tuple[Portal, ...] = ("contractor", "operator")
 _FILE = TypeAdapter(Addresses)
@@ -45,6 +46,7 @@ class PortalAddresses:
                 "contractor": view.contractor_url,
                 "operator": view.operator_url,
                 **({"training": view.name} if view.training else {}),
+                **({"modules_off": " ".join(view.modules_off)} if view.modules_off else {}),
             }
             for view in utilities.items
         }
@@ -77,6 +79,11 @@ class PortalAddresses:
     def is_for_training(self, utility: str) -> bool:
         """Return whether this is the training utility. Works while the identity service is down."""
         return "training" in self._urls.get(utility, {})
+
+    def modules_off(self, utility: str) -> frozenset[str]:
+        """Return the modules that are off at a utility. Works while identity is down."""
+        chosen = self._urls.get(utility, {}).get("modules_off", "").split()
+        return unavailable_modules(self._settings.telephony).union(chosen)
 
     def login_url(self, firm_id: str, utility: str) -> str:
         """Return the login URL for a firm's users at a utility, with the firm preselected."""

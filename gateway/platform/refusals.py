@@ -16,6 +16,18 @@ class GatewayRefusal(Refusal):
     status: ClassVar[int | None] = None
 
 
+class ModuleOff(GatewayRefusal):
+    """The utility has switched off the module that this path belongs to."""
+
+    kind = "not_found"
+
+
+class NoDutyCentre(GatewayRefusal):
+    """The utility takes emergency reports by telephone only, at `phone`. Nothing was stored."""
+
+    kind = "conflict"
+
+
 class PageNotFound(GatewayRefusal):
     """The path does not exist on this portal."""
 

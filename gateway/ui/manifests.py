@@ -12,6 +12,7 @@ import yaml
 from gateway.platform.resources import GATEWAY
 from gateway.settings import Portal
 from services.chassis.messages import Message
+from services.chassis.messages.modules import Module
 from services.identity.contract.types.enums import StaffRole
 
 
@@ -51,6 +52,8 @@ class ChapterEntry(Message):
     portal: Portal
     group: str
     position: int
+    module: Module | None = None
+    """The module without which the chapter is left out of the contents."""
 
 
 class Manifest(Message):

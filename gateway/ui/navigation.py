@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
 
+from gateway.platform.modules import is_served
 from gateway.ui.manifests import AdministrationEntry, MenuEntry, manifests
 from services.chassis.messages import Actor
 
@@ -25,13 +27,12 @@ class Menu:
     """The entry that the page belongs to."""
 
 
-def menu_for(actor: Actor, path: str) -> Menu:
+def menu_for(actor: Actor, path: str, modules_off: Collection[str] = ()) -> Menu:
     """Return the menu for the actor's roles, with the entry that `path` belongs to."""
-    bar = [entry for entry in ENTRIES if actor.has(*entry.daily)][:MAX_IN_BAR]
+    served = [entry for entry in ENTRIES if is_served(entry.href, modules_off)]
+    bar = [entry for entry in served if actor.has(*entry.daily)][:MAX_IN_BAR]
     more = [
-        entry
-        for entry in ENTRIES
-        if entry not in bar and actor.has(*entry.daily, *entry.occasional)
+        entry for entry in served if entry not in bar and actor.has(*entry.daily, *entry.occasional)
     ]
     return Menu(bar, more, _entry_of(path, [*bar, *more]))
 

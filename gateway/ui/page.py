@@ -46,7 +46,8 @@ async def page(
     If a form was rejected, its problem is shown and determines the HTTP status.
     """
     site, on_call = await asyncio.gather(
-        gateway_of(request).part(SiteContextCache).get(caller.utility), on_call_now(caller)
+        gateway_of(request).part(SiteContextCache).get(caller.utility),
+        on_call_now(caller, modules_off(request, caller)),
     )
     whole = {**_common_values(request, caller), "site": site, "on_call": on_call, **values}
     if status is None:
@@ -58,6 +59,16 @@ def fragment(request: Request, caller: Caller, template: str, **values: Any) -> 
     """Render an HTML fragment, for a partial page update."""
     body = render(template, caller.language, {**_common_values(request, caller), **values})
     return _html(request, body, caller, 200)
+
+
+def modules_off(request: Request, caller: Caller) -> frozenset[str]:
+    """Return the modules that are off at the caller's utility."""
+    return gateway_of(request).portals.modules_off(caller.utility)
+
+
+def has_sms(request: Request) -> bool:
+    """Return whether the site has an SMS provider."""
+    return gateway_of(request).settings.telephony != "none"
 
 
 def redirect(path: str) -> RedirectResponse:
@@ -86,6 +97,8 @@ def _common_values(request: Request, caller: Caller) -> dict[str, Any]:
         ),
         "introduce_below": here in WORK_FIRST,
         "portal": caller.portal,
+        "modules_off": modules_off(request, caller),
+        "has_sms": has_sms(request),
         "csrf": caller.csrf,
         "new_key": new_id,
         "posted": request.method == "POST",

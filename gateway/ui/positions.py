@@ -44,6 +44,11 @@ def read_position(text: str) -> tuple[str, str] | None:
     return (lat, lon) if lat and lon else None
 
 
+def read_point(text: str) -> dict[str, str]:
+    """Return a position as `lat` and `lon`, or nothing, which the contract then rejects."""
+    return dict(zip(("lat", "lon"), read_position(text) or (), strict=False))
+
+
 def _degrees(degrees: str, minutes: str | None, seconds: str | None) -> str:
     degrees, minutes, seconds = (
         (part or "").replace(",", ".") for part in (degrees, minutes, seconds)

@@ -19,6 +19,7 @@ from jinja2 import (
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
+from gateway.platform.modules import is_served
 from gateway.platform.problem import why_rejected
 from gateway.platform.resources import resource_folders
 from gateway.platform.texts import texts
@@ -45,12 +46,14 @@ from services.chassis.i18n import (
     show_weekday,
 )
 from services.chassis.i18n.formats import DateStyle
+from services.chassis.messages.modules import Module
 from services.chassis.norway import format_orgnr, show_phone
 from services.documents.contract.surveys import STORED_SURVEY_ENDINGS, SURVEY_ENDINGS, SurveyView
 from services.documents.contract.types import DocumentView
 
 PHONE_NUMBER = re.compile(r"(?<!\d)(?:\+47 ?)?\d(?: ?\d){7}(?!\d)")
 """A Norwegian telephone number, spaced in any way."""
+_LOCAL_LINK = re.compile(r"\[([^][]{1,200})\]\((/[^()\s]{0,200})\)")
 _KIBI = 1024
 
 
@@ -98,6 +101,8 @@ def environment() -> Environment:
     made.globals.update(
         icon=icon,
         staff_menu=menu_for,
+        uses=_uses,
+        serves=_serves,
         asset=lambda name: assets().url(name),
         now=clock.now,
         error_of=_error_of,
@@ -127,6 +132,16 @@ def render(template: str, language: Language, values: Mapping[str, Any]) -> str:
 
 def _has_text(key: str) -> bool:
     return texts().has(key)
+
+
+@pass_context
+def _uses(context: Context, module: Module) -> bool:
+    return module not in context.get("modules_off", ())
+
+
+@pass_context
+def _serves(context: Context, link: str) -> bool:
+    return is_served(link, context.get("modules_off", ()))
 
 
 def _language(context: Context) -> Language:
@@ -218,7 +233,9 @@ def _size(context: Context, size: int) -> str:
 
 
 @pass_context
-def _prose(_context: Context, source: str, anchors: Mapping[str, str] | None = None) -> Markup:
+def _prose(context: Context, source: str, anchors: Mapping[str, str] | None = None) -> Markup:
+    """Render Markdown. A link into a module that is off becomes plain text."""
+    source = _LOCAL_LINK.sub(lambda link: link[0] if _serves(context, link[2]) else link[1], source)
     return as_html(source, anchors)
 
 

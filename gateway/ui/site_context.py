@@ -43,6 +43,12 @@ class SiteContext:
     """The go-live time, if it is in the future."""
     contacts: list[ContactPoint]
     utilities: list[UtilityView]
+    opening_unset: bool = False
+
+    @property
+    def is_opening(self) -> bool:
+        """Whether administrators are guided through the go-live checklist."""
+        return self.utility.guided_opening and (self.opening_unset or self.opens_at is not None)
 
     def name_of(self, utility: str) -> str:
         """Return a utility's name, or its code if the name is not known."""
@@ -50,7 +56,9 @@ class SiteContext:
 
     @property
     def practice(self) -> UtilityView | None:
-        """The training utility; None if the installation has none."""
+        """The training utility; None if the installation has none, or the module is off."""
+        if "practice" in self.utility.modules_off:
+            return None
         return next((view for view in self.utilities if view.training), None)
 
     def contact(self, purpose: ContactPurpose) -> ContactPoint | None:
@@ -99,6 +107,13 @@ class SiteContextCache:
             cached.expire()
         if cached is self._utilities:
             self._preload_due.set()
+
+    async def refresh(self, utility: str) -> None:
+        """Reload a utility's settings, so that the page after a change does not show the old."""
+        self._utilities.expire()
+        if utility in self._notices:
+            self._notices[utility].expire()
+        await self.get(utility)
 
     def last_known(self, utility: str) -> UtilityView:
         """Return a utility from the cache, without a service call; a placeholder if it is unknown.
@@ -158,6 +173,7 @@ class SiteContextCache:
             notices.opens_at,
             contacts.items,
             utilities.items,
+            notices.opening_unset,
         )
 
     async def _request_utilities(self) -> Utilities:

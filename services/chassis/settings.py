@@ -7,6 +7,8 @@ from typing import Literal
 
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
+from services.chassis.messages.modules import Telephony
+
 
 class ProcessSettings(BaseSettings):
     """The settings of one process: its broker user, database role and keys.
@@ -43,6 +45,11 @@ class ProcessSettings(BaseSettings):
     """Path of the public key that encrypts codes and links in events for notify."""
     hash_key: str = ""
     """Secret HMAC key for stored hashes of codes and tokens; each service has its own."""
+    telephony: Telephony = "sms_and_calls"
+    """What the site's telephone providers offer: `sms_and_calls`, `sms` or `none`. In production
+    it is derived from `site.env`. The duty centre needs calls. Without SMS, every user sets up an
+    authenticator app.
+    """
     workers: int = 16
     """RPC calls that one service process handles concurrently."""
     handlers: int = 4
@@ -53,6 +60,11 @@ class ProcessSettings(BaseSettings):
     """Seconds before an event's first retry. Each further delay is four times longer, up to 120."""
     fault_point: str = ""
     """Named point at which the process kills itself, for crash tests."""
+
+    @property
+    def has_sms(self) -> bool:
+        """Whether the site has an SMS provider."""
+        return self.telephony != "none"
 
 
 @lru_cache(maxsize=1)

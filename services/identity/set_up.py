@@ -41,7 +41,7 @@ def arguments() -> argparse.ArgumentParser:
     """Build the command-line parser. Administrators configure everything else in the portal."""
     own = identity_settings()
     parser = argparse.ArgumentParser(
-        prog="python -m services.identity.set_up",
+        prog="entreprenorportalen set-up",
         description="Create or update a utility and invite its first administrator.",
     )
     add = parser.add_argument
@@ -103,6 +103,7 @@ def _merged_view(work: Work, args: argparse.Namespace) -> UtilityView:
     missing = [name for name in ("name", "duty_phone", *ADDRESSES) if not values.get(name)]
     if missing:
         raise CannotSetUp(f"A new utility needs {' and '.join(map(_option, missing))}.")
+    values.setdefault("guided_opening", not args.training)
     values.setdefault("short_name", values["name"])
     try:
         view = UtilityView.model_validate(values)

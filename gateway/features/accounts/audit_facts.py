@@ -26,6 +26,7 @@ VOCABULARIES: Mapping[str, tuple[str, ...]] = {
     "letter": ("documents.letter.",),
     "line": ("on_call.line.",),
     "method": ("security.method.",),
+    "modules_off": ("modules.name.",),
     "outcome": ("outcome.",),
     "parties": ("parties.right_of.",),
     "portal": ("portal.",),

@@ -24,6 +24,8 @@ help:
     /kontaktpunkter/{purpose}: kontaktpunkter
     /oppsett: ta-i-bruk#sett-opp-vannverket
     /oppsett/klart: ta-i-bruk#sett-opp-vannverket
+    /oppsett/moduler: ta-i-bruk#velg-moduler
+    /oppsett/vedtak: ta-i-bruk#et-lite-kontor
     /oppsett/personvern: ta-i-bruk#sett-opp-vannverket
     /oppsett/huskede-telefoner: ansatte#krav-til-innlogging
     /oppsett/to-trinn: ansatte#krav-til-innlogging

@@ -29,37 +29,35 @@ from services.notify.contract.operations.deliveries import CheckChannels
 from services.notify.contract.operations.on_call import GetOnCall
 
 PointName = Literal[
-    "sms",
-    "email",
-    "encryption",
-    "clock",
-    "files",
-    "backup",
-    "office",
-    "administrators",
     "caseworkers",
     "approvers",
     "registrars",
     "zones",
     "contacts",
     "on_call",
-    "archive",
     "privacy",
     "accessibility",
+    "email",
+    "sms",
+    "encryption",
+    "files",
+    "backup",
     "opening",
+    "administrators",
+    "archive",
+    "clock",
+    "office",
 ]
 State = Literal["ready", "missing", "unknown"]
 POINTS: tuple[PointName, ...] = get_args(PointName)
+OPTIONAL: frozenset[PointName] = frozenset({"administrators", "archive", "clock", "office"})
 REQUIRED_STAFF: dict[PointName, tuple[StaffRole, int]] = {
     "administrators": ("administrator", 2),
     "caseworkers": ("caseworker", 1),
     "approvers": ("approver", 1),
     "registrars": ("firm_registrar", 1),
 }
-"""Minimum staff per role.
-
-Two administrators are needed so that each can restore the other's login.
-"""
+"""Minimum staff per role."""
 CONTACTS = {"emergency", "portal_help", "firm_registration"}
 """Contact points required before go-live, because firms look for them first."""
 MAX_CLOCK_DRIFT_SECONDS = 20.0
@@ -72,6 +70,8 @@ class ReadinessPoint(Message):
 
     name: PointName
     state: State
+    required: bool = True
+    """False for an item that can wait until after the opening."""
 
 
 class Readiness(Message):
@@ -104,7 +104,15 @@ async def readiness_of(gateway: Gateway, caller: Caller) -> Readiness:
         last_diagnosis(gateway, caller.utility),
     )
     known = {**dict(zip(requested, answers, strict=True)), **channels, **legal}
-    points = [ReadinessPoint(name=n, state=_state(known.get(n))) for n in POINTS]
+    unused = {
+        "on_call": "duty_centre" in gateway.portals.modules_off(caller.utility),
+        "sms": gateway.settings.telephony == "none",
+    }
+    points = [
+        ReadinessPoint(name=name, state=_state(known.get(name)), required=name not in OPTIONAL)
+        for name in POINTS
+        if not unused.get(name)
+    ]
     return Readiness(items=points, diagnosis=diagnosis)
 
 

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
+from gateway.platform.modules import is_served
+from services.cases.contract.readers import STAFF_READERS
 from services.chassis.messages import Actor
 
 _STARTS = (
@@ -13,6 +17,7 @@ _STARTS = (
 )
 
 
-def start_page(actor: Actor) -> str:
+def start_page(actor: Actor, modules_off: Collection[str] = ()) -> str:
     """Return the start page of the actor's first matching role."""
-    return next((page for roles, page in _STARTS if actor.has(*roles)), "/")
+    pages = (page for roles, page in _STARTS if actor.has(*roles) and is_served(page, modules_off))
+    return next(pages, "/" if actor.has(*STAFF_READERS) else "/min-side")

@@ -2,7 +2,7 @@ administration:
   - {href: /priser, title: fees.prices, lead: fees.prices_lead, position: 70, roles: [administrator]}
   - {href: /fakturagrunnlag, title: fees.basis, lead: fees.basis_lead, position: 80, roles: [administrator]}
 chapters:
-  - {slug: priser-og-faktura, portal: operator, group: running, position: 90}
+  - {slug: priser-og-faktura, portal: operator, group: running, position: 90, module: fees}
 help:
   operator:
     /priser: priser-og-faktura#prisliste

@@ -14,6 +14,7 @@ from gateway.emergency.duty_centre import duty_centre_of
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.receipt import Receipt, secret_of
 from gateway.emergency.report import EmergencyBody
+from gateway.features.incidents.availability import ensure_duty_centre
 from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.platform.api.bodies import PathId
 from gateway.platform.api.json_types import STRICT_JSON
@@ -46,6 +47,7 @@ async def report_emergency(
     gateway = gateway_of(http)
     facts = body.facts()
     facts["utility"] = await _existing(gateway, body.utility, await duty_centre_of(http, caller))
+    ensure_duty_centre(gateway, facts["utility"])
     facts["language"] = caller.language
     report = await gateway.part(EmergencyLane).take_in(facts, caller.key, caller.address)
     phone = gateway.part(SiteContextCache).last_known(report.utility).duty_phone

@@ -10,6 +10,7 @@ from gateway.emergency import receipt
 from gateway.emergency.duty_centre import duty_centre_of
 from gateway.emergency.lane import EmergencyLane
 from gateway.emergency.report import EmergencyBody
+from gateway.features.incidents.availability import ensure_duty_centre, has_duty_centre
 from gateway.features.incidents.photos import own_report, upload_photo
 from gateway.features.incidents.reporter import find_reporter
 from gateway.platform.session import AnyOrigin, Caller
@@ -35,6 +36,7 @@ async def show_emergency(request: Request, caller: AnyOrigin) -> Response:
         hazards=HAZARDS,
         roles=ROLES,
         reporter=known,
+        has_duty_centre=has_duty_centre(gateway_of(request), caller.default_utility),
     )
 
 
@@ -48,6 +50,7 @@ async def report_emergency(request: Request, caller: AnyOrigin) -> Response:
         values["reporter"] = await _fill_from_session(request, caller, values["reporter"])
     body = validate(EmergencyBody, values)
     utility = await duty_centre_of(request, caller)
+    ensure_duty_centre(gateway_of(request), utility)
     facts = {**body.facts(), "utility": utility, "language": caller.language}
     key = with_idempotency_key(caller, form).key
     report = await gateway_of(request).part(EmergencyLane).take_in(facts, key, caller.address)

@@ -10,8 +10,8 @@ menu:
 administration:
   - {href: /skjermer, title: screens.title, lead: screens.lead, position: 140, roles: [duty_officer, administrator]}
 chapters:
-  - {slug: akutt, portal: contractor, group: around, position: 10}
-  - {slug: vakt, portal: operator, group: duty, position: 10}
+  - {slug: akutt, portal: contractor, group: around, position: 10, module: duty_centre}
+  - {slug: vakt, portal: operator, group: duty, position: 10, module: duty_centre}
 help:
   contractor:
     /akutt: akutt

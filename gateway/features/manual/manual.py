@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 
 from gateway.features.manual.search import Hit, Index
 from gateway.settings import Portal
+from gateway.ui.manifests import manifests
 from gateway.ui.manual.chapter import Chapter, chapter_of
 from gateway.ui.manual.shipped import Group, chapter_locations, groups_of, shipped_chapter
 from services.chassis.i18n import Language
@@ -35,11 +36,15 @@ class Manual:
         """Return the sections that match a question, best first."""
         return self._index.search(question)
 
-    def parts_for(self, roles: frozenset[str]) -> list[Part]:
+    def parts_for(self, roles: frozenset[str], modules_off: Collection[str] = ()) -> list[Part]:
         """Return the chapter groups, with those relevant to the given roles first."""
-        return sorted(
-            self.parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles)
-        )
+        unused = {x.slug for each in manifests() for x in each.chapters if x.module in modules_off}
+        parts = [
+            replace(part, chapters=chapters)
+            for part in self.parts
+            if (chapters := tuple(each for each in part.chapters if each.slug not in unused))
+        ]
+        return sorted(parts, key=lambda part: bool(part.roles) and roles.isdisjoint(part.roles))
 
     @cached_property
     def _index(self) -> Index:

@@ -11,7 +11,7 @@ from gateway.platform.refusals import PageNotFound
 from gateway.platform.session import Public
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import read_form
-from gateway.ui.page import page, redirect
+from gateway.ui.page import modules_off, page, redirect
 from gateway.ui.prose import pieces_of
 from gateway.ui.routes import shared_pages
 
@@ -34,7 +34,9 @@ async def show_manual(
         asked=requested,
         hits=await manuals.ask(caller, requested) if requested and not takk else [],
         noted=takk,
-        contents=(await manuals.of(caller)).parts_for(caller.actor.roles),
+        contents=(await manuals.of(caller)).parts_for(
+            caller.actor.roles, modules_off(request, caller)
+        ),
     )
 
 

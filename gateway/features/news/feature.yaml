@@ -6,7 +6,7 @@ menu:
     covers: [/bilder, /vedlegg, /filer]
 chapters:
   - {slug: folge-med, portal: contractor, group: around, position: 20}
-  - {slug: nyheter, portal: operator, group: editor, position: 10}
+  - {slug: nyheter, portal: operator, group: editor, position: 10, module: news}
 help:
   contractor:
     /nyheter: folge-med

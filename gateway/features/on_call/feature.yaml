@@ -5,7 +5,7 @@ menu:
     daily: [duty_officer]
     occasional: [administrator]
 chapters:
-  - {slug: vaktplan, portal: operator, group: duty, position: 20}
+  - {slug: vaktplan, portal: operator, group: duty, position: 20, module: duty_centre}
 help:
   operator:
     /vaktplan: vaktplan

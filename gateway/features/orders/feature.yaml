@@ -12,8 +12,8 @@ menu:
     count: orders
     counted_for: [zone_operator, duty_officer]
 chapters:
-  - {slug: bestille, portal: contractor, group: work, position: 10}
-  - {slug: bestillinger, portal: operator, group: zone, position: 10}
+  - {slug: bestille, portal: contractor, group: work, position: 10, module: orders}
+  - {slug: bestillinger, portal: operator, group: zone, position: 10, module: orders}
 help:
   contractor:
     /bestillinger: bestille

@@ -1,7 +1,7 @@
 administration:
   - {href: /feilmeldinger, title: issues.title, lead: issues.lead, position: 230, roles: [administrator]}
 chapters:
-  - {slug: feilmeldinger, portal: operator, group: running, position: 130}
+  - {slug: feilmeldinger, portal: operator, group: running, position: 130, module: problem_reports}
 help:
   contractor:
     /meld-feil: folge-med#virker-portalen

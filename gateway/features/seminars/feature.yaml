@@ -4,8 +4,8 @@ menu:
     position: 200
     daily: [editor]
 chapters:
-  - {slug: fagdager, portal: contractor, group: around, position: 30}
-  - {slug: arrangere-fagdag, portal: operator, group: editor, position: 20}
+  - {slug: fagdager, portal: contractor, group: around, position: 30, module: seminars}
+  - {slug: arrangere-fagdag, portal: operator, group: editor, position: 20, module: seminars}
 help:
   contractor:
     /fagdager: fagdager

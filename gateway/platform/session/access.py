@@ -18,7 +18,8 @@ from fastapi.dependencies.models import Dependant
 from fastapi.routing import APIRoute
 
 from gateway.platform.limits.body_allowance import limit_anonymous
-from gateway.platform.refusals import BodyNotJson, PageNotFound, TooManyFields
+from gateway.platform.modules import is_served
+from gateway.platform.refusals import BodyNotJson, ModuleOff, PageNotFound, TooManyFields
 from gateway.platform.session.caller import Caller
 from gateway.platform.session.csrf import SAFE_METHODS
 from gateway.platform.session.recognise import recognise
@@ -61,7 +62,7 @@ class Access:
     async def __call__(self, request: Request) -> Caller:
         """Return the authorised caller.
 
-        Raises PageNotFound, SignInNeeded, CsrfFailed, RoleMissing.
+        Raises PageNotFound, SignInNeeded, CsrfFailed, RoleMissing, ModuleOff.
         """
         known = cast("tuple[Access, Caller] | None", request.scope.get("caller"))
         if known is not None and known[0] == self:
@@ -72,6 +73,9 @@ class Access:
         if self.roles and not caller.actor.has(*self.roles):
             raise RoleMissing(needs=sorted(self.roles))
         request.scope["caller"] = (self, caller)
+        modules_off = gateway_of(request).portals.modules_off(caller.utility)
+        if modules_off and not is_served(request.scope["path"], modules_off):
+            raise ModuleOff
         return caller
 
     async def _recognise(self, request: Request) -> Caller:

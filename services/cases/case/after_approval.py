@@ -20,7 +20,7 @@ from services.cases.domain.order_moves import ABANDONED
 from services.cases.domain.transitions.base import APPEALED_OR_CLOSED, APPROVED, BUILDING
 from services.cases.domain.water import Water
 from services.cases.model import Case, Duty, WorkOrder
-from services.cases.store import completion, duties, orders
+from services.cases.store import completion, duties, identity, orders
 
 
 class AfterApproval:
@@ -38,6 +38,7 @@ class AfterApproval:
             context,
             started=row.started_at is not None,
             water_left_off=self.water_left_off,
+            orders_offered=self.orders_offered,
             orders_first=bool(self.list_orders_first()),
             lapses_at=row.lapses_at,
             documentation_owed=tuple(each.item for each in self.checklist().owed),
@@ -71,7 +72,7 @@ class AfterApproval:
     def needs_fixing(self) -> bool:
         """Whether the firm must still fix a returned documentation item or a failed inspection."""
         returned = any(each.status == "returned" for each in self.checklist().items)
-        return returned or needs_reinspection(self._list_orders())
+        return returned or (needs_reinspection(self._list_orders()) and self.orders_offered)
 
     @property
     def redelivered_at(self) -> datetime | None:
@@ -91,10 +92,15 @@ class AfterApproval:
             and Water(self._list_orders()).lacks_turn_on_order
         )
 
+    @cached_property
+    def orders_offered(self) -> bool:
+        """Whether the utility takes orders in the portal."""
+        return identity.uses(self.session, self.row.utility, "orders")
+
     def list_orders_first(self) -> list[OrderKind]:
         """Return the kinds of order that must still be placed before the work may start."""
         terms = self.terms if self.row.work_status in APPROVED else None
-        if terms is None or not terms.orders_first:
+        if terms is None or not terms.orders_first or not self.orders_offered:
             return []
         shown = self.type.visible(self.row.form)
         needed = [

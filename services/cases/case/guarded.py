@@ -31,6 +31,7 @@ from services.cases.store import (
     firm_requests,
     freezes,
     letters,
+    utility_rules,
 )
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
@@ -65,10 +66,12 @@ class GuardedCase:
         row, stored = self.row, self.stored_context
         own_appeal = row.appeal.state if row.appeal else None
         proposed_by = row.proposal.proposed_by if row.proposal else None
+        is_own = proposed_by is not None and proposed_by.person_id == self.actor.user_id
         context = replace(
             stored,
             status=row.status,
             proposed_by=proposed_by.person_id if proposed_by else None,
+            may_decide_alone=is_own and self.may_be_decided_alone,
             expected_by=row.expected_by,
             may_appeal=row.may_be_appealed,
             status_before=row.work_status if row.status == "appealed" else None,
@@ -136,6 +139,11 @@ class GuardedCase:
     def type(self) -> CaseType:
         """The case type version that the case is pinned to."""
         return case_types.get(self.work.session, self.row.type, self.row.type_version)
+
+    @cached_property
+    def may_be_decided_alone(self) -> bool:
+        """Whether an approver may decide their own proposal in a case of this type."""
+        return self.row.type in utility_rules.get(self.work.session, self.row.utility).decide_alone
 
     @cached_property
     def newer_type(self) -> CaseType | None:

@@ -245,10 +245,14 @@ class VisibleCase(GuardedCase):
         """The current absences of the utility's approvers."""
         return absences.list_current(self.work.session, self.row.utility, self.work.now)
 
-    def other_approvers(self, author: str) -> set[str]:
-        """Return the ids of all approvers except `author`, including absent ones."""
+    def eligible_approvers(self, author: str) -> set[str]:
+        """Return the ids of the approvers who may decide `author`'s proposal, present or not."""
         approvers = identity.list_staff(self.work.session, self.row.utility, "approver")
-        return {each.person_id for each in approvers} - {author}
+        return {
+            each.person_id
+            for each in approvers
+            if each.person_id != author or self.may_be_decided_alone
+        }
 
     def all_absent(self, approvers: set[str]) -> bool:
         """Return whether `approvers` is not empty and every approver in it is absent."""
@@ -259,7 +263,7 @@ class VisibleCase(GuardedCase):
         if self.by_firm or self.row.status != "awaiting_approval" or proposal is None:
             return False
         author = proposal.proposed_by.person_id if proposal.proposed_by else ""
-        return self.all_absent(self.other_approvers(author))
+        return self.all_absent(self.eligible_approvers(author))
 
     def _absence_views(self) -> list[AbsenceView]:
         """Return the current absences, for staff only and only while the case awaits approval."""

@@ -293,12 +293,14 @@ class CaseType:
             "opens_at",
             "handling_time",
             "fee",
+            "has_approval",
         }
         opens_at = _later(self.definition.opens_at, utility_opens_at)
         return {
             **{name: getattr(self.definition, name) for name in named},
             "how_long": with_time(self.definition.how_long, self.definition.deadline),
             "opens_at": opens_at,
+            "has_approval": self.definition.lifecycle in ("decision", "notice"),
             "open": self.definition.is_open(at) and (opens_at is None or opens_at <= at),
         }
 

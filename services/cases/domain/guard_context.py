@@ -49,6 +49,8 @@ class GuardContext:
     problems: tuple[FieldProblem, ...] = ()
     """Validation errors in a draft's form."""
     proposed_by: str | None = None
+    may_decide_alone: bool = False
+    """Whether the utility lets the actor decide their own proposal in this case."""
     expected_by: datetime | None = None
     """The utility's processing deadline; None while its clock is not running."""
     may_appeal: bool = False
@@ -75,6 +77,8 @@ class GuardContext:
     lapses_at: datetime | None = None
     work_follows: bool = False
     """Whether the case type has work to order, report and document after approval."""
+    orders_offered: bool = True
+    """Whether the utility has the orders module switched on."""
     orders_first: bool = False
     """Whether work on the public network must be ordered before the firm may start."""
     water_left_off: bool = False

@@ -134,8 +134,9 @@ def _error(problem: FieldProblem) -> FieldError:
 
 
 def _not_own_proposal(context: GuardContext) -> Refusal | None:
-    """Enforce the four-eyes principle: the author of a proposal may not approve it."""
-    return OwnProposal() if context.proposed_by == context.actor.user_id else None
+    """Enforce the four-eyes principle, unless the utility has waived it for the case type."""
+    is_own = context.proposed_by == context.actor.user_id
+    return OwnProposal() if is_own and not context.may_decide_alone else None
 
 
 def _limit_running(context: GuardContext) -> Refusal | None:
@@ -206,6 +207,12 @@ def _only_accepted(context: GuardContext) -> Refusal | None:
     if context.only_accepted:
         return None
     return ActionNotOpen(action="reopen_notice", status=context.status, reason="nothing_to_undo")
+
+
+def _orders_offered(context: GuardContext) -> Refusal | None:
+    if context.orders_offered:
+        return None
+    return ActionNotOpen(action="order_work", status=context.status, reason="orders_off")
 
 
 def _orders_placed(context: GuardContext) -> Refusal | None:
@@ -289,6 +296,7 @@ GUARDS: dict[str, Guard] = {
     "appeal_sent_on": Guard("appeal_not_sent_on", _appeal("sent_on")),
     "work_not_started": Guard("already_started", _work_not_started),
     "only_accepted": Guard("nothing_to_undo", _only_accepted),
+    "orders_offered": Guard("orders_off", _orders_offered),
     "orders_placed": Guard("order_first", _orders_placed),
     "water_left_off": Guard("water_is_on", _water_left_off),
     "work_follows": Guard("no_work", _work_follows),

@@ -119,6 +119,9 @@ class KnownUtility(Base):
     """Whether this is a training utility, which is excluded from all statistics."""
     professions: Mapped[list[Any]] = mapped_column(default=list)
     """Professions that firms may register at this utility; empty means all."""
+    modules_off: Mapped[list[Any]] = mapped_column(server_default="[]")
+    coordinate_system: Mapped[int] = mapped_column(server_default="25832")
+    centre: Mapped[dict[str, Any] | None]
     sequence: Mapped[int] = mapped_column(BigInteger)
 
 

@@ -23,3 +23,4 @@ class UtilityRules(Base):
     transfer: Mapped[TransferPolicy] = mapped_column(Text)
     duty_forms: Mapped[dict[str, Any]] = mapped_column(default=dict)
     not_offered: Mapped[list[Any]] = mapped_column(default=list)
+    decide_alone: Mapped[list[Any]] = mapped_column(server_default="[]")

@@ -22,7 +22,9 @@ from services.chassis.ids import new_id
 
 _PRICES = """
 SELECT DISTINCT ON (item) item, amount_ore, vat_percent FROM price
-WHERE utility = %(utility)s AND applies_at <= %(at)s ORDER BY item, applies_at DESC
+WHERE utility = %(utility)s AND applies_at <= %(at)s
+    AND NOT EXISTS (SELECT FROM known_utility WHERE utility = %(utility)s AND modules_off ? 'fees')
+ORDER BY item, applies_at DESC
 """
 
 

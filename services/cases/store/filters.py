@@ -28,7 +28,7 @@ from sqlalchemy.orm import aliased
 from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.enums import FirmTask, Status
 from services.cases.domain.deadlines import local_day
-from services.cases.model import Case, CaseSeen, KnownFirm
+from services.cases.model import Case, CaseSeen, KnownFirm, UtilityRules
 from services.cases.model.case_indexes import FITTER_KEY, PROPOSER_ID
 from services.cases.store import access, firm_tasks
 from services.cases.store.access import ME, Side, Value
@@ -41,6 +41,9 @@ DAYS = {"week": 7, "month": 30}
 RECENT = timedelta(days=30)
 """How long an unviewed change counts as news."""
 PROPOSER = literal_column(PROPOSER_ID, Text)
+DECIDED_ALONE = exists().where(
+    UtilityRules.utility == Case.utility, UtilityRules.decide_alone.op("?")(Case.type)
+)
 MAX_SHAPES = 256
 """Size of the caches of statements by `Shape`; the portal's own pages use a few dozen."""
 _BY_VALUE: dict[str, ColumnElement[bool]] = {
@@ -176,7 +179,7 @@ def _my_turn(roles: frozenset[str]) -> ColumnElement[bool]:
         "approver": and_(
             Case.waiting_on == "utility",
             Case.status == "awaiting_approval",
-            PROPOSER.is_distinct_from(ME),
+            or_(PROPOSER.is_distinct_from(ME), DECIDED_ALONE),
         ),
     }
     return or_(false(), *(condition for role, condition in by_role.items() if role in roles))

@@ -12,9 +12,10 @@ from sqlalchemy.orm import Session
 from services.cases.contract.party_errors import FirmCannotTakePart
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model import KnownFirm, KnownPerson, KnownUtility
-from services.chassis.db.planned import PLANNED
+from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.i18n import Language, as_language
 from services.chassis.messages import Actor
+from services.chassis.messages.modules import Module
 
 STOPPED = ("rejected", "suspended", "merged")
 
@@ -71,11 +72,9 @@ def upsert_person(session: Session, person_id: str, revision: int, facts: dict[s
     return written.one_or_none() is not None
 
 
-def upsert_utility(
-    session: Session, utility: str, sequence: int, *, training: bool, professions: list[str]
-) -> None:
+def upsert_utility(session: Session, utility: str, sequence: int, **facts: Any) -> None:
     """Store a utility's details, unless an event with a later sequence number is already stored."""
-    facts = {"sequence": sequence, "training": training, "professions": professions}
+    facts["sequence"] = sequence
     session.execute(
         insert(KnownUtility)
         .values(utility=utility, **facts)
@@ -112,6 +111,19 @@ _PROFESSIONS = (
 def list_professions(session: Session, utility: str) -> list[str]:
     """Return the professions that firms may choose at the utility; empty means all."""
     return session.scalar(_PROFESSIONS, {"utility": utility}) or []
+
+
+_IS_OFF = "SELECT true FROM known_utility WHERE utility = %(utility)s AND modules_off ? %(module)s"
+
+
+def uses(session: Session, utility: str, module: Module) -> bool:
+    """Return whether the utility has the module switched on."""
+    return not run_planned(session, _IS_OFF, {"utility": utility, "module": module})
+
+
+def find_utility(session: Session, utility: str) -> KnownUtility | None:
+    """Return the utility's settings, or None if no event has described it yet."""
+    return session.get(KnownUtility, utility)
 
 
 def is_firm_stopped(session: Session, firm_id: str, utility: str) -> bool:

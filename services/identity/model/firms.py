@@ -38,6 +38,8 @@ class Utility(Base):
     coordinate_system: Mapped[int]
     professions: Mapped[list[Any]] = mapped_column(default=list)
     """Professions that firms may select; empty means all."""
+    modules_off: Mapped[list[Any]] = mapped_column(default=list, server_default="[]")
+    guided_opening: Mapped[bool] = mapped_column(default=False, server_default="false")
     logo_picture: Mapped[str | None]
     """The uploaded logo, base64-encoded."""
     chosen_duty_phone: Mapped[str | None]

@@ -77,8 +77,8 @@ def configured_view(utility: Utility) -> UtilityView:
 
 
 def configured_columns(view: UtilityView) -> dict[str, Any]:
-    """Return a utility view's column values, omitting the logo and the derived version."""
-    return view.model_dump(mode="json", exclude={"logo", "version"})
+    """Return a utility view's column values, without the logo, modules and version."""
+    return view.model_dump(mode="json", exclude={"logo", "modules_off", "version"})
 
 
 def utility_view(utility: Utility) -> UtilityView:
@@ -105,6 +105,8 @@ def utility_configured(utility: Utility) -> UtilityConfigured:
         operator_url=view.operator_url,
         coordinate_system=view.coordinate_system,
         professions=view.professions,
+        modules_off=list(view.modules_off),
+        centre=view.centre,
     )
 
 

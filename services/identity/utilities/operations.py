@@ -6,6 +6,8 @@ from typing import Any
 
 from services.chassis.db.work import Work
 from services.chassis.messages import Edit
+from services.chassis.messages.modules import unavailable_modules
+from services.chassis.settings import settings
 from services.identity.catalogue.trades import ensure_professions
 from services.identity.contract.errors import ExplanationMissing, NoSuchLogo, NotAPicture
 from services.identity.contract.operations.utilities import (
@@ -19,6 +21,7 @@ from services.identity.contract.operations.utilities import (
     SetInactivityTimes,
     SetLegalNotices,
     SetLogo,
+    SetModules,
     SetRememberPolicy,
     SetTwoFactorPolicy,
 )
@@ -58,7 +61,7 @@ def configure_utility(request: ConfigureUtility, work: Work) -> UtilityView:
     wanted = request.view
     ensure_professions(wanted.professions)
     found = utilities.find(work.session, wanted.utility)
-    if found is None or configured_view(found) != wanted:
+    if found is None or configured_columns(configured_view(found)) != configured_columns(wanted):
         found = work.session.merge(Utility(**configured_columns(wanted)))
         work.session.flush()
         work.emit(utility_configured(found), utility=found.utility)
@@ -80,6 +83,17 @@ def describe_utility(request: DescribeUtility, work: Work) -> UtilityView:
             setattr(utility, name, value)
         chain = f"utility:{utility.utility}"
         work.record("utility_described", chain=chain, facts={"before": before, "now": changes})
+        work.emit(utility_configured(utility), utility=utility.utility)
+    return utility_view(utility)
+
+
+def set_modules(request: SetModules, work: Work) -> UtilityView:
+    utility = _lock(request, work)
+    off = sorted({*request.off, *unavailable_modules(settings().telephony)})
+    if off != utility.modules_off:
+        facts = {"before": {"modules_off": utility.modules_off}, "now": {"modules_off": off}}
+        utility.modules_off = off
+        work.record("modules_set", chain=f"utility:{utility.utility}", facts=facts)
         work.emit(utility_configured(utility), utility=utility.utility)
     return utility_view(utility)
 

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import BigInteger, Index, text
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from services.notify.directory.base import Base
@@ -68,6 +69,7 @@ class Utility(Base):
     contractor_url: Mapped[str]
     operator_url: Mapped[str]
     training: Mapped[bool]
+    modules_off: Mapped[list[str]] = mapped_column(JSONB, server_default="[]")
 
 
 class CaseParty(Base):

@@ -8,10 +8,12 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, or_, select, update
+from sqlalchemy import ColumnElement, Select, and_, or_, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.db.planned import run_planned
+from services.chassis.messages.modules import Module, unavailable_modules
+from services.chassis.settings import settings
 from services.notify.delivery.rules.delivery import Channel
 from services.notify.directory.base import Base
 from services.notify.directory.model import (
@@ -102,6 +104,18 @@ def people(session: Session, ids: Sequence[str]) -> dict[str, Contact]:
 def find_utility(session: Session, utility: str) -> Utility | None:
     """Return a utility's read model, or None if no event has described it yet."""
     return session.get(Utility, utility)
+
+
+def utilities_without(module: Module) -> Select[str]:
+    """Select the codes of the utilities that have switched the module off."""
+    return select(Utility.utility).where(Utility.modules_off.contains([module]))
+
+
+def uses(session: Session, utility: str, module: Module) -> bool:
+    """Return whether the module is available, and switched on at the utility."""
+    if module in unavailable_modules(settings().telephony):
+        return False
+    return utility not in session.scalars(utilities_without(module)).all()
 
 
 def utilities(session: Session) -> Sequence[str]:

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from services.chassis.db.work import Work
 from services.notify.contract.references import is_test
+from services.notify.directory.store import uses
 from services.notify.incidents import drills
 from services.notify.incidents.pager import page
 from services.notify.incidents.store import incidents
@@ -30,6 +31,8 @@ def send_test_alarm(work: Work) -> int:
     """Start the weekly test alarms that are due and close acknowledged ones; return the total."""
     due = {utility: weekly.latest(work.now) for utility, weekly in weekly_tests().items()}
     begun = sum(
-        drills.begin(work, utility, at) for utility, at in due.items() if work.now - at < TEST_WAITS
+        drills.begin(work, utility, at)
+        for utility, at in due.items()
+        if work.now - at < TEST_WAITS and uses(work.session, utility, "duty_centre")
     )
     return begun + (drills.close_taken(work) if due else 0)

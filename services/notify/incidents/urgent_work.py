@@ -19,6 +19,7 @@ from services.notify.delivery.enqueue import RecipientUnknown, known_firm, queue
 from services.notify.delivery.messages.case_values import Words
 from services.notify.delivery.messages.catalogue import in_language
 from services.notify.directory import store as contacts
+from services.notify.directory.store import uses
 from services.notify.incidents.locked_incident import LockedIncident
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import new_incident, page_first
@@ -66,10 +67,12 @@ def notify_documentation_owed(work: Work, event: DocumentationOwed) -> None:
 
 
 def page_for_order(work: Work, event: OrderPlaced) -> None:
-    """Create an incident for an urgent order and page the person on call.
+    """Create an incident for an urgent order and page the duty centre, if there is one.
 
     Raises RecipientUnknown, so that the event is retried, until a callback number is known.
     """
+    if not uses(work.session, work.actor.utility, "duty_centre"):
+        return
     order, contact = event.order, event.order.contact
     utility = contacts.find_utility(work.session, work.actor.utility)
     if utility is None:

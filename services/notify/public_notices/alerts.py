@@ -17,7 +17,7 @@ from services.notify.delivery.enqueue import queue_message
 from services.notify.delivery.messages.catalogue import word
 from services.notify.delivery.rules.daytime import Daytime
 from services.notify.delivery.rules.delivery import DEFAULT_LIFETIME
-from services.notify.directory.store import Recipient
+from services.notify.directory.store import Recipient, uses
 from services.notify.public_notices import areas, store, subscribers
 from services.notify.public_notices.model import PublicNotice, Subscription
 from services.notify.public_notices.rules import RULES
@@ -75,6 +75,8 @@ def count(work: Work, notice: PublicNotice) -> int:
 
 def _reach(work: Work, notice: PublicNotice) -> list[areas.Ring]:
     """Return the notice's polygons and the previous ones, whose residents need the update."""
+    if not uses(work.session, notice.utility, "address_alerts"):
+        return []
     published = store.published_of(work.session, notice.utility, notice.matter, work.now)
     earlier = (each.shapes for each, _ in published if each is not notice and each.shapes)
     return [*notice.shapes, *next(earlier, [])]

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from services.chassis.clock import OSLO
 from services.chassis.db.work import Work
+from services.notify.directory.store import uses
 from services.notify.seminars.mail import invite, notify_slot
 from services.notify.seminars.store import invitations, seminars
 
@@ -36,7 +37,8 @@ def remind_invited_firms(work: Work) -> int:
     today, reminded = work.now.astimezone(OSLO).date(), 0
     for seminar in seminars.list_closing(work.session, today, today + ANSWERS_ARE_DUE):
         slots = seminars.slots_of(work.session, [seminar.seminar_id])[seminar.seminar_id]
-        if all(slot.taken >= slot.capacity for slot in slots):
+        is_full = all(slot.taken >= slot.capacity for slot in slots)
+        if is_full or not uses(work.session, seminar.utility, "seminars"):
             continue
         silent = invitations.unanswered(
             work.session,

@@ -1,29 +1,35 @@
-"""Operator portal pages for the go-live checklist and the utility's name and branding."""
+"""The go-live checklist, with short forms for its first steps."""
 
 from __future__ import annotations
 
-import base64
-from typing import Annotated, Any, get_args
+import asyncio
+from typing import Annotated
 
 from fastapi import Request, Response
 
+from gateway.features.administration.modules import available_modules, save_module_form
 from gateway.features.administration.own_utility import own_utility
-from gateway.features.administration.readiness import readiness_of
+from gateway.features.administration.readiness import CONTACTS, readiness_of
+from gateway.features.administration.small_office import decision_types, share_all_roles
 from gateway.platform.session import Caller, access_to
+from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
-from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
 from gateway.ui.page import page, redirect
-from gateway.ui.positions import read_position
-from gateway.ui.professions import professions
+from gateway.ui.positions import read_point
 from gateway.ui.routes import operator_pages
+from gateway.ui.site_context import SiteContextCache
+from gateway.ui.step_up import require_recent_step_up
 from gateway.ui.surveys import system_name
-from services.chassis.messages import FieldError, InvalidRequest
-from services.identity.contract.operations.utilities import DescribeUtility, SetLogo
-from services.identity.contract.types.utilities import CoordinateSystem, Theme
+from services.cases.contract.operations.rules import SetRules
+from services.cases.contract.operations.zones import SetZone
+from services.cases.contract.types.zones import HIGHEST
+from services.identity.contract.operations.utilities import DescribeUtility
+from services.notify.contract.operations.contacts import ListContacts, SetContact
 
 router = operator_pages()
 Administrator = Annotated[Caller, access_to(DescribeUtility)]
-SYSTEMS: tuple[CoordinateSystem, ...] = get_args(CoordinateSystem)
+PATH = "/oppsett/klart"
 FIX_PAGES = {
     "sms": "/drift",
     "email": "/drift",
@@ -40,69 +46,99 @@ FIX_PAGES = {
     "opening": "/oppsett",
 }
 """The page that fixes each checklist item. Items not listed are for the server administrator."""
+COMMANDS = {
+    "email": "./entreprenorportalen site doctor",
+    "sms": "./entreprenorportalen site doctor",
+    "files": "./entreprenorportalen site doctor",
+    "encryption": "./entreprenorportalen site init",
+    "backup": "./entreprenorportalen site backup",
+    "clock": "timedatectl set-ntp true",
+}
+STAFF_POINTS = ("caseworkers", "approvers", "registrars")
+FORMS = {**dict.fromkeys(STAFF_POINTS, "kontor"), "zones": "omrade", "contacts": "kontakt"}
+"""The last path segment of the form that finishes each item."""
 
 
-@router.get("/oppsett/klart")
+@router.get(PATH)
 async def show_readiness(request: Request, caller: Administrator) -> Response:
-    """Show the go-live checklist, with a link to the page that fixes each item."""
-    found = await readiness_of(gateway_of(request), caller)
+    """Show the next step, then what is required, optional and done."""
+    gateway = gateway_of(request)
+    found, own = await asyncio.gather(readiness_of(gateway, caller), own_utility(caller))
+    left = [each for each in found.items if each.state != "ready"]
+    step = next((each for each in left if each.required and each.state == "missing"), None)
+    form = FORMS.get(step.name) if step and own.guided_opening else None
+    later = [each for each in left if each != step and not (form and FORMS.get(each.name) == form)]
     return await page(
         request,
         caller,
         "operator/readiness.html",
-        points=found.items,
+        step=step,
+        step_form=form,
+        later=later,
+        done=[each for each in found.items if each.state == "ready"],
         diagnosis=found.diagnosis,
         where=FIX_PAGES,
+        commands=COMMANDS,
+        own=own,
+        available=available_modules(gateway),
+        systems=[
+            (str(x), system_name(f"EPSG:{x}", caller.language)) for x in (25832, 25833, 25835)
+        ],
     )
 
 
-@router.get("/oppsett/vannverket")
-async def show_utility(request: Request, caller: Administrator) -> Response:
-    """Show the form for the utility's name, theme, language and survey coordinate system."""
-    return await page(
+@router.post(f"{PATH}/kontor")
+@on_refusal(show_readiness, off="modules")
+async def set_up_small_office(request: Request, caller: Administrator) -> Response:
+    """Apply the choices for two people. The roles come last, since they finish the step."""
+    form = await read_form(request)
+    await require_recent_step_up(caller)
+    await save_module_form(request, caller)
+    types = await decision_types(caller) if form.text("alone") else []
+    await submit(request, caller, SetRules, seen=None, decide_alone=[each.code for each in types])
+    await share_all_roles(with_idempotency_key(caller, form), form.text("email"))
+    gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
+    return redirect(PATH)
+
+
+@router.post(f"{PATH}/omrade")
+@on_refusal(show_readiness, centre="position", ranges="municipalities")
+async def set_up_area(request: Request, caller: Administrator) -> Response:
+    """Place the utility on the map, and create one zone for all its municipalities."""
+    form = await read_form(request)
+    system, centre = form.text("coordinate_system"), read_point(form.text("position"))
+    code = int(system) if system.isdecimal() else system
+    own = await submit(request, caller, DescribeUtility, coordinate_system=code, centre=centre)
+    numbers = form.text("municipalities").replace(",", " ").split() or [""]
+    ranges = [{"kommunenr": each, "gnr_from": 1, "gnr_to": HIGHEST} for each in numbers]
+    await submit(
         request,
         caller,
-        "operator/utility.html",
-        own=await own_utility(caller),
-        themes=get_args(Theme),
-        systems=[(str(c), system_name(f"EPSG:{c}", caller.language)) for c in SYSTEMS],
-        languages=LANGUAGES,
-        professions=await professions(caller),
+        SetZone,
+        seen="nothing",
+        code="hele",
+        name=own.short_name[:100],
+        ranges=ranges,
     )
+    return redirect(PATH)
 
 
-@router.post("/oppsett/vannverket")
-@on_refusal(show_utility, centre="position")
-async def describe_utility(request: Request, caller: Administrator) -> Response:
-    """Save the utility's profile, with its own language first in the list of languages."""
-    form = await read_form(request)
-    own, system = form.text("language"), form.text("coordinate_system")
-    values: dict[str, Any] = {
-        **form.texts("name", "short_name", "logo_text", "theme", "private_forms"),
-        "languages": [own, *(other for other in LANGUAGES if other != own)],
-        "coordinate_system": int(system) if system.isdecimal() else system,
-    }
-    if position := form.text("position"):
-        values["centre"] = dict(zip(("lat", "lon"), read_position(position) or (), strict=False))
-    await submit(request, caller, DescribeUtility, **values)
-    return redirect("/oppsett/vannverket")
+@router.post(f"{PATH}/kontakt")
+@on_refusal(show_readiness)
+async def set_up_contacts(request: Request, caller: Administrator) -> Response:
+    """Use one phone number and address for the required contact points that are missing."""
+    form, own = await read_form(request), await own_utility(caller)
+    known = await caller.call(ListContacts(utility=caller.utility))
+    for purpose in sorted(CONTACTS - {each.purpose for each in known.items}):
+        ways = {"phone": own.duty_phone} if purpose == "emergency" else form.texts("phone", "email")
+        contact = validate(SetContact, {"purpose": purpose, "name": own.name, **ways})
+        await caller.call(contact, step=purpose)
+    return redirect(PATH)
 
 
-@router.post("/oppsett/fagomrader")
-@on_refusal(show_utility)
-async def choose_professions(request: Request, caller: Administrator) -> Response:
-    """Save the professions that firms can choose from. Raises InvalidRequest if empty."""
-    chosen = (await read_form(request)).all("professions")
-    if not chosen:
-        raise InvalidRequest(errors=[FieldError(field="professions", code="missing")])
-    await submit(request, caller, DescribeUtility, professions=chosen)
-    return redirect("/oppsett/vannverket")
-
-
-@router.post("/oppsett/logo")
-@on_refusal(show_utility, picture="logo")
-async def set_logo(request: Request, caller: Administrator) -> Response:
-    """Upload the utility's logo. Submitting no file restores the default logo."""
-    content = await (await read_form(request)).content("logo")
-    await submit(request, caller, SetLogo, picture=base64.b64encode(content).decode())
-    return redirect("/oppsett/vannverket")
+@router.post(f"{PATH}/apne")
+@on_refusal(show_readiness)
+async def open_now(request: Request, caller: Administrator) -> Response:
+    await submit(request, caller, SetRules, open_now=True)
+    await gateway_of(request).part(SiteContextCache).refresh(caller.utility)
+    return redirect("/start")

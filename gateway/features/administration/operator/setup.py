@@ -7,8 +7,11 @@ from typing import Annotated, Any
 
 from fastapi import Request, Response
 
+from gateway.features.administration.modules import available_modules, save_module_form
 from gateway.features.administration.own_utility import own_utility
+from gateway.features.administration.small_office import decision_types
 from gateway.platform.session import Caller, access_to, operator
+from gateway.platform.state import gateway_of
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
 from gateway.ui.navigation import administration_for
 from gateway.ui.page import page, redirect
@@ -56,6 +59,34 @@ async def set_rules(request: Request, caller: Administrator) -> Response:
     if form.text("opens_at"):
         values["opens_at"] = form.instant("opens_at")
     await submit(request, caller, SetRules, **values)
+    return redirect("/oppsett")
+
+
+@router.get("/oppsett/moduler")
+async def show_modules(request: Request, caller: Administrator) -> Response:
+    own, available = await own_utility(caller), available_modules(gateway_of(request))
+    return await page(request, caller, "operator/modules.html", own=own, available=available)
+
+
+@router.post("/oppsett/moduler")
+@on_refusal(show_modules, off="modules")
+async def set_modules(request: Request, caller: Administrator) -> Response:
+    await save_module_form(request, caller)
+    return redirect("/oppsett")
+
+
+@router.get("/oppsett/vedtak")
+async def show_deciding_alone(request: Request, caller: Administrator) -> Response:
+    rules = await caller.call(GetRules(utility=caller.utility))
+    types = await decision_types(caller)
+    return await page(request, caller, "operator/deciding_alone.html", rules=rules, types=types)
+
+
+@router.post("/oppsett/vedtak")
+@on_refusal(show_deciding_alone)
+async def set_deciding_alone(request: Request, caller: Administrator) -> Response:
+    chosen = (await read_form(request)).all("decide_alone")
+    await submit(request, caller, SetRules, decide_alone=chosen)
     return redirect("/oppsett")
 
 

@@ -6,7 +6,9 @@ from typing import Annotated
 
 from fastapi import Request
 
+from gateway.features.administration.modules import switch_modules
 from gateway.features.administration.readiness import Readiness, readiness_of
+from gateway.platform.api.bodies import from_body
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
@@ -16,8 +18,10 @@ from services.identity.contract.operations.utilities import (
     GetLegalNotices,
     SetLegalNotices,
     SetLogo,
+    SetModules,
 )
 from services.identity.contract.types.legal_notices import LegalNoticesView
+from services.identity.contract.types.utilities import UtilityView
 
 router = resource("operator: utility", *WRITES)
 Administrator = Annotated[Caller, operator("administrator")]
@@ -37,3 +41,12 @@ async def get_readiness(
 @router.get("/operator/legal-notices", summary="Get what the privacy and accessibility pages name")
 async def get_legal_notices(caller: Administrator) -> LegalNoticesView:
     return await caller.call(GetLegalNotices(utility=caller.utility))
+
+
+@router.put("/operator/utility/modules", summary="Switch modules off and on")
+async def set_modules(
+    http: Request,
+    caller: Annotated[Caller, access_to(SetModules)],
+    request: Annotated[SetModules, from_body(SetModules)],
+) -> UtilityView:
+    return await switch_modules(gateway_of(http), caller, request)

@@ -17,6 +17,7 @@ from gateway.features.cases.queue_tabs import queue_listing
 from gateway.features.cases.start import start_page
 from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
+from gateway.platform.state import gateway_of
 from gateway.ui.case_type import type_of
 from gateway.ui.form_answers import answers_by_step
 from gateway.ui.forms import (
@@ -27,8 +28,9 @@ from gateway.ui.forms import (
     validate,
     with_idempotency_key,
 )
-from gateway.ui.page import fragment, local_path, page, redirect
+from gateway.ui.page import fragment, local_path, modules_off, page, redirect
 from gateway.ui.routes import operator_pages
+from gateway.ui.site_context import SiteContextCache
 from services.cases.contract.operations.queue import (
     ChooseQueueColumns,
     GetQueueCounts,
@@ -38,6 +40,7 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn, QueueOptions
+from services.chassis.http_client import request
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -59,9 +62,13 @@ class QueueQuery(ListingQuery):
 
 
 @router.get("/start")
-async def show_start(caller: Staff) -> Response:
+async def show_start(request: Request, caller: Staff) -> Response:
     """Redirect to the start page for the user's roles after login."""
-    return redirect(start_page(caller.actor))
+    if caller.actor.has("administrator"):
+        site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
+        if site.is_opening:
+            return redirect("/oppsett/klart")
+    return redirect(start_page(caller.actor, modules_off(request, caller)))
 
 
 @router.get("/")
@@ -70,7 +77,7 @@ async def show_queue(
 ) -> Response:
     """Show a filtered tab of the queue. Staff without case access go to their start page."""
     if not caller.actor.has(*STAFF_READERS):
-        return redirect(start_page(caller.actor))
+        return redirect(start_page(caller.actor, modules_off(request, caller)))
     listing = queue_listing(caller.actor, query)
     if request.headers.get("hx-target") == PREVIEW_ID:
         part, preview = "operator/queue/preview.html", await _preview(caller, query.se)
@@ -198,7 +205,7 @@ async def open_next(caller: Staff, query: Annotated[NextQuery, Query()]) -> Resp
     Redirects to the list itself if it has no other case.
     """
     if not caller.actor.has(*STAFF_READERS):
-        return redirect(start_page(caller.actor))
+        return redirect(start_page(caller.actor, modules_off(request, caller)))
     listing = queue_listing(caller.actor, query)
     found = await caller.call(listing.request(PAGE))
     others = [case.case_id for case in found.items if case.case_id != query.sak]

@@ -57,7 +57,8 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
         )
         for each in summaries
     ]
-    work_offered = [] if searched else _list_work(session, utility, prices)
+    has_work = not searched and identity.uses(session, utility, "orders")
+    work_offered = _list_work(session, utility, prices) if has_work else []
     return Catalogue(items=items, opens_at=chosen.opens_at, work=work_offered)
 
 

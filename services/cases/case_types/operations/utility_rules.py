@@ -10,7 +10,7 @@ from services.cases.contract.types.rules import RulesView
 from services.cases.store import utility_rules
 from services.chassis.db.work import Work
 
-CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered")
+CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered", "decide_alone")
 
 
 def get_rules(request: GetRules, work: Work) -> RulesView:
@@ -30,9 +30,11 @@ def set_rules(request: SetRules, work: Work) -> RulesView:
     utility_rules.lock(work.session, utility)
     before = utility_rules.get(work.session, utility)
     request.ensure_newest(before.version)
+    _ensure_future_opening(work, before, choices)
+    if request.open_now and (before.opens_at is None or before.opens_at > work.now):
+        choices["opens_at"] = work.now
     if not choices:
         return before
-    _ensure_future_opening(work, before, choices)
     utility_rules.update(work.session, utility, choices)
     after = utility_rules.get(work.session, utility)
     facts = {"before": before.model_dump(mode="json"), "after": after.model_dump(mode="json")}

@@ -159,6 +159,8 @@ class CaseTypeSummary(Message):
     open: bool = True
     manual: str = ""
     """Path of the case type's page in the user manual."""
+    has_approval: bool = False
+    """Whether a case can get a decision, which is proposed and then approved."""
     urgent: bool = False
     """Whether cases of this type go ahead of the ordinary queue."""
     private: bool = False

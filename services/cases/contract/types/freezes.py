@@ -36,3 +36,5 @@ class FreezeWindows(Message):
     items: list[FreezeView]
     opens_at: datetime | None = None
     """The utility's go-live time, if in the future; nothing can be submitted before it."""
+    opening_unset: bool = False
+    """Whether the utility has never chosen a go-live time. It then accepts cases."""

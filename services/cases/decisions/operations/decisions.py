@@ -47,11 +47,11 @@ def propose_decision(request: ProposeDecision, work: Work) -> CaseView:
     case.ensure_open("propose_decision")
     ensure_confirmed(case, request.confirmed_objections)
     case.apply("propose_decision", facts={"outcome": request.outcome})
-    others = case.other_approvers(actor.user_id)
+    approvers = case.eligible_approvers(actor.user_id)
     case.ensure_no_question(
         sure=request.sure,
-        nobody_decides=actor.has("approver") and not others,
-        approvers_away=case.all_absent(others),
+        nobody_decides=actor.has("approver") and not approvers,
+        approvers_away=case.all_absent(approvers),
     )
     ensure_conditions_fit(request.outcome, [*request.conditions, *request.undocumented])
     author = PersonRef(person_id=work.actor.user_id, name=work.actor.name)
@@ -136,6 +136,8 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
     outcome = decision.outcome
     ensure_conditions_fit(outcome, decision.all_conditions)
     case.apply("decide", outcome=outcome, facts={"outcome": outcome})
+    if decision.proposed_by and decision.proposed_by.person_id == work.actor.user_id:
+        work.record("decided_alone", chain=f"case:{row.id}", facts={"outcome": outcome})
     row.decision = decision
     row.proposal = row.interim_due_at = row.appeal = None
     if outcome in APPROVED:

@@ -29,7 +29,7 @@ WORKING: tuple[Transition, ...] = (
         None,
         "firm",
         "OrderPlaced",
-        guards=("may_answer", "firm_approved", "work_follows", "orders_open"),
+        guards=("may_answer", "firm_approved", "work_follows", "orders_offered", "orders_open"),
         optional=True,
         beside_appeal=True,
     ),
@@ -39,7 +39,7 @@ WORKING: tuple[Transition, ...] = (
         None,
         "firm",
         "OrderPlaced",
-        guards=("may_answer", "water_left_off", "firm_approved", "orders_open"),
+        guards=("may_answer", "water_left_off", "firm_approved", "orders_offered", "orders_open"),
         optional=True,
     ),
     Transition(

@@ -114,4 +114,5 @@ def get_notices(request: GetNotices, work: Work) -> FreezeWindows:
     return FreezeWindows(
         items=[view for view in views if view.state in {"announced", "active"}],
         opens_at=opens_at if opens_at and opens_at > work.now else None,
+        opening_unset=opens_at is None,
     )

@@ -50,7 +50,9 @@ def _statement() -> Executable:
         "waiting_on_firm": Case.waiting_on == "firm",
     }
     lists = {
-        "own_proposals": select(Case.id).where(_VISIBLE, proposed, filters.PROPOSER == _ME),
+        "own_proposals": select(Case.id).where(
+            _VISIBLE, proposed, filters.PROPOSER == _ME, ~filters.DECIDED_ALONE
+        ),
         "all": select(Case.id).where(_VISIBLE).order_by(Case.sent_order).limit(MAX_TOTAL + 1),
         "unanswered_letters": _unanswered_letters(),
         "unchecked_documentation": _unchecked_documentation(),

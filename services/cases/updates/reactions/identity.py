@@ -101,7 +101,7 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
 
 
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
-    """Store a utility's training flag (excluded from statistics) and the professions it accepts."""
+    """Store the settings of a utility that affect its cases."""
     sequence = work.cause.sequence if work.cause else 0
     identity.upsert_utility(
         work.session,
@@ -109,6 +109,9 @@ def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
         sequence,
         training=event.training,
         professions=event.professions,
+        modules_off=event.modules_off,
+        coordinate_system=event.coordinate_system,
+        centre=event.centre.model_dump() if event.centre else None,
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import ClassVar
 
 from services.chassis.messages import Event
+from services.identity.contract.types.utilities import MapCentre
 
 
 class UtilityConfigured(Event):
@@ -28,3 +29,5 @@ class UtilityConfigured(Event):
     """EPSG code of the coordinate system in which surveys must be delivered."""
     professions: list[str] = []
     """Professions that firms may select at this utility; empty means all."""
+    modules_off: list[str] = []
+    centre: MapCentre | None = None

@@ -16,6 +16,7 @@ from services.chassis.messages import (
     Query,
     staff,
 )
+from services.chassis.messages.modules import Module
 from services.chassis.norway import Instant, NoNationalId
 from services.identity.contract.types.enums import Language, Name
 from services.identity.contract.types.legal_notices import LegalNotices, LegalNoticesView
@@ -76,6 +77,14 @@ class DescribeUtility(Edit[UtilityView]):
 
     Firms retain the professions they have.
     """
+
+
+class SetModules(Edit[UtilityView]):
+    """Switch the listed modules off and all others on. No data is deleted. Raises Overtaken."""
+
+    access = staff("administrator")
+
+    off: list[Module] = Field(max_length=50)
 
 
 class SetLogo(Edit[UtilityView]):

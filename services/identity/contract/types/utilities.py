@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from services.chassis.messages import Message, version_of
+from services.chassis.messages.modules import Module
 from services.chassis.norway import Latitude, Longitude, ShownPhone
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.trades import TradeCode
@@ -93,9 +94,13 @@ class UtilityView(Message):
     two_factor: TwoFactorPolicy = TwoFactorPolicy()
     centre: MapCentre | None = None
     coordinate_system: CoordinateSystem = 25832
-    """Coordinate system in which surveys must be delivered."""
+    """Coordinate system of surveys. Zones and forms use the same or the nearest UTM zone."""
     professions: list[TradeCode] = []
     """Professions that firms may select at this utility; empty means all."""
+    modules_off: list[Module] = []
+    """The modules that the utility has switched off. Only `SetModules` changes them."""
+    guided_opening: bool = False
+    """Whether administrators start on the go-live checklist until the portal has opened."""
     logo: str = ""
     """Name of the uploaded logo; empty for the default. Can only be set in the portal."""
     version: str = ""

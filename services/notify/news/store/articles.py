@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, and_, func, or_, select
 from sqlalchemy.orm import Session
 
 from services.notify.contract.errors import NewsNotFound
+from services.notify.directory.store import utilities_without
 from services.notify.news.model import News
 
 
@@ -42,7 +43,7 @@ def lock_to_mail(session: Session, at: datetime, published_after: datetime) -> N
     is_left = or_(is_new, News.mailed_upto.is_not(None))
     return session.scalars(
         select(News)
-        .where(is_left, is_public(at))
+        .where(is_left, is_public(at), News.utility.not_in(utilities_without("news")))
         .order_by(News.published_at)
         .limit(1)
         .with_for_update(skip_locked=True)

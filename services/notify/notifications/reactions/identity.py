@@ -313,6 +313,7 @@ def on_utility_configured(event: utilities.UtilityConfigured, work: Work) -> Non
         "short_name": event.short_name,
         "duty_phone": event.duty_phone,
         "training": event.training,
+        "modules_off": event.modules_off,
         "contractor_url": event.contractor_url.rstrip("/"),
         "operator_url": event.operator_url.rstrip("/"),
     }

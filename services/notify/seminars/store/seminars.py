@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session, aliased
 
 from services.notify.contract.errors import SeminarNotFound
 from services.notify.contract.types.seminars import WhichSeminars
+from services.notify.directory.store import utilities_without
 from services.notify.seminars.model import Seminar, SeminarSignUp, SeminarSlot
 
 REMINDED_BEFORE = timedelta(days=1)
@@ -93,6 +94,7 @@ def to_remind(session: Session, now: datetime) -> list[tuple[Seminar, SeminarSlo
     due = (
         SeminarSlot.reminded_at.is_(None),
         SeminarSlot.starts_at.between(now, now + REMINDED_BEFORE),
+        Seminar.utility.not_in(utilities_without("seminars")),
         _IS_PUBLIC,
         Seminar.called_off_at.is_(None),
     )

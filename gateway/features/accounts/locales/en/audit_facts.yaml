@@ -54,6 +54,7 @@ audit:
     crews: Crews
     day: Day
     days: Days
+    decide_alone: Deciding alone
     decided_at: Decided
     decided_by: Decided by
     declined_by: Returned by
@@ -120,6 +121,7 @@ audit:
     mentioned: Mentioned
     method: Method
     missing: Missing
+    modules_off: Modules switched off
     municipality: Municipality
     must_notify: The firm must notify residents
     name: Name

@@ -54,6 +54,7 @@ audit:
     crews: Lag
     day: Dag
     days: Dager
+    decide_alone: Vedtak alene
     decided_at: Vedtatt
     decided_by: Vedtatt av
     declined_by: Sendt tilbake av
@@ -120,6 +121,7 @@ audit:
     mentioned: Nevnt
     method: Metode
     missing: Mangler
+    modules_off: Moduler som er av
     municipality: Kommune
     must_notify: Foretaket må varsle beboerne
     name: Navn

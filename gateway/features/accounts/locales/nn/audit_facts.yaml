@@ -54,6 +54,7 @@ audit:
     crews: Lag
     day: Dag
     days: Dagar
+    decide_alone: Vedtak åleine
     decided_at: Vedteke
     decided_by: Vedteke av
     declined_by: Sendt tilbake av
@@ -120,6 +121,7 @@ audit:
     mentioned: Nemnd
     method: Metode
     missing: Manglar
+    modules_off: Modular som er av
     municipality: Kommune
     must_notify: Føretaket må varsle bebuarane
     name: Namn

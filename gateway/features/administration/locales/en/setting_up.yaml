@@ -1,12 +1,6 @@
 ready:
   title: Ready to open?
-  lead: What you need before firms can start. The checks run each time you open this page.
-  count: "{done} of {all} complete."
   see_to: Fix this
-  state:
-    ready: Complete
-    missing: Missing
-    unknown: No response
   doctor:
     title: Servers and providers
     has_failed: The last check of servers and providers found errors.
@@ -37,19 +31,41 @@ ready:
   help:
     sms: No SMS has been delivered recently, or the last one failed. See the provider's response under Operations.
     email: No email has been sent recently, or the last one was rejected. See the mail server's response under Operations.
-    encryption: Both portals need addresses that start with https. Contact the portal's system administrator.
-    clock: The server clock is wrong or has not been checked, so authenticator app codes may not work. Contact the portal's system administrator.
-    files: File storage is not responding. Contact the portal's system administrator.
-    backup: No backup has been made since yesterday. Contact the portal's system administrator.
-    office: LibreOffice is not installed on the server, or cannot be isolated from the rest of it. These files must be downloaded to be read. Contact the portal's system administrator.
-    administrators: Invite one more. If you lose your phone, another administrator must restore your access.
+    encryption: Both portals need addresses that start with https. The production set-up provides them.
+    clock: The server's clock is wrong, so codes from authenticator apps fail.
+    files: The file store does not respond.
+    backup: No backup has been taken since yesterday.
+    office: The server needs LibreOffice, and Linux 5.13 or newer with Landlock. Until then, such files must be downloaded.
+    administrators: Invite one more, who can take over when you are away. This is done when the invitation is accepted.
     caseworkers: Invite at least one caseworker.
-    approvers: Invite at least one approver. No one can approve their own proposal.
+    approvers: Give at least one person the approver role. One person can have several roles.
     registrars: Invite someone to approve the firms that register.
     zones: Create at least one zone so that cases reach a caseworker.
     contacts: Add contact points for the duty centre, portal help and firm registration.
     on_call: No one is on call. Set up the on-call roster so that someone is called in an emergency.
-    opening: Choose when firms can start submitting cases.
+    opening: Open now, or choose a date. Without a date, firms can submit as soon as you approve them.
+  next: "Next step: {step}"
+  required: Required
+  optional: Optional
+  done: Done ({number})
+  unknown: Could not be checked just now.
+  on_server: "On the server:"
+  continue: Continue setting up
+  open_now: Open the portal now
+  save: Save and continue
+  more_options: More options
+  municipalities: Municipality number
+  municipalities_help: Four digits. Separate several municipalities with commas.
+  system_help: Zone 32 up to and including Trøndelag, 33 in Nordland and Troms, 35 in Finnmark.
+  contact_lead: Where do firms get help with the portal and with registering?
+  office:
+    title: The office
+    lead: If there are two of you, you and your colleague both get all the roles you need.
+    email: Your colleague's email address
+    away: When one of you is away
+    alone: One person may decide alone
+    alone_help: Each such decision is logged. You can change this per case type later.
+    larger: There are more of us, and we will assign the roles ourselves
 utility:
   title: The utility
   lead: The name and colours appear on every page. The name also appears in letters and emails.
@@ -73,8 +89,8 @@ utility:
   language_help: The portal is available in all three languages. This one is used when we do not know the reader's preference.
   private_forms: Forms for private individuals
   private_forms_help: The web address of your forms for residents. Private individuals who visit the portal are directed there.
-  coordinate_system: Coordinate system for surveys
-  coordinate_system_help: Files in another coordinate system are flagged.
+  coordinate_system: Coordinate system
+  coordinate_system_help: Applies to surveys, zones and forms. Stored geometry keeps its place.
   centre: Default map centre
   centre_help: Latitude and longitude, for example 60.39, 5.32.
   professions: Trades you work with
@@ -89,3 +105,10 @@ trail:
   did:
     logo_set: Changed the logo
     utility_described: Changed the utility's name, colours or settings
+    decided_alone: Decided alone
+alone:
+  title: Deciding alone
+  lead: Normally one person proposes a decision and another makes it. Here you can let an approver do both. The choice and each such decision are logged.
+  choose: Case types that one person may decide
+field:
+  own_address: This is your own address. Enter your colleague's.

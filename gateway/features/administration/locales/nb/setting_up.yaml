@@ -1,12 +1,6 @@
 ready:
   title: Klart til å åpne?
-  lead: Dette trenger dere før foretakene kan begynne. Siden sjekkes på nytt hver gang den åpnes.
-  count: "{done} av {all} er på plass."
   see_to: Ordne det
-  state:
-    ready: På plass
-    missing: Mangler
-    unknown: Ikke svar nå
   doctor:
     title: Servere og leverandører
     has_failed: Den siste kontrollen av servere og leverandører fant feil.
@@ -37,19 +31,41 @@ ready:
   help:
     sms: Ingen melding er levert i det siste, eller den siste kom ikke fram. Under Drift står det hva leverandøren svarte.
     email: Ingen e-post er sendt i det siste, eller den siste ble ikke tatt imot. Under Drift står det hva e-posttjeneren svarte.
-    encryption: Begge portalene må ha adresser som begynner med https. Den som drifter portalen, ordner det.
-    clock: Klokka på maskinen går feil, eller er ikke sjekket. Da virker ikke koder fra autentiseringsapper. Den som drifter portalen, ordner det.
-    files: Lageret for filer svarer ikke. Den som drifter portalen, ordner det.
-    backup: Det er ikke tatt sikkerhetskopi siden i går. Den som drifter portalen, ordner det.
-    office: LibreOffice mangler der portalen kjører, eller kan ikke skjermes fra resten av maskinen. Slike filer må lastes ned for å leses. Den som drifter portalen, ordner det.
-    administrators: Inviter én til. Mister du telefonen, er det en annen administrator som må slippe deg inn.
+    encryption: Begge portalene må ha adresser som begynner med https. Produksjonsoppsettet ordner det.
+    clock: Klokka på serveren går feil. Da virker ikke koder fra autentiseringsapper.
+    files: Lageret for filer svarer ikke.
+    backup: Det er ikke tatt sikkerhetskopi siden i går.
+    office: Serveren trenger LibreOffice og Linux 5.13 eller nyere med Landlock. Til da må slike filer lastes ned.
+    administrators: Inviter én til, så noen kan ta over når du er borte. Punktet er på plass når invitasjonen er godtatt.
     caseworkers: Inviter minst én saksbehandler.
-    approvers: Inviter minst én godkjenner. Ingen godkjenner sitt eget forslag.
+    approvers: Gi minst én rollen godkjenner. Én person kan ha flere roller.
     registrars: Inviter noen som godkjenner foretakene som vil inn.
     zones: Lag minst én sone, så sakene kommer til noen.
     contacts: Fyll ut Vaktsentralen, hjelp med portalen og registrering av foretak.
     on_call: Ingen har vakt nå. Sett opp vaktplanen, så noen blir ringt når det haster.
-    opening: Velg når foretakene kan begynne å sende inn.
+    opening: Åpne nå, eller velg en dato. Uten dato kan foretak sende inn så snart dere har godkjent dem.
+  next: "Neste steg: {step}"
+  required: Må på plass
+  optional: Kan vente
+  done: På plass ({number})
+  unknown: Kunne ikke sjekkes nå.
+  on_server: "På serveren:"
+  continue: Fortsett med oppsettet
+  open_now: Åpne portalen nå
+  save: Lagre og gå videre
+  more_options: Flere valg
+  municipalities: Kommunenummer
+  municipalities_help: Fire siffer. Dekker dere flere kommuner, skiller du dem med komma.
+  system_help: Sone 32 til og med Trøndelag, 33 i Nordland og Troms, 35 i Finnmark.
+  contact_lead: Hvor får foretakene hjelp med portalen og registreringen?
+  office:
+    title: Kontoret
+    lead: Er dere to, får du og kollegaen din alle rollene dere trenger.
+    email: E-postadressen til kollegaen
+    away: Når en av dere er borte
+    alone: Én person kan fatte vedtak alene
+    alone_help: Hvert slikt vedtak blir logget. Du kan endre det per sakstype senere.
+    larger: Vi er flere og vil fordele rollene selv
 utility:
   title: Vannverket
   lead: Navn og farger vises på alle sider, og navnet står i brev og e-post.
@@ -73,8 +89,8 @@ utility:
   language_help: Portalen finnes på alle tre språkene. Dette brukes når vi ikke vet hva leseren vil ha.
   private_forms: Skjema for privatpersoner
   private_forms_help: Adressen der innbyggerne finner sine skjema. Privatpersoner som kommer hit, får den.
-  coordinate_system: Innmålinger leveres i
-  coordinate_system_help: Filer i et annet koordinatsystem får en merknad.
+  coordinate_system: Koordinatsystem
+  coordinate_system_help: Gjelder innmålinger, soner og skjema. Det som er lagret, blir liggende der det er.
   centre: Hvor kartene åpner
   centre_help: Breddegrad og lengdegrad, for eksempel 60.39, 5.32.
   professions: Fagområder dere arbeider med
@@ -89,3 +105,10 @@ trail:
   did:
     logo_set: Byttet logo
     utility_described: Endret navn, farger eller oppsett av vannverket
+    decided_alone: Fattet vedtak alene
+alone:
+  title: Vedtak alene
+  lead: Vanligvis foreslår én person vedtaket, og en annen fatter det. Her kan dere la en godkjenner gjøre begge deler. Valget og hvert slikt vedtak blir logget.
+  choose: Sakstyper én person kan avgjøre
+field:
+  own_address: Dette er din egen adresse. Skriv adressen til kollegaen.

@@ -1,12 +1,6 @@
 ready:
   title: Klart til å opne?
-  lead: Dette treng de før føretaka kan byrje. Sida blir sjekka på nytt kvar gong ho blir opna.
-  count: "{done} av {all} er på plass."
   see_to: Ordne det
-  state:
-    ready: På plass
-    missing: Manglar
-    unknown: Ikkje svar no
   doctor:
     title: Serverar og leverandørar
     has_failed: Den siste kontrollen av serverar og leverandørar fann feil.
@@ -37,19 +31,41 @@ ready:
   help:
     sms: Inga melding er levert i det siste, eller den siste kom ikkje fram. Under Drift står det kva leverandøren svara.
     email: Ingen e-post er send i det siste, eller den siste vart ikkje teken imot. Under Drift står det kva e-posttenaren svara.
-    encryption: Begge portalane må ha adresser som byrjar med https. Den som driftar portalen, ordnar det.
-    clock: Klokka på maskina går feil, eller er ikkje sjekka. Då verkar ikkje kodar frå autentiseringsappar. Den som driftar portalen, ordnar det.
-    files: Lageret for filer svarar ikkje. Den som driftar portalen, ordnar det.
-    backup: Det er ikkje teke tryggingskopi sidan i går. Den som driftar portalen, ordnar det.
-    office: LibreOffice manglar der portalen køyrer, eller kan ikkje skjermast frå resten av maskina. Slike filer må lastast ned for å lesast. Den som driftar portalen, ordnar det.
-    administrators: Inviter éin til. Mistar du telefonen, er det ein annan administrator som må sleppe deg inn.
+    encryption: Begge portalane må ha adresser som byrjar med https. Produksjonsoppsettet ordnar det.
+    clock: Klokka på serveren går feil. Då verkar ikkje kodar frå autentiseringsappar.
+    files: Lageret for filer svarar ikkje.
+    backup: Det er ikkje teke tryggleikskopi sidan i går.
+    office: Serveren treng LibreOffice og Linux 5.13 eller nyare med Landlock. Til då må slike filer lastast ned.
+    administrators: Inviter éin til, så nokon kan ta over når du er borte. Punktet er på plass når invitasjonen er godteken.
     caseworkers: Inviter minst éin sakshandsamar.
-    approvers: Inviter minst éin godkjennar. Ingen godkjenner sitt eige framlegg.
+    approvers: Gi minst éin rolla godkjennar. Éin person kan ha fleire roller.
     registrars: Inviter nokon som godkjenner føretaka som vil inn.
     zones: Lag minst éi sone, så sakene kjem til nokon.
     contacts: Fyll ut Vaktsentralen, hjelp med portalen og registrering av føretak.
     on_call: Ingen har vakt no. Set opp vaktplanen, så nokon blir ringt når det hastar.
-    opening: Vel når føretaka kan byrje å sende inn.
+    opening: Opne no, eller vel ein dato. Utan dato kan føretak sende inn så snart de har godkjent dei.
+  next: "Neste steg: {step}"
+  required: Må på plass
+  optional: Kan vente
+  done: På plass ({number})
+  unknown: Kunne ikkje sjekkast no.
+  on_server: "På serveren:"
+  continue: Hald fram med oppsettet
+  open_now: Opne portalen no
+  save: Lagre og gå vidare
+  more_options: Fleire val
+  municipalities: Kommunenummer
+  municipalities_help: Fire siffer. Dekkjer de fleire kommunar, skil du dei med komma.
+  system_help: Sone 32 til og med Trøndelag, 33 i Nordland og Troms, 35 i Finnmark.
+  contact_lead: Kvar får føretaka hjelp med portalen og registreringa?
+  office:
+    title: Kontoret
+    lead: Er de to, får du og kollegaen din alle rollene de treng.
+    email: E-postadressa til kollegaen
+    away: Når ein av dykk er borte
+    alone: Éin person kan gjere vedtak åleine
+    alone_help: Kvart slikt vedtak blir logga. Du kan endre det per sakstype seinare.
+    larger: Vi er fleire og vil fordele rollene sjølve
 utility:
   title: Vassverket
   lead: Namn og fargar blir viste på alle sider, og namnet står i brev og e-post.
@@ -73,8 +89,8 @@ utility:
   language_help: Portalen finst på alle tre språka. Dette blir brukt når vi ikkje veit kva lesaren vil ha.
   private_forms: Skjema for privatpersonar
   private_forms_help: Adressa der innbyggjarane finn sine skjema. Privatpersonar som kjem hit, får ho.
-  coordinate_system: Innmålingar blir leverte i
-  coordinate_system_help: Filer i eit anna koordinatsystem får ein merknad.
+  coordinate_system: Koordinatsystem
+  coordinate_system_help: Gjeld innmålingar, soner og skjema. Det som er lagra, blir liggjande der det er.
   centre: Kvar karta opnar
   centre_help: Breiddegrad og lengdegrad, til dømes 60.39, 5.32.
   professions: Fagområde de arbeider med
@@ -89,3 +105,10 @@ trail:
   did:
     logo_set: Bytte logo
     utility_described: Endra namn, fargar eller oppsett av vassverket
+    decided_alone: Gjorde vedtak åleine
+alone:
+  title: Vedtak åleine
+  lead: Vanlegvis gjer éin person framlegg om vedtaket, og ein annan gjer vedtaket. Her kan de la ein godkjennar gjere begge delar. Valet og kvart slikt vedtak blir logga.
+  choose: Sakstypar éin person kan avgjere
+field:
+  own_address: Dette er di eiga adresse. Skriv adressa til kollegaen.

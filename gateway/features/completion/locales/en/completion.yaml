@@ -40,6 +40,7 @@ reason:
   no_inspection: Only an inspection can pass or fail.
   not_approved: The item has not been approved.
   order_first: Order the work on the public network first.
+  orders_off: Arrange the work directly with the utility.
   work_was_done: The work has been done, so the notice must be submitted.
   no_work: This case type does not involve any work. Such notices are closed instead of accepted.
   water_is_on: The water is on, or someone is due to turn it on.
@@ -155,6 +156,7 @@ work:
   ready: Approved – ready to start
   under_way: Work in progress
   order_first: 'The case is approved. Before you start, order: {work}.'
+  orders_off: Arrange the work directly with the utility.
   manholes: "Manholes in the survey: {count}. Each needs a manhole card."
   papers_missing: The work has been reported as complete. Documentation is missing.
   papers_unsent: Everything is uploaded. Submit the documentation for review.

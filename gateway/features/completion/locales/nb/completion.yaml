@@ -40,6 +40,7 @@ reason:
   no_inspection: Bare en befaring kan være i orden eller ikke.
   not_approved: Delen er ikke godkjent.
   order_first: Bestill arbeidet på det offentlige nettet først.
+  orders_off: Avtal arbeidet direkte med vannverket.
   work_was_done: Arbeidet er utført, så meldingen må sendes inn.
   no_work: Det følger ikke noe arbeid med denne sakstypen. Slike meldinger avsluttes i stedet for å godtas.
   water_is_on: Vannet er på, eller noen skal sette det på.
@@ -155,6 +156,7 @@ work:
   ready: Godkjent – klart til oppstart
   under_way: Arbeidet pågår
   order_first: 'Saken er godkjent. Før dere starter, må dere bestille: {work}.'
+  orders_off: Avtal arbeidet direkte med vannverket.
   manholes: 'Kummer i innmålingen: {count}. Hver av dem skal ha et kumkort.'
   papers_missing: Arbeidet er meldt ferdig. Dokumentasjon mangler.
   papers_unsent: Alt er levert. Send dokumentasjonen til kontroll.

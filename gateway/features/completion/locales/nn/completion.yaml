@@ -40,6 +40,7 @@ reason:
   no_inspection: Berre ei synfaring kan vere i orden eller ikkje.
   not_approved: Delen er ikkje godkjend.
   order_first: Bestill arbeidet på det offentlege nettet først.
+  orders_off: Avtal arbeidet direkte med vassverket.
   work_was_done: Arbeidet er utført, så meldinga må sendast inn.
   no_work: Det følgjer ikkje noko arbeid med denne sakstypen. Slike meldingar blir avslutta i staden for godtekne.
   water_is_on: Vatnet er på, eller nokon skal setje det på.
@@ -155,6 +156,7 @@ work:
   ready: Godkjent – klart til oppstart
   under_way: Arbeidet går føre seg
   order_first: 'Saka er godkjend. Før de startar, må de bestille: {work}.'
+  orders_off: Avtal arbeidet direkte med vassverket.
   manholes: 'Kummar i innmålinga: {count}. Kvar av dei skal ha eit kumkort.'
   papers_missing: Arbeidet er meldt ferdig. Dokumentasjon manglar.
   papers_unsent: Alt er levert. Send dokumentasjonen til kontroll.

@@ -53,6 +53,7 @@ emergency:
   reported_at: "Received {when}."
   taken_at: Acknowledged {when}.
   follow: Keep this page open to see when the duty officer acknowledges your report.
+  phone_only: We take emergency reports by telephone.
 severity:
   '1': Critical
   '2': High

@@ -53,6 +53,7 @@ emergency:
   reported_at: "Mottatt {when}."
   taken_at: "Tatt {when}."
   follow: La siden stå oppe, så ser du når vakten har tatt meldingen.
+  phone_only: Vi tar imot akutte meldinger på telefon.
 severity:
   '1': Kritisk
   '2': Høy

@@ -53,6 +53,7 @@ emergency:
   reported_at: "Motteken {when}."
   taken_at: "Teken {when}."
   follow: Lat sida stå oppe, så ser du når vakta har teke meldinga.
+  phone_only: Vi tek imot akutte meldingar på telefon.
 severity:
   '1': Kritisk
   '2': Høg

@@ -140,3 +140,4 @@ orders:
     reopen: Undo “Done”
     postpone: Postpone
     wasted_trip: Wasted trip
+  urgent_call: Nobody is paged about this order. Call {phone} now.

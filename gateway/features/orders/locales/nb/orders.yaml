@@ -140,3 +140,4 @@ orders:
     reopen: Angre «Utført»
     postpone: Utsett
     wasted_trip: Bomtur
+  urgent_call: Ingen blir ringt opp om denne bestillingen. Ring {phone} nå.

@@ -140,3 +140,4 @@ orders:
     reopen: Angre «Utført»
     postpone: Utset
     wasted_trip: Bomtur
+  urgent_call: Ingen blir ringd opp om denne bestillinga. Ring {phone} no.

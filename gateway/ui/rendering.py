@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from functools import lru_cache
 from typing import Any, cast
@@ -122,12 +122,23 @@ def environment() -> Environment:
 
 
 def render(template: str, language: Language, values: Mapping[str, Any]) -> str:
-    bound = texts().bound(language)
+    bound = texts().bound(language) if values.get("has_sms", True) else _without_sms(language)
     return (
         environment()
         .get_template(template)
         .render(language=language, t=bound, has_text=_has_text, **values)
     )
+
+
+def _without_sms(language: Language) -> Callable[..., str]:
+    """Return a translation function that prefers the variants under `without_sms`."""
+    translate = texts().bound(language)
+
+    def variant(key: str, /, **facts: Any) -> str:
+        other = f"without_sms.{key}"
+        return translate(other if _has_text(other) else key, **facts)
+
+    return variant
 
 
 def _has_text(key: str) -> bool:

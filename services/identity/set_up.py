@@ -23,9 +23,10 @@ from services.identity.catalogue.trades import offered
 from services.identity.contract.operations.utilities import ConfigureUtility
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.utilities import UtilityView
+from services.identity.people.account import Account
 from services.identity.people.views import configured_view
 from services.identity.settings import identity_settings
-from services.identity.store import staff, utilities
+from services.identity.store import people, staff, utilities
 from services.identity.utilities.operations import configure_utility
 
 CODE = re.compile(r"[a-z][a-z0-9]{1,29}")
@@ -71,6 +72,11 @@ def arguments() -> argparse.ArgumentParser:
         metavar="E-MAIL",
         help="first administrator, who is sent a single-use invitation link",
     )
+    add(
+        "--lost-phone",
+        metavar="E-MAIL",
+        help="remove a staff member's second factors, where no two other administrators can",
+    )
     return parser
 
 
@@ -88,7 +94,17 @@ def set_up(args: argparse.Namespace) -> list[str]:
         output = [f"{view.name} is set up: {view.contractor_url}, {view.operator_url}"]
         if args.administrator:
             output += _invite_administrator(work, args.administrator, view)
+        if args.lost_phone:
+            output.append(_release_phone(work, args.lost_phone))
     return output
+
+
+def _release_phone(work: Work, email: str) -> str:
+    person = people.find_by_email(work.session, email)
+    if person is None or not staff.is_staff(work.session, email, work.actor.utility):
+        raise CannotSetUp(f"{email} is not on the staff.")
+    Account.lock(work, person.person_id).release_mobile("set-up --lost-phone")
+    return f"{email} enrols a new phone at the next login, with a link sent by email."
 
 
 def _merged_view(work: Work, args: argparse.Namespace) -> UtilityView:
@@ -97,6 +113,7 @@ def _merged_view(work: Work, args: argparse.Namespace) -> UtilityView:
     known = configured_view(found).model_dump() if found else _defaults(args.utility)
     given = {name: value for name, value in vars(args).items() if value is not None}
     given.pop("administrator", None)
+    given.pop("lost_phone", None)
     if language := given.pop("language", None):
         given["languages"] = [language, *(other for other in LANGUAGES if other != language)]
     values = {**known, **given}

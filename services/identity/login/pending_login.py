@@ -11,6 +11,7 @@ from services.chassis.db.work import Work
 from services.chassis.keyed_hash import same
 from services.chassis.norway import mask_phone
 from services.chassis.seal import seal
+from services.chassis.settings import settings
 from services.identity.contract.errors import LoginExpired, TooManySends
 from services.identity.contract.events.factors import DeviceSeen
 from services.identity.contract.events.secrets import LinkIssued
@@ -69,24 +70,25 @@ class PendingLogin:
 
     @classmethod
     def begin(cls, work: Work, person: Person, context: LoginContext) -> LoginStep:
-        """Start the second step of a login by sending an SMS code or a mobile enrolment link.
+        """Start the second step of a login by sending an SMS code or an enrolment link.
 
         Raises TooManySends.
         """
         available = factors.available_factors(work.session, person.person_id, context.portal)
         methods = methods_to_offer(context.portal, available)
-        stage: LoginStage = "factor" if methods else "enrol_mobile"
+        enrolment: LoginStage = "enrol_mobile" if settings().has_sms else "enrol_app"
+        stage: LoginStage = "factor" if methods else enrolment
         secret, login = cls.start(work, person, context, stage)
         withheld = context.prefer_passkey and "passkey" in methods
         if not methods:
             login._send_enrolment_link()
-        elif person.mobile is not None and not withheld:
+        elif "sms" in methods and not withheld:
             login._send_first_code(alone=set(methods) == {"sms"})
         return LoginStep(
             attempt=secret,
             next=stage,
             methods=methods,
-            hint=mask_phone(person.mobile) if person.mobile and not context.link else "",
+            hint=mask_phone(person.mobile or "") if "sms" in methods and not context.link else "",
             resend_after=identity_settings().resend_seconds,
             code_withheld=withheld,
         )
@@ -136,6 +138,12 @@ class PendingLogin:
     def challenge(self) -> FactorChallenge:
         """The second-factor challenge of this login."""
         return FactorChallenge.of_login(self.work, self.attempt, self.person)
+
+    def issue_proof(self) -> str:
+        """Return a new enrolment token. Give it only to someone who controls the mailbox."""
+        token = ids.secret()
+        self.attempt.proof_hash = attempts.proof_hash(self.attempt.attempt_id, token)
+        return token
 
     def proves_address(self, token: str) -> bool:
         """Return whether `token` is the enrolment token emailed during this login."""
@@ -245,16 +253,16 @@ class PendingLogin:
                 raise
 
     def _send_enrolment_link(self) -> None:
-        """Email the enrolment token, so that a password alone cannot enrol a mobile."""
-        attempt, person, token = self.attempt, self.person, ids.secret()
-        attempt.proof_hash = attempts.proof_hash(attempt.attempt_id, token)
+        """Email the enrolment token, so that a password alone cannot enrol a factor."""
+        attempt, person, token = self.attempt, self.person, self.issue_proof()
+        page = "app" if attempt.next == "enrol_app" else "mobil"
         sends.claim_mail(self.work, person.email, "stranger" if attempt.link else "owner")
         link = LinkIssued(
             person_id=person.person_id,
             purpose="enrolment",
             portal=attempt.portal,
             email=person.email,
-            path="/logg-inn/mobil?bevis={token}",
+            path=f"/logg-inn/{page}?bevis={{token}}",
             sealed_token=seal(token),
             expires_at=attempt.expires_at,
             language=person.language,

@@ -8,6 +8,7 @@ from datetime import timedelta
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.chassis.seal import seal
+from services.chassis.settings import settings
 from services.identity.contract.events.secrets import CodeIssued, CodePurpose
 from services.identity.contract.types.enums import Language
 from services.identity.login.rules.codes import LIFETIME, new_code
@@ -35,8 +36,10 @@ class PhoneCode:
     def send(self) -> None:
         """Send a new code, invalidating the previous one. Failed attempts are not reset.
 
-        Raises TooManySends, and InvalidRequest for a foreign number.
+        Raises TooManySends, and InvalidRequest for a foreign number or a site without SMS.
         """
+        if not settings().has_sms:
+            raise InvalidRequest(errors=[FieldError(field="mobile", code="no_sms")])
         if not self.mobile.startswith(identity_settings().sms_prefixes):
             raise InvalidRequest(errors=[FieldError(field="mobile", code="mobile_invalid")])
         sends.claim_sms(self.work, self.mobile, self.cause)

@@ -15,7 +15,7 @@ from services.identity.contract.types.enums import FirmRole, FirmStatus, Languag
 from services.identity.contract.types.firm_profile import AddressPurpose
 from services.identity.contract.types.qualifications import QualificationState
 
-LoginStage = Literal["factor", "enrol_mobile", "practice"]
+LoginStage = Literal["factor", "enrol_mobile", "enrol_app", "practice"]
 """The next step of a login attempt. `practice` needs only the sandbox ticket."""
 ChallengePurpose = Literal["login", "step_up", "adding", "spent"]
 """The operation that a passkey challenge was issued for; `spent` marks a used passwordless one."""

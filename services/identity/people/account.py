@@ -26,6 +26,7 @@ from services.identity.login.store import (
     passkeys,
     resets,
     sessions,
+    totps,
 )
 from services.identity.model.people import Person
 from services.identity.model.practice import Practice
@@ -160,9 +161,12 @@ class Account:
         the password together no longer give access.
         """
         person, old = self.person, self.person.mobile
+        had_app = totps.of_person(self.work.session, person.person_id) is not None
         factors.remove_all(self.work.session, person.person_id)
         self.end_access("credentials_changed")
         if old is None:
+            if had_app:
+                self.notify_owner(FactorChanged, change="totp_removed", name="")
             return
         person.mobile, person.mobile_changed_at = None, self.work.now
         self.notify_owner(PhoneReleased, old_mobile=old, checked=checked)

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language, as_language
+from services.chassis.settings import settings
 from services.chassis.wake import wake
 from services.notify.delivery import preferences
 from services.notify.delivery.messages import job
@@ -23,6 +24,7 @@ LANES = {
     "ordinary": "deliver_ordinary",
     "bulk": "deliver_bulk",
 }
+_NO_PROVIDER = {"sms_and_calls": (), "sms": ("call",), "none": ("sms", "call")}
 
 
 class RecipientUnknown(Exception):
@@ -89,6 +91,7 @@ def send(work: Work, new: Sequence[NewDelivery], *, unless_cause: str = "") -> i
     """Store deliveries and wake their queue's worker after commit; return the number of new
     ones.
     """
+    new = [each for each in new if each.channel not in _NO_PROVIDER[settings().telephony]]
     added = deliveries.add(work.session, new, work.now, unless_cause=unless_cause)
     if added:
         work.after_commit.append(lambda: wake(LANES[new[0].urgency], added))

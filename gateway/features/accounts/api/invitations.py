@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import Body, Path, Response
+from fastapi import Body, Path, Request, Response
 
 from gateway.platform.api.json_types import STRICT_JSON
 from gateway.platform.api.router import WRITES, resource
 from gateway.platform.session import Caller, Public
+from gateway.ui.forms import validate
+from gateway.ui.page import has_sms
 from services.chassis.messages import FieldError, InvalidRequest, Message
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.invitations import (
     AcceptInvitation,
     BeginJoining,
     ConfirmJoining,
+    JoinWithoutMobile,
     OpenInvitationLink,
     ResendJoiningCode,
 )
@@ -29,7 +32,7 @@ class InvitationAnswer(Message):
     """The reply to an invitation.
 
     A logged-in user sends an empty body to accept. A new user first sends name, mobile and
-    password, then the SMS code.
+    password, then the SMS code. On a site without SMS, name and password complete it.
     """
 
     name: Name | None = None
@@ -46,13 +49,19 @@ async def open_invitation(caller: Public, token: Token) -> OpenInvitation:
 
 @router.post("/invitations/{token}", summary="Accept an invitation")
 async def answer_invitation(
-    caller: Public, token: Token, answer: Annotated[InvitationAnswer | None, STRICT_JSON] = None
+    http: Request,
+    caller: Public,
+    token: Token,
+    answer: Annotated[InvitationAnswer | None, STRICT_JSON] = None,
 ) -> Joined | JoiningStep:
     given = answer or InvitationAnswer()
     if given.code is not None:
         return await caller.call(ConfirmJoining(token=token, code=given.code))
     if caller.session and given.name is None:
         return await caller.call(AcceptInvitation(token=token))
+    if not has_sms(http):
+        details = {"token": token, **given.model_dump(include={"name", "password", "language"})}
+        return (await caller.call(validate(JoinWithoutMobile, details))).joined
     return await caller.call(_newcomer(caller, token, given))
 
 

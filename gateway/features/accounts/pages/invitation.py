@@ -6,16 +6,18 @@ from typing import Any
 
 from fastapi import Request, Response
 
-from gateway.platform.session import Caller, Public
+from gateway.features.login.pages.login import open_portal
+from gateway.platform.session import Caller, Public, cookies
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit
-from gateway.ui.page import page
+from gateway.ui.page import has_sms, page, redirect
 from gateway.ui.routes import shared_pages
 from services.identity.contract.operations.invitations import (
     AcceptInvitation,
     BeginJoining,
-    ConfirmJoining,
+    ConfirmJoiningAndLogIn,
+    JoinWithoutMobile,
     OpenInvitationLink,
     ResendJoiningCode,
 )
@@ -39,15 +41,20 @@ async def answer(request: Request, caller: Public, token: str) -> Response:
         joined = await submit(request, caller, AcceptInvitation, token=token)
         gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
         return await page(request, caller, "shared/invitation_joined.html", joined=joined)
+    details = {
+        "token": token,
+        "name": form.text("name"),
+        "password": form.data.get("password", ""),
+        "language": form.text("language", caller.language),
+    }
+    if not has_sms(request):
+        login = await submit(request, caller, JoinWithoutMobile, **details)
+        response = redirect(f"/logg-inn/app?bevis={login.proof}")
+        cookies.begin_attempt(response, login.attempt)
+        return response
+    mobile = form.text("mobile")
     step = await submit(
-        request,
-        caller,
-        BeginJoining,
-        token=token,
-        **form.texts("name", "mobile"),
-        password=form.data.get("password", ""),
-        language=form.text("language", caller.language),
-        caller=caller.origin,
+        request, caller, BeginJoining, **details, mobile=mobile, caller=caller.origin
     )
     return await _code_page(request, caller, token, hint=step.hint, warnings=step.warnings)
 
@@ -68,11 +75,13 @@ async def _code_page(request: Request, caller: Caller, token: str, **values: Any
 @router.post("/invitasjon/{token}/kode")
 @on_refusal(_code_page)
 async def verify_code(request: Request, caller: Public, token: str) -> Response:
-    """Verify the SMS code and create the account, or resend the code."""
+    """Verify the SMS code, create the account and log in, or resend the code."""
     form = await read_form(request)
     if form.text("go") == "resend":
         await submit(request, caller, ResendJoiningCode, token=token, caller=caller.origin)
         return await _code_page(request, caller, token, sent_again=True)
     code = "".join(form.text("code").split())
-    joined = await submit(request, caller, ConfirmJoining, token=token, code=code)
-    return await page(request, caller, "shared/invitation_joined.html", joined=joined)
+    opened = await submit(
+        request, caller, ConfirmJoiningAndLogIn, token=token, code=code, caller=caller.origin
+    )
+    return open_portal(opened, caller, {"til": ""})

@@ -20,9 +20,11 @@ from services.chassis.messages import Message
 from services.identity.contract.operations.login import (
     AskLoginPasskey,
     AskPasswordlessChallenge,
+    BeginAppEnrolment,
     BeginLogin,
     BeginMobileEnrolment,
     CompleteFactor,
+    ConfirmAppEnrolment,
     ConfirmMobileEnrolment,
     GetLoginOptions,
     LogInWithPasskey,
@@ -30,7 +32,7 @@ from services.identity.contract.operations.login import (
 )
 from services.identity.contract.operations.sessions import EndEverySession, EndSession, ListSessions
 from services.identity.contract.types.enums import FactorMethod, SecretText
-from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
+from services.identity.contract.types.factors import FactorAnswer, NewTotp, PasskeyOptions
 from services.identity.contract.types.login import LoginOptions, OpenedSession
 from services.identity.contract.types.people import PersonView
 
@@ -40,7 +42,7 @@ router = resource("sessions", *WRITES)
 class NextStep(Message):
     """The next step of a login. The login attempt's id is stored in a cookie."""
 
-    next: Literal["factor", "enrol_mobile"]
+    next: Literal["factor", "enrol_mobile", "enrol_app"]
     methods: list[FactorMethod]
     hint: str
     resend_after: int
@@ -74,6 +76,19 @@ class Factor(Message):
 
 class MobileConfirmation(Message):
     """The verification code sent to a newly registered mobile number."""
+
+    code: SecretText
+    token: bool = False
+
+
+class EnrolmentProof(Message):
+    """The token from the link that was emailed during this login."""
+
+    proof: SecretText
+
+
+class AppConfirmation(EnrolmentProof):
+    """The first code from a new authenticator app."""
 
     code: SecretText
     token: bool = False
@@ -216,6 +231,27 @@ async def confirm_mobile_enrolment(
         )
     )
     return signed_in_person(response, opened, token=confirmation.token)
+
+
+@router.post("/sessions/current/app", summary="Get an authenticator app's key during login")
+async def begin_app_enrolment(
+    http: Request, caller: Public, body: Annotated[EnrolmentProof, STRICT_JSON]
+) -> NewTotp:
+    return await caller.call(BeginAppEnrolment(attempt=login_attempt(http), proof=body.proof))
+
+
+@router.post(
+    "/sessions/current/app/confirm",
+    response_model_exclude_none=True,
+    summary="Confirm the authenticator app and complete the login",
+)
+async def confirm_app_enrolment(
+    http: Request, response: Response, caller: Public, body: Annotated[AppConfirmation, STRICT_JSON]
+) -> SignedInPerson:
+    request = ConfirmAppEnrolment(
+        attempt=login_attempt(http), proof=body.proof, code=body.code, caller=caller.origin
+    )
+    return signed_in_person(response, await caller.call(request), token=body.token)
 
 
 @router.delete("/sessions", status_code=204, summary="Log out of all sessions")

@@ -236,8 +236,9 @@ async def log_out(request: Request, caller: SignedIn) -> Response:
 
 
 def to_second_factor(step: LoginStep, til: str) -> Response:
-    """Redirect to the second factor form, or to mobile enrolment if that is needed first."""
-    response = redirect("/logg-inn/mobil" if step.next == "enrol_mobile" else "/logg-inn/kode")
+    """Redirect to the second factor form, or to enrolment if that is needed first."""
+    pages = {"factor": "kode", "enrol_mobile": "mobil", "enrol_app": "app"}
+    response = redirect(f"/logg-inn/{pages[step.next]}")
     cookies.begin_attempt(response, step.attempt)
     remember_login(response, step, til)
     return response

@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from services.chassis.db.cursors import paginate
 from services.chassis.db.work import Work
-from services.chassis.messages import Nothing
 from services.chassis.norway import mask_phone
 from services.identity.accounts.invitation import (
     JOINABLE_STATUSES,
@@ -16,38 +15,29 @@ from services.identity.accounts.invitation import (
     organisation_name,
     send_link,
 )
-from services.identity.catalogue.common_passwords import is_common
 from services.identity.contract.errors import (
-    AccountExists,
     AlreadyMember,
     FirmNotOpen,
     InvitationForAnother,
     InvitationNotOpen,
-    LinkExpired,
     NotApprovedYet,
 )
 from services.identity.contract.events.invitations import InvitationWithdrawn
 from services.identity.contract.operations.invitations import (
     AcceptInvitation,
-    BeginJoining,
-    ConfirmJoining,
     InviteStaff,
     InviteUser,
     ListInvitations,
     OpenInvitationLink,
     ResendInvitation,
-    ResendJoiningCode,
     WithdrawInvitation,
 )
 from services.identity.contract.types.invitations import (
     InvitationPage,
     InvitationRow,
     Joined,
-    JoiningStep,
     OpenInvitation,
 )
-from services.identity.login.phone_code import PhoneCode
-from services.identity.login.rules.passwords import validate_password
 from services.identity.model.firms import FirmAtUtility
 from services.identity.model.people import Invitation
 from services.identity.people.caller import (
@@ -55,9 +45,8 @@ from services.identity.people.caller import (
     ensure_owner,
     sso_only_utility,
 )
-from services.identity.people.views import warnings_of
 from services.identity.settings import identity_settings
-from services.identity.store import firms, hashing, invitations, people, sends, staff, users
+from services.identity.store import firms, invitations, people, sends, staff, users
 
 
 def invite_user(request: InviteUser, work: Work) -> InvitationRow:
@@ -157,64 +146,6 @@ def accept_invitation(request: AcceptInvitation, work: Work) -> Joined:
     return join(work, invitation, person)
 
 
-def begin_joining(request: BeginJoining, work: Work) -> JoiningStep:
-    """Store a new invitee's name, password and mobile number, and send an SMS code.
-
-    No account is created until the code is confirmed. Raises AccountExists, so that an existing
-    account's credentials are never replaced, and LinkExpired, WeakPassword, TooManySends.
-    """
-    invitation = invitations.get_open(work.session, request.token, work.now)
-    if people.find_by_email(work.session, invitation.email) is not None:
-        raise AccountExists
-    validate_password(request.password, personal=(request.name, invitation.email), common=is_common)
-    sends.claim_before_password(work, request.caller.address)
-    invitation.password = hashing.hash_password(request.password)
-    invitation.name, invitation.mobile = request.name, request.mobile
-    invitation.language = request.language
-    _code(work, invitation, request.mobile).send()
-    shared = users.mobile_in_use(work.session, request.mobile)
-    return JoiningStep(
-        hint=mask_phone(request.mobile),
-        resend_after=identity_settings().resend_seconds,
-        warnings=warnings_of(invitation.email, mobile_shared=shared),
-    )
-
-
-def resend_joining_code(request: ResendJoiningCode, work: Work) -> Nothing:
-    """Replace the invitee's SMS code with a new one. Failed attempts are not reset.
-
-    Raises LinkExpired, also if no mobile number has been given yet, and TooManySends.
-    """
-    invitation = invitations.get_open(work.session, request.token, work.now)
-    if invitation.mobile is None:
-        raise LinkExpired
-    code = _code(work, invitation, invitation.mobile)
-    code.ensure_resend_is_due()
-    sends.claim_before_password(work, request.caller.address)
-    code.send()
-    return Nothing()
-
-
-def confirm_joining(request: ConfirmJoining, work: Work) -> Joined:
-    invitation = invitations.get_open(work.session, request.token, work.now)
-    if invitation.mobile is None:
-        raise LinkExpired
-    _code(work, invitation, invitation.mobile).check(request.code)
-    if people.find_by_email(work.session, invitation.email) is not None:
-        raise AccountExists
-    person = people.create(
-        work.session,
-        work.now,
-        person_id=invitation.person_id,
-        name=invitation.name or "",
-        email=invitation.email,
-        mobile=invitation.mobile,
-        password=invitation.password,
-        language=invitation.language,
-    )
-    return join(work, invitation, person)
-
-
 def _inviting_firm(work: Work, firm_id: str) -> FirmAtUtility:
     """Return the firm to invite to: the caller's own, or `firm_id` for staff.
 
@@ -249,18 +180,3 @@ def _lock_invitation(work: Work, invitation_id: str) -> Invitation:
     if state in ("accepted", "withdrawn"):
         raise InvitationNotOpen(state=state)
     return invitation
-
-
-def _code(work: Work, invitation: Invitation, mobile: str) -> PhoneCode:
-    """Return the SMS challenge for a new invitee's mobile number."""
-    return PhoneCode(
-        work=work,
-        purpose="invitation",
-        bound_to=invitation.invitation_id,
-        counts_against=f"invitation:{invitation.invitation_id}",
-        person_id=invitation.person_id,
-        mobile=mobile,
-        language=invitation.language,
-        utility=invitation.utility,
-        cause="stranger",
-    )

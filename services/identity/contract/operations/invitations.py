@@ -15,9 +15,11 @@ from services.identity.contract.types.invitations import (
     InvitationPage,
     InvitationRow,
     Joined,
+    JoinedWithoutFactor,
     JoiningStep,
     OpenInvitation,
 )
+from services.identity.contract.types.login import OpenedSession
 from services.identity.contract.types.users import FirmRoles, StaffRoles
 
 
@@ -142,3 +144,30 @@ class ConfirmJoining(Command[Joined]):
 
     token: SecretText
     code: SecretText
+
+
+class ConfirmJoiningAndLogIn(Command[OpenedSession]):
+    """Do as `ConfirmJoining`, and open a session: the invitee has just given both factors."""
+
+    access = PUBLIC
+    secret_reply: ClassVar[bool] = True
+
+    token: SecretText
+    code: SecretText
+    caller: Caller = Caller()
+
+
+class JoinWithoutMobile(Command[JoinedWithoutFactor]):
+    """Create an invitee's account on a site without SMS.
+
+    Raises LinkExpired, AccountExists, WeakPassword, and InvalidRequest if the site has SMS.
+    """
+
+    access = PUBLIC
+    heavy: ClassVar[bool] = True
+    secret_reply: ClassVar[bool] = True
+
+    token: SecretText
+    name: Name
+    password: NewPassword
+    language: Language = "nb"

@@ -16,7 +16,7 @@ from services.chassis.messages import (
 from services.chassis.norway import Mobile
 from services.identity.contract.operations.origin import Caller
 from services.identity.contract.types.enums import FactorMethod, Portal, SecretText
-from services.identity.contract.types.factors import FactorAnswer, PasskeyOptions
+from services.identity.contract.types.factors import FactorAnswer, NewTotp, PasskeyOptions
 from services.identity.contract.types.login import LoginOptions, LoginStep, OpenedSession
 
 
@@ -132,5 +132,34 @@ class ConfirmMobileEnrolment(Command[OpenedSession]):
     access = PUBLIC
     secret_reply: ClassVar[bool] = True
     attempt: SecretText
+    code: SecretText
+    caller: Caller = Caller()
+
+
+class BeginAppEnrolment(Command[NewTotp]):
+    """Get the key for an authenticator app, during a login whose next step is `enrol_app`.
+
+    Raises LoginExpired, LinkExpired, LoginNotAllowed.
+    """
+
+    access = PUBLIC
+    secret_reply: ClassVar[bool] = True
+
+    attempt: SecretText
+    proof: SecretText
+    """The token that was emailed during this login."""
+
+
+class ConfirmAppEnrolment(Command[OpenedSession]):
+    """Verify the new authenticator app's first code, and open a session.
+
+    Raises WrongCode, TooManyTries, and the errors of `BeginAppEnrolment`.
+    """
+
+    access = PUBLIC
+    secret_reply: ClassVar[bool] = True
+
+    attempt: SecretText
+    proof: SecretText
     code: SecretText
     caller: Caller = Caller()

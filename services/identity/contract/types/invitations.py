@@ -70,3 +70,11 @@ class Joined(Message):
     place: str
     firm_id: str
     utility: str
+
+
+class JoinedWithoutFactor(Message):
+    """A new account, and the login in which its owner must enrol an authenticator app."""
+
+    joined: Joined
+    attempt: str
+    proof: str

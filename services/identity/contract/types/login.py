@@ -18,7 +18,7 @@ class LoginStep(Message):
     """
 
     attempt: str
-    next: Literal["factor", "enrol_mobile"]
+    next: Literal["factor", "enrol_mobile", "enrol_app"]
     methods: list[FactorMethod]
     hint: str
     resend_after: int = 60

@@ -44,7 +44,8 @@ class NewAdmin(Message):
 
     name: Name
     email: Email
-    mobile: Mobile
+    mobile: Mobile | None = None
+    """Required, except on a site without SMS, where it is ignored."""
     password: NewPassword
     language: Language = "nb"
 
@@ -54,6 +55,7 @@ class RegistrationReceipt(Message):
 
     registration_id: str
     mobile_proven: bool = False
+    """True from the start on a site without SMS."""
     email_proven: bool = False
     hint: str = ""
     firm_status: FirmStatus = "registering"

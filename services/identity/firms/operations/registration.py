@@ -5,9 +5,10 @@ from __future__ import annotations
 from services.chassis import ids
 from services.chassis.db.work import Work
 from services.chassis.keyed_hash import same
-from services.chassis.messages import Nothing
+from services.chassis.messages import FieldError, InvalidRequest, Nothing
 from services.chassis.norway import mask_phone
 from services.chassis.seal import seal
+from services.chassis.settings import settings
 from services.identity.catalogue.common_passwords import is_common
 from services.identity.catalogue.trades import ensure_professions, offered
 from services.identity.contract.errors import LinkExpired
@@ -64,12 +65,17 @@ def register_firm(request: RegisterFirm, work: Work) -> RegistrationReceipt:
     ensure_may_register(work, orgnr, request.utility)
     ensure_firm_name(request.firm.name, registered_name(work, orgnr), "firm.name")
     admin = request.admin
+    if admin.mobile is None and settings().has_sms:
+        raise InvalidRequest(errors=[FieldError(field="admin.mobile", code="missing")])
     validate_password(admin.password, personal=(admin.name, admin.email), common=is_common)
     password = hashing.hash_password(admin.password)
     sends.claim_before_password(work, request.caller.address)
     token = ids.secret()
     registration = _create(request, work, orgnr, password, token)
-    _code(work, registration).send()
+    if registration.mobile:
+        _code(work, registration).send()
+    else:
+        registration.mobile_proven_at = work.now
     _send_link(work, registration, token, request.firm.name)
     shared = users.mobile_in_use(work.session, registration.mobile, but=registration.person_id)
     return _receipt(registration, "registering", mobile_shared=shared)
@@ -142,7 +148,7 @@ def _create(
         person_id=account.person_id if account else ids.new_id(),
         name=admin.name,
         email=admin.email,
-        mobile=admin.mobile,
+        mobile=admin.mobile if settings().has_sms else "",
         password=password,
         language=admin.language,
         link_hash=registrations.link_hash(registration_id, token),
@@ -226,7 +232,7 @@ def _administrator(work: Work, registration: Registration) -> Person:
         person_id=registration.person_id,
         name=registration.name,
         email=registration.email,
-        mobile=registration.mobile,
+        mobile=registration.mobile or None,
         password=registration.password,
         language=registration.language,
     )
@@ -244,7 +250,7 @@ def _receipt(
         registration_id=registration.registration_id,
         mobile_proven=registration.mobile_proven_at is not None,
         email_proven=registration.email_proven_at is not None,
-        hint=mask_phone(registration.mobile),
+        hint=mask_phone(registration.mobile) if registration.mobile else "",
         firm_status=firm_status,
         warnings=warnings_of(registration.email, mobile_shared=mobile_shared),
     )

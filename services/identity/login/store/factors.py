@@ -9,6 +9,7 @@ from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from services.chassis.keyed_hash import keyed_hash
+from services.chassis.settings import settings
 from services.identity.contract.errors import WrongCode
 from services.identity.contract.types.enums import FactorMethod, Portal
 from services.identity.login.model.factors import (
@@ -41,6 +42,7 @@ def available_factors(session: Session, person_id: str, portal: Portal) -> froze
             strict=True,
         )
     )
+    has["sms"] &= settings().has_sms
     return frozenset(method for method, there in has.items() if there)
 
 

@@ -10,8 +10,9 @@ from services.chassis.db.work import Work
 from services.chassis.i18n import show_datetime, show_time
 from services.chassis.ids import new_id, secret
 from services.chassis.keyed_hash import keyed_hash, same
-from services.chassis.messages import Actor, Nothing
+from services.chassis.messages import Actor, FieldError, InvalidRequest, Nothing
 from services.chassis.seal import seal
+from services.chassis.settings import settings
 from services.notify.contract.operations.subscriptions import (
     ConfirmSubscription,
     EndSubscriptions,
@@ -42,6 +43,8 @@ def subscribe_to_address(request: SubscribeToAddress, work: Work) -> PendingSubs
     such messages first.
     """
     mobile, email = request.mobile or "", (request.email or "").lower()
+    if mobile and not settings().has_sms:
+        raise InvalidRequest(errors=[FieldError(field="mobile", code="no_sms")])
     code = f"{secrets.randbelow(10**6):06}" if mobile else secret()
     subscription_id = new_id()
     row = Subscription(

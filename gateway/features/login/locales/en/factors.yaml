@@ -2,7 +2,7 @@ refusal:
   FactorExists: This is already set up.
   FactorNotFound: We cannot find this login method.
   LastFactor: This is your only way to confirm a login.
-  OnHold: Your mobile number is new, so you must wait 24 hours to do this.
+  OnHold: You have just registered a new phone. This must wait 24 hours.
   PasskeyRefused: The passkey could not be used.
   LoginNotAllowed: Your account cannot log in here in this way.
   PasskeyNeedsPassword: This passkey must be used together with your password.

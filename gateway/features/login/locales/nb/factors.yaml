@@ -2,7 +2,7 @@ refusal:
   FactorExists: Dette er allerede satt opp.
   FactorNotFound: Vi finner ikke denne innloggingsmåten.
   LastFactor: Dette er den eneste måten du kan bekrefte innlogging på.
-  OnHold: Mobilnummeret ditt er nytt. Dette må vente et døgn.
+  OnHold: Du har nettopp registrert en ny telefon. Dette må vente et døgn.
   PasskeyRefused: Passnøkkelen kunne ikke brukes.
   LoginNotAllowed: Brukeren din kan ikke logge inn her på denne måten.
   PasskeyNeedsPassword: Denne passnøkkelen må brukes sammen med passordet.

@@ -2,7 +2,7 @@ refusal:
   FactorExists: Dette er alt sett opp.
   FactorNotFound: Vi finn ikkje denne innloggingsmåten.
   LastFactor: Dette er den einaste måten du kan stadfeste innlogging på.
-  OnHold: Mobilnummeret ditt er nytt. Dette må vente eit døgn.
+  OnHold: Du har nettopp registrert ein ny telefon. Dette må vente eit døgn.
   PasskeyRefused: Passnøkkelen kunne ikkje brukast.
   LoginNotAllowed: Brukaren din kan ikkje logge inn her på denne måten.
   PasskeyNeedsPassword: Denne passnøkkelen må brukast saman med passordet.

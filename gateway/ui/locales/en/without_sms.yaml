@@ -1,0 +1,17 @@
+field:
+  no_sms: This portal does not send SMS.
+without_sms:
+  front:
+    step:
+      answer: If something is missing, you get an email and reply in the case.
+  register:
+    lead: Fill in the form and verify your email address. {utility} then reviews the application.
+    then_words: You verify your email address, and {utility} replies by email. At your first login, you set up an authenticator app.
+    prove: Verify your email address
+    done: Your email address is verified
+    waiting: "{utility} now has your application, and will reply by email."
+  security:
+    held: Your authenticator app is new
+  subscription:
+    lead: Get an email when the water at your address is shut off or must be boiled. It is free.
+    recipient: Email

@@ -74,6 +74,12 @@ class HeartbeatMonitor(BaseModel, frozen=True, extra="forbid"):
     """URL to request. If empty, no heartbeat is sent."""
 
 
+class SveveReports(BaseModel, frozen=True, extra="ignore"):
+    """The secret in the URL of Sveve's delivery reports. Only notify reads the other keys."""
+
+    report_secret: str = ""
+
+
 class VonageSignature(BaseModel, frozen=True, extra="ignore"):
     """The secret that verifies Vonage's webhooks. Only notify reads the other keys of `VONAGE`."""
 
@@ -137,6 +143,7 @@ class GatewaySettings(ProcessSettings):
     twilio_base_url: str = ""
     twilio_from: str = ""
     vonage: VonageSignature = VonageSignature()
+    sveve: SveveReports = SveveReports()
     addresses_url: str = "https://api.kartverket.no/adresser/v1"
     """Base URL of Kartverket's address API."""
     addresses_seconds: float = Field(default=3.0, gt=0, le=3.0)

@@ -24,6 +24,7 @@ CHECKS: tuple[Check, ...] = (
     # Telephone
     Check("twilio", "telephone:check_twilio", ("notify",)),
     Check("vonage", "telephone:check_vonage", ("notify",)),
+    Check("sveve", "telephone:check_sveve", ("notify",)),
     Check("test_sms", "telephone_trial:check_sms", ("notify",), needs_phone=True),
     Check("test_call", "telephone_trial:check_call", ("notify",), needs_phone=True),
 )

@@ -35,7 +35,7 @@ def alarm_mails(site: Mapping[str, str]) -> dict[str, Any]:
 
 
 def _own_account(site: Mapping[str, str]) -> dict[str, Any]:
-    account = _json_object(site, "ALARMS_SMTP")
+    account = json_object(site, "ALARMS_SMTP")
     if account and not (account.get("host") and set(account) <= set(KEYS)):
         raise CannotStart(f"ALARMS_SMTP needs a host, and takes only {', '.join(KEYS)}.")
     return account
@@ -43,7 +43,7 @@ def _own_account(site: Mapping[str, str]) -> dict[str, Any]:
 
 def _portal_account(site: Mapping[str, str]) -> dict[str, Any]:
     user, password, port = site["SMTP_USER"], site["SMTP_PASSWORD"], site["SMTP_PORT"]
-    if user and not password and _json_object(site, "MAIL_OAUTH"):
+    if user and not password and json_object(site, "MAIL_OAUTH"):
         raise CannotStart("Alertmanager cannot use MAIL_OAUTH. Give it a server in ALARMS_SMTP.")
     if site["SMTP_TLS"] == "implicit" and port != IMPLICIT_TLS_PORT:
         raise CannotStart("Alertmanager has implicit TLS on port 465 only. Set ALARMS_SMTP.")
@@ -51,7 +51,8 @@ def _portal_account(site: Mapping[str, str]) -> dict[str, Any]:
     return {"host": host, "port": port, "user": user, "password": password, "ca": ca}
 
 
-def _json_object(site: Mapping[str, str], name: str) -> dict[str, Any]:
+def json_object(site: Mapping[str, str], name: str) -> dict[str, Any]:
+    """Parse a setting that is a JSON object. Raises CannotStart."""
     try:
         value = json.loads(site[name])
     except ValueError:

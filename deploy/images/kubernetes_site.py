@@ -16,7 +16,7 @@ LIBPQ_OPTIONS = {"sslmode": "PGSSLMODE", "sslrootcert": "PGSSLROOTCERT"}
 """The options of POSTGRES_SERVER, and the variables in which psycopg2 and pg_dump read them."""
 POSTGRES_PORT, AMQP_PORT, HTTPS_PORT, HTTP_PORT, IMAPS_PORT = 5432, 5672, 443, 80, 993
 WEB_SETTINGS = (
-    *("REGISTRY_URL", "ADDRESSES_URL", "HEARTBEAT", "VONAGE"),
+    *("REGISTRY_URL", "ADDRESSES_URL", "HEARTBEAT", "VONAGE", "SVEVE"),
     *("MAIL_OAUTH", "OIDC_PROVIDERS", "ANSATTPORTEN"),
 )
 """Settings that contain URLs which the portal's processes request."""

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from pathlib import Path
 
+from deploy.images.alarm_mail import json_object
 from deploy.local.failure import CannotStart
 from deploy.local.processes import (
     CALLER_LIMITS,
@@ -16,6 +17,7 @@ from deploy.local.settings import Instance, environment, is_tracing_setting, tra
 
 # Empty unless the site runs on Kubernetes; see kubernetes_site.py.
 KUBERNETES = ("HELM_RELEASE", "POSTGRES_SERVER", "RABBITMQ_SERVER")
+TWILIO = ("TWILIO_ACCOUNT_SID", "TWILIO_AUTH_TOKEN", "TWILIO_FROM")
 
 # Settings that come from `site.env`. A missing one is an error unless it is in OPTIONAL.
 SITE_SETTINGS = (
@@ -25,10 +27,9 @@ SITE_SETTINGS = (
     "TRUSTED_PROXIES",
     "OBJECT_STORE",
     "ARCHIVE",
-    "TWILIO_ACCOUNT_SID",
-    "TWILIO_AUTH_TOKEN",
-    "TWILIO_FROM",
+    *TWILIO,
     "VONAGE",
+    "SVEVE",
     "SMTP_HOST",
     "SMTP_PORT",
     "SMTP_TLS",
@@ -65,13 +66,13 @@ FIRST_RELEASE_DEFAULTS = {
     "SMTP_USER": "",
     "SMTP_PASSWORD": "",
     "TEXT_PRICE_ORE": "0",
-    **dict.fromkeys(
-        ("VONAGE", "INBOX", "MAP_TILES", "HEARTBEAT", "NOTICE_LISTS", "TEST_ALARMS"), "{}"
-    ),
+    **dict.fromkeys(("INBOX", "MAP_TILES"), "{}"),
 }
 
-# Any `site.env` may lack these, which were added after the second release.
+# Any `site.env` may lack these.
 OPTIONAL = {
+    **dict.fromkeys((*TWILIO, "LIFELINE_PHONES"), ""),
+    **dict.fromkeys(("VONAGE", "SVEVE", "HEARTBEAT", "TEST_ALARMS", "NOTICE_LISTS"), "{}"),
     "WEBHOOK_TARGETS": "{}",
     "ARCHIVE": "folder:/data/archive",
     "SMTP_TLS": "auto",
@@ -85,7 +86,15 @@ OPTIONAL = {
 }
 
 # These may be empty, for example if the mail server needs no login.
-MAY_BE_EMPTY = ("SMTP_USER", "SMTP_PASSWORD", "MAIL_CA", *FIKS_IO, *KUBERNETES)
+MAY_BE_EMPTY = (
+    "SMTP_USER",
+    "SMTP_PASSWORD",
+    "MAIL_CA",
+    "LIFELINE_PHONES",
+    *TWILIO,
+    *FIKS_IO,
+    *KUBERNETES,
+)
 
 # Placeholders from `site.example`. A value that still contains one is rejected.
 EXAMPLES = (".example", "ACCESS:SECRET", "0000000")
@@ -126,6 +135,8 @@ def read_site(path: Path) -> dict[str, str]:
         for name in SITE_SETTINGS
         if name not in site or not (site[name] or name in MAY_BE_EMPTY)
     ]
+    if any(site[name] for name in TWILIO):
+        missing += [name for name in TWILIO if not site[name]]
     if missing:
         raise CannotStart(f"{path} lacks {', '.join(missing)}.")
     known = {*SITE_SETTINGS, "UTILITY_HOSTS", *filter(is_tracing_setting, site)}
@@ -136,6 +147,13 @@ def read_site(path: Path) -> dict[str, str]:
     if copied:
         raise CannotStart(f"{path} still has the example's {', '.join(copied)}.")
     return site
+
+
+def telephony_of(site: Mapping[str, str]) -> str:
+    """Return the `TELEPHONY` setting that follows from the site's providers. Raises CannotStart."""
+    if site["TWILIO_ACCOUNT_SID"] or json_object(site, "VONAGE").get("application_id"):
+        return "sms_and_calls"
+    return "sms" if json_object(site, "SVEVE").get("user") else "none"
 
 
 def container_environment(
@@ -150,6 +168,8 @@ def container_environment(
         "METRICS_PORT": METRICS_PORT,
         "METRICS_HOST": "0.0.0.0",  # noqa: S104 - as above, never published
         **site,
+        "TELEPHONY": telephony_of(site),
+        "LIFELINE_PHONES": site["LIFELINE_PHONES"] or site["DUTY_PHONE_SHOWN"],
     }
     local = environment(process, instance, inherited=())
     settings = {name: moved.get(name, value) for name, value in local.items()}

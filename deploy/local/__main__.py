@@ -29,6 +29,7 @@ ENVIRONMENT = f"""environment:
   DATA          data folder (default var)
   BACKUPS       folder of backups, for backup and restore
   RABBITMQ      4.2 runs the RabbitMQ of compose.yaml instead of Debian's; needs micromamba
+  TELEPHONY     sms or none, to try a site without calls or without any telephone provider
   OTEL_*        tracing, which OTEL_EXPORTER_OTLP_ENDPOINT turns on"""
 TEST_COMMANDS = {
     "test": "run the unit and storage tests and the main job; or those named",

@@ -30,6 +30,7 @@ TELEPHONE = (
     "TWILIO_AUTH_TOKEN",
     "TWILIO_FROM",
     "VONAGE",
+    "SVEVE",
 )
 MAIL = (
     "SMTP_HOST",

@@ -83,6 +83,7 @@ VALUES = {
     "VONAGE": '{{"url": "http://127.0.0.1:{sandbox_port}", "number": "+4759440001", '
     '"application_id": "entreprenorportalen", "private_key": {vonage_key}, '
     '"signature_secret": "{vonage_secret}"}}',
+    "SVEVE": "{{}}",
     "TEXTS_FROM_HOUR": "0",
     "TEXTS_UNTIL_HOUR": "24",
     "TEXTS_A_MINUTE": "0",
@@ -208,7 +209,25 @@ def environment(
         for name in OVERRIDABLE:
             if name in values and os.environ.get(name):
                 values[name] = os.environ[name]
+        if values["TELEPHONY"] != "sms_and_calls" and "SVEVE" in values:
+            values |= _without_calls(process, instance, values["TELEPHONY"])
     return {**passed_on, "PYTHONUNBUFFERED": "1", "PROCESS": process.name, **values}
+
+
+def _without_calls(process: Process, instance: Instance, telephony: str) -> dict[str, str]:
+    """Return the settings that replace Twilio and Vonage with the sandbox's Sveve, or nothing."""
+    secret = instance.secrets["twilio-token"]
+    sveve = {
+        "url": instance.sandbox_url,
+        "user": "portal",
+        "password": secret,
+        "report_secret": secret,
+    }
+    unused = {"TWILIO_ACCOUNT_SID": "", "TWILIO_AUTH_TOKEN": "", "TWILIO_FROM": "", "VONAGE": "{}"}
+    return {
+        "SVEVE": json.dumps(sveve if telephony == "sms" else {}),
+        **({} if process.name == "sandbox" else unused),
+    }
 
 
 def is_tracing_setting(name: str) -> bool:

@@ -16,6 +16,7 @@ from . import (
     oidc,
     pages,
     registry,
+    sveve,
     twilio_account,
     twilio_calls,
     twilio_lookup,
@@ -38,6 +39,7 @@ def build(world: World) -> FastAPI:
     for part in (twilio_messages, twilio_calls, twilio_lookup, vonage, api, heartbeat, oidc, pages):
         app.include_router(part.router)
     app.include_router(twilio_account.router)
+    app.include_router(sveve.router)
     app.include_router(ansattporten.router)
     app.include_router(mail_replies.router)
     app.include_router(registry.routes())

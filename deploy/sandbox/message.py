@@ -9,7 +9,7 @@ from . import clock
 
 Kind = Literal["sms", "call", "email"]
 Speaker = Literal["portal", "person"]
-Carrier = Literal["twilio", "vonage"]
+Carrier = Literal["twilio", "vonage", "sveve"]
 
 
 @dataclass(slots=True, kw_only=True)

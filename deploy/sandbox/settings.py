@@ -51,6 +51,8 @@ class Settings:
     """The utility whose duty number ``portal_number`` is."""
     vonage: Vonage | None = None
     """The Vonage credentials, or None if the portal uses only Twilio."""
+    sveve: Mapping[str, str] | None = None
+    """The portal's `SVEVE` setting, if it has an account there."""
     operator_url: str = "http://operator.localhost:8000"
     """The base URL to which the SSO provider redirects after login."""
     oidc_client: str = "entreprenorportalen"
@@ -81,6 +83,7 @@ def from_environment(env: Mapping[str, str]) -> Settings:
         portal_url=env.get("PUBLIC_URL", "http://localhost:8000").rstrip("/"),
         portal_number=env.get("TWILIO_FROM", Settings.portal_number),
         utility=env.get("UTILITY", Settings.utility),
+        sveve=json.loads(env.get("SVEVE") or "{}") or None,
         vonage=_vonage(env.get("VONAGE") or "{}"),
         operator_url=env.get("OPERATOR_URL", "http://operator.localhost:8000").rstrip("/"),
         oidc_secret=env.get("OIDC_SANDBOX_SECRET", ""),

@@ -118,7 +118,7 @@ class Texting:
         self._schedule_callback(sms, fault)
 
     def _schedule_callback(self, sms: Sms, fault: Fault | None) -> None:
-        if sms.callback is None:
+        if sms.callback is None or (sms.carrier, sms.status) == ("sveve", "sent"):
             return
         parameters = self._about(sms)
         if sms.error_code is not None:

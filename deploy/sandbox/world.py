@@ -19,6 +19,7 @@ from .oidc_people import People
 from .oidc_tokens import Tokens
 from .portal_mailbox import PortalMailbox
 from .settings import Settings
+from .sveve_callbacks import SveveCallbacks
 from .texting import Texting
 from .vonage_callbacks import VonageCallbacks
 
@@ -42,6 +43,7 @@ class World:
         second = settings.vonage.signature_secret if settings.vonage else ""
         self.callbacks: dict[Carrier, Callbacks] = {
             "twilio": Callbacks(settings.auth_token, self.metrics),
+            "sveve": SveveCallbacks("", self.metrics),
             "vonage": VonageCallbacks(second, self.metrics),
         }
         self.exchange = Exchange(

@@ -1,4 +1,4 @@
-"""Delivery status callbacks for SMS and calls, common to both providers."""
+"""Delivery status callbacks for SMS and calls, common to all providers."""
 
 from __future__ import annotations
 

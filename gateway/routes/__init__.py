@@ -10,7 +10,7 @@ from fastapi import APIRouter, FastAPI
 
 from gateway import features
 from gateway.edge import probes
-from gateway.hooks import incoming, twilio, vonage
+from gateway.hooks import incoming, sveve, twilio, vonage
 from gateway.platform.api import problem_types
 from gateway.platform.live import api as live
 from gateway.ui import assets
@@ -25,6 +25,6 @@ def feature_routers() -> Iterator[APIRouter]:
 
 def add_routes(app: FastAPI) -> None:
     """Register every route. `dispatch.precedence` decides between paths that overlap."""
-    common = (live, problem_types, twilio, vonage, incoming, probes, assets)
+    common = (live, problem_types, twilio, vonage, sveve, incoming, probes, assets)
     for router in (*feature_routers(), *(module.router for module in common)):
         app.router.routes.extend(router.routes)  # one flat list, for dispatch and OpenAPI

@@ -6,7 +6,7 @@ from gateway.platform.texts import texts
 from gateway.ui.audit_labels import tag_label
 from services.chassis.i18n import Language
 
-WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "provider")
+WITH_CODE = ("smtp", "oauth", "twilio", "vonage", "sveve", "provider")
 """Prefixes of delivery errors that carry a provider's code, which is shown for troubleshooting."""
 
 

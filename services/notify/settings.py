@@ -34,7 +34,7 @@ class TwilioSettings(BaseSettings):
     twilio_base_url: str = ""
     """URL of a Twilio stand-in. If empty, Twilio itself is used."""
     twilio_account_sid: str = ""
-    """Twilio account SID."""
+    """Twilio account SID. If empty, Twilio is not used."""
     twilio_auth_token: SecretStr = SecretStr("")
     """Twilio auth token; also verifies Twilio's webhooks."""
     twilio_from: str = ""
@@ -63,6 +63,30 @@ class SecondTelephone(BaseSettings):
 
     vonage: VonageAccount = VonageAccount()
     """Second telephone provider, used when Twilio does not accept an SMS or a call."""
+
+
+class SveveAccount(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
+    """The account at Sveve, a Norwegian SMS provider."""
+
+    url: str = "https://sveve.no"
+    """Base URL of the Sveve API."""
+    user: str = ""
+    """User name. If empty, Sveve is not used."""
+    password: SecretStr = SecretStr("")
+    """API password."""
+    sender: str = Field("", pattern=r"^[A-Za-z0-9 ]{0,11}$")
+    """Sender shown on the phone: up to 11 letters (a-z) and digits. Empty for Sveve's default."""
+    report_secret: SecretStr = SecretStr("")
+    """Random last part of the URL for delivery reports, which Sveve does not sign."""
+
+
+class SveveSettings(BaseSettings):
+    """The `SVEVE` setting: one line of JSON, or `{}` for none."""
+
+    model_config = SettingsConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True)
+
+    sveve: SveveAccount = SveveAccount()
+    """SMS provider that places no calls. It is tried after Twilio and Vonage, if they are set."""
 
 
 class OAuthClient(BaseModel, frozen=True, extra="forbid", hide_input_in_errors=True):
@@ -257,6 +281,12 @@ def vonage_account() -> VonageAccount | None:
     """Return the Vonage account, or None if it is not configured (cached)."""
     account = SecondTelephone().vonage
     return account if account.application_id else None
+
+
+def sveve_account() -> SveveAccount | None:
+    """Return the Sveve account, or None if it is not configured."""
+    account = SveveSettings().sveve
+    return account if account.user else None
 
 
 @lru_cache(maxsize=1)

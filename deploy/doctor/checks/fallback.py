@@ -20,6 +20,9 @@ def check_fallback() -> Iterator[Problem]:
     The file's name is secret, so no problem contains it. Where the lifeline's folder is not
     mounted, as in Kubernetes, only the response is checked.
     """
+    if not os.environ.get("TWILIO_AUTH_TOKEN"):
+        yield Problem("no_twilio", level="skipped")
+        return
     base = os.environ["PUBLIC_URL"].rstrip("/")
     if urlsplit(base).scheme != "https":
         is_live = settings().environment == "production"

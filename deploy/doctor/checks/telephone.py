@@ -1,4 +1,4 @@
-"""Checks of the Twilio and Vonage accounts, and of the Twilio numbers' webhooks."""
+"""Checks of the telephone providers' accounts, and of the Twilio numbers' webhooks."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from twilio.rest import Client
 
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
 from services.notify.contract.telephony import TWILIO_RETRIES, fallback_name
+from services.notify.delivery.providers.sveve import Sveve
 from services.notify.delivery.providers.twilio import open_client
 from services.notify.delivery.providers.vonage import Vonage
 from services.notify.delivery.rules.outcome import AccountFault
-from services.notify.settings import addresses, twilio_settings, vonage_account
+from services.notify.settings import addresses, sveve_account, twilio_settings, vonage_account
 
 INCOMING = "/hooks/twilio/voice/incoming"
 NUMBER = re.compile(r"\+?[1-9]\d{8,14}")
@@ -27,6 +28,9 @@ LOW_BALANCE = 10.0
 
 def check_twilio() -> Iterator[Problem]:
     """Check the Twilio account's status, balance, permission to call Norway and webhooks."""
+    if not twilio_settings().twilio_account_sid:
+        yield Problem("not_configured", level="skipped")
+        return
     client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
     try:
         yield from _check_account(client)
@@ -128,6 +132,20 @@ def check_vonage() -> Iterator[Problem]:
     if not NUMBER.fullmatch(account.number):
         yield Problem("bad_number", {"number": account.number})
     error = Vonage(account, _home(), timeout=TIMEOUT_SECONDS).check_credentials()
+    if error is not None:
+        code = "rejected" if isinstance(error, AccountFault) else "no_answer"
+        yield Problem(code, {"error": error.problem})
+
+
+def check_sveve() -> Iterator[Problem]:
+    """Check that Sveve accepts the login, without sending anything."""
+    account = sveve_account()
+    if account is None:
+        yield Problem("not_configured", level="skipped")
+        return
+    if not account.report_secret.get_secret_value():
+        yield Problem("no_report_secret")
+    error = Sveve(account, timeout=TIMEOUT_SECONDS).check_credentials()
     if error is not None:
         code = "rejected" if isinstance(error, AccountFault) else "no_answer"
         yield Problem(code, {"error": error.problem})

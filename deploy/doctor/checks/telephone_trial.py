@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 import requests
@@ -12,7 +12,7 @@ from twilio.base.exceptions import TwilioException
 from deploy.doctor.check import TIMEOUT_SECONDS, Problem
 from services.chassis import clock
 from services.notify.contract.references import TEST
-from services.notify.delivery.providers.telephone import Provider, open_providers
+from services.notify.delivery.providers.telephone import P, open_providers, open_sms_only
 from services.notify.delivery.providers.twilio import open_client
 from services.notify.delivery.rules.callback import state_for_status
 from services.notify.delivery.rules.outcome import Accepted, AccountFault, Outcome
@@ -26,27 +26,31 @@ WAIT_SECONDS = 50
 
 def check_sms(phone: str) -> Iterator[Problem]:
     """Send a test SMS through each provider, and check that Twilio reports it as delivered."""
-    client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
-    return _try_each(phone, lambda by, text: by.text(phone, text, ""), client.messages)
+    providers = open_providers(pooled=False, timeout=TIMEOUT_SECONDS)
+    every = [*providers, *open_sms_only(TIMEOUT_SECONDS)]
+    return _try_each(every, phone, lambda by, text: by.text(phone, text, ""), "messages")
 
 
 def check_call(phone: str) -> Iterator[Problem]:
     """Place a test call through each provider, and check that Twilio reports it as answered."""
-    client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
-    return _try_each(phone, lambda by, text: by.ring(phone, text, TEST, "", 0), client.calls)
+    providers = open_providers(pooled=False, timeout=TIMEOUT_SECONDS)
+    return _try_each(providers, phone, lambda by, text: by.ring(phone, text, TEST, "", 0), "calls")
 
 
 def _try_each(
-    phone: str, send: Callable[[Provider, str], Outcome], resources: Callable[[str], Any]
+    providers: Sequence[P], phone: str, send: Callable[[P, str], Outcome], resource: str
 ) -> Iterator[Problem]:
-    for provider in open_providers(pooled=False, timeout=TIMEOUT_SECONDS):
+    if not providers:
+        yield Problem("no_provider", level="skipped")
+    for provider in providers:
         name = provider.name.capitalize()
         outcome = send(provider, TEXT.format(provider=name))
         if not isinstance(outcome, Accepted):
             yield _failure(name, outcome.problem, outcome)
         elif provider.name == "twilio":
-            yield _final_status(resources(outcome.provider_id), phone)
-        else:  # Vonage reports the result only to the webhook
+            client = open_client(twilio_settings(), pooled=False, timeout=TIMEOUT_SECONDS)
+            yield _final_status(getattr(client, resource)(outcome.provider_id), phone)
+        else:  # the others report the result only to the webhook
             yield Problem("accepted", {"provider": name}, "ok")
 
 

@@ -57,7 +57,7 @@ def main() -> None:
     )
     threads = [
         threading.Thread(target=part.run, args=(stopping,), name=type(part).__name__)
-        for part in (listener, live_listener, fallback)
+        for part in (listener, live_listener, *([fallback] if secret else []))
     ]
     for thread in threads:
         thread.start()

@@ -8,3 +8,4 @@ fallback:
   not_found: "{url} has no fallback file for {utility}. Start the lifeline, save an on-call roster and check UTILITY. With several gateways, route /fallback/ to the lifelines' FALLBACK_PORT."
   not_served: "{url} does not serve the fallback file (HTTP {status}). Let the proxy serve /fallback/ from the volume lifeline, as the Caddyfile does."
   not_xml: The proxy serves the fallback file as {type}. Set it to text/xml.
+  no_twilio: Twilio is not used.

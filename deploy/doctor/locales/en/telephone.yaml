@@ -15,6 +15,7 @@ twilio:
   no_duty_number: No Twilio number connects callers to the person on call. If one should, set its "A call comes in" to {url} followed by the utility's code.
   wrong_fallback: Set "Primary handler fails" of {number} to {url} followed by the name of the file {utility}-….xml in /data/lifeline/fallback, with HTTP GET. The name changes with TWILIO_AUTH_TOKEN.
   copied_fallback: The fallback of {number} is not below {url}. The other server needs a current copy of the whole folder, and the rule for DialBridged in the telephone manual.
+  not_configured: Twilio is not used.
 vonage:
   title: Vonage
   not_configured: There is no second telephone provider. Set VONAGE to add one.
@@ -29,6 +30,7 @@ test_sms:
   unconfirmed: "{provider} accepted the SMS but has not confirmed delivery. Check the phone and the provider's log."
   account: "{provider} rejects the account ({error}). Check {setting}, the balance and the SMS geo permissions."
   failed: The SMS through {provider} failed ({error}). Check the number, and look up the code at the provider.
+  no_provider: No provider sends SMS.
 test_call:
   title: Test call
   arrived: The call through {provider} was answered. The portal's webhooks work if you could press 1 and heard "Varslingen virker".
@@ -36,3 +38,10 @@ test_call:
   unconfirmed: "{provider} accepted the call but has not reported an answer. Check the provider's log."
   account: "{provider} rejects the account ({error}). Check {setting}, the balance and the voice geo permissions."
   failed: The call through {provider} was not answered ({error}). Check the number, and whether the carrier blocks our caller ID.
+  no_provider: No provider places calls.
+sveve:
+  title: Sveve
+  not_configured: Sveve is not used.
+  rejected: Sveve rejects the account ({error}). Correct user and password in SVEVE, and check the balance.
+  no_answer: Sveve gives no usable answer ({error}). Check the firewall.
+  no_report_secret: Without report_secret in SVEVE, the portal rejects every delivery report.

@@ -8,3 +8,4 @@ fallback:
   not_found: "{url} har ingen reservefil for {utility}. Start lifeline, lagre en vaktliste og kontroller UTILITY. Med flere gatewayer må /fallback/ rutes til FALLBACK_PORT hos lifeline."
   not_served: "{url} leverer ikke reservefilen (HTTP {status}). La proxyen levere /fallback/ fra volumet lifeline, slik Caddyfile gjør."
   not_xml: Proxyen leverer reservefilen som {type}. Sett typen til text/xml.
+  no_twilio: Twilio er ikke i bruk.

@@ -15,6 +15,7 @@ twilio:
   no_duty_number: Ingen Twilio-numre setter innringere over til vakten. Skal et nummer gjøre det, sett «A call comes in» til {url} fulgt av virksomhetens kode.
   wrong_fallback: Sett «Primary handler fails» for {number} til {url} fulgt av navnet på filen {utility}-….xml i /data/lifeline/fallback, med HTTP GET. Navnet endres med TWILIO_AUTH_TOKEN.
   copied_fallback: Reserveadressen til {number} ligger ikke under {url}. Den andre serveren trenger en fersk kopi av hele mappen, og regelen for DialBridged i telefonveiledningen.
+  not_configured: Twilio er ikke i bruk.
 vonage:
   title: Vonage
   not_configured: Det finnes ingen reserveleverandør for telefoni. Sett VONAGE for å legge til en.
@@ -29,6 +30,7 @@ test_sms:
   unconfirmed: "{provider} tok imot SMS-en, men har ikke bekreftet levering. Sjekk telefonen og leverandørens logg."
   account: "{provider} avviser kontoen ({error}). Sjekk {setting}, saldoen og Geo permissions for SMS."
   failed: SMS-en via {provider} kom ikke fram ({error}). Sjekk nummeret, og slå opp koden hos leverandøren.
+  no_provider: Ingen leverandør sender SMS.
 test_call:
   title: Prøveanrop
   arrived: Anropet via {provider} ble besvart. Portalens webhooker virker hvis du kunne trykke 1 og hørte «Varslingen virker».
@@ -36,3 +38,10 @@ test_call:
   unconfirmed: "{provider} tok imot anropet, men har ikke meldt om svar. Sjekk leverandørens logg."
   account: "{provider} avviser kontoen ({error}). Sjekk {setting}, saldoen og Geo permissions for tale."
   failed: Anropet via {provider} ble ikke besvart ({error}). Sjekk nummeret, og om operatøren sperrer nummeret vi ringer fra.
+  no_provider: Ingen leverandør kan ringe.
+sveve:
+  title: Sveve
+  not_configured: Sveve er ikke i bruk.
+  rejected: Sveve avviser kontoen ({error}). Rett user og password i SVEVE, og sjekk saldoen.
+  no_answer: Sveve gir ikke brukbart svar ({error}). Sjekk brannmuren.
+  no_report_secret: Uten report_secret i SVEVE avviser portalen alle leveringsrapporter.

@@ -8,3 +8,4 @@ fallback:
   not_found: "{url} har inga reservefil for {utility}. Start lifeline, lagre ei vaktliste og kontroller UTILITY. Med fleire gatewayar må /fallback/ rutast til FALLBACK_PORT hos lifeline."
   not_served: "{url} leverer ikkje reservefila (HTTP {status}). La proxyen levere /fallback/ frå volumet lifeline, slik Caddyfile gjer."
   not_xml: Proxyen leverer reservefila som {type}. Set typen til text/xml.
+  no_twilio: Twilio er ikkje i bruk.

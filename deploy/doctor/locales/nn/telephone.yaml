@@ -15,6 +15,7 @@ twilio:
   no_duty_number: Ingen Twilio-nummer set innringjarar over til vakta. Skal eit nummer gjere det, set «A call comes in» til {url} følgt av koden til verksemda.
   wrong_fallback: Set «Primary handler fails» for {number} til {url} følgt av namnet på fila {utility}-….xml i /data/lifeline/fallback, med HTTP GET. Namnet blir endra med TWILIO_AUTH_TOKEN.
   copied_fallback: Reserveadressa til {number} ligg ikkje under {url}. Den andre serveren treng ein fersk kopi av heile mappa, og regelen for DialBridged i telefonrettleiinga.
+  not_configured: Twilio er ikkje i bruk.
 vonage:
   title: Vonage
   not_configured: Det finst ingen reserveleverandør for telefoni. Set VONAGE for å leggje til ein.
@@ -29,6 +30,7 @@ test_sms:
   unconfirmed: "{provider} tok imot SMS-en, men har ikkje stadfesta levering. Sjekk telefonen og loggen hos leverandøren."
   account: "{provider} avviser kontoen ({error}). Sjekk {setting}, saldoen og Geo permissions for SMS."
   failed: SMS-en via {provider} kom ikkje fram ({error}). Sjekk nummeret, og slå opp koden hos leverandøren.
+  no_provider: Ingen leverandør sender SMS.
 test_call:
   title: Prøveanrop
   arrived: Anropet via {provider} fekk svar. Webhookane til portalen verkar om du kunne trykkje 1 og høyrde «Varslingen virker».
@@ -36,3 +38,10 @@ test_call:
   unconfirmed: "{provider} tok imot anropet, men har ikkje meldt om svar. Sjekk loggen hos leverandøren."
   account: "{provider} avviser kontoen ({error}). Sjekk {setting}, saldoen og Geo permissions for tale."
   failed: Anropet via {provider} fekk ikkje svar ({error}). Sjekk nummeret, og om operatøren sperrar nummeret vi ringjer frå.
+  no_provider: Ingen leverandør kan ringje.
+sveve:
+  title: Sveve
+  not_configured: Sveve er ikkje i bruk.
+  rejected: Sveve avviser kontoen ({error}). Rett user og password i SVEVE, og sjekk saldoen.
+  no_answer: Sveve gir ikkje brukande svar ({error}). Sjekk brannmuren.
+  no_report_secret: Utan report_secret i SVEVE avviser portalen alle leveringsrapportar.

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 from prometheus_client import Counter
 
 from services.chassis import clock
 from services.notify.delivery.providers.rejected_accounts import note_accepted, note_rejected
+from services.notify.delivery.providers.sveve import Sveve
 from services.notify.delivery.providers.twilio import Twilio
 from services.notify.delivery.providers.vonage import Vonage
 from services.notify.delivery.rules.outcome import (
@@ -21,7 +22,7 @@ from services.notify.delivery.rules.outcome import (
     Refused,
     Unknown,
 )
-from services.notify.settings import addresses, twilio_settings, vonage_account
+from services.notify.settings import addresses, sveve_account, twilio_settings, vonage_account
 
 TIMEOUT_SECONDS = 6.0
 """The connect timeout and the read timeout.
@@ -35,16 +36,13 @@ SENT = Counter(
 )
 
 
-class Provider(Protocol):
-    """The interface of an SMS and voice provider. Errors are returned as outcomes, not raised."""
+class SmsProvider(Protocol):
+    """The interface of an SMS provider. Errors are returned as outcomes, not raised."""
 
     name: str
 
     def text(self, to: str, body: str, delivery_id: str, valid_for: int | None = None) -> Outcome:
         """Send an SMS. The provider drops it after `valid_for` seconds in its queue."""
-
-    def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
-        """Call a person about an incident. `words` are spoken before the gateway is contacted."""
 
     def status_of(self, provider_id: str) -> Found:
         """Look up the status of an SMS by its provider id."""
@@ -52,8 +50,18 @@ class Provider(Protocol):
     def find(self, to: str, body: str, known: Collection[str]) -> Found:
         """Search for an SMS whose provider id was lost, excluding the ids in `known`."""
 
+
+class Provider(SmsProvider, Protocol):
+    """The interface of a provider that also places calls."""
+
+    def ring(self, to: str, words: str, reference: str, delivery_id: str, more: int) -> Outcome:
+        """Call a person about an incident. `words` are spoken before the gateway is contacted."""
+
     def end_ringing(self, provider_id: str) -> Found:
         """Cancel an unanswered call. Returns `NeverSeen` for another provider's call."""
+
+
+P = TypeVar("P", bound=SmsProvider)
 
 
 class Telephone:
@@ -63,9 +71,10 @@ class Telephone:
     provider too, because a duplicate call is better than none.
     """
 
-    def __init__(self, providers: Sequence[Provider]) -> None:
-        self._providers = providers
-        self._rests_until = dict.fromkeys((each.name for each in providers), float("-inf"))
+    def __init__(self, providers: Sequence[Provider], sms_only: Sequence[SmsProvider] = ()) -> None:
+        self._callers = providers
+        self._providers = [*providers, *sms_only]
+        self._rests_until = dict.fromkeys((each.name for each in self._providers), float("-inf"))
 
     def text(
         self,
@@ -79,7 +88,10 @@ class Telephone:
     ) -> Outcome:
         """Send an SMS. If `urgent`, a lost response also fails over, at the risk of a duplicate."""
         return self._request(
-            "text", urgent, attempt, lambda by: by.text(to, body, delivery_id, valid_for)
+            "text",
+            urgent,
+            self._in_turn(self._providers, attempt),
+            lambda by: by.text(to, body, delivery_id, valid_for),
         )
 
     def ring(
@@ -97,7 +109,10 @@ class Telephone:
         `words` are sent with the request, so they are spoken even if the gateway is down.
         """
         return self._request(
-            "call", True, attempt, lambda by: by.ring(to, words, reference, delivery_id, more)
+            "call",
+            True,
+            self._in_turn(self._callers, attempt),
+            lambda by: by.ring(to, words, reference, delivery_id, more),
         )
 
     def status_of(self, provider_id: str) -> Found:
@@ -116,14 +131,14 @@ class Telephone:
         Providers that failed recently are skipped, because a call that keeps ringing is harmless.
         """
         now = clock.monotonic()
-        awake = [each for each in self._providers if self._rests_until[each.name] <= now]
+        awake = [each for each in self._callers if self._rests_until[each.name] <= now]
         return _found([each.end_ringing(provider_id) for each in awake])
 
     def _request(
-        self, kind: str, urgent: bool, attempt: int, request: Callable[[Provider], Outcome]
+        self, kind: str, urgent: bool, providers: Sequence[P], request: Callable[[P], Outcome]
     ) -> Outcome:
         outcomes: list[Outcome] = []
-        for provider in self._in_turn(attempt):
+        for provider in providers:
             outcome = request(provider)
             _measure(provider.name, kind, outcome)
             if isinstance(outcome, Accepted):
@@ -133,14 +148,14 @@ class Telephone:
             if isinstance(outcome, Unknown) and not urgent:
                 return outcome
             outcomes.append(outcome)
-        return _combined(outcomes)
+        return _combined(outcomes) if outcomes else Refused("no provider")
 
-    def _in_turn(self, attempt: int) -> list[Provider]:
+    def _in_turn(self, providers: Sequence[P], attempt: int) -> list[P]:
         """Order the providers: primary first, rotated on each retry, with recently failed ones
         last.
         """
-        turn, now = (attempt - 1) % len(self._providers), clock.monotonic()
-        turned = [*self._providers[turn:], *self._providers[:turn]]
+        turn, now = (attempt - 1) % max(1, len(providers)), clock.monotonic()
+        turned = [*providers[turn:], *providers[:turn]]
         return sorted(turned, key=lambda each: self._rests_until[each.name] > now)
 
 
@@ -177,13 +192,21 @@ def _found(answers: Sequence[Found]) -> Found:
 
 def open_telephone(*, pooled: bool, timeout: float = TIMEOUT_SECONDS) -> Telephone:
     """Return a `Telephone` that uses the configured providers."""
-    return Telephone(open_providers(pooled=pooled, timeout=timeout))
+    return Telephone(open_providers(pooled=pooled, timeout=timeout), open_sms_only(timeout))
+
+
+def open_sms_only(timeout: float) -> list[SmsProvider]:
+    """Return Sveve if it is configured."""
+    account = sveve_account()
+    return [Sveve(account, timeout=timeout)] if account else []
 
 
 def open_providers(*, pooled: bool, timeout: float) -> list[Provider]:
-    """Return Twilio, and then Vonage if it is configured."""
+    """Return Twilio and then Vonage, each if it is configured."""
     home = addresses().public_url
-    providers: list[Provider] = [Twilio(twilio_settings(), home, pooled=pooled, timeout=timeout)]
+    providers: list[Provider] = []
+    if twilio_settings().twilio_account_sid:
+        providers.append(Twilio(twilio_settings(), home, pooled=pooled, timeout=timeout))
     if account := vonage_account():
         providers.append(Vonage(account, home, timeout=timeout))
     return providers

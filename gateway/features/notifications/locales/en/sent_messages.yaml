@@ -101,5 +101,6 @@ delivery_problem:
   certificate_unreadable: The certificate in the setting cannot be read
   twilio: The SMS provider returned {code}
   vonage: The SMS provider returned {code}
+  sveve: The SMS provider returned {code}
   provider: The SMS provider reported {code}
   the_process_died_while_trying: The process stopped during the attempt

@@ -101,5 +101,6 @@ delivery_problem:
   certificate_unreadable: Sertifikatet i innstillingen lar seg ikke lese
   twilio: SMS-leverandøren svarte {code}
   vonage: SMS-leverandøren svarte {code}
+  sveve: SMS-leverandøren svarte {code}
   provider: SMS-leverandøren meldte {code}
   the_process_died_while_trying: Prosessen stanset under forsøket

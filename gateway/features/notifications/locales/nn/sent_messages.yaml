@@ -101,5 +101,6 @@ delivery_problem:
   certificate_unreadable: Sertifikatet i innstillinga lèt seg ikkje lese
   twilio: SMS-leverandøren svara {code}
   vonage: SMS-leverandøren svara {code}
+  sveve: SMS-leverandøren svara {code}
   provider: SMS-leverandøren melde {code}
   the_process_died_while_trying: Prosessen stansa under forsøket

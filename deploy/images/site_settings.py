@@ -137,6 +137,8 @@ def read_site(path: Path) -> dict[str, str]:
     ]
     if any(site[name] for name in TWILIO):
         missing += [name for name in TWILIO if not site[name]]
+    if not missing and telephony_of(site) == "sms_and_calls" and not site["LIFELINE_PHONES"]:
+        missing.append("LIFELINE_PHONES")
     if missing:
         raise CannotStart(f"{path} lacks {', '.join(missing)}.")
     known = {*SITE_SETTINGS, "UTILITY_HOSTS", *filter(is_tracing_setting, site)}
@@ -169,7 +171,6 @@ def container_environment(
         "METRICS_HOST": "0.0.0.0",  # noqa: S104 - as above, never published
         **site,
         "TELEPHONY": telephony_of(site),
-        "LIFELINE_PHONES": site["LIFELINE_PHONES"] or site["DUTY_PHONE_SHOWN"],
     }
     local = environment(process, instance, inherited=())
     settings = {name: moved.get(name, value) for name, value in local.items()}

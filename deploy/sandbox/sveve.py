@@ -9,9 +9,8 @@ from typing import Any, Literal
 from fastapi import APIRouter
 from pydantic import BaseModel, Field
 
-from deploy.sandbox.texting import segments
-
 from .message import Hook, Sms
+from .texting import segments
 from .twilio_http import apply_fault
 from .world import TheWorld
 

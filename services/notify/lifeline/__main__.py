@@ -52,7 +52,7 @@ def main() -> None:
         {
             "spool": spool.ensure_readable,
             "watch": watch.ensure_awake,
-            "on_call": on_call.ensure_known,
+            **({"on_call": on_call.ensure_known} if settings.telephony == "sms_and_calls" else {}),
         },
     )
     threads = [

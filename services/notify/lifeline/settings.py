@@ -8,6 +8,7 @@ from typing import Annotated
 from pydantic import Field, field_validator
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
+from services.chassis.messages.modules import Telephony
 from services.chassis.norway import Phone
 
 
@@ -25,6 +26,7 @@ class LifelineSettings(BaseSettings):
     """Port, on `METRICS_HOST`, at which the lifeline serves Twilio's fallback documents under
     `/fallback/`; 0 leaves that to the proxy.
     """
+    telephony: Telephony = "sms_and_calls"
     amqp_uri: str = ""
     metrics_port: int = 0
     metrics_host: str = "127.0.0.1"

@@ -55,5 +55,5 @@ def _resume(request: BeginAppEnrolment | ConfirmAppEnrolment, work: Work) -> Pen
     if app and app.confirmed_at:
         raise LoginExpired
     if passkeys.of_person(work.session, person_id):
-        raise LoginNotAllowed  # an app works at both portals, so it would bypass the other's passkey
+        raise LoginNotAllowed  # the app would bypass the other portal's passkey
     return login

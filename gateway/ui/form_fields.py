@@ -48,7 +48,7 @@ def read_field(form: PostedForm, view: FieldView) -> Any:
         case "properties" | "rows":
             return answered_rows(view.type, group_rows(form, view))
         case "line" | "area":
-            return read_shapes(form.text(view.name)) or None
+            return read_shapes(form.text(view.name), form.text("utm_zone")) or None
         case _:
             return form.text(view.name) or None
 

@@ -9,6 +9,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from services.chassis.norway.utm import utm
 from services.chassis.text import clean_line
 from services.notify.contract.types.emergencies import Place
 
@@ -23,6 +24,7 @@ _POSITIONS = (
     re.compile(rf"{_ANGLE}(?: ?{_COMPASS})?{_BETWEEN}{_ANGLE}(?: ?{_COMPASS})?"),
     re.compile(rf"{_COMPASS} ?{_ANGLE}{_BETWEEN}{_COMPASS} ?{_ANGLE}"),
 )
+_METRES = re.compile(rf"(-?\d{{1,7}}{_DECIMALS}){_BETWEEN}([678]\d{{6}}{_DECIMALS})")
 _PLAIN_MARKS = str.maketrans("º\u02da\u2032\u2019\u2033\u201d\u2212", "°°''\"\"-")
 
 
@@ -88,13 +90,31 @@ def write_position(lat: object, lon: object) -> str:
     return f"{lat}, {lon}"
 
 
-def read_shapes(text: str) -> list[list[dict[str, str]]] | str:
+def read_utm_zone(text: str) -> int:
+    """Return the zone that a form was shown in. Forms of earlier releases name none."""
+    return int(text) if text in ("33", "35") else 32
+
+
+def _read_metres(line: str, zone: int) -> tuple[str, str] | None:
+    found = _METRES.fullmatch(clean_line(line))
+    if found is None:
+        return None
+    east, north = (float(part.replace(",", ".")) for part in found.groups())
+    lat, lon = utm(zone).to_degrees(east, north)
+    return f"{lat:.7f}", f"{lon:.7f}"
+
+
+def read_shapes(text: str, utm_zone: str = "") -> list[list[dict[str, str]]] | str:
     """Parse lines and areas: one position per line, with a blank line between shapes.
 
-    If any line is invalid, the text is returned unchanged for the cases service to reject.
+    A position is in degrees, or is an easting and a northing. If any line is invalid, the text is
+    returned unchanged for the cases service to reject.
     """
     shapes = [part.splitlines() for part in re.split(r"\n\s*\n", text.strip()) if part.strip()]
-    found = [[read_position(line) for line in shape] for shape in shapes]
+    zone = read_utm_zone(utm_zone)
+    found = [
+        [read_position(line) or _read_metres(line, zone) for line in shape] for shape in shapes
+    ]
     if any(position is None for shape in found for position in shape):
         return text
     return [

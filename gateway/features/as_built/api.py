@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Annotated
 
-from fastapi import Request, Response
+from fastapi import Query, Request, Response
 from starlette.background import BackgroundTask
 from starlette.responses import StreamingResponse
 
@@ -50,10 +50,13 @@ async def get_survey_comparison(
     },
 )
 async def read_as_built_package(
-    http: Request, caller: Annotated[Caller, access_to(OpenAsBuiltPackage)], case_id: PathId
+    http: Request,
+    caller: Annotated[Caller, access_to(OpenAsBuiltPackage)],
+    case_id: PathId,
+    projected: Annotated[bool, Query(description="Use the utility's coordinate system")] = False,
 ) -> Response:
     basis, objects = await _basis(caller, case_id), gateway_of(http).objects
-    package = await caller.call(OpenAsBuiltPackage(basis=basis))
+    package = await caller.call(OpenAsBuiltPackage(basis=basis, projected=projected))
     return StreamingResponse(
         zipped(objects, package),
         media_type="application/zip",

@@ -144,7 +144,7 @@ async def _show_form(
 
 async def _write(request: Request, caller: Caller, **which: Any) -> PublicNoticeView:
     form = await read_form(request)
-    shapes = read_shapes(form.text("shapes"))
+    shapes = read_shapes(form.text("shapes"), form.text("utm_zone"))
     if isinstance(shapes, str):
         raise InvalidRequest(errors=[FieldError(field="shapes", code="drawing_invalid")])
     return await submit(

@@ -8,10 +8,14 @@ from typing import Annotated
 from fastapi import Request, Response
 
 from gateway.features.zones import zone_lines
+from gateway.features.zones.outlines import STORED_ZONE, ensure_near, reproject
 from gateway.platform.session import Caller, access_to, operator
-from gateway.ui.forms import on_refusal, read_form, refused_form, submit
+from gateway.platform.state import gateway_of
+from gateway.ui.forms import on_refusal, read_form, refused_form, submit, validate
 from gateway.ui.page import page, redirect
+from gateway.ui.positions import read_utm_zone
 from gateway.ui.routes import operator_pages
+from gateway.ui.site_context import SiteContextCache
 from services.cases.contract.operations.zones import ListCaseworkers, ListZones, SetZone
 
 router = operator_pages()
@@ -34,21 +38,23 @@ async def show_zones(request: Request, caller: Staff) -> Response:
         zones=zones.items,
         caseworkers=people.items,
         as_lines=zone_lines.as_lines,
-        as_corners=zone_lines.as_corners,
+        as_corners=lambda rings, zone: zone_lines.as_corners(reproject(rings, STORED_ZONE, zone)),
     )
 
 
 @router.post("/soner")
-@on_refusal(show_zones)
+@on_refusal(show_zones, polygons="polygons")
 async def set_zone(request: Request, caller: Administrator) -> Response:
     """Create or update the zone whose code is in the form."""
     form = await read_form(request)
-    await submit(
-        request,
-        caller,
-        SetZone,
+    typed = zone_lines.polygons(form.text("polygons"))
+    values = {
         **form.texts("code", "name", "email", "phone", "default_caseworker"),
-        ranges=zone_lines.ranges(form.text("ranges")),
-        polygons=zone_lines.polygons(form.text("polygons")),
-    )
+        "ranges": zone_lines.ranges(form.text("ranges")),
+        "polygons": reproject(typed, read_utm_zone(form.text("utm_zone")), STORED_ZONE),
+    }
+    site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
+    if site.utility.centre and not form.text("sure"):
+        ensure_near(validate(SetZone, values).polygons, site.utility.centre)
+    await submit(request, caller, SetZone, **values)
     return redirect("/soner")

@@ -1,9 +1,10 @@
-"""Warnings about a case's answers: meter numbers already reported, and plans in the past."""
+"""Warnings about a case's answers: reported meter numbers, past plans and distant coordinates."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
 
+from services.cases.case.coordinates import find_distant
 from services.cases.case.guarded import GuardedCase
 from services.cases.catalogue.warnings import (
     NEW_METER,
@@ -23,7 +24,7 @@ def find_all(case: GuardedCase) -> list[AnswerWarning]:
     """Return a draft's warnings. An application after emergency work may have past dates."""
     row, today = case.row, local_day(case.work.now)
     dates = [] if row.origin.is_after_the_work else passed_dates(case.type, row.form, today)
-    return [*about_meters(case), *dates]
+    return [*about_meters(case), *dates, *find_distant(case)]
 
 
 def ensure_confirmed(case: GuardedCase, keys: Collection[str]) -> None:

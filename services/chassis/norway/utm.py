@@ -1,7 +1,7 @@
 """Conversion between latitude/longitude and Norwegian projected coordinates in metres.
 
 Uses Krüger's third-order series on GRS 80, accurate to a millimetre within the zone and to a few
-centimetres across southern Norway. EUREF89 and WGS 84 are treated as equal, since their half-metre
+centimetres across all of Norway. EUREF89 and WGS 84 are treated as equal, since their half-metre
 difference does not matter for routing cases.
 """
 
@@ -77,6 +77,12 @@ def projection(epsg: int) -> Projection | None:
     return ntm(epsg - 5100) if epsg - 5100 in range(5, 31) else None
 
 
+def utm_zone_of(epsg: int) -> int:
+    """Return the UTM zone (32, 33 or 35) that is used where a UTM or NTM system applies."""
+    meridian = (projection(epsg) or utm(32)).central_meridian
+    return 32 if meridian < 12 else 33 if meridian < 22 else 35
+
+
 def to_utm32(lat: float, lon: float) -> tuple[float, float]:
-    """Convert degrees to UTM zone 32, the system in which the utilities' zones are drawn."""
+    """Convert degrees to UTM zone 32, the system in which the utilities' zones are stored."""
     return utm(32).to_plane(lat, lon)

@@ -38,7 +38,9 @@ def open_as_built_package(request: OpenAsBuiltPackage, work: Work) -> AsBuiltPac
     if not any(each.file.role == "survey" for each in included):
         raise NoAsBuiltData
     system = letters.coordinate_system_of(work.session, work.actor.utility)
-    package = assemble(basis, basis.approved_at, included, system)
+    package = assemble(
+        basis, basis.approved_at, included, system, system if request.projected else None
+    )
     for each in included:
         record_read(work, each.row)
     return package

@@ -17,6 +17,7 @@ from services.documents.as_built.parsing import convert
 from services.documents.contract.as_built import AsBuiltPackage, ConvertedSurvey, PackagedFile
 from services.documents.model import Document
 from services.documents.store.files import MERGED_PDF_PREFIX, objects, staging_file
+from services.documents.surveys.features import position_in
 
 FORMAT_VERSION = 1
 MANIFEST, OBJECTS, PHOTOS = "manifest.json", "as-built.geojson", "photos.geojson"
@@ -52,13 +53,17 @@ class Included:
 
 
 def assemble(
-    basis: AsBuiltBasis, approved_at: datetime, included: list[Included], system: int
+    basis: AsBuiltBasis,
+    approved_at: datetime,
+    included: list[Included],
+    system: int,
+    target: int | None = None,
 ) -> AsBuiltPackage:
-    """Convert the surveys and list the package's files. Raises Busy."""
+    """List the files, with positions in the EPSG system `target` or in degrees. Raises Busy."""
     surveys = [each for each in included if each.file.role == "survey"]
-    geojson, sha256, converted = _store_objects(basis, surveys, system)
-    photos = [_photo_feature(each) for each in included if each.file.role == "photo"]
-    positions = _text(PHOTOS, {"type": "FeatureCollection", "name": "photos", "features": photos})
+    geojson, sha256, converted = _store_objects(basis, surveys, system, target)
+    photos = [_photo_feature(each, target) for each in included if each.file.role == "photo"]
+    positions = _text(PHOTOS, {**_collection("photos", target), "features": photos})
     count = sum(each.objects for each in converted.values())
     present = {each.file.document_id for each in included}
     omitted = [
@@ -68,7 +73,7 @@ def assemble(
         "format_version": FORMAT_VERSION,
         "case": basis.model_dump(include={"case_id", "number", "type", "properties", "firm_name"}),
         "approved_at": approved_at.isoformat(),
-        "coordinate_system": GEOJSON_SYSTEM,
+        "coordinate_system": f"EPSG:{target}" if target else GEOJSON_SYSTEM,
         "objects": count,
         "photos": len(photos),
         "complete": not omitted and not any(each.problem for each in converted.values()),
@@ -96,16 +101,18 @@ def assemble(
 
 
 def _store_objects(
-    basis: AsBuiltBasis, surveys: list[Included], system: int
+    basis: AsBuiltBasis, surveys: list[Included], system: int, target: int | None
 ) -> tuple[PackagedFile, str, dict[str, ConvertedSurvey]]:
     """Store one GeoJSON file of all surveys; return it, its checksum and each survey's summary."""
     converted: dict[str, ConvertedSurvey] = {}
     with staging_file() as out:
-        out.write(b'{"type": "FeatureCollection", "name": "as-built", "features": [\n')
+        out.write(json.dumps(_collection("as-built", target))[:-1].encode() + b', "features": [\n')
         for each in surveys:
             separator = b",\n" if any(done.objects for done in converted.values()) else b""
             properties = {"case_number": basis.number, "source_file": each.path}
-            converted[each.path] = convert(each.row, system, properties, out, separator)
+            converted[each.path] = convert(
+                each.row, system, properties, out, separator, target=target
+            )
         out.write(b"\n]}\n")
         size, key, digest = out.tell(), f"{MERGED_PDF_PREFIX}/{new_id()}", hashlib.sha256()
         out.seek(0)
@@ -114,6 +121,12 @@ def _store_objects(
         out.seek(0)
         objects().put(key, iter(lambda: out.read(CHUNK), b""), size)
     return PackagedFile(path=OBJECTS, size=size, key=key), digest.hexdigest(), converted
+
+
+def _collection(name: str, target: int | None) -> dict[str, Any]:
+    """Return a collection's header. `crs` is from GeoJSON 2008, which GDAL and QGIS still read."""
+    crs = {"type": "name", "properties": {"name": f"urn:ogc:def:crs:EPSG::{target}"}}
+    return {"type": "FeatureCollection", "name": name, **({"crs": crs} if target else {})}
 
 
 def _entry(each: Included, converted: ConvertedSurvey | None) -> dict[str, Any]:
@@ -130,9 +143,11 @@ def _entry(each: Included, converted: ConvertedSurvey | None) -> dict[str, Any]:
     }
 
 
-def _photo_feature(each: Included) -> dict[str, Any]:
+def _photo_feature(each: Included, target: int | None) -> dict[str, Any]:
     taken = each.taken
     position = [taken.pop("lon"), taken.pop("lat")]
+    if target and None not in position:
+        position = position_in(target, *position)
     return {
         "type": "Feature",
         "geometry": None if None in position else {"type": "Point", "coordinates": position},

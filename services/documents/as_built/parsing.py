@@ -63,13 +63,19 @@ def _compare(written_job: str) -> SurveyComparison:
 
 
 def convert(
-    row: Document, system: int, properties: dict[str, Any], out: BinaryIO, separator: bytes
+    row: Document,
+    system: int,
+    properties: dict[str, Any],
+    out: BinaryIO,
+    separator: bytes,
+    *,
+    target: int | None,
 ) -> ConvertedSurvey:
     """Append `separator` and the file's features to `out`, if it has any. Raises Busy."""
     about = {"document_id": row.id, **_describe(row)}
     if "problem" in about:
         return ConvertedSurvey(problem=about["problem"])
-    job = {"files": [about], "properties": properties, "system": system}
+    job = {"files": [about], "properties": properties, "system": system, "target": target}
     with _result_of(job, MAX_RESULT_BYTES) as result:
         if result is None:
             return ConvertedSurvey(problem="unreadable")

@@ -35,7 +35,7 @@ def run(file: BinaryIO, out: BinaryIO) -> None:
     (survey,) = surveys.values()
     out.write(json.dumps(features.summary_of(survey)).encode() + b"\n")
     for index, each in enumerate(survey.objects):
-        feature = features.feature_of(each, survey, job["properties"])
+        feature = features.feature_of(each, survey, job["properties"], job.get("target"))
         out.write(b",\n" * bool(index) + json.dumps(feature, ensure_ascii=False).encode())
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from math import isfinite
 from typing import Any
 
+from services.chassis.norway.utm import projection
 from services.documents.surveys import pipes
 from services.documents.surveys.placed import Placed, PlacedSurvey, Vertex
 from services.documents.surveys.systems import name_of
@@ -31,7 +32,9 @@ def summary_of(survey: PlacedSurvey) -> dict[str, Any]:
     }
 
 
-def feature_of(each: Placed, survey: PlacedSurvey, common: dict[str, Any]) -> dict[str, Any]:
+def feature_of(
+    each: Placed, survey: PlacedSurvey, common: dict[str, Any], target: int | None = None
+) -> dict[str, Any]:
     """Return an object's feature, with the `common` properties first."""
     properties = {
         **common,
@@ -48,15 +51,22 @@ def feature_of(each: Placed, survey: PlacedSurvey, common: dict[str, Any]) -> di
         properties["material"] = pipes.material_of(each.code, each.attributes).value
     for name, value in each.attributes.items():
         properties[ATTRIBUTE_PREFIX + _plain(name)] = _plain(value)
-    return {"type": "Feature", "geometry": _geometry(each.paths), "properties": properties}
+    return {"type": "Feature", "geometry": _geometry(each.paths, target), "properties": properties}
 
 
 def _height(vertex: Vertex) -> float | None:
     return None if vertex[2] is None else round(vertex[2], 4)
 
 
-def _geometry(paths: list[list[Vertex]]) -> dict[str, Any] | None:
-    flat = [[[round(v[0], DECIMALS), round(v[1], DECIMALS)] for v in path] for path in paths]
+def position_in(target: int | None, lon: float, lat: float) -> list[float]:
+    """Return a position in a UTM or NTM system to the millimetre, or else in degrees."""
+    if target and (plane := projection(target)):
+        return [round(metres, 3) for metres in plane.to_plane(lat, lon)]
+    return [round(lon, DECIMALS), round(lat, DECIMALS)]
+
+
+def _geometry(paths: list[list[Vertex]], target: int | None) -> dict[str, Any] | None:
+    flat = [[position_in(target, v[0], v[1]) for v in path] for path in paths]
     lines = [path for path in flat if len(path) > 1]
     if not lines:
         return {"type": "Point", "coordinates": flat[0][0]} if flat else None

@@ -35,3 +35,4 @@ map:
   drawn:
     one: Drawn on the map with {count} point
     other: Drawn on the map with {count} points
+  shape_metres: You can also enter easting and northing in UTM zone {zone}.

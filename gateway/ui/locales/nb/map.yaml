@@ -35,3 +35,4 @@ map:
   drawn:
     one: Tegnet i kartet med {count} punkt
     other: Tegnet i kartet med {count} punkter
+  shape_metres: Du kan også skrive øst og nord i UTM-sone {zone}.

@@ -35,3 +35,4 @@ map:
   drawn:
     one: Teikna i kartet med {count} punkt
     other: Teikna i kartet med {count} punkt
+  shape_metres: Du kan òg skrive aust og nord i UTM-sone {zone}.

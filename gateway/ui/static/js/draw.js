@@ -1,23 +1,20 @@
 // Drawing of areas and lines on a map. The form submits the text field beside it: one line per vertex, and a blank line
 // between shapes.
 import {
-  Draw, Feature, fromLonLat, LineString, Modify, Polygon, Snap, toLonLat, transform, VectorLayer, VectorSource,
+  Draw, Feature, fromLonLat, LineString, Modify, Polygon, Snap, toLonLat, VectorLayer, VectorSource,
 } from "./openlayers.js";
 import { colourOf, drawMap, fitTo, marked } from "./map.js";
+import { fromUtm, toUtm } from "./utm.js";
 
 const HIT_TOLERANCE = 12; // click tolerance around a vertex, in pixels
 const CORNER = /^(-?\d+(?:[.,]\d+)?)\s*(?:[;,]\s*|\s)(-?\d+(?:[.,]\d+)?)$/;
-const UTM = "EPSG:32632", MAP = "EPSG:3857"; // UTM 32 in WGS 84 and in EUREF89 agree to the centimetre
-const SYSTEMS = {
-  utm: {
-    read: (corner) => transform(corner, UTM, MAP),
-    write: (at) => transform(at, MAP, UTM).map((metres) => Number(metres.toFixed(2))).join(" "),
-  },
-  degrees: {
-    read: ([lat, lon]) => fromLonLat([lon, lat]),
-    write: (at) => toLonLat(at).reverse().map((degrees) => degrees.toFixed(6)).join(", "),
-  },
+const WRITERS = {
+  utm: (at, zone) => toUtm(toLonLat(at), zone).map((metres) => Number(metres.toFixed(2))).join(" "),
+  degrees: (at) => toLonLat(at).reverse().map((degrees) => degrees.toFixed(6)).join(", "),
 };
+
+// A vertex is typed as latitude and longitude, or as easting and northing.
+const readCorner = ([first, second], zone) => fromLonLat(second > 180 ? fromUtm([first, second], zone) : [second, first]);
 
 function cornersOf(shape) {
   const geometry = shape.getGeometry();
@@ -33,18 +30,19 @@ function minVertices(kind) {
 }
 
 // Parse the field into map features. Each retains its original text until one of its vertices is moved.
-function shapesOf({ text, shape: kind, system }) {
+function shapesOf({ text, shape: kind, zone }) {
   const written = text.split(/\n\s*\n/).map((part) => part.split("\n").map((line) => line.trim()).filter(Boolean));
   return written.flatMap((lines) => {
     const corners = lines.map((line) => CORNER.exec(line)?.slice(1).map((part) => Number(part.replace(",", "."))));
     if (corners.length < minVertices(kind) || !corners.every(Boolean)) return [];
-    return [new Feature({ geometry: geometryOf(kind, corners.map(SYSTEMS[system].read)), written: lines.join("\n") })];
+    return [new Feature({ geometry: geometryOf(kind, corners.map((each) => readCorner(each, zone))), written: lines.join("\n") })];
   });
 }
 
 // Create the drawing map. `others` are the page's other drawn fields, which are shown and snapped to.
 export function drawingMap(box, field, settings, others, tools) {
-  const { shape: kind, system } = settings;
+  const { shape: kind, system, zone } = settings;
+  const write = (at) => WRITERS[system](at, zone);
   const shapes = new VectorSource({ features: shapesOf(settings) });
   const around = new VectorSource({ features: others.flatMap(shapesOf) });
   const mine = new VectorLayer({ source: shapes, style: marked(colourOf(box, "danger-base-default")) });
@@ -63,7 +61,7 @@ export function drawingMap(box, field, settings, others, tools) {
     for (const button of tools) button.setAttribute("aria-pressed", String(button.dataset.tool === tool));
   };
   const changed = () => {
-    const texts = shapes.getFeatures().map((shape) => shape.get("written") ?? cornersOf(shape).map(SYSTEMS[system].write).join("\n"));
+    const texts = shapes.getFeatures().map((shape) => shape.get("written") ?? cornersOf(shape).map(write).join("\n"));
     field.value = texts.join("\n\n");
     field.dispatchEvent(new Event("change", { bubbles: true }));
   };

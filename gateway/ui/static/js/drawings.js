@@ -4,7 +4,7 @@ function fieldOf(outline) {
 }
 
 function settingsOf(outline) {
-  return { text: fieldOf(outline).value, shape: outline.dataset.shape, system: outline.dataset.system };
+  return { text: fieldOf(outline).value, shape: outline.dataset.shape, system: outline.dataset.system, zone: Number(outline.dataset.utmZone) };
 }
 
 async function open(box) {

@@ -1,5 +1,5 @@
 code: UTSL
-version: 4
+version: 5
 order: 80
 class: application
 topic: discharge
@@ -127,18 +127,24 @@ steps:
           - {value: sea, label: {nb: Sjø, nn: Sjø, en: Sea}}
       - name: outlet_east
         type: number
-        minimum: 0
-        maximum: 1000000
+        minimum: -100000
+        maximum: 1400000
         unit: m
         label: {nb: Utslippspunkt øst, nn: Utsleppspunkt aust, en: Outlet east}
-        help: {nb: EUREF89 UTM-sone 32., nn: EUREF89 UTM-sone 32., en: EUREF89 UTM zone 32.}
       - name: outlet_north
         type: number
         minimum: 6000000
-        maximum: 8000000
+        maximum: 8100000
         unit: m
         label: {nb: Utslippspunkt nord, nn: Utsleppspunkt nord, en: Outlet north}
-        help: {nb: EUREF89 UTM-sone 32., nn: EUREF89 UTM-sone 32., en: EUREF89 UTM zone 32.}
+      - name: outlet_zone
+        type: choice
+        label: {nb: Koordinatsystem for utslippspunktet, nn: Koordinatsystem for utsleppspunktet, en: Coordinate system of the outlet}
+        help: {nb: Uten svar gjelder sone 32., nn: Utan svar gjeld sone 32., en: Zone 32 applies if you choose none.}
+        options:
+          - {value: utm32, label: {nb: EUREF89 UTM-sone 32, nn: EUREF89 UTM-sone 32, en: EUREF89 UTM zone 32}}
+          - {value: utm33, label: {nb: EUREF89 UTM-sone 33, nn: EUREF89 UTM-sone 33, en: EUREF89 UTM zone 33}}
+          - {value: utm35, label: {nb: EUREF89 UTM-sone 35, nn: EUREF89 UTM-sone 35, en: EUREF89 UTM zone 35}}
       - name: wants_exemption
         type: yes_no
         required: true

@@ -18,7 +18,9 @@ class FieldProblem(Message):
     facts: dict[str, Any] = {}
 
 
-WarningCode = Literal["meter_fitted", "meter_removed", "meter_same", "planned_date_passed"]
+WarningCode = Literal[
+    "meter_fitted", "meter_removed", "meter_same", "planned_date_passed", "far_away"
+]
 """`meter_fitted` and `meter_removed`: an earlier case reported the meter as fitted, or as removed.
 
 `meter_same`: the old and the new meter have the same number.

@@ -12,9 +12,13 @@ from services.chassis.messages import Message, version_of
 from services.chassis.norway import Kommunenr, Property
 
 HIGHEST = 99_999
+FAR_METRES = 100_000
+"""The distance from a utility beyond which coordinates are questioned. The wrong UTM zone moves a
+point by more than twice as much.
+"""
 Number = Annotated[int, Field(ge=1, le=HIGHEST)]
-Easting = Annotated[float, Field(ge=-100_000, le=1_200_000)]
-Northing = Annotated[float, Field(ge=6_300_000, le=8_000_000)]
+Easting = Annotated[float, Field(ge=-100_000, le=1_400_000)]
+Northing = Annotated[float, Field(ge=6_300_000, le=8_100_000)]
 Ring = Annotated[list[tuple[Easting, Northing]], Field(min_length=3, max_length=2000)]
 """A polygon's vertices in EPSG:25832 metres; the ring is closed implicitly."""
 

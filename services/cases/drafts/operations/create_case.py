@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.case.coordinates import EAST, default_zone
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.visible import VisibleCase
 from services.cases.catalogue.case_type import CaseType
@@ -112,6 +113,7 @@ def _known_answers(work: Work, case_type: CaseType, applicant: Applicant, copied
     """Return what is known about the firm and the responsible person, whom a copy may name."""
     earlier = [copied, *drafts.list_last_forms(work)]
     return {
+        **({} if EAST in copied else default_zone(work, case_type)),
         **about_firm(case_type, work.actor, earlier),
         **about_person(case_type, work.actor, applicant, earlier),
     }

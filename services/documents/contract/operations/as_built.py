@@ -32,3 +32,5 @@ class OpenAsBuiltPackage(Query[AsBuiltPackage]):
 
     basis: AsBuiltBasis
     """The answer to `GetAsBuiltBasis`. Set by the gateway."""
+    projected: bool = False
+    """Whether the GeoJSON files use the utility's coordinate system instead of degrees."""

@@ -10,6 +10,7 @@ from pydantic import Field
 from services.chassis.messages import Message, version_of
 from services.chassis.messages.modules import Module
 from services.chassis.norway import Latitude, Longitude, ShownPhone
+from services.chassis.norway.utm import utm_zone_of
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.trades import TradeCode
 
@@ -105,6 +106,11 @@ class UtilityView(Message):
     """Name of the uploaded logo; empty for the default. Can only be set in the portal."""
     version: str = ""
     """Version tag that changes whenever another field does; empty in a configuration file."""
+
+    @property
+    def utm_zone(self) -> int:
+        """The UTM zone in which coordinates are typed."""
+        return utm_zone_of(self.coordinate_system)
 
 
 class Logo(Message):

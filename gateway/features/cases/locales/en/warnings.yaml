@@ -6,6 +6,7 @@ field:
   meter_same: "The old and the new meter have the same number. Check the numbers."
   planned_date_passed: "The date has passed. Check the day and the year."
   meter_in_doubt: "A meter number needs checking. Open the case to see why."
+  far_away: The coordinates are {value} km away. Check the numbers and the UTM zone.
 warning:
   heading: Is this right?
   go_on: Correct the answer, or continue if it is right.

@@ -6,6 +6,7 @@ field:
   meter_same: "Gammel og ny måler har samme nummer. Sjekk numrene."
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: "Et målernummer må sjekkes. Åpne saken for å se hvorfor."
+  far_away: Koordinatene ligger {value} km unna. Sjekk tallene og UTM-sonen.
 warning:
   heading: Stemmer dette?
   go_on: Rett svaret, eller gå videre hvis det stemmer.

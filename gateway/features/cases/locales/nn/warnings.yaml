@@ -6,6 +6,7 @@ field:
   meter_same: "Gammal og ny målar har same nummer. Sjekk numra."
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: "Eit målarnummer må sjekkast. Opne saka for å sjå kvifor."
+  far_away: Koordinatane ligg {value} km unna. Sjekk tala og UTM-sona.
 warning:
   heading: Stemmer dette?
   go_on: Rett svaret, eller gå vidare om det stemmer.

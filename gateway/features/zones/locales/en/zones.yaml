@@ -9,7 +9,7 @@ zones:
   ranges: Properties
   ranges_help: 'One line per area: municipality and gnr, for example 4601 1-149. Part of a gnr: 4601 12/3-40.'
   polygons: Areas on the map
-  polygons_help: Corners in EUREF89 UTM 32 (EPSG:25832) as easting and northing, one corner per line. Leave a blank line between areas.
+  polygons_help: Corners in EUREF89 UTM {zone} (EPSG:258{zone}) as easting and northing, one corner per line. Leave a blank line between areas.
   outlines:
     one: '{count} area on the map'
     other: '{count} areas on the map'

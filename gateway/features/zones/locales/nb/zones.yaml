@@ -9,7 +9,7 @@ zones:
   ranges: Eiendommer
   ranges_help: 'Én linje per område: kommunenummer og gårdsnummer, for eksempel 4601 1-149. En del av et gårdsnummer: 4601 12/3-40.'
   polygons: Områder på kart
-  polygons_help: 'Hjørner i EUREF89 UTM 32 (EPSG:25832), øst og nord, én linje per hjørne. Tom linje mellom områder.'
+  polygons_help: 'Hjørner i EUREF89 UTM {zone} (EPSG:258{zone}), øst og nord, én linje per hjørne. Tom linje mellom områder.'
   outlines:
     one: '{count} område på kart'
     other: '{count} områder på kart'

@@ -9,7 +9,7 @@ zones:
   ranges: Eigedomar
   ranges_help: 'Ei linje per område: kommunenummer og gardsnummer, til dømes 4601 1-149. Ein del av eit gardsnummer: 4601 12/3-40.'
   polygons: Område på kart
-  polygons_help: 'Hjørne i EUREF89 UTM 32 (EPSG:25832), aust og nord, ei linje per hjørne. Tom linje mellom område.'
+  polygons_help: 'Hjørne i EUREF89 UTM {zone} (EPSG:258{zone}), aust og nord, ei linje per hjørne. Tom linje mellom område.'
   outlines:
     one: '{count} område på kart'
     other: '{count} område på kart'

@@ -1,0 +1,56 @@
+"""The coordinates in a form: their default UTM zone, and warnings about distant ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.catalogue.case_type import CaseType
+from services.cases.catalogue.copying import fitting_answers
+from services.cases.catalogue.warnings import warning
+from services.cases.contract.types.forms import AnswerWarning
+from services.cases.contract.types.zones import FAR_METRES
+from services.cases.store import identity
+from services.chassis.db.work import Work
+from services.chassis.geometry import Point, distance
+from services.chassis.norway.utm import utm, utm_zone_of
+
+EAST, NORTH, ZONE = "outlet_east", "outlet_north", "outlet_zone"
+_ZONES = {"utm33": 33, "utm35": 35}
+
+
+def default_zone(work: Work, case_type: CaseType) -> dict[str, Any]:
+    """Return the utility's UTM zone as an answer, if the form asks for one."""
+    if ZONE not in case_type.fields:
+        return {}
+    known = identity.find_utility(work.session, work.actor.utility)
+    answer = {ZONE: f"utm{utm_zone_of(known.coordinate_system) if known else 32}"}
+    return dict(fitting_answers([ZONE], answer, case_type))
+
+
+def find_distant(case: GuardedCase) -> list[AnswerWarning]:
+    """Return a warning for each answer that is far from both the utility and the properties."""
+    points = list(_points(case))
+    if not points:
+        return []
+    anchors = [(x.lon, x.lat) for x in case.type.properties(case.row.form) if x.lon and x.lat]
+    known = identity.find_utility(case.work.session, case.row.utility)
+    if known and known.centre:
+        anchors.append((known.centre["lon"], known.centre["lat"]))
+    distances = sorted(
+        (min((distance(x, at) for x in anchors), default=0), name) for name, at in points
+    )
+    furthest = {name: metres for metres, name in distances if metres > FAR_METRES}
+    return [warning(case.type, name, "far_away", f"{x / 1000:.0f}") for name, x in furthest.items()]
+
+
+def _points(case: GuardedCase) -> Iterator[tuple[str, Point]]:
+    for field, shape in case.type.drawings(case.row.form):
+        yield from ((field.name, (corner.lon, corner.lat)) for corner in shape)
+    shown = case.type.visible(case.row.form)
+    with suppress(KeyError, TypeError, ValueError, OverflowError):  # the type may be the utility's
+        zone = _ZONES.get(shown.get(ZONE, ""), 32)
+        lat, lon = utm(zone).to_degrees(float(shown[EAST]), float(shown[NORTH]))
+        yield EAST, (lon, lat)

@@ -100,5 +100,8 @@ async def set_settings(request: Request, caller: Archivist) -> Response:
     """Save the settings. An empty first day stops the hand-over."""
     form = await read_form(request)
     texts = form.texts("recipient", "archive_part", "unit", "classification_system", "class_id")
-    await submit(request, caller, SetArchiveSettings, since=form.text("since") or None, **texts)
+    prefixes = [x.removesuffix("kommunenr") for x in form.names() if x.endswith(".kommunenr")]
+    rows = [form.texts("kommunenr", *texts, prefix=prefix) for prefix in prefixes]
+    own, since = [row for row in rows if any(row.values())], form.text("since") or None
+    await submit(request, caller, SetArchiveSettings, since=since, municipalities=own, **texts)
     return redirect("/arkiv")

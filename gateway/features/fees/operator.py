@@ -43,7 +43,14 @@ async def show_prices(request: Request, caller: Reader) -> Response:
 async def add_price(request: Request, caller: Administrator) -> Response:
     form = await read_form(request)
     values = form.texts("item", "vat_percent", "applies_from")
-    await submit(request, caller, AddPrice, amount_ore=_in_ore(form), **values)
+    await submit(
+        request,
+        caller,
+        AddPrice,
+        amount_ore=_in_ore(form),
+        kommunenr=form.text("kommunenr") or None,
+        **values,
+    )
     return redirect("/priser")
 
 

@@ -50,6 +50,7 @@ def add_price(request: AddPrice, work: Work) -> PriceList:
         raise InvalidRequest(errors=[FieldError(field="applies_from", code="price_backdated")])
     utility = work.actor.utility
     price = request.model_dump(include={"item", "amount_ore", "vat_percent"})
+    price["kommunenr"] = request.kommunenr or ""
     applies_at = max(start_of_day(request.applies_from), work.now)
     named = {"id": new_id(), "utility": utility, "set_by": work.actor.name}
     store.put_price(work.session, applies_at=applies_at, **named, **price)
@@ -129,7 +130,7 @@ def _price_list(work: Work) -> PriceList:
 
 
 def _price_views(latest_first: Sequence[Price], now: datetime) -> Iterator[PriceView]:
-    current = next((each for each in latest_first if each.applies_at <= now), None)
+    current = {each.kommunenr: each for each in reversed(latest_first) if each.applies_at <= now}
     for price in latest_first:
         other: Literal["planned", "earlier"] = "planned" if price.applies_at > now else "earlier"
         yield PriceView(
@@ -137,7 +138,8 @@ def _price_views(latest_first: Sequence[Price], now: datetime) -> Iterator[Price
             price_id=price.id,
             applies_at=price.applies_at,
             set_by=price.set_by,
-            state="current" if price is current else other,
+            state="current" if price in current.values() else other,
+            kommunenr=price.kommunenr,
         )
 
 
@@ -156,6 +158,7 @@ def _line(line: FeeLine, credit_id: str | None) -> InvoiceLine:
         firm_orgnr=line.firm_orgnr,
         client=line.client,
         property=line.place,
+        kommunenr=line.kommunenr,
         own_reference=line.own_reference,
         credits=line.credits,
         reason=line.reason,

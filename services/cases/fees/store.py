@@ -20,9 +20,9 @@ def list_prices(session: Session, utility: str) -> Sequence[Price]:
 
 
 def put_price(session: Session, **columns: Any) -> None:
-    """Add a price, replacing any for the same item and time."""
+    """Add a price, replacing any for the same item, municipality and time."""
     new = insert(Price).values(columns)
-    key = ["utility", "item", "applies_at"]
+    key = ["utility", "item", "kommunenr", "applies_at"]
     session.execute(new.on_conflict_do_update(index_elements=key, set_=columns))
 
 

@@ -21,11 +21,13 @@ class Price(Base):
     """
 
     __tablename__ = "price"
-    __table_args__ = (UniqueConstraint("utility", "item", "applies_at"),)
+    __table_args__ = (UniqueConstraint("utility", "item", "kommunenr", "applies_at"),)
 
     id: Mapped[str] = mapped_column(primary_key=True)
     utility: Mapped[str]
     item: Mapped[str]
+    kommunenr: Mapped[str] = mapped_column(server_default="")
+    """Empty for the common price, which applies where a municipality has none of its own."""
     applies_at: Mapped[datetime]
     amount_ore: Mapped[int]
     vat_percent: Mapped[int]
@@ -57,6 +59,7 @@ class FeeLine(Base):
     firm_orgnr: Mapped[str]
     client: Mapped[str]
     place: Mapped[str]
+    kommunenr: Mapped[str] = mapped_column(server_default="")
     own_reference: Mapped[str]
     amount_ore: Mapped[int]
     vat_percent: Mapped[int]

@@ -10,28 +10,53 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.cases.catalogue.orders import order_kinds
-from services.cases.contract.types.fees import WASTED_TRIP, Fee
+from services.cases.contract.types.fees import WASTED_TRIP, Fee, ListedFee
 from services.cases.contract.types.parties import FirmRef
 from services.cases.domain.fees import WASTED_TRIP_TITLE, case_item, order_item, with_vat
 from services.cases.domain.statuses import UNANSWERED
 from services.cases.model import Case, CaseHistory, FeeLine, WorkOrder
 from services.cases.model.read_models import current_firm
+from services.cases.store import case_types
 from services.chassis.db.planned import run_planned
 from services.chassis.db.work import Work
 from services.chassis.ids import new_id
 
 _PRICES = """
-SELECT DISTINCT ON (item) item, amount_ore, vat_percent FROM price
+SELECT DISTINCT ON (item, kommunenr) item, kommunenr, amount_ore, vat_percent FROM price
 WHERE utility = %(utility)s AND applies_at <= %(at)s
     AND NOT EXISTS (SELECT FROM known_utility WHERE utility = %(utility)s AND modules_off ? 'fees')
-ORDER BY item, applies_at DESC
+ORDER BY item, kommunenr, applies_at DESC
 """
 
 
-def prices_at(session: Session, utility: str, at: datetime) -> dict[str, Fee]:
-    """Return the fees that applied at a time, by item. Items without a fee are left out."""
-    rows = run_planned(session, _PRICES, {"utility": utility, "at": at})
-    return {item: with_vat(amount, vat) for item, amount, vat in rows if amount}
+def prices_at(session: Session, utility: str, at: datetime) -> dict[str, ListedFee]:
+    """Return the fees that applied at a time, by item. Items without any fee are left out."""
+    listed = {}
+    for item, fees in _load(session, utility, at).items():
+        if any(each.amount_ore for each in fees.values()):
+            common = fees.pop("", with_vat(0, 0))
+            listed[item] = ListedFee(**dict(common), municipalities=fees)
+    return listed
+
+
+def prices_for(session: Session, case: Case, at: datetime) -> dict[str, Fee]:
+    """Return the fees that applied in the case's municipality. Free items are left out."""
+    own = _municipality(session, case)
+    fees = {item: x.get(own, x.get("")) for item, x in _load(session, case.utility, at).items()}
+    return {item: fee for item, fee in fees.items() if fee and fee.amount_ore}
+
+
+def _load(session: Session, utility: str, at: datetime) -> dict[str, dict[str, Fee]]:
+    found: dict[str, dict[str, Fee]] = {}
+    for item, kommunenr, ore, vat in run_planned(session, _PRICES, {"utility": utility, "at": at}):
+        found.setdefault(item, {})[kommunenr] = with_vat(ore, vat)
+    return found
+
+
+def _municipality(session: Session, case: Case) -> str:
+    with session.no_autoflush:
+        properties = case_types.get(session, case.type, case.type_version).properties(case.form)
+    return properties[0].kommunenr if properties else ""
 
 
 def charge_case(work: Work, case: Case) -> None:
@@ -41,7 +66,7 @@ def charge_case(work: Work, case: Case) -> None:
     a notice is charged again only if it is answered.
     """
     item, sent_at = case_item(case.type), case.submitted_at
-    fee = prices_at(work.session, case.utility, sent_at).get(item) if sent_at else None
+    fee = prices_for(work.session, case, sent_at).get(item) if sent_at else None
     is_withdrawn = case.status == "withdrawn"
     if fee is None or (is_withdrawn and not _was_handled(work.session, case.id)):
         return
@@ -100,7 +125,7 @@ def record_order_action(work: Work, case: Case, order: WorkOrder, action: str) -
         return
     is_wasted = action == "wasted_trip"
     item = WASTED_TRIP if is_wasted else order_item(order.kind)
-    if fee := prices_at(work.session, order.utility, order.created_at).get(item):
+    if fee := prices_for(work.session, case, order.created_at).get(item):
         payer = _payer(work.session, order)
         _charge(
             work,
@@ -148,6 +173,7 @@ def _charge(work: Work, case: Case, fee: Fee, **columns: Any) -> None:
         "case_number": case.number or "",
         "client": case.customer,
         "place": case.place,
+        "kommunenr": _municipality(work.session, case),
         "own_reference": case.own_reference,
     }
     amount = {"amount_ore": fee.amount_ore, "vat_percent": fee.vat_percent}

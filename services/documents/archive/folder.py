@@ -42,7 +42,9 @@ class FolderArchive:
         if not self._root.is_dir():
             raise ArchiveRefusedError("recipient", f"The folder {self._root} does not exist.")
         try:
-            self._write(message, self._root / message.utility)
+            self._write(
+                message, self._root / "-".join(filter(None, (message.utility, message.kommunenr)))
+            )
         except OSError as error:
             raise ArchiveUnavailableError(f"{self._root}: {error.strerror}") from error
         return message.id

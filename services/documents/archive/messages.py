@@ -41,6 +41,8 @@ class Folder:
     opened_on: date | None
     settings: ArchiveSettings | None
     known: ArchiveCase | None
+    kommunenr: str = ""
+    """The municipality whose archive has the case; empty for the main archive."""
 
 
 @dataclass(frozen=True)

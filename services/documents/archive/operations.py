@@ -24,6 +24,7 @@ from services.documents.contract.archive import (
     ArchiveSettingsView,
     CaseArchive,
     HandoverPage,
+    MunicipalArchive,
     Requeued,
 )
 from services.documents.contract.errors import AlreadyFiled, NotQueued, NotSendable
@@ -62,6 +63,10 @@ def set_archive_settings(request: SetArchiveSettings, work: Work) -> ArchiveSett
     for name in desk.TEXT_SETTINGS:
         setattr(row, name, getattr(request, name))
     row.recipient = row.recipient.lower()
+    if request.municipalities is not None:
+        row.municipalities = {
+            x.kommunenr: x.model_dump(exclude={"kommunenr"}) for x in request.municipalities
+        }
     facts = request.model_dump(mode="json", exclude={"seen", "recipient", "unit"})
     facts |= {"archive_account": row.recipient, "archive_unit": row.unit}
     work.record("archive_configured", chain=f"archive:{utility}", facts=facts)
@@ -134,7 +139,9 @@ def _facts(row: ArchiveEntry) -> dict[str, str | None]:
 
 
 def _settings_view(row: ArchiveSettings | None) -> ArchiveSettingsView:
+    own = sorted(row.municipalities.items()) if row else []
     values = {
+        "municipalities": [{"kommunenr": number, **each} for number, each in own],
         "since": row.since if row else None,
         **{name: getattr(row, name, "") for name in desk.TEXT_SETTINGS},
     }
@@ -148,12 +155,19 @@ def _settings_errors(request: SetArchiveSettings, utility: str) -> list[FieldErr
     codes = {}
     if request.since and is_practice(utility):
         codes["since"] = "not_in_practice"
-    if request.recipient and not _is_uuid(request.recipient):
-        codes["recipient"] = "not_an_account_id"
-    if request.since and not request.recipient and documents_settings().archive == "fiks-io":
-        codes["recipient"] = "missing"
-    if request.classification_system and not request.class_id:
-        codes["class_id"] = "missing"
+    archives: dict[str, SetArchiveSettings | MunicipalArchive] = {"": request}
+    own = request.municipalities or []
+    for at, archive in enumerate(own):
+        archives[f"municipalities.{at}."] = archive
+        if any(other.kommunenr == archive.kommunenr for other in own[:at]):
+            codes[f"municipalities.{at}.kommunenr"] = "municipality_twice"
+    for prefix, each in archives.items():
+        if each.recipient and not _is_uuid(each.recipient):
+            codes[f"{prefix}recipient"] = "not_an_account_id"
+        if request.since and not each.recipient and documents_settings().archive == "fiks-io":
+            codes[f"{prefix}recipient"] = "missing"
+        if each.classification_system and not each.class_id:
+            codes[f"{prefix}class_id"] = "missing"
     return [FieldError(field=field, code=code) for field, code in codes.items()]
 
 

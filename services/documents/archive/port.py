@@ -21,6 +21,8 @@ class OutgoingMessage:
     """The message type, such as `no.ks.fiks.arkiv.v1.arkivering.arkivmelding.opprett`."""
     files: Mapping[str, Path]
     """`arkivmelding.xml` and the documents, by their names in the message."""
+    kommunenr: str = ""
+    """The municipality whose archive this is for; empty for the main archive."""
 
 
 @dataclass(frozen=True)

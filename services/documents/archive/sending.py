@@ -99,6 +99,10 @@ def _claim(work: Work, row: ArchiveEntry) -> Claim | None:
     if row.message_id and row.copies >= len(rules.RECEIPT_WAITS):
         refuse(row, "no_receipt")
         return None
+    folder = cases.load_folder(session, case)
+    if folder.kommunenr and folder.settings is None:
+        refuse(row, "recipient", f"Municipality {folder.kommunenr} has no archive settings.")
+        return None
     if row.message_id is None:
         row.message_id, row.copies = str(uuid.uuid4()), 0
         references.add(session, row.message_id, row, row.message_id, is_update=is_update)
@@ -106,10 +110,10 @@ def _claim(work: Work, row: ArchiveEntry) -> Claim | None:
             row.amended_at = document.amended_at
     entry = messages.Entry(document, documents.find_shielding(session, document.id))
     row.has_end_date |= bool(entry.shielding and entry.shielding.ends_on)
-    row.is_attempted = True
+    row.is_attempted, row.kommunenr = True, folder.kommunenr
     row.attempts += 1
     row.due_at = work.now + rules.lease(0 if is_update else document.size)
-    return Claim(row.message_id, is_update, cases.load_folder(session, case), entry)
+    return Claim(row.message_id, is_update, folder, entry)
 
 
 def _build(claim: Claim, scratch: Path) -> OutgoingMessage:
@@ -129,6 +133,7 @@ def _build(claim: Claim, scratch: Path) -> OutgoingMessage:
         recipient=claim.folder.settings.recipient if claim.folder.settings else "",
         type=messages.UPDATE if claim.is_update else messages.CREATE,
         files=files,
+        kommunenr=claim.folder.kommunenr,
     )
 
 

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Literal
+from typing import Annotated, Literal
 
-from services.chassis.messages import Message
+from pydantic import Field
+
+from services.chassis.messages import Message, OneLine
+from services.chassis.norway import Kommunenr
 
 ARCHIVE_ROLES = ("archivist", "administrator")
 """The roles that configure the hand-over and resolve its failures."""
@@ -35,6 +38,20 @@ MANUAL_CAUSES: tuple[HandoverCause, ...] = ("end_date_removed", "changed_after_m
 """Changes that no message can express. A person must make them in the archive."""
 
 
+_Name = Annotated[str, Field(max_length=200), OneLine]
+
+
+class MunicipalArchive(Message):
+    """Where the cases of one municipality are filed, instead of in the main archive."""
+
+    kommunenr: Kommunenr
+    recipient: _Name = ""
+    archive_part: _Name = ""
+    unit: _Name = ""
+    classification_system: _Name = ""
+    class_id: _Name = ""
+
+
 class ArchiveSettingsView(Message):
     """Whether and where a utility's journal entries are filed."""
 
@@ -45,6 +62,7 @@ class ArchiveSettingsView(Message):
     unit: str
     classification_system: str
     class_id: str
+    municipalities: list[MunicipalArchive] = []
     transport: Literal["folder", "fiks-io"]
     """Chosen by the server's administrator."""
     version: str

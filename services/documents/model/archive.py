@@ -25,6 +25,8 @@ class ArchiveSettings(Base):
     unit: Mapped[str]
     classification_system: Mapped[str]
     class_id: Mapped[str]
+    municipalities: Mapped[dict[str, Any]] = mapped_column(server_default="{}")
+    """The five settings above for each municipality that has its own archive, by its number."""
     queued: Mapped[dict[str, Any]]
     """For each year, the last running number that has been considered for the queue."""
 
@@ -76,6 +78,8 @@ class ArchiveEntry(Base):
     """The attempts with the current message that the transport accepted."""
     is_attempted: Mapped[bool] = mapped_column(server_default="false")
     """Whether any message about the entry may have reached the archive."""
+    kommunenr: Mapped[str] = mapped_column(server_default="")
+    """The municipality whose archive got the attempts; empty for the main archive."""
     amended_at: Mapped[datetime | None]
     """The `Document.amended_at` that every copy of the current message is known to reflect."""
     has_end_date: Mapped[bool] = mapped_column(server_default="false")

@@ -16,7 +16,7 @@ from services.cases.contract.operations.catalogue import (
     ListCaseTypes,
 )
 from services.cases.contract.types.catalogue import CaseTypeView, Catalogue, OldForm, OrderableWork
-from services.cases.contract.types.fees import Fee
+from services.cases.contract.types.fees import ListedFee
 from services.cases.domain.fees import case_item, order_item
 from services.cases.store import (
     case_types,
@@ -62,7 +62,9 @@ def list_case_types(request: ListCaseTypes, work: Work) -> Catalogue:
     return Catalogue(items=items, opens_at=chosen.opens_at, work=work_offered)
 
 
-def _list_work(session: Session, utility: str, prices: Mapping[str, Fee]) -> list[OrderableWork]:
+def _list_work(
+    session: Session, utility: str, prices: Mapping[str, ListedFee]
+) -> list[OrderableWork]:
     """Return the kinds of order that the utility offers, with its lead times."""
     return [
         OrderableWork(

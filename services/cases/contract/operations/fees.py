@@ -8,7 +8,7 @@ from pydantic import Field
 
 from services.cases.contract.types.fees import InvoiceBasis, InvoiceLine, PriceList
 from services.chassis.messages import Command, OneLine, Query, staff
-from services.chassis.norway import Day
+from services.chassis.norway import Day, Kommunenr
 
 FEE_READERS = ("administrator", "auditor")
 INVOICE_READERS = (*FEE_READERS, "fee_reader")
@@ -30,6 +30,8 @@ class AddPrice(Command[PriceList]):
 
     item: str = Field(min_length=1, max_length=60)
     """`case:<type>`, `order:<kind>` or `wasted_trip`."""
+    kommunenr: Kommunenr | None = None
+    """The municipality that gets a price of its own; null for the common price."""
     amount_ore: int = Field(ge=0, le=MAX_AMOUNT_ORE)
     """Excluding VAT. 0 ends the fee."""
     vat_percent: int = Field(ge=0, le=100)

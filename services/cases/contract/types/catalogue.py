@@ -16,7 +16,7 @@ from services.cases.contract.types.enums import (
     Texts,
     Topic,
 )
-from services.cases.contract.types.fees import Fee
+from services.cases.contract.types.fees import ListedFee
 from services.cases.contract.types.reports import TypicalHandlingTime
 from services.chassis.messages import Message, OneLine
 
@@ -169,7 +169,7 @@ class CaseTypeSummary(Message):
     """Former names of the form, which the search also matches."""
     handling_time: TypicalHandlingTime | None = None
     """The measured handling time; None with too few cases, or if a version was requested."""
-    fee: Fee | None = None
+    fee: ListedFee | None = None
     """The fee for a case sent now; None if there is none, or if a version was requested."""
     quick: QuickForm | None = None
     """The one-page form at `/saker/ny/{code}/rask`; None if the type has only the wizard."""
@@ -210,7 +210,7 @@ class OrderableWork(Message):
     """Lead time: how many working days before the requested day the order must be placed."""
     cutoff: str
     """Time of day (Oslo time) by which to order on the last possible day, such as `10:00`."""
-    fee: Fee | None = None
+    fee: ListedFee | None = None
 
 
 class Catalogue(Message):

@@ -36,12 +36,20 @@ class Fee(Message):
     """Including VAT."""
 
 
+class ListedFee(Fee):
+    """The common fee, and the exceptions that depend on where the property is."""
+
+    municipalities: dict[str, Fee] = {}
+
+
 class PriceView(Fee):
     """A price and the time from which it applies. An amount of 0 means that there is no fee."""
 
     price_id: str
     applies_at: datetime
     set_by: str
+    kommunenr: str = ""
+    """Empty for the common price."""
     state: Literal["planned", "current", "earlier"]
 
 
@@ -77,6 +85,8 @@ class InvoiceLine(Fee):
     firm_orgnr: str
     client: str
     property: str
+    kommunenr: str = ""
+    """The municipality of the case's first property; empty if none was recorded."""
     own_reference: str
     credits: str | None
     """For a credit, the id of the charge that it cancels."""

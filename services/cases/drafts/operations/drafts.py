@@ -189,7 +189,7 @@ def check_case(request: CheckCase, work: Work) -> CheckView:
     incomplete = {problem.step for problem in problems}
     steps = [step.key for step in case.type.definition.steps]
     is_draft = case.row.status == "draft"
-    prices = fees.prices_at(work.session, case.row.utility, work.now) if is_draft else {}
+    prices = fees.prices_for(work.session, case.row, work.now) if is_draft else {}
     return CheckView(
         complete=not problems,
         problems=problems,

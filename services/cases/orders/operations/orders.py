@@ -172,7 +172,7 @@ def list_order_days(request: ListOrderDays, work: Work) -> OrderDays:
     book = OrderBook(work, rules, zone=case.row.zone or "", kind=request.kind)
     first = max(request.from_ or book.earliest, book.earliest)
     days = book.days(first, request.to or first + DEFAULT_PERIOD)
-    prices = fees.prices_at(work.session, case.row.utility, work.now)
+    prices = fees.prices_for(work.session, case.row, work.now)
     fee, wasted = prices.get(order_item(request.kind)), prices.get(WASTED_TRIP)
     return OrderDays(items=days, earliest=book.earliest, fee=fee, wasted_trip_fee=wasted)
 

@@ -21,7 +21,18 @@ from services.documents.store import documents
 
 
 def load_folder(session: Session, case: CaseAccess) -> Folder:
-    """Return the case with its utility's settings and its number in the archive."""
+    """Return the case with the settings of its archive and its number there.
+
+    A case stays with the archive that was first sent anything about it.
+    """
+    settings = session.get(ArchiveSettings, case.utility)
+    own = settings.municipalities if settings else {}
+    sent = select(ArchiveEntry.kommunenr).filter_by(case_id=case.case_id, is_attempted=True)
+    kommunenr = session.scalar(sent.limit(1))
+    if kommunenr is None:
+        kommunenr = case.cadastral_numbers[:4] if case.cadastral_numbers[:4] in own else ""
+    if kommunenr:
+        settings = ArchiveSettings(**own[kommunenr]) if kommunenr in own else None
     first = session.scalar(
         select(func.min(Document.sent_at)).where(
             Document.case_id == case.case_id, Document.journal_number.is_not(None)
@@ -30,7 +41,8 @@ def load_folder(session: Session, case: CaseAccess) -> Folder:
     return Folder(
         case=case,
         opened_on=first.astimezone(OSLO).date() if first else None,
-        settings=session.get(ArchiveSettings, case.utility),
+        settings=settings,
+        kommunenr=kommunenr,
         known=session.get(ArchiveCase, case.case_id),
     )
 

@@ -15,6 +15,7 @@ from services.documents.contract.archive import (
     ArchiveSettingsView,
     CaseArchive,
     HandoverPage,
+    MunicipalArchive,
     Requeued,
 )
 
@@ -43,6 +44,8 @@ class SetArchiveSettings(Edit[ArchiveSettingsView]):
     classification_system: Name = ""
     class_id: Name = ""
     """The class of new case folders within `classification_system`."""
+    municipalities: list[MunicipalArchive] | None = Field(default=None, max_length=50)
+    """The municipalities that have their own archive. Null leaves them unchanged."""
 
 
 class ListHandovers(Query[HandoverPage]):

@@ -77,6 +77,7 @@ audit:
     expires_on: Valid until
     fee_credited: Fee credited
     fields: Fields
+    file: File
     filename: File name
     finding: Virus
     firm: Firm
@@ -107,6 +108,7 @@ audit:
     journal_type: Document type
     kind: Kind
     kind_title: Work
+    kommunenr: Municipality number
     label: Concerns
     language: Language
     languages: Languages
@@ -122,6 +124,7 @@ audit:
     method: Method
     missing: Missing
     modules_off: Modules switched off
+    municipalities: Municipalities
     municipality: Municipality
     must_notify: The firm must notify residents
     name: Name

@@ -77,6 +77,7 @@ audit:
     expires_on: Gjelder til
     fee_credited: Gebyret er kreditert
     fields: Felt
+    file: Fil
     filename: Filnavn
     finding: Virus
     firm: Foretak
@@ -107,6 +108,7 @@ audit:
     journal_type: Dokumenttype
     kind: Slag
     kind_title: Arbeid
+    kommunenr: Kommunenummer
     label: Gjelder
     language: Språk
     languages: Språk
@@ -122,6 +124,7 @@ audit:
     method: Metode
     missing: Mangler
     modules_off: Moduler som er av
+    municipalities: Kommuner
     municipality: Kommune
     must_notify: Foretaket må varsle beboerne
     name: Navn

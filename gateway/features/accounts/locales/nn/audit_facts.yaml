@@ -77,6 +77,7 @@ audit:
     expires_on: Gjeld til
     fee_credited: Gebyret er kreditert
     fields: Felt
+    file: Fil
     filename: Filnamn
     finding: Virus
     firm: Føretak
@@ -107,6 +108,7 @@ audit:
     journal_type: Dokumenttype
     kind: Slag
     kind_title: Arbeid
+    kommunenr: Kommunenummer
     label: Gjeld
     language: Språk
     languages: Språk
@@ -122,6 +124,7 @@ audit:
     method: Metode
     missing: Manglar
     modules_off: Modular som er av
+    municipalities: Kommunar
     municipality: Kommune
     must_notify: Føretaket må varsle bebuarane
     name: Namn

@@ -59,6 +59,10 @@ archive:
     classification_system: Classification system
     class_id: Class
     no_migration: Fiks IO is not meant for migrating large amounts of data. A day long ago sends every entry since then, also from imported cases. Ask the portal's operator for an export of the old cases instead.
+    municipalities: Municipalities with their own archive
+    municipalities_help: A new case goes to the municipality of its first property. Cases already sent stay with their archive. Clear the fields to remove a municipality.
+    municipality: Municipality {number}
+    add_municipality: Add a municipality
 refusal:
   AlreadyFiled: The entry has already been filed.
   NotQueued: This document is not in the queue for the archive.
@@ -67,6 +71,7 @@ field:
   not_an_archive_number: Enter the number as 2026/4711 or 2026/4711-3.
   not_an_account_id: An account ID has 36 characters, including four hyphens.
   not_in_practice: A practice sends nothing to the archive. Leave the field empty.
+  municipality_twice: This municipality is already listed.
 ready:
   point:
     archive: Journal entries are sent to the archive

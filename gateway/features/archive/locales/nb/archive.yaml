@@ -59,6 +59,10 @@ archive:
     classification_system: Klassifikasjonssystem
     class_id: Klasse (arkivkode)
     no_migration: Fiks IO er ikke ment for flytting av store mengder data. En dag langt tilbake sender alle journalposter siden da, også fra importerte saker. Be heller den som drifter portalen om en eksport av de gamle sakene.
+    municipalities: Kommuner med eget arkiv
+    municipalities_help: En ny sak går til kommunen der den første eiendommen ligger. Saker som alt er sendt, blir i samme arkiv. Tøm feltene for å fjerne en kommune.
+    municipality: Kommune {number}
+    add_municipality: Legg til en kommune
 refusal:
   AlreadyFiled: Journalposten er allerede arkivert.
   NotQueued: Dette dokumentet står ikke i køen til arkivet.
@@ -67,6 +71,7 @@ field:
   not_an_archive_number: Skriv nummeret som 2026/4711 eller 2026/4711-3.
   not_an_account_id: En konto-ID har 36 tegn, med fire bindestreker.
   not_in_practice: En øvelse sender ingenting til arkivet. La feltet stå tomt.
+  municipality_twice: Kommunen står der fra før.
 ready:
   point:
     archive: Journalposter sendes til arkivet

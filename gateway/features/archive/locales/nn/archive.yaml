@@ -59,6 +59,10 @@ archive:
     classification_system: Klassifikasjonssystem
     class_id: Klasse (arkivkode)
     no_migration: Fiks IO er ikkje meint for flytting av store mengder data. Ein dag langt tilbake sender alle journalpostar sidan då, òg frå importerte saker. Be heller den som driftar portalen om ein eksport av dei gamle sakene.
+    municipalities: Kommunar med eige arkiv
+    municipalities_help: Ei ny sak går til kommunen der den første eigedomen ligg. Saker som alt er sende, blir i same arkiv. Tøm felta for å fjerne ein kommune.
+    municipality: Kommune {number}
+    add_municipality: Legg til ein kommune
 refusal:
   AlreadyFiled: Journalposten er alt arkivert.
   NotQueued: Dette dokumentet står ikkje i køen til arkivet.
@@ -67,6 +71,7 @@ field:
   not_an_archive_number: Skriv nummeret som 2026/4711 eller 2026/4711-3.
   not_an_account_id: Ein konto-ID har 36 teikn, med fire bindestrekar.
   not_in_practice: Ei øving sender ingenting til arkivet. La feltet stå tomt.
+  municipality_twice: Kommunen står der frå før.
 ready:
   point:
     archive: Journalpostar blir sende til arkivet

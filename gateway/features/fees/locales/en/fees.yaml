@@ -46,6 +46,8 @@ fees:
   waive_confirm: Credit the fee
   reason: Reason
   no_lines: No fees in this period.
+  municipality: "In municipality {number}:"
+  municipality_help: Fill in if the price is for one municipality only. It then replaces the common price there.
 refusal:
   PriceNotFound: The price does not exist, or already applies. Add a new price instead.
   InvoiceLineNotFound: We cannot find the charge.

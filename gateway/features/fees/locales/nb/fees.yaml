@@ -46,6 +46,8 @@ fees:
   waive_confirm: Krediter gebyret
   reason: Begrunnelse
   no_lines: Ingen gebyrer i perioden.
+  municipality: "I kommune {number}:"
+  municipality_help: Fyll ut hvis prisen bare gjelder én kommune. Den går da foran fellesprisen der.
 refusal:
   PriceNotFound: Prisen finnes ikke, eller gjelder allerede. Legg inn en ny pris i stedet.
   InvoiceLineNotFound: Vi finner ikke gebyret.

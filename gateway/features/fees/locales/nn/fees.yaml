@@ -46,6 +46,8 @@ fees:
   waive_confirm: Krediter gebyret
   reason: Grunngjeving
   no_lines: Ingen gebyr i perioden.
+  municipality: "I kommune {number}:"
+  municipality_help: Fyll ut om prisen berre gjeld éin kommune. Han går då føre fellesprisen der.
 refusal:
   PriceNotFound: Prisen finst ikkje, eller gjeld allereie. Legg inn ein ny pris i staden.
   InvoiceLineNotFound: Vi finn ikkje gebyret.

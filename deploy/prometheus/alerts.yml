@@ -86,6 +86,17 @@ groups:
         labels: { severity: soon }
         annotations: { summary: A mail in the portal's mailbox could not be processed }
 
+  - name: misuse
+    rules:
+      - alert: MassDownload
+        expr: max by (tag) (audit_peak_reads) > 300 or max by (tag) (audit_peak_reads{tag="list_exported"}) > 20
+        labels: { severity: soon }
+        annotations: { summary: One user or key reads unusually many cases or files }
+      - alert: LoginsFail
+        expr: max(audit_failed_logins) > 50
+        labels: { severity: soon }
+        annotations: { summary: Many logins have failed in ten minutes }
+
   - name: people
     rules:
       - alert: RequestsBreak

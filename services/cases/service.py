@@ -9,6 +9,7 @@ from services.cases.completion import sweeps as completion_sweeps
 from services.cases.contract.operations.housekeeping import Canary, ListParked, ReplayParked
 from services.cases.contract.operations.privacy import (
     ExportMine,
+    FollowAuditLog,
     ListActivity,
     ListDeeds,
     ListTrail,
@@ -31,6 +32,7 @@ from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify, shielding
 from services.chassis import housekeeping
+from services.chassis.db import misuse
 from services.chassis.transport import expose_features
 from services.chassis.transport.batches import expose_batch
 from services.chassis.transport.entrypoints import at_start, expose, listen, sweep
@@ -80,6 +82,7 @@ class CasesService:
     export_mine = expose(RECORDS.export_mine, ExportMine)
     list_activity = expose(RECORDS.list_activity, ListActivity)
     list_deeds = expose(RECORDS.list_deeds, ListDeeds)
+    follow_audit_log = expose(RECORDS.follow_audit_log, FollowAuditLog)
     list_trail = expose(RECORDS.list_trail, ListTrail)
 
     on_document_uploaded = listen(documents.on_document_uploaded)
@@ -107,6 +110,7 @@ class CasesService:
     on_firm_handled_incident = listen(notify.on_firm_handled_incident)
     on_mail_answered = listen(notify.on_mail_answered)
 
+    measure_peaks = sweep(misuse.measure_peaks, every=60)
     announce_freezes = sweep(freezes_sweeps.announce_freezes, every=5)
     remind_before_freezes = sweep(freezes_sweeps.remind_before_freezes, every=30)
     notify_of_messages = sweep(messages_sweeps.notify_of_messages, every=5)

@@ -18,7 +18,12 @@ from services.chassis.messages.housekeeping import (
     ReplayParkedRequest,
 )
 from services.chassis.messages.own_data import ExportMineRequest, OwnEntries
-from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest, TrailPage
+from services.chassis.messages.trail import (
+    FollowAuditLogRequest,
+    ListActivityRequest,
+    ListTrailRequest,
+    TrailPage,
+)
 
 
 def canary(request: CanaryRequest, work: Work) -> CanaryReply:
@@ -69,3 +74,6 @@ class Records:
         return trail.page(
             work.session, work.actor.utility, request, self.chain_names, *self.conditions
         )
+
+    def follow_audit_log(self, request: FollowAuditLogRequest, work: Work) -> TrailPage:
+        return trail.follow(work.session, work.actor.utility, request, work.now, *self.conditions)

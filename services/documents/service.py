@@ -62,6 +62,7 @@ from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.events.waiting import CaseExtended, CaseLapsed, InterimAnswerGiven
 from services.chassis import housekeeping
+from services.chassis.db import misuse
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, sweep
 from services.chassis.transport.batches import expose_batch
 from services.documents.access_requests import journal as access_journal
@@ -75,6 +76,7 @@ from services.documents.contract.operations import (
     ListTrail,
     ReplayParked,
 )
+from services.documents.contract.operations.audit_log import FollowAuditLog
 from services.documents.files import sweeps as files_sweeps
 from services.documents.journal import opening
 from services.documents.journal import sweeps as journal_sweeps
@@ -111,6 +113,7 @@ class DocumentsService:
     export_mine = expose(RECORDS.export_mine, ExportMine)
     list_activity = expose(RECORDS.list_activity, ListActivity)
     list_deeds = expose(RECORDS.list_deeds, ListDeeds)
+    follow_audit_log = expose(RECORDS.follow_audit_log, FollowAuditLog)
     list_trail = expose(RECORDS.list_trail, ListTrail)
 
     follow_case = listen(
@@ -190,6 +193,7 @@ class DocumentsService:
     on_incident_photo_removed = listen(notify.on_incident_photo_removed)
     on_session_ended = listen(identity.on_session_ended, ahead=True)
 
+    measure_peaks = sweep(misuse.measure_peaks, every=60)
     clear_bound = sweep(previews_sweeps.clear_bound, every=3600)
     clear_staging = sweep(files_sweeps.clear_staging, every=30)
     erase_removed = sweep(files_sweeps.erase_removed, every=30)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.chassis import housekeeping
+from services.chassis.db import misuse
 from services.chassis.transport import UnitOfWork, expose, expose_features, listen, pump, sweep
 from services.chassis.transport.batches import expose_batch
 from services.identity.accounts import reactions as accounts_reactions
@@ -36,6 +37,7 @@ class IdentityService:
     list_parked = expose(housekeeping.list_parked, ListParked)
     replay_parked = expose(housekeeping.replay_parked, ReplayParked)
 
+    measure_peaks = sweep(misuse.measure_peaks, every=60)
     send_reset_links = sweep(login_sweeps.send_reset_links, every=10)
     expire_sessions = sweep(login_sweeps.expire_sessions, every=15)
     recheck_provider_accounts = pump(login_sweeps.recheck_provider_accounts, every=10)

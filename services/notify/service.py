@@ -9,6 +9,7 @@ from services.chassis.transport.entrypoints import at_start
 from services.notify.contract.operations.housekeeping import (
     Canary,
     ExportMine,
+    FollowAuditLog,
     ListActivity,
     ListDeeds,
     ListParked,
@@ -71,6 +72,7 @@ class NotifyService:
     export_mine = expose(RECORDS.export_mine, ExportMine)
     list_activity = expose(RECORDS.list_activity, ListActivity)
     list_deeds = expose(RECORDS.list_deeds, ListDeeds)
+    follow_audit_log = expose(RECORDS.follow_audit_log, FollowAuditLog)
     list_trail = expose(RECORDS.list_trail, ListTrail)
 
     on_code_issued = listen(identity.on_code_issued, ahead=True)

@@ -13,7 +13,7 @@ from gateway.platform.live.topics import CaseAudience, Note, case_note
 from gateway.platform.rpc import CallFailed, RemoteRefusal
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import Gateway
-from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reading import GetCaseForStream
 from services.chassis import clock
 
 HEARTBEAT_SECONDS = 15.0
@@ -89,7 +89,7 @@ async def _resolve(gateway: Gateway, stream: Stream) -> None:
     while stream.unresolved:
         case_id, sequence = stream.unresolved.popitem(last=False)
         try:
-            case = await stream.caller.call(GetCase(case_id=case_id))
+            case = await stream.caller.call(GetCaseForStream(case_id=case_id))
         except RemoteRefusal:
             continue
         except CallFailed:

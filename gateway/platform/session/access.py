@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Coroutine
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain, islice
 from typing import Annotated, Any, Literal, cast, get_args
 
@@ -25,10 +25,12 @@ from gateway.platform.session.csrf import SAFE_METHODS
 from gateway.platform.session.recognise import recognise
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
+from services.chassis.ids import new_id
 from services.chassis.messages import Request as ServiceRequest
 from services.chassis.messages import RoleMissing
 from services.chassis.messages.access import Grant
 from services.chassis.messages.refusal import ScopeMissing
+from services.identity.contract.operations.trail import RecordExport
 
 _UNLIMITED_PATHS = ("/static/",)
 """Path prefixes exempt from rate limits: static files, of which every page loads several."""
@@ -188,16 +190,23 @@ def _is_json_type(content_type: str) -> bool:
 
 
 class AccessRoute(APIRoute):
-    """A route that checks access before it reads the request body."""
+    """A route that checks access before it reads the request body, and logs CSV exports."""
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap FastAPI's handler in the access check and the JSON body check."""
         handle, demanded = super().get_route_handler(), access_of(self.dependant)
+        # The audit log records its own export, with the filters.
+        is_export = self.path.endswith(".csv") and not self.path.endswith("/audit.csv")
 
         async def checked(request: Request) -> Response:
             callers = [await access(request) for access in demanded]
             known = any(caller.session for caller in callers)
             await ensure_plain_json(request, MAX_FIELDS if known else MAX_ANONYMOUS_FIELDS)
-            return await handle(request)
+            response = await handle(request)
+            if is_export and known:
+                file = request.scope["path"].removeprefix("/api/v1/")
+                # A new key, so that a client cannot avoid the entry by repeating its own.
+                await replace(callers[0], key=new_id()).call(RecordExport(file=file))
+            return response
 
         return checked

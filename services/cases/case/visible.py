@@ -101,11 +101,11 @@ class VisibleCase(GuardedCase):
 
     @property
     def sees_pipes(self) -> bool:
-        """Whether the actor is the applicant firm of approved work that has not ended."""
+        """Whether the actor is the applicant firm of unfinished work that a person approved."""
         row, actor = self.row, self.actor
         is_working = row.work_status in (*APPROVED, *BUILDING) and bool(self.type.definition.work)
         is_applicant = access.access_level_of(row, actor) == "applicant"
-        return is_working and is_applicant and actor.firm_approved
+        return is_working and is_applicant and actor.firm_approved and not row.accepted_by_rule
 
     def view(self, *, same_related: bool = False) -> CaseView:
         """Build the view for the case page. A proposed decision is shown to staff only.

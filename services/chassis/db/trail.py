@@ -1,10 +1,11 @@
-"""Queries that list the audit log, newest first, with the verification state of each chain."""
+"""Queries that list the audit log, with the verification state of each chain."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime, timedelta
 
-from sqlalchemy import ColumnElement, collate, or_, select, tuple_
+from sqlalchemy import ColumnElement, collate, or_, select, text, tuple_
 from sqlalchemy.orm import Session
 
 from services.chassis.db import audit, cursors
@@ -13,13 +14,22 @@ from services.chassis.db.tables import Audit, AuditHead
 from services.chassis.messages import Actor
 from services.chassis.messages.trail import (
     Chain,
+    FollowAuditLogRequest,
     ListActivityRequest,
     ListTrailRequest,
     TrailEntry,
     TrailPage,
 )
 
-TRIES = ("login_refused", "trail_read", "trail_exported", "data_exported", "document_read")
+TRIES = (
+    "login_refused",
+    "trail_read",
+    "trail_exported",
+    "data_exported",
+    "document_read",
+    "case_opened",
+    "list_exported",
+)
 """Audit log tag prefixes of failed logins, reads and exports, which are listed apart from
 changes.
 """
@@ -28,6 +38,12 @@ MAX_VERIFIED = 3000
 
 Hash chains that do not fit in this budget are reported as unchecked.
 """
+CLOCK_MARGIN = timedelta(seconds=15)
+"""Covers the wait for a connection, and differences between the replicas' clocks."""
+_OLDEST_TRANSACTION = text(
+    "SELECT clock_timestamp() - min(xact_start) FROM pg_stat_activity"
+    " WHERE datname = current_database() AND usename = session_user"
+)
 Names = Callable[[Session, str, Sequence[str]], Mapping[str, str]]
 """A service's function that maps audit log subjects to display names, omitting unknown ones."""
 
@@ -54,6 +70,29 @@ def page(
     else:
         states = _states(session, chains, named, alone=bool(request.chain))
     return TrailPage(items=items, chains=states, next=cursor)
+
+
+def follow(
+    session: Session,
+    utility: str,
+    request: FollowAuditLogRequest,
+    now: datetime,
+    *only: ColumnElement[bool],
+) -> TrailPage:
+    """Return the entries after a position, oldest first and without their facts.
+
+    An entry has the time at which its transaction began. The page therefore ends before the oldest
+    open transaction, so that no entry can appear behind the reader's position.
+    """
+    horizon = now - session.execute(_OLDEST_TRANSACTION).scalar_one() - CLOCK_MARGIN
+    by_age = collate(Audit.id, "C")
+    query = select(Audit).where(Audit.utility == utility, Audit.at < horizon, *only)
+    if request.after:
+        written, _, last = request.after.partition("~")
+        query = query.where(tuple_(Audit.at, by_age) > (cursors.instant(written), last))
+    found = session.scalars(query.order_by(Audit.at, by_age).limit(request.limit))
+    items = [_entry(entry).model_copy(update={"facts": {}}) for entry in found]
+    return TrailPage(items=items, chains=[], next=items[-1].place if items else request.after)
 
 
 def list_activity(

@@ -55,7 +55,7 @@ class Chain(Message):
 
 
 class TrailPage(Message):
-    """A page of audit log entries, newest first, with the chains they belong to."""
+    """A page of audit log entries, with the chains they belong to."""
 
     items: list[TrailEntry]
     chains: list[Chain]
@@ -89,6 +89,15 @@ class ListTrailRequest(Query[TrailPage]):
     """Record the request as an export, skip chain verification and require every service."""
     cursor: str = Field(default="", max_length=100)
     limit: int = Field(default=25, ge=1, le=100)
+
+
+class FollowAuditLogRequest(Query[TrailPage]):
+    """List a service's audit log from a position, oldest first and without the facts."""
+
+    access = staff("administrator", "auditor", "audit_reader", scope="audit:read")
+
+    after: str = Field(default="", pattern=r"^[!-~]{0,100}$")
+    limit: int = Field(default=100, ge=1, le=500)
 
 
 ListDeedsRequest = ListActivityRequest

@@ -19,6 +19,7 @@ WEBHOOK_MANAGER = "webhook_manager"
 UTILITY_KEY_ROLES = {
     "cases:read": "case_reader",
     "documents:read": "document_reader",
+    "audit:read": "audit_reader",
     "fees:read": "fee_reader",
     "webhooks:manage": WEBHOOK_MANAGER,
 }

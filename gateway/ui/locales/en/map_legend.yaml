@@ -13,3 +13,4 @@ map:
     combined: Combined sewer
     other: Other pipe
     area: Restricted area
+    confidential: You have a duty of confidentiality about the pipe map. Use it only for your work, and do not share it with outsiders.

@@ -13,3 +13,4 @@ map:
     combined: Avløp felles
     other: Annen ledning
     area: Område med restriksjoner
+    confidential: Du har taushetsplikt om ledningskartet. Bruk det bare i arbeidet, og ikke del det med uvedkommende.

@@ -13,3 +13,4 @@ map:
     combined: Avløp felles
     other: Annan leidning
     area: Område med restriksjonar
+    confidential: Du har teieplikt om leidningskartet. Bruk det berre i arbeidet, og ikkje del det med uvedkomande.

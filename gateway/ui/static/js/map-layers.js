@@ -42,6 +42,7 @@ export function addUtilityLayers(map, box) {
   const [toggles, key, status, list] = ["div", "div", "p", "ul"].map((name) => element(name));
   const listing = element("details", element("summary", words.in_view), list);
   const legend = element("fieldset", element("legend", words.legend), toggles, key, status, listing);
+  legend.append(element("p", words.confidential));
   if (isFirm) legend.append(Object.assign(element("p", words.around), { className: "quiet" }));
   Object.assign(legend, { className: "map-legend", hidden: true });
   status.setAttribute("role", "status");

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 from services.chassis.messages.own_data import ExportMineRequest
-from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest
+from services.chassis.messages.trail import (
+    FollowAuditLogRequest,
+    ListActivityRequest,
+    ListTrailRequest,
+)
 
 
 class ExportMine(ExportMineRequest):
@@ -22,3 +26,7 @@ class ListDeeds(ListActivityRequest):
 
 class ListTrail(ListTrailRequest):
     """List the cases service's audit log."""
+
+
+class FollowAuditLog(FollowAuditLogRequest):
+    """Follow the cases service's audit log."""

@@ -36,3 +36,7 @@ class GetTimeline(Query[Timeline]):
     access = firm(scope="cases:read") | staff(scope="cases:read")
 
     case_id: str
+
+
+class GetCaseForStream(GetCase):
+    """Return a case to route its live updates. No user sees the reply, so it is not logged."""

@@ -1,11 +1,12 @@
-"""RPC operation for reading the audit log."""
+"""RPC operations that read the audit log, and record exports in it."""
 
 from __future__ import annotations
 
 from services.chassis.db import trail
 from services.chassis.db.work import Work
+from services.chassis.messages import Nothing
 from services.chassis.messages.trail import TrailPage
-from services.identity.contract.operations.trail import ListTrail
+from services.identity.contract.operations.trail import FollowAuditLog, ListTrail, RecordExport
 from services.identity.people.store.audit_log import chain_names
 
 
@@ -22,3 +23,12 @@ def list_trail(request: ListTrail, work: Work) -> TrailPage:
         else:
             work.record("trail_read", chain=chain, facts=filters)
     return found
+
+
+def follow_audit_log(request: FollowAuditLog, work: Work) -> TrailPage:
+    return trail.follow(work.session, work.actor.utility, request, work.now)
+
+
+def record_export(request: RecordExport, work: Work) -> Nothing:
+    work.record("list_exported", chain=f"person:{work.actor.user_id}", facts={"file": request.file})
+    return Nothing()

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
-from services.chassis.messages.trail import ListTrailRequest
+from pydantic import Field
+
+from services.chassis.messages import Command, Nothing, OneLine, firm, staff
+from services.chassis.messages.trail import FollowAuditLogRequest, ListTrailRequest
 
 TrailOf = Literal["identity", "cases", "documents", "notify"]
 """The name of a service whose audit log can be searched."""
@@ -19,3 +22,15 @@ class ListTrail(ListTrailRequest):
 
     service: TrailOf | None = None
     """The service whose audit log is being searched; None means all."""
+
+
+class FollowAuditLog(FollowAuditLogRequest):
+    """Follow the identity service's audit log."""
+
+
+class RecordExport(Command[Nothing]):
+    """Record in the audit log that the caller is downloading a list."""
+
+    access = firm(scope="cases:read") | staff(scope="fees:read")
+
+    file: Annotated[str, Field(max_length=300), OneLine]

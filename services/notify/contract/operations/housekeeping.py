@@ -8,7 +8,11 @@ from services.chassis.messages.housekeeping import (
     ReplayParkedRequest,
 )
 from services.chassis.messages.own_data import ExportMineRequest
-from services.chassis.messages.trail import ListActivityRequest, ListTrailRequest
+from services.chassis.messages.trail import (
+    FollowAuditLogRequest,
+    ListActivityRequest,
+    ListTrailRequest,
+)
 
 
 class Canary(CanaryRequest):
@@ -37,3 +41,7 @@ class ListDeeds(ListActivityRequest):
 
 class ListTrail(ListTrailRequest):
     """List notify's audit log."""
+
+
+class FollowAuditLog(FollowAuditLogRequest):
+    """Follow the notify service's audit log."""

@@ -17,7 +17,7 @@ from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import Gateway
 from services.cases.contract.events.freezes import FreezeChanged
 from services.cases.contract.events.life import CaseCreated
-from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reading import GetCaseForStream
 from services.cases.contract.types.parties import FirmRef
 from services.chassis import clock
 from services.chassis.messages import Actor
@@ -139,7 +139,7 @@ async def test_freeze_reaches_everyone_and_an_incident_only_staff(
 async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway, bus: Bus) -> None:
     """A newly started gateway has received no events about older cases."""
     ola = await stream_of(gateway, bus, OLA)
-    bus.answer(GetCase, RemoteRefusal("CaseNotFound", "not_found"))
+    bus.answer(GetCaseForStream, RemoteRefusal("CaseNotFound", "not_found"))
     bus.deliver(uploaded())
     assert list(ola.unresolved) == ["case-1"]
     texts = feed(gateway, ola)
@@ -147,13 +147,13 @@ async def test_a_files_case_is_looked_up_once_as_the_subscriber(gateway: Gateway
     gateway.part(Streams).learn("case-2", CaseAudience("firm-2", "fjordby", draft=True))
     ola.push(case_note("case-2", 1))
     assert b"case-2" in await anext(texts)
-    assert [requested.token for requested in bus.of(GetCase)] == ["token of Kari Rør"]
+    assert [requested.token for requested in bus.of(GetCaseForStream)] == ["token of Kari Rør"]
     await texts.aclose()
 
 
 async def test_failed_case_lookup_is_retried(gateway: Gateway, bus: Bus) -> None:
     kari = await stream_of(gateway, bus, KARI)
-    bus.answer(GetCase, ServiceUnavailable("cases"))
+    bus.answer(GetCaseForStream, ServiceUnavailable("cases"))
     bus.deliver(uploaded())
     texts = feed(gateway, kari)
     await opening(texts)

@@ -16,7 +16,7 @@ from services.cases.contract.events.firms_on_case import (
     PartyAnswered,
     PartyEnded,
 )
-from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.reading import GetCaseForStream
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.documents.contract.events import DocumentShielded, JournalKept
@@ -77,7 +77,7 @@ async def test_former_firms_view_is_not_cached_as_the_case_owner(
     """A firm that lost a case still sees itself named on it, although another firm now owns it."""
     kari = await stream_of(gateway, bus, KARI)
     seen = {"standing": "former", "firm": OWN, "utility": "fjordby", "status": "in_progress"}
-    bus.answer(GetCase, CaseView.model_construct(**seen))
+    bus.answer(GetCaseForStream, CaseView.model_construct(**seen))
     bus.deliver(uploaded(), sequence=3)
     texts = feed(gateway, kari)
     await opening(texts)

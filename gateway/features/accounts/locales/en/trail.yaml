@@ -215,3 +215,5 @@ trail:
     utility_configured: Utility set up
     zone_configured: Zone configured
     zone_set: Zone changed
+    case_opened: Opened the case
+    list_exported: Exported a list

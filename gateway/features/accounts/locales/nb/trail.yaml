@@ -215,3 +215,5 @@ trail:
     utility_configured: Vannverket satt opp
     zone_configured: Sone satt opp
     zone_set: Sone endret
+    case_opened: Åpnet saken
+    list_exported: Lastet ned en liste

@@ -215,3 +215,5 @@ trail:
     utility_configured: Vassverket sett opp
     zone_configured: Sone sett opp
     zone_set: Sone endra
+    case_opened: Opna saka
+    list_exported: Lasta ned ei liste

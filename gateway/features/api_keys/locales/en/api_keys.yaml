@@ -31,6 +31,7 @@ api_keys:
     documents_write: Upload files
     firm_read: Read the firm's profile
     fees_read: Read the invoice basis
+    audit_read: Follow the audit log
     webhooks_manage: Set up webhooks, which report changes to cases
 utility_keys:
   lead: Let the utility's own systems, such as the pipe register and the billing system, fetch data.

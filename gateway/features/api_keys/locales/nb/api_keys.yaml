@@ -31,6 +31,7 @@ api_keys:
     documents_write: Laste opp filer
     firm_read: Lese foretakets profil
     fees_read: Lese fakturagrunnlag
+    audit_read: Følge sporingsloggen
     webhooks_manage: Sette opp webhooks, som melder fra om endringer i saker
 utility_keys:
   lead: Gi vannverkets egne systemer, som ledningsregister og fakturasystem, tilgang til å hente opplysninger.

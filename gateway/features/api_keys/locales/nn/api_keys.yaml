@@ -31,6 +31,7 @@ api_keys:
     documents_write: Laste opp filer
     firm_read: Lese profilen til føretaket
     fees_read: Lese fakturagrunnlag
+    audit_read: Følgje sporingsloggen
     webhooks_manage: Setje opp webhooks, som melder frå om endringar i saker
 utility_keys:
   lead: Gi systema til vassverket, som leidningsregister og fakturasystem, tilgang til å hente opplysningar.

@@ -1,6 +1,4 @@
-# A production site in containers on one host; see docs/deployment.md. Generate its settings first:
-#   python3 -m deploy.images site.env /etc/entreprenorportalen
-#   SITE=/etc/entreprenorportalen docker compose -f deploy/compose.yaml up --build --detach
+# A production site in containers on one host; see docs/deployment.md. `entreprenorportalen site` runs it.
 #
 # The TLS proxy is the only entry point. The portal's containers have a read-only root and no capabilities; persistent data is in
 # named volumes. Requires `docker compose` 2.30 or newer, for env files in `raw` format.
@@ -321,7 +319,7 @@ services:
     depends_on:
       topology: { condition: service_completed_successfully }
 
-  # docker compose run --rm backup [restore [NAME]]. Schedule it nightly on the host.
+  # docker compose run --rm backup [restore [NAME]].
   backup:
     <<: *tool
     build: { context: .., dockerfile: deploy/images/Containerfile, target: tools }

@@ -1,26 +1,50 @@
-"""CycloneDX bills of materials, generated from an image's file system."""
+"""CycloneDX bills of materials, from an image's file system or from the lock files.
+
+`python3 -m deploy.images.contents` updates the release's `sbom.cdx.json`.
+"""
 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from email.parser import HeaderParser
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+from deploy.local.paths import ROOT
+
+SBOM = ROOT / "sbom.cdx.json"
 SITE_PACKAGES = "opt/portal/.venv/lib/python3.11/site-packages"
 FRONTEND = "opt/portal/node_modules/.package-lock.json"
 
 
 def bill_of_materials(root: Path, name: str) -> dict[str, Any]:
     """Return a bill of the Debian, Python and npm packages under an image's root folder."""
-    found = {*_debian(root), *_python(root), *_frontend(root)}
+    found = {*_debian(root), *_python(root), *_npm(root / FRONTEND)}
+    return _bill("container", f"entreprenorportalen/{name}", found)
+
+
+def locked_bill() -> str:
+    """Return a bill of the locked Python and npm packages, as JSON with one package per line."""
+    pinned = re.findall(
+        r"^([\w.-]{1,100})==(\S{1,100})", (ROOT / "requirements.lock").read_text(), re.M
+    )
+    found = {
+        *(("pypi", name, version) for name, version in pinned),
+        *_npm(ROOT / "package-lock.json"),
+    }
+    text = json.dumps(_bill("application", "entreprenorportalen", found), separators=(",", ":"))
+    return text.replace('{"type":"library"', '\n{"type":"library"') + "\n"
+
+
+def _bill(subject: str, name: str, found: set[tuple[str, str, str]]) -> dict[str, Any]:
     return {
         "bomFormat": "CycloneDX",
         "specVersion": "1.5",
         "version": 1,
-        "metadata": {"component": {"type": "container", "name": f"entreprenorportalen/{name}"}},
+        "metadata": {"component": {"type": subject, "name": name}},
         "components": [
             {
                 "type": "library",
@@ -50,8 +74,12 @@ def _python(root: Path) -> Found:
         yield "pypi", str(facts["Name"]), str(facts["Version"])
 
 
-def _frontend(root: Path) -> Found:
-    if (root / FRONTEND).exists():
-        packages = json.loads((root / FRONTEND).read_text())["packages"]
-        for place, facts in packages.items():
-            yield "npm", place.removeprefix("node_modules/"), facts["version"]
+def _npm(lock: Path) -> Found:
+    packages = json.loads(lock.read_text())["packages"] if lock.exists() else {}
+    for place, facts in packages.items():
+        if place:
+            yield "npm", place.rpartition("node_modules/")[2], facts["version"]
+
+
+if __name__ == "__main__":
+    SBOM.write_text(locked_bill())

@@ -33,6 +33,8 @@ network_backend = "netavark"
 """
 DOCKER = """#!/bin/sh
 [ "$1" = compose ] && shift
+# The images are already built, and Docker's builder is unavailable.
+for each; do shift; [ "$each" = --build ] || set -- "$@" "$each"; done
 exec docker-compose "$@"
 """
 START_TIMEOUT = 20.0
@@ -72,7 +74,12 @@ def compose_engine(folder: Path) -> Iterator[dict[str, str]]:
             time.sleep(0.1)
         health.start()
         path = os.pathsep.join([str(folder), str(PROGRAMS / "bin"), os.environ["PATH"]])
-        yield {**os.environ, "PATH": path, "DOCKER_HOST": f"unix://{socket}"}
+        yield {
+            **os.environ,
+            "PATH": path,
+            "DOCKER_HOST": f"unix://{socket}",
+            "ENGINE_NETWORK": f"/proc/{service.pid}/ns/net",
+        }
     finally:
         stopping.set()
         service.terminate()

@@ -5,19 +5,21 @@ Only the standard library is imported at first: in a checkout, `.venv` may not e
 
 import argparse
 import os
+import subprocess
 import sys
 import tomllib
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from importlib import metadata
+from pathlib import Path
 
-from deploy.local import conda, debian
+from deploy.local import conda, debian, venv
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo
 from deploy.local.paths import IN_CHECKOUT, ROOT, DataFolder
 from deploy.local.running import running_folder, stop_running
-from deploy.local.setup import Needs, prepare
+from deploy.local.setup import Needs, prepare, reexec_in_venv
 from deploy.local.tiers import names_system_tests
 
 NAME = "entreprenorportalen"
@@ -94,6 +96,7 @@ def arguments() -> argparse.ArgumentParser:
         "set-up", help="create a utility and its first administrator", add_help=False
     )
     commands.add_parser("doctor", help="check the servers and providers", add_help=False)
+    commands.add_parser("site", help="create and run a production site", add_help=False)
     follow = commands.add_parser("follow", help="trace a case from HTTP request to SMS")
     follow.add_argument("number", help="a case number, such as VA-2026-000001")
     commands.add_parser("backup", help="back up the running portal to the folder BACKUPS")
@@ -182,11 +185,26 @@ def dispatch(chosen: argparse.Namespace, rest: list[str], data: DataFolder) -> i
     return commands.get(chosen.command, partial(suite.run_tests, chosen.command, rest))()
 
 
+def run_site(arguments: list[str]) -> int:
+    """Run `site` from a checkout, since the images are built from one. Installs no server."""
+    if not IN_CHECKOUT:
+        if not Path("deploy/compose.yaml").exists():
+            raise CannotStart("Run `site` in a checkout of the portal; it builds the images there.")
+        return subprocess.run([sys.executable, NAME, "site", *arguments], check=False).returncode
+    venv.ensure(for_tests=False)
+    reexec_in_venv("deploy.local")
+    from deploy.site import commands
+
+    return commands.main(arguments)
+
+
 def main() -> int:
     """Return the exit status: 0, pytest's status, or 1 after printing an error message."""
     try:
         parser = arguments()
         chosen, rest = parser.parse_known_args()
+        if chosen.command == "site":
+            return run_site(sys.argv[2:])
         if rest and chosen.command not in (*TEST_COMMANDS, "set-up", "doctor"):
             parser.error(f"unknown: {' '.join(rest)}")
         return run(chosen, rest, DataFolder.at(os.environ.get("DATA") or "var"))

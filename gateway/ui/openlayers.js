@@ -15,7 +15,7 @@ export { default as ImageLayer } from "ol/layer/Image.js";
 export { default as TileLayer } from "ol/layer/Tile.js";
 export { default as VectorLayer } from "ol/layer/Vector.js";
 export { default as Map } from "ol/Map.js";
-export { fromLonLat, toLonLat, transform, transformExtent } from "ol/proj.js";
+export { fromLonLat, toLonLat, transformExtent } from "ol/proj.js";
 export { default as ImageStatic } from "ol/source/ImageStatic.js";
 export { default as VectorSource } from "ol/source/Vector.js";
 export { default as XYZ } from "ol/source/XYZ.js";

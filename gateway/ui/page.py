@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from fastapi import Request
 from fastapi.responses import HTMLResponse, RedirectResponse
 
-from gateway.platform.session import Caller
+from gateway.platform.session import Caller, cookies
 from gateway.platform.state import gateway_of
 from gateway.settings import Portal
 from gateway.ui.compression import compress
@@ -22,6 +22,7 @@ from gateway.ui.rendering import render
 from gateway.ui.site_context import SiteContextCache
 from gateway.ui.summaries import with_field_labels
 from services.chassis.ids import new_id
+from services.identity.contract.types.login import OpenedSession
 
 SEE_OTHER = 303
 HOME_PAGES = {"contractor": "/saker", "operator": "/start"}
@@ -74,6 +75,17 @@ def has_sms(request: Request) -> bool:
 def redirect(path: str) -> RedirectResponse:
     """Return a 303 redirect after a form post, so that a reload does not resubmit the form."""
     return RedirectResponse(path, SEE_OTHER)
+
+
+def enter_portal(opened: OpenedSession, path: str) -> RedirectResponse:
+    """Redirect after a login, with the cookies for the session, the device and the language."""
+    response = redirect(path)
+    cookies.open_session(response, opened)
+    cookies.set_device(response, opened.known_as)
+    response.set_cookie(
+        cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
+    )
+    return response
 
 
 def local_path(wanted: str, otherwise: str = "/") -> str:

@@ -16,6 +16,7 @@
     - POST /hooks/twilio/voice/incoming/ended
     - POST /hooks/twilio/voice/incoming/recorded
     - POST /hooks/twilio/voice/incoming/thanks
+    - POST /hooks/sveve/{secret}
     - POST /hooks/vonage/sms
     - POST /hooks/vonage/status
     - POST /hooks/vonage/voice/ack
@@ -138,6 +139,8 @@
     - POST /api/v1/sessions/current/factor
     - POST /api/v1/sessions/current/factor/options
     - POST /api/v1/sessions/current/factor/resend
+    - POST /api/v1/sessions/current/app
+    - POST /api/v1/sessions/current/app/confirm
     - POST /api/v1/sessions/current/mobile
     - POST /api/v1/sessions/current/mobile/confirm
     - POST /api/v1/password-resets
@@ -157,6 +160,8 @@
     - POST /logg-inn/passnokkel
     - GET /logg-inn/kode
     - POST /logg-inn/kode
+    - GET /logg-inn/app
+    - POST /logg-inn/app
     - GET /logg-inn/mobil
     - POST /logg-inn/mobil
 - why: Whoever is invited has no account yet; the token in the mail is the proof of the address

@@ -10,7 +10,7 @@ from pydantic import BaseModel
 
 from gateway.emergency.receipt import ReceiptState
 from gateway.features.accounts.own_data import PARTS
-from gateway.features.administration.readiness import POINTS, State
+from gateway.features.administration.readiness import POINTS
 from gateway.features.cases.main_action import BY_STATUS, PREPARE_APPEAL
 from gateway.features.cases.progress import STEPS
 from gateway.features.practice.tasks import TaskName
@@ -20,7 +20,7 @@ from gateway.features.reports import sections, tables
 from gateway.features.webhooks.pages import CONFIRMED
 from gateway.hooks.incoming import SEVERITY
 from gateway.platform.session.access import Audience
-from gateway.platform.texts import LANGUAGE_NAMES
+from gateway.platform.texts import LANGUAGE_NAMES, texts
 from gateway.ui import as_built
 from gateway.ui.audit_labels import key_of
 from services.cases.contract.types.calendar import CalendarKind
@@ -66,6 +66,7 @@ from services.cases.domain.order_moves import MOVES as MOVES_OF_ORDERS
 from services.chassis.messages import Kind
 from services.chassis.messages.as_built import PermitAspect
 from services.chassis.messages.diagnosis import CheckState
+from services.chassis.messages.modules import MODULES
 from services.chassis.messages.wording import TextRole
 from services.documents.catalogue import kinds
 from services.documents.contract.access_requests import Disclosure, Obstacle
@@ -286,7 +287,9 @@ CLOSED: dict[str, frozenset[str]] = {
     "ready.doctor.state.": frozenset(get_args(CheckState)),
     "ready.help.": frozenset(POINTS),
     "ready.point.": frozenset(POINTS),
-    "ready.state.": frozenset(get_args(State)),
+    "without_sms.": frozenset(x for x in texts().keys("nb") if texts().has(f"without_sms.{x}")),
+    "modules.about.": frozenset(MODULES),
+    "modules.name.": frozenset(MODULES),
     "reason.": frozenset(guard.reason for guard in GUARDS.values())
     | {"status", "change_too_late", "work_was_done", "no_time", "no_crew", "nobody_to_tell"}
     | {"too_late_to_undo", "followed", "no_inspection", "not_approved", "looked_at"},

@@ -50,8 +50,6 @@ def test_a_user_is_invited_joins_without_scripts_and_is_locked(
     ensure_whole(tone.page, "nb")
     tone.page.fill("[name=code]", code())
     tone.press("Bekreft og bli bruker")
-    expect(tone.page.locator("h1")).to_have_text("Velkommen!")
-    tone.log_in(email, mobile)
     expect(tone.page.locator("h1")).to_have_text("I dag")
 
     admin.open(f"/brukere?q={email}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shlex
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -11,6 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+import trustme
 
 from deploy.images.engine import compose_engine
 from deploy.images.stand_ins import build_stand_ins
@@ -19,6 +21,7 @@ from deploy.local.description import Description
 from deploy.local.paths import ROOT, TRAVERSABLE_MODE, DataFolder
 from deploy.local.ports import assign
 from tests.journeys.cases import sent_in
+from tests.proofs import compose_site
 from tests.proofs.test_backup import logged_in
 from tests.proofs.typed import Typed, commands
 from tests.support.waiting import until
@@ -26,12 +29,11 @@ from tests.support.waiting import until
 pytestmark = pytest.mark.timeout(1200)
 ELSEWHERE = {
     "make images": "it builds what is run here, and runs the second half of this file",
-    "git rev-parse HEAD": "the upgrade proof changes releases",
-    "git pull --ff-only": "the upgrade proof changes releases",
     "git checkout COMMIT": "the upgrade proof changes releases",
 }
 INSTALLED = ("python3 -m venv", ". ", "pip ", "entreprenorportalen ", "BACKUPS=")
-CONTAINERS = ("docker ", "python3 -m deploy.images", "export ", "cd ")
+SITE = "./entreprenorportalen site"
+CONTAINERS = (SITE,)
 
 
 @pytest.mark.proof
@@ -72,50 +74,49 @@ def firm_sees(data: DataFolder, case_id: str) -> str:
 
 @pytest.mark.skipif("CONTAINERS" not in os.environ, reason="`make images` tries it")
 def test_container_deployment_commands_work() -> None:
-    """Runs on Debian's podman without network access, so no certificate, SMS or mail is
-    exchanged.
-    """
+    """Runs on Debian's podman without network access, so the proxy gets no certificate."""
     debian.install(debian.COMPOSE)
     build_stand_ins()
+    authority = trustme.CA()
     with folder() as place, compose_engine(place) as environment:
-        for name in ("backups", "old"):
-            (place / name).mkdir()
-            (place / name).chmod(0o777)
-        (place / "old" / "2019-1234").mkdir()
-        (place / "site.env").write_text(filled_in())
-        own = {
-            "site.env": str(place / "site.env"),
-            "/etc/entreprenorportalen": str(place / "site"),
-            "/mnt/backups": str(place / "backups"),
-            "/old/files": str(place / "old"),
-            " --build": "",  # already built; Docker's builder is unavailable
-        }
+        (place / "old" / "2019-1234").mkdir(parents=True)
+        (place / "git").write_text("#!/bin/sh\n")  # the upgrade proof changes releases
+        (place / "git").chmod(0o755)
+        answers = [
+            *compose_site.answers(authority),
+            f"--backups={place}/backups",
+            f"--cron-file={place}/cron",
+        ]
+        own = {"site init": f"site init {shlex.join(answers)}", "/old/files": str(place / "old")}
         prebuilt = {tool: {"pull_policy": "never"} for tool in ("backup", "follow", "doctor")}
         (place / "prebuilt.yaml").write_text(json.dumps({"services": prebuilt}))
         environment["COMPOSE_FILE"] = f"compose.yaml:{place / 'prebuilt.yaml'}"
+        environment["SITE"] = str(place / "site")
         typed = Typed(environment, own)
-        typed.run("python3 -m deploy.images")
-        typed.run("export SITE=")
-        typed.run("cd deploy")
+        assert "ansatt.va.nordvik.test" in typed.run(f"{SITE} init")
         try:
-            typed.run("docker compose up --build --detach")
-            set_up = "docker compose exec identity"
-            until(lambda: typed.request(set_up)[0] == 0, within=300, what="identity")
-            assert "https://operator." in typed.run(set_up)
+            with compose_site.mail_server(environment, authority) as inbox:
+                invitation = typed.run(f"{SITE} up").split()[-1]
+                typed.own["VA-2026-000001"] = compose_site.run_main_job(
+                    environment, inbox, invitation
+                )
+                report = typed.request(f"{SITE} doctor")[1]
+            assert "ok        Databases" in report, report
+            assert "https://ansatt." in typed.run(f"{SITE} set-up")
             assert has_ipv6_address(environment, place)
             page = ("exec", "proxy", "grep", "-rq", "+4755500098", "/srv/lifeline/outage")
             until(
                 lambda: compose(environment, place, *page) == 0, within=120, what="the error page"
             )
-            assert "no such case" in typed.run("docker compose run --rm -v")
-            assert "Saved" in typed.run("docker compose run --rm backup")
+            assert "no such case" in typed.run(f"{SITE} compose run --rm -v")
+            assert "Saved" in typed.run(f"{SITE} backup")
             # Compose has recreated the servers by now, with new IP addresses.
             until(lambda: is_ready(environment, place), within=120, what="identity with its broker")
-            typed.run("docker compose stop")
-            typed.run("docker compose up --detach --wait postgres s3")
-            assert "0 differences" in typed.run("docker compose run --rm backup restore")
-            typed.run("docker compose up --detach")
-            assert "There is no case" in typed.request("docker compose run --rm follow")[1]
+            typed.run(f"{SITE} compose stop")
+            typed.run(f"{SITE} compose up --detach --wait postgres s3")
+            assert "0 differences" in typed.run(f"{SITE} compose run --rm backup restore")
+            assert "Saved" in typed.run(f"{SITE} upgrade")
+            assert "decided_alone" in typed.run(f"{SITE} compose run --rm follow")
         finally:
             clean_up(environment, place)
     assert {each for each in commands() if each.startswith(CONTAINERS)} == typed.tried
@@ -142,13 +143,6 @@ def compose(environment: dict[str, str], place: Path, *arguments: str) -> int:
     site = {**environment, "SITE": str(place / "site")}
     command = ["docker", "compose", *arguments]
     return subprocess.run(command, cwd=ROOT / "deploy", env=site, check=False).returncode
-
-
-def filled_in() -> str:
-    """Return site.example with its placeholders filled in."""
-    text = (ROOT / "deploy" / "images" / "site.example").read_text(encoding="utf-8")
-    numbered = text.replace("+4700000000", "+4790000001")
-    return numbered.replace(".example", ".test").replace("0000000", "1234567")
 
 
 @contextmanager

@@ -27,15 +27,13 @@ def commands() -> list[str]:
 class Typed:
     """Runs documented commands by prefix and records them in `tried`.
 
-    `own` maps the page's example values to real ones. Exported variables and the working directory
-    carry over to later commands.
+    `own` maps the page's example values to real ones.
     """
 
     def __init__(self, environment: Mapping[str, str], own: Mapping[str, str]) -> None:
         self.own = dict(own)
         self.tried: set[str] = set()
         self._environment = {**os.environ, **environment}
-        self._before = ["set -e"]
 
     def run(self, beginning: str) -> str:
         """Return the command's output; fail if it is undocumented or exits with an error."""
@@ -55,8 +53,6 @@ class Typed:
             text=True,
             check=False,
         )
-        if command.startswith(("export ", "cd ")):
-            self._before.append(command)
         return done.returncode, done.stdout
 
     @contextmanager
@@ -87,4 +83,4 @@ class Typed:
         return command
 
     def _script(self, command: str) -> list[str]:
-        return ["bash", "-c", "\n".join([*self._before, command])]
+        return ["bash", "-c", command]

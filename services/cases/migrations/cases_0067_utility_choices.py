@@ -12,6 +12,7 @@ def upgrade() -> None:
     """The defaults keep the behaviour of earlier releases."""
     op.execute("""
         ALTER TABLE known_utility ADD modules_off jsonb NOT NULL DEFAULT '[]',
-            ADD coordinate_system integer NOT NULL DEFAULT 25832, ADD centre jsonb
+            ADD coordinate_system integer NOT NULL DEFAULT 25832, ADD centre jsonb,
+            ADD fees_since timestamptz
     """)
     op.execute("ALTER TABLE utility_rules ADD decide_alone jsonb NOT NULL DEFAULT '[]'")

@@ -120,6 +120,8 @@ class KnownUtility(Base):
     professions: Mapped[list[Any]] = mapped_column(default=list)
     """Professions that firms may register at this utility; empty means all."""
     modules_off: Mapped[list[Any]] = mapped_column(server_default="[]")
+    fees_since: Mapped[datetime | None]
+    """When fees were last switched on. What was sent earlier is free, as the firm saw no price."""
     coordinate_system: Mapped[int] = mapped_column(server_default="25832")
     centre: Mapped[dict[str, Any] | None]
     sequence: Mapped[int] = mapped_column(BigInteger)

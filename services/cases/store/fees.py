@@ -24,7 +24,8 @@ from services.chassis.ids import new_id
 _PRICES = """
 SELECT DISTINCT ON (item, kommunenr) item, kommunenr, amount_ore, vat_percent FROM price
 WHERE utility = %(utility)s AND applies_at <= %(at)s
-    AND NOT EXISTS (SELECT FROM known_utility WHERE utility = %(utility)s AND modules_off ? 'fees')
+    AND NOT EXISTS (SELECT FROM known_utility
+        WHERE utility = %(utility)s AND (modules_off ? 'fees' OR fees_since > %(at)s))
 ORDER BY item, kommunenr, applies_at DESC
 """
 

@@ -1138,6 +1138,7 @@
     GET /api/v1/operator/staff:
     GET /api/v1/operator/audit:
     GET /api/v1/operator/audit.csv: {query: "tag=trail_read"}
+    GET /api/v1/operator/audit/feed:
     GET /api/v1/operator/staff/roles:
     GET /sporing:
     GET /ansatte:
@@ -1175,6 +1176,15 @@
     GET /api/v1/operator/readiness:
     PATCH /api/v1/operator/utility: {body: {theme: none}}
     GET /oppsett/klart:
+    POST /oppsett/klart/kontor: {form: {seen: stale}}
+    POST /oppsett/klart/omrade: {form: {}}
+    POST /oppsett/klart/kontakt: {form: {}}
+    POST /oppsett/klart/apne: {form: {seen: stale}}
+    GET /oppsett/moduler:
+    POST /oppsett/moduler: {form: {seen: stale}}
+    PUT /api/v1/operator/utility/modules: {body: {"off": []}}
+    GET /oppsett/vedtak:
+    POST /oppsett/vedtak: {form: {}}
     GET /oppsett/oving:
     POST /oppsett/oving: {form: {}}
     GET /api/v1/operator/imports:

@@ -96,6 +96,10 @@ CASES = {
         6,
         {"account": "email", "setting": "SMTP_PASSWORD"},
     ),
+    "MassDownload": Case(
+        {'audit_peak_reads{tag="document_read"}': "300 300 301x9"}, 1, 2, {"tag": "document_read"}
+    ),
+    "LoginsFail": Case({"audit_failed_logins": "50 50 51x9"}, 1, 2, {}),
     "MailSetAside": Case({'inbound_mails_set_aside{process="notify"}': "0 1x9"}, 5, 6, NOTIFY),
     "RequestsBreak": Case(
         {

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from deploy.images.contents import SBOM, locked_bill
 from deploy.images.stand_ins import names
 from deploy.images.trial import compose
 from deploy.local import conda
@@ -61,3 +62,7 @@ def test_rabbitmq_does_not_start_on_a_volume_of_a_newer_series(
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
     assert (done.stdout == "started\n", "RABBITMQ_TAG" in done.stderr) == (starts, not starts)
+
+
+def test_the_sbom_lists_the_locked_packages() -> None:
+    assert SBOM.read_text() == locked_bill(), "run python3 -m deploy.images.contents"

@@ -6,12 +6,11 @@ from typing import Any
 
 from fastapi import Request, Response
 
-from gateway.features.login.pages.login import open_portal
 from gateway.platform.session import Caller, Public, cookies
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import on_refusal, read_form, submit
-from gateway.ui.page import has_sms, page, redirect
+from gateway.ui.page import HOME_PAGES, enter_portal, has_sms, page, redirect
 from gateway.ui.routes import shared_pages
 from services.identity.contract.operations.invitations import (
     AcceptInvitation,
@@ -84,4 +83,4 @@ async def verify_code(request: Request, caller: Public, token: str) -> Response:
     opened = await submit(
         request, caller, ConfirmJoiningAndLogIn, token=token, code=code, caller=caller.origin
     )
-    return open_portal(opened, caller, {"til": ""})
+    return enter_portal(opened, HOME_PAGES[caller.portal])

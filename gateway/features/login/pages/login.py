@@ -23,7 +23,7 @@ from gateway.platform.session.check import SessionCheck
 from gateway.platform.session.cookies import login_attempt, read_json_cookie
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import FAILURES, problem_for, read_form, submit, with_idempotency_key
-from gateway.ui.page import HOME_PAGES, local_path, page, redirect
+from gateway.ui.page import HOME_PAGES, enter_portal, local_path, page, redirect
 from gateway.ui.routes import shared_pages
 from services.chassis import ids
 from services.identity.contract.operations.login import (
@@ -247,12 +247,7 @@ def to_second_factor(step: LoginStep, til: str) -> Response:
 def open_portal(opened: OpenedSession, caller: Caller, login: dict[str, str]) -> Response:
     """Set the session cookies and redirect to the page that the user originally requested."""
     wanted = local_path(login["til"])
-    response = redirect(HOME_PAGES[caller.portal] if wanted == "/" else wanted)
-    cookies.open_session(response, opened)
-    cookies.set_device(response, opened.known_as)
-    response.set_cookie(
-        cookies.LANGUAGE, opened.person.language, max_age=31536000, httponly=True, samesite="lax"
-    )
+    response = enter_portal(opened, HOME_PAGES[caller.portal] if wanted == "/" else wanted)
     response.delete_cookie(PENDING_LOGIN_COOKIE, path="/logg-inn")
     response.delete_cookie(ANSATTPORTEN_COOKIE, path="/logg-ut")
     return response

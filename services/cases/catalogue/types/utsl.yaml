@@ -141,7 +141,7 @@ steps:
         type: choice
         label: {nb: Koordinatsystem for utslippspunktet, nn: Koordinatsystem for utsleppspunktet, en: Coordinate system of the outlet}
         help: {nb: Uten svar gjelder sone 32., nn: Utan svar gjeld sone 32., en: Zone 32 applies if you choose none.}
-        options:
+        choices:
           - {value: utm32, label: {nb: EUREF89 UTM-sone 32, nn: EUREF89 UTM-sone 32, en: EUREF89 UTM zone 32}}
           - {value: utm33, label: {nb: EUREF89 UTM-sone 33, nn: EUREF89 UTM-sone 33, en: EUREF89 UTM zone 33}}
           - {value: utm35, label: {nb: EUREF89 UTM-sone 35, nn: EUREF89 UTM-sone 35, en: EUREF89 UTM zone 35}}

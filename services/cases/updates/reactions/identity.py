@@ -103,6 +103,7 @@ def on_person_erased(event: PersonErased, work: Work) -> None:
 def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
     """Store the settings of a utility that affect its cases."""
     sequence = work.cause.sequence if work.cause else 0
+    had_fees = identity.uses(work.session, event.utility_id, "fees")
     identity.upsert_utility(
         work.session,
         event.utility_id,
@@ -112,6 +113,7 @@ def on_utility_configured(event: UtilityConfigured, work: Work) -> None:
         modules_off=event.modules_off,
         coordinate_system=event.coordinate_system,
         centre=event.centre.model_dump() if event.centre else None,
+        **({} if had_fees else {"fees_since": work.now}),
     )
 
 

@@ -22,11 +22,11 @@ def begin_app_enrolment(request: BeginAppEnrolment, work: Work) -> NewTotp:
     login = _resume(request, work)
     person = login.person
     found = totps.of_person(work.session, person.person_id)
-    if found is not None and found.begun_at >= login.attempt.created_at:
+    if found is not None and found.begun_at == login.attempt.created_at:
         key = at_rest.decrypt(person.person_id, found.sealed_key)
     else:
         key = totp.new_key()
-        totps.begin(work.session, person.person_id, key, work.now)
+        totps.begin(work.session, person.person_id, key, login.attempt.created_at)
     issuer = identity_settings().issuer
     return NewTotp(secret=key, uri=totp.provisioning_uri(key, account=person.email, issuer=issuer))
 
@@ -52,8 +52,8 @@ def _resume(request: BeginAppEnrolment | ConfirmAppEnrolment, work: Work) -> Pen
         raise LinkExpired
     person_id = Account.lock(work, login.person.person_id).person.person_id
     app = totps.of_person(work.session, person_id)
-    if app and app.confirmed_at:
-        raise LoginExpired
+    if app and (app.confirmed_at or app.begun_at > login.attempt.created_at):
+        raise LoginExpired  # the key belongs to a later login
     if passkeys.of_person(work.session, person_id):
         raise LoginNotAllowed  # the app would bypass the other portal's passkey
     return login

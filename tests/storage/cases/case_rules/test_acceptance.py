@@ -16,6 +16,7 @@ from services.cases.contract.operations.dialogue import SendMessage
 from services.cases.contract.operations.drafts import SubmitCase, WithdrawCase
 from services.cases.contract.operations.endings import AcceptNotice
 from services.cases.contract.operations.handling import AssignCase
+from services.cases.contract.operations.map_layers import GetCasePipes
 from services.cases.contract.operations.opinions import AddUnit, RequestOpinion
 from services.cases.contract.types.case import CaseView
 from services.cases.contract.types.case_rules import RuleRef
@@ -87,6 +88,8 @@ def test_automatic_and_manual_acceptance_leave_the_same_state(driver: Driver) ->
 
     same = {"status", "waiting_on", "expected_by", "due_at", "checklist", "order_kinds", "actions"}
     assert automatic.model_dump(include=same) == driver.look(manual).model_dump(include=same)
+    assert (driver.look(manual).sees_pipes, automatic.sees_pipes) == (True, False)
+    assert driver.refused(GetCasePipes(case_id=automatic.case_id), FIRM).code == "PipesNotAvailable"
     by_person, by_rule = driver.published("notice_accepted")
     assert (by_person["accepted_by"]["name"], by_person["rule"]) == (CASEWORKER.name, None)
     assert by_rule["accepted_by"] is None

@@ -22,8 +22,9 @@ from services.cases.contract.operations.orders import (
     ReopenOrder,
     ReportWastedTrip,
 )
+from services.cases.contract.operations.zones import SetZone
 from services.cases.contract.types.case import CaseView
-from services.cases.contract.types.fees import Fee, PriceList
+from services.cases.contract.types.fees import Fee, ListedFee, PriceList
 from services.chassis import clock
 from tests.storage.cases.driver import Driver
 from tests.storage.cases.ordering import MONDAY, ZONE, ordering
@@ -57,9 +58,10 @@ def test_the_firm_sees_the_current_price_before_it_submits(driver: Driver) -> No
     set_price(driver, "case:RORM", 10_002)
     set_price(driver, "case:RORM", 0, in_days=1)
     fee = Fee(amount_ore=10_002, vat_percent=25, vat_ore=2_501, total_ore=12_503)
+    common = ListedFee(**dict(fee))
     listed = driver.request(ListCaseTypes(utility=FIRM.utility)).items
-    assert {each.code: each.fee for each in listed if each.fee} == {"RORM": fee}
-    assert driver.request(GetCaseType(utility=FIRM.utility, code="RORM")).fee == fee
+    assert {each.code: each.fee for each in listed if each.fee} == {"RORM": common}
+    assert driver.request(GetCaseType(utility=FIRM.utility, code="RORM")).fee == common
     assert driver.request(GetCaseType(utility=TRAINING, code="RORM")).fee is None
     assert driver.request(check, FIRM).fee == fee
     driver.later(days=1)
@@ -152,3 +154,27 @@ def test_only_the_future_of_the_price_list_can_change(driver: Driver) -> None:
     for item, code in (("wasted_trip", "price_backdated"), ("case:NONE", "price_item_unknown")):
         price_of = AddPrice(item=item, amount_ore=1, vat_percent=0, applies_from=date(2026, 9, 6))
         assert [each.code for each in driver.refused(price_of, ADMINISTRATOR).errors] == [code]
+
+
+def test_a_municipalitys_price_replaces_the_common_one(driver: Driver) -> None:
+    for number, ore in (("5607", 700), ("5634", 0)):
+        price = AddPrice(
+            item="case:RORM",
+            kommunenr=number,
+            amount_ore=ore,
+            vat_percent=0,
+            applies_from=clock.today(),
+        )
+        driver.request(price, ADMINISTRATOR)
+    [listed] = [each for each in set_price(driver, "case:RORM", 100).items if each.prices]
+    assert [each.state for each in listed.prices] == ["current"] * 3
+    fee = driver.request(GetCaseType(utility=FIRM.utility, code="RORM")).fee
+    assert (fee.amount_ore, fee.municipalities["5607"].amount_ore) == (100, 700)
+    for number in ("5607", "5634", "5636"):
+        ranges = [{"kommunenr": number, "gnr_from": 1, "gnr_to": 9}]
+        driver.request(SetZone(code=number, name=number, ranges=ranges), ADMINISTRATOR)
+        driver.decided(
+            properties=[{"kommunenr": number, "gnr": 1, "bnr": 1, "address": "Torget 1"}]
+        )
+    charged = driver.request(EVERYTHING, ADMINISTRATOR).items
+    assert {each.kommunenr: each.amount_ore for each in charged} == {"5607": 700, "5636": 100}

@@ -26,7 +26,7 @@ from services.documents.contract.operations.archive import (
     SetArchiveSettings,
 )
 from services.documents.inspector.hand_over import measure_backlog
-from services.documents.model import ArchiveReply
+from services.documents.model import ArchiveReply, CaseAccess
 from tests.storage.documents.archive.driver import Driver, case_is_confirmed, handover, listed
 from tests.storage.documents.entries import ARCHIVIST
 from tests.storage.documents.stories import (
@@ -280,3 +280,31 @@ def test_the_folder_has_the_cadastral_number(driver):
     [xml, *_] = driver.take().values()
     parts = ("kommunenummer", "gardsnummer", "bruksnummer", "seksjonsnummer")
     assert [xml[f"mappe/matrikkelnummer/{part}"] for part in parts] == ["0301", "164", "123", "4"]
+
+
+def test_a_case_goes_to_its_municipalitys_archive_and_stays_there(driver: Driver) -> None:
+    def move_to(kommunenr: str) -> None:
+        with begin(SYSTEM) as work:
+            work.session.get_one(CaseAccess, CASE).cadastral_numbers = f"{kommunenr}-1/1/0/0"
+
+    sent: list[tuple[str, bool]] = []
+    driver.archive = Hooked(
+        driver.root,
+        lambda x: sent.append((x.recipient, b"VADSO" in x.files["arkivmelding.xml"].read_bytes())),
+    )
+    driver.switch_on(
+        municipalities=[{"kommunenr": "5607", "recipient": UNKNOWN, "archive_part": "VADSO"}]
+    )
+    move_to("5607")
+    driver.add()
+    driver.work()
+    assert len(list(driver.root.glob("*-5607"))) == 1
+    move_to("5634")
+    driver.switch_on()  # a client that does not know the municipalities
+    driver.wait(days=1)
+    driver.work()
+    driver.switch_on(municipalities=[])
+    driver.wait(days=9)
+    driver.work()
+    assert sent == [(UNKNOWN, True)] * 2
+    assert listed() == [("refused", "recipient")]

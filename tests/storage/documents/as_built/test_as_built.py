@@ -6,6 +6,7 @@ import io
 import json
 from zipfile import ZipFile
 
+import pyogrio
 import pytest
 
 from gateway.features.as_built.api import zipped
@@ -166,3 +167,13 @@ def test_there_is_no_package_before_the_approval(store: ObjectStore) -> None:
     basis = delivered(store, {"a.sos": survey()})
     with pytest.raises(NoAsBuiltData):
         package(store, basis.model_copy(update={"approved_at": None}))
+
+
+def test_the_package_can_use_the_utilitys_coordinate_system(store: ObjectStore) -> None:
+    pipe = sosi(joined=[("VL", EAST + n, NORTH, 10.0) for n in range(2)]).encode()
+    request = OpenAsBuiltPackage(basis=delivered(store, {"a.sos": pipe}), projected=True)
+    with ZipFile(io.BytesIO(b"".join(zipped(store, run_operation(request, SIRI))))) as opened:
+        content = opened.read("as-built.geojson")
+    assert pyogrio.read_info(content)["crs"] == "EPSG:25832"
+    first = json.loads(content)["features"][1]["geometry"]["coordinates"][0]
+    assert first == pytest.approx([EAST, NORTH], abs=0.01)

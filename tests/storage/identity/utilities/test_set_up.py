@@ -9,7 +9,12 @@ import pytest
 from services.chassis.messages import Actor, Overtaken, RoleMissing
 from services.identity import set_up
 from services.identity.contract.errors import NoSuchLogo, NotAPicture
-from services.identity.contract.operations.invitations import OpenInvitationLink
+from services.identity.contract.operations.invitations import (
+    ConfirmJoiningAndLogIn,
+    JoinWithoutMobile,
+    OpenInvitationLink,
+)
+from services.identity.contract.operations.sessions import CheckSession
 from services.identity.contract.operations.utilities import (
     DescribeUtility,
     GetInactivityTimes,
@@ -17,11 +22,13 @@ from services.identity.contract.operations.utilities import (
     ListUtilities,
     SetInactivityTimes,
     SetLogo,
+    SetModules,
     SetTwoFactorPolicy,
 )
 from services.identity.contract.types.utilities import UtilityView
 from services.identity.settings import identity_settings
-from tests.storage.identity.driver import BERGEN, Driver
+from tests.storage.identity import invited
+from tests.storage.identity.driver import BERGEN, PASSWORD, Driver
 
 KARI = "kari@nordvik.example"
 NEW = ("--name", "Nordvik Vann", "--duty-phone", "55 50 00 98")
@@ -151,3 +158,40 @@ def test_stale_update_is_rejected(driver: Driver) -> None:
 def test_training_utility_needs_no_administrator(driver: Driver) -> None:
     assert set_up.main([*NEW, "--training"]) == 0
     assert (found(driver, "nordvik").training, driver.published("invitation_sent")) == (True, [])
+
+
+def test_modules_survive_a_repeated_set_up(driver: Driver) -> None:
+    driver.request(SetModules(off=["news"]), BOSS)
+    assert (
+        set_up.main(
+            [
+                "--utility",
+                BERGEN,
+                "--short-name",
+                "VA",
+                "--contractor-url",
+                "https://a.example",
+                "--operator-url",
+                "https://b.example",
+            ]
+        )
+        == 0
+    )
+    assert driver.published("utility_configured")[-1]["modules_off"] == ["news"]
+    assert not found(driver, BERGEN).guided_opening
+
+
+def test_the_servers_operator_releases_a_lost_phone(driver: Driver) -> None:
+    set_up.main([*NEW, "--administrator", KARI])
+    assert set_up.main(["--lost-phone", KARI]) == 1
+    secret = invited.token(driver, KARI)
+    without_code = JoinWithoutMobile(token=secret, name="Kari Nordvik", password=PASSWORD)
+    assert driver.refused(without_code).errors[0].field == "mobile"
+    request = invited.joining(secret)
+    driver.request(request)
+    opened = driver.request(ConfirmJoiningAndLogIn(token=secret, code=driver.code(request.mobile)))
+    assert set_up.main(["--lost-phone", KARI]) == 0
+    assert (
+        driver.refused(CheckSession(secret=opened.secret, portal="operator")).code == "SessionEnded"
+    )
+    assert driver.published("phone_released")[-1]["old_mobile"] == request.mobile

@@ -156,7 +156,6 @@ work:
   ready: Approved – ready to start
   under_way: Work in progress
   order_first: 'The case is approved. Before you start, order: {work}.'
-  orders_off: Arrange the work directly with the utility.
   manholes: "Manholes in the survey: {count}. Each needs a manhole card."
   papers_missing: The work has been reported as complete. Documentation is missing.
   papers_unsent: Everything is uploaded. Submit the documentation for review.

@@ -156,7 +156,6 @@ work:
   ready: Godkjent – klart til oppstart
   under_way: Arbeidet pågår
   order_first: 'Saken er godkjent. Før dere starter, må dere bestille: {work}.'
-  orders_off: Avtal arbeidet direkte med vannverket.
   manholes: 'Kummer i innmålingen: {count}. Hver av dem skal ha et kumkort.'
   papers_missing: Arbeidet er meldt ferdig. Dokumentasjon mangler.
   papers_unsent: Alt er levert. Send dokumentasjonen til kontroll.

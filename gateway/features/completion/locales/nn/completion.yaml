@@ -156,7 +156,6 @@ work:
   ready: Godkjent – klart til oppstart
   under_way: Arbeidet går føre seg
   order_first: 'Saka er godkjend. Før de startar, må de bestille: {work}.'
-  orders_off: Avtal arbeidet direkte med vassverket.
   manholes: 'Kummar i innmålinga: {count}. Kvar av dei skal ha eit kumkort.'
   papers_missing: Arbeidet er meldt ferdig. Dokumentasjon manglar.
   papers_unsent: Alt er levert. Send dokumentasjonen til kontroll.

@@ -1,0 +1,1 @@
+"""`entreprenorportalen site`: create and run a production site on one host."""

@@ -1,0 +1,145 @@
+"""Two people in Vadsø open an empty portal, and one decides a case while the other is away."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from urllib.parse import urlsplit
+
+import pyotp
+import pytest
+from playwright.sync_api import expect
+
+from deploy.local.description import Description
+from deploy.local.testbed import Testbed
+from services.chassis import clock
+from tests.browser.conftest import PASSWORD, NewWindow, Window
+from tests.browser.maps import SIZES, look
+from tests.journeys.cases import sent_in
+from tests.journeys.conftest import NewFirm
+from tests.journeys.phones import Phones
+from tests.journeys.test_from_nothing import set_up
+from tests.journeys.test_main_job_api import approve, register
+from tests.journeys.visitor import Visitor
+from tests.journeys.without_sms import enrol_app, register_firm
+
+KARI, MAHTTE = ("kari@vadso.example", "+4790000601"), ("mahtte@vadso.example", "+4790000602")
+PROPERTY = {"kommunenr": "5607", "gnr": 8, "bnr": 12, "address": "Havnegata 1"}
+
+
+@pytest.fixture(params=["none", pytest.param("sms", marks=pytest.mark.proof)])
+def telephony(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
+@pytest.fixture
+def testbed(telephony: str) -> Iterator[Description]:
+    with Testbed(seed=False, settings={"TELEPHONY": telephony}) as system:
+        yield system.here
+
+
+def join(window: Window, link: str, name: str, mobile: str) -> None:
+    page = window.page
+    page.goto(link)
+    page.fill("[name=name]", name)
+    page.fill("[name=password]", PASSWORD)
+    if by_sms := page.locator("[name=mobile]").count():
+        page.fill("[name=mobile]", mobile)
+    with window.phones.code_to(mobile) as code:
+        page.click("main form [type=submit]")
+        page.wait_for_selector("[name=code]")
+        look(page, f"small-factor-{by_sms}")
+        page.fill("[name=code]", code() if by_sms else pyotp.TOTP(page.text_content(".key")).now())
+    page.click("main form:has([name=code]) [type=submit]")
+    page.wait_for_url("**/oppsett/klart")
+
+
+def fill_step(window: Window, title: str, **values: str) -> None:
+    expect(window.page.locator("#neste")).to_contain_text(title)
+    for name, value in values.items():
+        window.page.fill(f"[name={name}]", value)
+    look(window.page, f"small-{title}")
+
+
+def work_through_checklist(kari: Window) -> None:
+    page = kari.page
+    fill_step(kari, "Kontoret", email=MAHTTE[0])
+    page.check("[name=alone]")
+    kari.press("Lagre og gå videre")
+    fill_step(kari, "Soner", municipalities="5607", position="70.074, 29.749")
+    page.select_option("[name=coordinate_system]", "25835")
+    kari.press("Lagre og gå videre")
+    fill_step(kari, "Kontaktpunkter", phone="55 50 00 97", email="va@vadso.example")
+    kari.press("Lagre og gå videre")
+    kari.press("Ordne det")
+    page.fill("[name=accessibility_url]", "https://uustatus.example/nb/erklaringer/1")
+    page.fill("[name=controller]", "Vadsø kommune")
+    page.fill("[name=officer_email]", "personvern@vadso.example")
+    page.fill("[name='processors.0.name']", "Drift AS")
+    page.fill("[name='processors.0.purpose']", "Drift av portalen")
+    kari.press("Lagre")
+    page.click("text=Fortsett med oppsettet")
+    fill_step(kari, "Nettadressene er krypterte")  # the sandbox has neither TLS nor a backup
+    expect(page.locator("main")).not_to_contain_text("Noen har vakt")
+
+
+def test_two_people_open_the_portal_and_one_decides_alone(
+    testbed: Description,
+    new_client: NewWindow,
+    phones: Phones,
+    telephony: str,
+    capfd: pytest.CaptureFixture[str],
+) -> None:
+    vadso = ("--name", "Vadsø kommune", "--duty-phone", "55500098", "--administrator", KARI[0])
+    assert set_up(testbed, *vadso) == 0
+    kari, mahtte = (new_client("operator", viewport=size) for size in reversed(SIZES))
+    pages: list[str] = []
+    for window in (kari, mahtte):
+        window.page.on("domcontentloaded", lambda page: pages.append(urlsplit(page.url).path))
+    join(kari, capfd.readouterr().out.split()[-1], "Kari Nordvik", KARI[1])
+    work_through_checklist(kari)
+    join(mahtte, phones.link_to(MAHTTE[0], set()), "Máhtte Čáhppes", MAHTTE[1])
+    look(mahtte.page, "small-checklist-390")
+    kari.press("Åpne portalen nå")
+    kari.page.wait_for_url(f"{kari.url}/")
+    look(kari.page, "small-queue")
+    assert len(pages) <= 15, pages
+    mahtte.page.close()
+
+    def mails(address: str) -> list[str]:
+        return [each["body"] for each in phones.messages(address)]
+
+    cookies = {each["name"]: each["value"] for each in kari.page.context.cookies()}
+    with (
+        Visitor(testbed, compares=False) as applicant,
+        Visitor(testbed, "operator", cookies=cookies, compares=False) as staff,
+    ):
+        ids = {each["email"]: each["person_id"] for each in staff.get("/operator/staff")["items"]}
+        today = clock.today().isoformat()
+        away = {"stand_in_id": ids[KARI[0]], "starts_on": today, "ends_on": today}
+        staff.post("/operator/absences", {"person_id": ids[MAHTTE[0]], **away})
+        if telephony == "sms":
+            register(applicant, firm := NewFirm.made_up(), phones)
+            approve(staff, firm)
+            applicant.log_in_anew(firm.email, firm.mobile)
+        else:
+            approve(staff, firm := register_firm(applicant, mails))
+            enrol_app(applicant, mails, firm.email)
+        case_id = sent_in(applicant, "PASL-FETT", properties=[PROPERTY])["case_id"]
+        staff.act(case_id, "assign")
+        kari.open(f"/saker/{case_id}")
+        kari.press("Foreslå vedtak")
+        proposal = kari.page.locator("form:has([name=outcome])")
+        proposal.locator("[name=outcome][value=approved]").check()
+        proposal.locator("[name=text]").fill("Søknaden er innvilget.")
+        proposal.get_by_role("button", name="Foreslå vedtak").click()
+        kari.finish("Fatt vedtak")
+        assert applicant.get(f"/cases/{case_id}")["status"] == "approved"
+        [entry] = staff.get("/operator/audit", params={"tag": "decided_alone"})["items"]
+        assert entry["actor_name"] == "Kari Nordvik"
+
+    resident = new_client(viewport=SIZES[0])
+    for path in ("/", "/registrer", "/akutt"):
+        resident.open(path)
+        expect(resident.page.locator(".emergency a")).to_have_attribute("href", "tel:+4755500098")
+        look(resident.page, f"small-public-{path[1:]}")
+    expect(resident.page.locator("main form")).to_have_count(0)

@@ -44,6 +44,7 @@ nav:
       - Performance: performance.md
   - Install and run:
       - Deployment: deployment.md
+      - Fitting the portal to a utility: small-utilities.md
       - Kubernetes: kubernetes.md
       - Settings: configuration.md
       - Mail: providers/mail.md
@@ -85,6 +86,7 @@ nav:
       - Map layers: map-layers.md
       - Publishing: behaviour/publishing.md
       - Privacy and accessibility: privacy.md
+      - Security monitoring: security-monitoring.md
       - Lifetimes of codes, links and data: periods.md
   - Integrate:
       - From key to webhook: programmers-guide.md

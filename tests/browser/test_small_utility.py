@@ -54,6 +54,7 @@ def join(window: Window, link: str, name: str, mobile: str) -> None:
 
 
 def fill_step(window: Window, title: str, **values: str) -> None:
+    assert window.page.locator(".summary").all_inner_texts() == []
     expect(window.page.locator("#neste")).to_contain_text(title)
     for name, value in values.items():
         window.page.fill(f"[name={name}]", value)
@@ -78,8 +79,8 @@ def work_through_checklist(kari: Window) -> None:
     page.fill("[name='processors.0.purpose']", "Drift av portalen")
     kari.press("Lagre")
     page.click("text=Fortsett med oppsettet")
-    fill_step(kari, "Nettadressene er krypterte")  # the sandbox has neither TLS nor a backup
-    expect(page.locator("main")).not_to_contain_text("Noen har vakt")
+    fill_step(kari, "Krypterte")  # the sandbox has neither TLS nor a backup
+    expect(page.locator("main")).not_to_contain_text("Vaktplan")
 
 
 def test_two_people_open_the_portal_and_one_decides_alone(

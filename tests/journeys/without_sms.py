@@ -62,7 +62,7 @@ def main_job(staff: Visitor, applicant: Visitor, mails: Mails, invitation: str) 
     staff.post(path, {"name": "Kari Nordvik", "password": PASSWORD})
     person_id = enrol_app(staff, mails, email)
     roles = ["administrator", "caseworker", "approver", "firm_registrar"]
-    staff.request_json("PATCH", f"/operator/staff/{person_id}", json={"roles": roles})
+    staff.post(f"/operator/staff/{person_id}/roles", {"roles": roles})
     staff.request_json(
         "PATCH", "/operator/rules", json={"decide_alone": ["RORM"], "open_now": True}
     )

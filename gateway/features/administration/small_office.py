@@ -6,7 +6,6 @@ import asyncio
 from typing import get_args
 
 from gateway.platform.session import Caller
-from gateway.ui.forms import validate
 from services.cases.contract.operations.catalogue import ListCaseTypes
 from services.cases.contract.types.catalogue import CaseTypeSummary
 from services.chassis.messages import FieldError, InvalidRequest
@@ -23,11 +22,8 @@ async def decision_types(caller: Caller) -> list[CaseTypeSummary]:
     return [each for each in catalogue.items if each.has_approval]
 
 
-async def share_all_roles(caller: Caller, email: str) -> None:
+async def share_all_roles(caller: Caller, invitation: InviteStaff) -> None:
     """Give the caller and a colleague every working role. A new colleague is invited."""
-    invitation = validate(
-        InviteStaff, {"email": email, "roles": ROLES, "language": caller.language}
-    )
     own, found = await asyncio.gather(
         caller.call(ListStaff(person_id=caller.actor.user_id)),
         caller.call(ListStaff(q=invitation.email[:100])),

@@ -1179,7 +1179,7 @@
     POST /oppsett/klart/kontor: {form: {seen: stale}}
     POST /oppsett/klart/omrade: {form: {}}
     POST /oppsett/klart/kontakt: {form: {}}
-    POST /oppsett/klart/apne: {form: {seen: stale}}
+    POST /oppsett/klart/apne: {form: {}}
     GET /oppsett/moduler:
     POST /oppsett/moduler: {form: {seen: stale}}
     PUT /api/v1/operator/utility/modules: {body: {"off": []}}

@@ -10,7 +10,7 @@ from fastapi import Request, Response
 from gateway.features.administration.modules import available_modules, save_module_form
 from gateway.features.administration.own_utility import own_utility
 from gateway.features.administration.readiness import CONTACTS, readiness_of
-from gateway.features.administration.small_office import decision_types, share_all_roles
+from gateway.features.administration.small_office import ROLES, decision_types, share_all_roles
 from gateway.platform.session import Caller, access_to
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
@@ -24,6 +24,7 @@ from gateway.ui.surveys import system_name
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.operations.zones import SetZone
 from services.cases.contract.types.zones import HIGHEST
+from services.identity.contract.operations.invitations import InviteStaff
 from services.identity.contract.operations.utilities import DescribeUtility
 from services.notify.contract.operations.contacts import ListContacts, SetContact
 
@@ -64,9 +65,10 @@ async def show_readiness(request: Request, caller: Administrator) -> Response:
     """Show the next step, then what is required, optional and done."""
     gateway = gateway_of(request)
     found, own = await asyncio.gather(readiness_of(gateway, caller), own_utility(caller))
+    site = await gateway.part(SiteContextCache).get(caller.utility)
     left = [each for each in found.items if each.state != "ready"]
     step = next((each for each in left if each.required and each.state == "missing"), None)
-    form = FORMS.get(step.name) if step and own.guided_opening else None
+    form = FORMS.get(step.name) if step and site.is_opening else None
     later = [each for each in left if each != step and not (form and FORMS.get(each.name) == form)]
     return await page(
         request,
@@ -92,11 +94,13 @@ async def show_readiness(request: Request, caller: Administrator) -> Response:
 async def set_up_small_office(request: Request, caller: Administrator) -> Response:
     """Apply the choices for two people. The roles come last, since they finish the step."""
     form = await read_form(request)
+    values = {"email": form.text("email"), "roles": ROLES, "language": caller.language}
+    invitation = validate(InviteStaff, values)
     await require_recent_step_up(caller)
     await save_module_form(request, caller)
     types = await decision_types(caller) if form.text("alone") else []
-    await submit(request, caller, SetRules, seen=None, decide_alone=[each.code for each in types])
-    await share_all_roles(with_idempotency_key(caller, form), form.text("email"))
+    await submit(request, caller, SetRules, seen="", decide_alone=[each.code for each in types])
+    await share_all_roles(with_idempotency_key(caller, form), invitation)
     gateway_of(request).part(SessionCheck).invalidate(caller.secret, caller.portal)
     return redirect(PATH)
 
@@ -139,6 +143,6 @@ async def set_up_contacts(request: Request, caller: Administrator) -> Response:
 @router.post(f"{PATH}/apne")
 @on_refusal(show_readiness)
 async def open_now(request: Request, caller: Administrator) -> Response:
-    await submit(request, caller, SetRules, open_now=True)
+    await submit(request, caller, SetRules, seen="", open_now=True)
     await gateway_of(request).part(SiteContextCache).refresh(caller.utility)
     return redirect("/start")

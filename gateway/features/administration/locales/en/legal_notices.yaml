@@ -17,7 +17,7 @@ legal:
   unavailable: The data controller, data protection officer and processors cannot be loaded now. Try again shortly.
 ready:
   point:
-    privacy: The privacy page is complete
+    privacy: Privacy
     accessibility: Accessibility declaration
   help:
     privacy: Enter the data controller, the data protection officer's email and at least one processor.

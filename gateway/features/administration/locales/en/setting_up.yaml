@@ -13,20 +13,20 @@ ready:
       failed: Failed
       skipped: Not applicable
   point:
-    sms: SMS messages are delivered
-    email: Emails are delivered
-    encryption: Web addresses use encryption
-    clock: The clock is correct
-    files: Files can be stored
-    backup: A backup has been made
-    office: Text documents and spreadsheets can be previewed
+    sms: SMS
+    email: Email
+    encryption: Encrypted addresses
+    clock: A correct clock
+    files: File storage
+    backup: Backup
+    office: Previews of documents and spreadsheets
     administrators: Two administrators
     caseworkers: At least one caseworker
     approvers: At least one approver
     registrars: At least one firm registrar
     zones: Zones
     contacts: Contact points
-    on_call: Someone is on call
+    on_call: On-call roster
     opening: Opening date
   help:
     sms: No SMS has been delivered recently, or the last one failed. See the provider's response under Operations.
@@ -41,7 +41,7 @@ ready:
     approvers: Give at least one person the approver role. One person can have several roles.
     registrars: Invite someone to approve the firms that register.
     zones: Create at least one zone so that cases reach a caseworker.
-    contacts: Add contact points for the duty centre, portal help and firm registration.
+    contacts: Enter the emergency number, and where firms get help with the portal and with registering.
     on_call: No one is on call. Set up the on-call roster so that someone is called in an emergency.
     opening: Open now, or choose a date. Without a date, firms can submit as soon as you approve them.
   next: "Next step: {step}"

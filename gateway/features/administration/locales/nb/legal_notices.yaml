@@ -17,7 +17,7 @@ legal:
   unavailable: Vi får ikke hentet behandlingsansvarlig, personvernombud og databehandlere nå. Prøv igjen om litt.
 ready:
   point:
-    privacy: Personvernsiden er fylt ut
+    privacy: Personvern
     accessibility: Tilgjengelighetserklæring
   help:
     privacy: Oppgi behandlingsansvarlig, e-post til personvernombudet og minst én databehandler.

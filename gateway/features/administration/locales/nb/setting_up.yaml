@@ -13,20 +13,20 @@ ready:
       failed: Feil
       skipped: Gjelder ikke
   point:
-    sms: SMS kommer fram
-    email: E-post kommer fram
-    encryption: Nettadressene er krypterte
-    clock: Klokka går riktig
-    files: Filer kan lagres
-    backup: Det er tatt sikkerhetskopi
-    office: Tekstdokumenter og regneark kan vises
+    sms: SMS
+    email: E-post
+    encryption: Krypterte nettadresser
+    clock: Riktig klokke
+    files: Fillager
+    backup: Sikkerhetskopi
+    office: Visning av tekstdokumenter og regneark
     administrators: To administratorer
     caseworkers: Noen som behandler saker
     approvers: Noen som godkjenner
     registrars: Noen som godkjenner foretak
     zones: Soner
     contacts: Kontaktpunkter
-    on_call: Noen har vakt
+    on_call: Vaktplan
     opening: Dato for åpning
   help:
     sms: Ingen melding er levert i det siste, eller den siste kom ikke fram. Under Drift står det hva leverandøren svarte.
@@ -41,7 +41,7 @@ ready:
     approvers: Gi minst én rollen godkjenner. Én person kan ha flere roller.
     registrars: Inviter noen som godkjenner foretakene som vil inn.
     zones: Lag minst én sone, så sakene kommer til noen.
-    contacts: Fyll ut Vaktsentralen, hjelp med portalen og registrering av foretak.
+    contacts: Oppgi vakttelefonen, og hvor foretak får hjelp med portalen og registreringen.
     on_call: Ingen har vakt nå. Sett opp vaktplanen, så noen blir ringt når det haster.
     opening: Åpne nå, eller velg en dato. Uten dato kan foretak sende inn så snart dere har godkjent dem.
   next: "Neste steg: {step}"

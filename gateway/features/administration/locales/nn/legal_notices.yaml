@@ -17,7 +17,7 @@ legal:
   unavailable: Vi får ikkje henta behandlingsansvarleg, personvernombod og databehandlarar no. Prøv igjen om litt.
 ready:
   point:
-    privacy: Personvernsida er fylt ut
+    privacy: Personvern
     accessibility: Tilgjengeerklæring
   help:
     privacy: Oppgi behandlingsansvarleg, e-post til personvernombodet og minst éin databehandlar.

@@ -13,20 +13,20 @@ ready:
       failed: Feil
       skipped: Gjeld ikkje
   point:
-    sms: SMS kjem fram
-    email: E-post kjem fram
-    encryption: Nettadressene er krypterte
-    clock: Klokka går rett
-    files: Filer kan lagrast
-    backup: Det er teke tryggingskopi
-    office: Tekstdokument og rekneark kan visast
+    sms: SMS
+    email: E-post
+    encryption: Krypterte nettadresser
+    clock: Rett klokke
+    files: Fillager
+    backup: Tryggleikskopi
+    office: Vising av tekstdokument og rekneark
     administrators: To administratorar
     caseworkers: Nokon som behandlar saker
     approvers: Nokon som godkjenner
     registrars: Nokon som godkjenner føretak
     zones: Soner
     contacts: Kontaktpunkt
-    on_call: Nokon har vakt
+    on_call: Vaktplan
     opening: Dato for opning
   help:
     sms: Inga melding er levert i det siste, eller den siste kom ikkje fram. Under Drift står det kva leverandøren svara.
@@ -41,7 +41,7 @@ ready:
     approvers: Gi minst éin rolla godkjennar. Éin person kan ha fleire roller.
     registrars: Inviter nokon som godkjenner føretaka som vil inn.
     zones: Lag minst éi sone, så sakene kjem til nokon.
-    contacts: Fyll ut Vaktsentralen, hjelp med portalen og registrering av føretak.
+    contacts: Oppgi vakttelefonen, og kvar føretak får hjelp med portalen og registreringa.
     on_call: Ingen har vakt no. Set opp vaktplanen, så nokon blir ringt når det hastar.
     opening: Opne no, eller vel ein dato. Utan dato kan føretak sende inn så snart de har godkjent dei.
   next: "Neste steg: {step}"

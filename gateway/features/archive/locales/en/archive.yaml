@@ -74,7 +74,7 @@ field:
   municipality_twice: This municipality is already listed.
 ready:
   point:
-    archive: Journal entries are sent to the archive
+    archive: Archive
   help:
     archive: Set a first day for the hand-over, and resolve what the archive has refused.
 trail:

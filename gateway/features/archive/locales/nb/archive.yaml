@@ -74,7 +74,7 @@ field:
   municipality_twice: Kommunen står der fra før.
 ready:
   point:
-    archive: Journalposter sendes til arkivet
+    archive: Arkiv
   help:
     archive: Velg en første dag for arkiveringen, og følg opp det arkivet har avvist.
 trail:

@@ -74,7 +74,7 @@ field:
   municipality_twice: Kommunen står der frå før.
 ready:
   point:
-    archive: Journalpostar blir sende til arkivet
+    archive: Arkiv
   help:
     archive: Vel ein første dag for arkiveringa, og følg opp det arkivet har avvist.
 trail:

@@ -21,7 +21,8 @@ from tests.support.waiting import TIMEOUT_SECONDS
 __all__ = ["new_client", "staff", "things"]
 LINK = re.compile(r'(?:href|hx-get)="(/[^"#]*)')
 VARYING = re.compile(
-    r"[0-9a-f]{32}|\?.*|(?<=/utviklere/).*|(?<=/ordlyd/).*|(?<=/meldinger/).*|(?<=/standardtekster/).*|(?<=/katalog/)[A-Z-]+"
+    r"[0-9a-f]{32}|\?.*|(?<=/utviklere/feil/).*|(?<=/typer/).*|(?<=/operasjoner/).*"
+    r"|(?<=/ordlyd/).*|(?<=/meldinger/).*|(?<=/standardtekster/).*|(?<=/katalog/)[A-Z-]+"
 )
 """Links that differ only in these parts lead to the same kind of page."""
 SWITCH = "/operator/utility/modules"
@@ -48,7 +49,7 @@ def crawl(visitor: Visitor, paths: list[str], tried: dict[str, int]) -> Iterator
                 tried[kind] = page.status_code
                 if page.is_redirect and page.headers["location"].startswith("/"):
                     queue.append((path, page.headers["location"]))
-                elif "<main" in page.text:
+                elif page.is_success and "<main" in page.text:
                     assert 'href="tel:' in page.text, path
                     links = {html.unescape(x) for x in LINK.findall(page.text)}
                     queue += [

@@ -111,6 +111,7 @@ async def show_chapter(
         slug,
         **texts,
         own=now,
+        read_in=now.portal if now else chapter_locations().get(slug, (None,))[0],
         earlier=chosen if chosen is not now else None,
         versions=kept.items,
         shipped=_shipped(slug) if now and fingerprint(slug) else None,
@@ -190,7 +191,7 @@ async def _form(request: Request, caller: Caller, slug: str, **values: Any) -> R
     unset: dict[str, Any] = {
         **{name: {} for name in ("title", "text", "asked_as")},
         **dict.fromkeys(("places", "versions"), ()),
-        **dict.fromkeys(("own", "earlier", "shipped", "outdated"), None),
+        **dict.fromkeys(("own", "read_in", "earlier", "shipped", "outdated"), None),
         **dict.fromkeys(("asked", "asked_on", "place"), ""),
     }
     template = "operator/manual_chapter.html"

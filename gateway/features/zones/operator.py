@@ -11,7 +11,7 @@ from gateway.features.zones import zone_lines
 from gateway.features.zones.outlines import STORED_ZONE, ensure_near, reproject
 from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
-from gateway.ui.forms import on_refusal, read_form, refused_form, submit, validate
+from gateway.ui.forms import on_refusal, read_form, refused_form, submit
 from gateway.ui.page import page, redirect
 from gateway.ui.positions import read_utm_zone
 from gateway.ui.routes import operator_pages
@@ -48,13 +48,14 @@ async def set_zone(request: Request, caller: Administrator) -> Response:
     """Create or update the zone whose code is in the form."""
     form = await read_form(request)
     typed = zone_lines.polygons(form.text("polygons"))
+    polygons = reproject(typed, read_utm_zone(form.text("utm_zone")), STORED_ZONE)
     values = {
         **form.texts("code", "name", "email", "phone", "default_caseworker"),
         "ranges": zone_lines.ranges(form.text("ranges")),
-        "polygons": reproject(typed, read_utm_zone(form.text("utm_zone")), STORED_ZONE),
+        "polygons": polygons,
     }
     site = await gateway_of(request).part(SiteContextCache).get(caller.utility)
     if site.utility.centre and not form.text("sure"):
-        ensure_near(validate(SetZone, values).polygons, site.utility.centre)
+        ensure_near(polygons, site.utility.centre)
     await submit(request, caller, SetZone, **values)
     return redirect("/soner")

@@ -9,7 +9,7 @@ from services.cases.contract.types.zones import HIGHEST, ZoneRange
 from services.chassis.messages import FieldError, InvalidRequest
 
 _RANGE = re.compile(r"(\d{4})[\s-]+(\d+)(?:\s*-\s*(\d+))?(?:\s*/\s*(\d+)(?:\s*-\s*(\d+))?)?")
-_CORNER = re.compile(r"(-?\d+(?:[.,]\d+)?)[\s;]+(\d+(?:[.,]\d+)?)")
+_CORNER = re.compile(r"(-?\d{1,12}(?:[.,]\d+)?)[\s;]+(\d{1,12}(?:[.,]\d+)?)")
 
 
 def ranges(text: str) -> list[dict[str, Any]]:

@@ -40,7 +40,6 @@ from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.readers import STAFF_READERS
 from services.cases.contract.types.enums import Status
 from services.cases.contract.types.queue import MAX_TOTAL, QueueColumn, QueueOptions
-from services.chassis.http_client import request
 
 router = operator_pages()
 Staff = Annotated[Caller, operator()]
@@ -199,7 +198,9 @@ class NextQuery(ListingQuery):
 
 
 @router.get("/neste")
-async def open_next(caller: Staff, query: Annotated[NextQuery, Query()]) -> Response:
+async def open_next(
+    request: Request, caller: Staff, query: Annotated[NextQuery, Query()]
+) -> Response:
     """Redirect to the next case that is still in the list, or else to the list's first case.
 
     Redirects to the list itself if it has no other case.

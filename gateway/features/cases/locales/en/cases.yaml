@@ -179,7 +179,7 @@ items:
   answer_help: Write a reply, attach a file, or both.
   send: Submit replies
   send_help: Items without a reply stay open. You can reply to them later, up to the deadline.
-  letter_help: The items are sent as one letter. The firm gets an SMS and an email.
+  letter_help: The items are sent as one letter. The firm is notified.
   mark_help: To point to something on a drawing, open it under “Documents” and select “Mark a deficiency”.
   heading: Item
   kind: Type of deficiency
@@ -303,7 +303,7 @@ receipt:
   inspected: We check that the attachments can be opened and are the right file type. We will notify you if any are rejected.
   expected: You will get a response by {day}.
   handled: A caseworker at {utility} will process the case.
-  told: If we need more from you, we will send you an SMS and an email.
+  told: If we need more from you, we will notify you.
   to_case: Go to the case
   pdf: Download the receipt (PDF)
   pdf_soon: The PDF receipt is being generated and will appear on the case shortly.

@@ -179,7 +179,7 @@ items:
   answer_help: Skriv et svar, legg ved en fil, eller begge deler.
   send: Send svar
   send_help: Punkter uten svar blir stående åpne, og dere kan svare på dem senere innen fristen.
-  letter_help: Punktene sendes som ett brev. Foretaket får SMS og e-post.
+  letter_help: Punktene sendes som ett brev. Foretaket får beskjed.
   mark_help: Vil du vise et sted på en tegning, åpner du den under «Dokumenter» og trykker «Merk en mangel».
   heading: Punkt
   kind: Hva slags mangel?
@@ -303,7 +303,7 @@ receipt:
   inspected: Vi kontrollerer at vedleggene kan åpnes og har riktig filtype. Blir et avvist, får dere beskjed.
   expected: Dere får svar senest {day}.
   handled: En saksbehandler hos {utility} tar saken.
-  told: Trenger vi mer fra dere, får dere SMS og e-post.
+  told: Trenger vi mer fra dere, får dere beskjed.
   to_case: Gå til saken
   pdf: Last ned kvitteringen (PDF)
   pdf_soon: PDF-kvitteringen lages nå og dukker opp i saken om et øyeblikk.

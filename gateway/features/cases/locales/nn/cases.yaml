@@ -179,7 +179,7 @@ items:
   answer_help: Skriv eit svar, legg ved ei fil, eller begge delar.
   send: Send svar
   send_help: Punkt utan svar blir ståande opne, og de kan svare på dei seinare innan fristen.
-  letter_help: Punkta blir sende som eitt brev. Føretaket får SMS og e-post.
+  letter_help: Punkta blir sende som eitt brev. Føretaket får beskjed.
   mark_help: Vil du vise ein stad på ei teikning, opnar du ho under «Dokument» og trykkjer «Merk ein mangel».
   heading: Punkt
   kind: Kva slags mangel?
@@ -303,7 +303,7 @@ receipt:
   inspected: Vi kontrollerer at vedlegga kan opnast og har rett filtype. Blir eitt avvist, får de beskjed.
   expected: De får svar seinast {day}.
   handled: Ein saksbehandlar hos {utility} tek saka.
-  told: Treng vi meir frå dykk, får de SMS og e-post.
+  told: Treng vi meir frå dykk, får de beskjed.
   to_case: Gå til saka
   pdf: Last ned kvitteringa (PDF)
   pdf_soon: PDF-kvitteringa blir laga no og dukkar opp i saka om ein augneblink.

@@ -11,7 +11,7 @@ introduction:
     do: One place for all your work with us
     do_words: Submit applications and notices, order work on the public network, upload documentation and get replies.
     find: Your cases are on this page
-    find_words: Anything that needs your attention is at the top. We send you an SMS or email when something changes. Select "New case" to start one.
+    find_words: Anything that needs your attention is at the top. We notify you when something changes. Select "New case" to start one.
     help: Need help?
     help_words: Every page has a help link at the top. You can also ask a question in your own words.
   operator:

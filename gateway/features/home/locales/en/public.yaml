@@ -10,7 +10,7 @@ front:
   step:
     register: Register your firm. We approve it before your first submission.
     choose: Choose a case type and fill in the form step by step. Everything is saved as you go.
-    answer: If anything is missing, we notify you by SMS and email, and you reply on the case.
+    answer: If anything is missing, we notify you, and you reply on the case.
     follow: Track the case and find all its documents in one place, right up to the decision.
     order: Once the case is approved, order shut-offs and inspections from it.
     deliver: Deliver photos and the survey from your phone, and report the work complete.
@@ -99,7 +99,7 @@ register:
   email_press: Select the button to confirm that this is your email address.
   email_confirm: Yes, this is my address
   done: Mobile number and email address confirmed
-  waiting: Your application is now with {utility}. You will get a reply by SMS and email.
+  waiting: Your application is now with {utility}. You will get a reply by email.
   meanwhile: While you wait
   meanwhile_words: You can already log in and write drafts. You can submit them once the firm is approved.
 catalogue:

@@ -11,7 +11,7 @@ introduction:
     do: Alt dere gjør hos oss, gjør dere her
     do_words: Dere søker og melder, bestiller arbeid på det offentlige nettet, leverer dokumentasjon og får svar.
     find: Sakene deres står på denne siden
-    find_words: Det som venter på dere, står øverst. Skjer det noe, får du SMS eller e-post. «Ny sak» begynner en ny.
+    find_words: Det som venter på dere, står øverst. Skjer det noe, får du beskjed. «Ny sak» begynner en ny.
     help: Står du fast?
     help_words: Øverst på hver side er det en lenke til hjelp for akkurat den siden. Du kan også spørre med dine egne ord.
   operator:

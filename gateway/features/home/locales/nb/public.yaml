@@ -10,7 +10,7 @@ front:
   step:
     register: Registrer foretaket. Vi godkjenner det før dere sender inn første gang.
     choose: Velg sakstype og fyll ut steg for steg. Alt lagres underveis.
-    answer: Mangler noe, får dere beskjed på SMS og e-post, og svarer rett i saken.
+    answer: Mangler noe, får dere beskjed, og svarer rett i saken.
     follow: Følg saken og finn alle dokumentene samlet, helt til vedtaket er fattet.
     order: Bestill stenging, påsetting og kontroll i saken når den er godkjent.
     deliver: Lever bilder og innmåling fra telefonen, og meld arbeidet ferdig.
@@ -99,7 +99,7 @@ register:
   email_press: Trykk på knappen for å bekrefte at e-postadressen er din.
   email_confirm: Ja, dette er min adresse
   done: Mobil og e-post er bekreftet
-  waiting: Søknaden ligger nå hos {utility}. Du får svar på SMS og e-post.
+  waiting: Søknaden ligger nå hos {utility}. Du får svar på e-post.
   meanwhile: Mens du venter
   meanwhile_words: Du kan logge inn og skrive utkast allerede nå. Innsending åpner når foretaket er godkjent.
 catalogue:

@@ -11,7 +11,7 @@ introduction:
     do: Alt de gjer hos oss, gjer de her
     do_words: De søkjer og melder, bestiller arbeid på det offentlege nettet, leverer dokumentasjon og får svar.
     find: Sakene dykkar står på denne sida
-    find_words: Det som ventar på dykk, står øvst. Skjer det noko, får du SMS eller e-post. «Ny sak» byrjar ei ny.
+    find_words: Det som ventar på dykk, står øvst. Skjer det noko, får du beskjed. «Ny sak» byrjar ei ny.
     help: Står du fast?
     help_words: Øvst på kvar side er det ei lenkje til hjelp for akkurat den sida. Du kan også spørje med dine eigne ord.
   operator:

@@ -10,7 +10,7 @@ front:
   step:
     register: Registrer føretaket. Vi godkjenner det før de sender inn første gong.
     choose: Vel sakstype og fyll ut steg for steg. Alt blir lagra undervegs.
-    answer: Manglar noko, får de beskjed på SMS og e-post, og svarer rett i saka.
+    answer: Manglar noko, får de beskjed, og svarer rett i saka.
     follow: Følg saka og finn alle dokumenta samla, heilt til vedtaket er gjort.
     order: Bestill stenging, påsetjing og kontroll i saka når ho er godkjend.
     deliver: Lever bilete og innmåling frå telefonen, og meld arbeidet ferdig.
@@ -99,7 +99,7 @@ register:
   email_press: Trykk på knappen for å stadfeste at e-postadressa er di.
   email_confirm: Ja, dette er adressa mi
   done: Mobil og e-post er stadfesta
-  waiting: Søknaden ligg no hos {utility}. Du får svar på SMS og e-post.
+  waiting: Søknaden ligg no hos {utility}. Du får svar på e-post.
   meanwhile: Medan du ventar
   meanwhile_words: Du kan logge inn og skrive utkast alt no. Innsending opnar når føretaket er godkjent.
 catalogue:

@@ -54,6 +54,7 @@ emergency:
   taken_at: Acknowledged {when}.
   follow: Keep this page open to see when the duty officer acknowledges your report.
   phone_only: We take emergency reports by telephone.
+  call_number: Call the emergency line
 severity:
   '1': Critical
   '2': High

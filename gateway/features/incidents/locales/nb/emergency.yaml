@@ -54,6 +54,7 @@ emergency:
   taken_at: "Tatt {when}."
   follow: La siden stå oppe, så ser du når vakten har tatt meldingen.
   phone_only: Vi tar imot akutte meldinger på telefon.
+  call_number: Ring vakttelefonen
 severity:
   '1': Kritisk
   '2': Høy

@@ -54,6 +54,7 @@ emergency:
   taken_at: "Teken {when}."
   follow: Lat sida stå oppe, så ser du når vakta har teke meldinga.
   phone_only: Vi tek imot akutte meldingar på telefon.
+  call_number: Ring vakttelefonen
 severity:
   '1': Kritisk
   '2': Høg

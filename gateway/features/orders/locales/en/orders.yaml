@@ -4,7 +4,7 @@ orders:
   new_lead: Only the utility's crews can work on the public network. Choose what you need.
   none: No orders.
   when: Choose a time slot
-  when_help: These time slots are available now. You will get an SMS when the time is confirmed.
+  when_help: These time slots are available now. We notify you when the time is confirmed.
   order_by: Order by {when}
   taken: taken
   first_free: first available

@@ -4,7 +4,7 @@ orders:
   new_lead: Bare vannverkets folk arbeider på det offentlige nettet. Velg hva dere trenger hjelp til.
   none: Ingen bestillinger.
   when: Når skal vi komme?
-  when_help: Tidene er ledige nå. Dere får SMS når tiden er bekreftet.
+  when_help: Tidene er ledige nå. Dere får beskjed når tiden er bekreftet.
   order_by: Bestill innen {when}
   taken: opptatt
   first_free: første ledige

@@ -4,7 +4,7 @@ orders:
   new_lead: Berre folka til vassverket arbeider på det offentlege nettet. Vel kva de treng hjelp til.
   none: Ingen bestillingar.
   when: Når skal vi kome?
-  when_help: Tidene er ledige no. De får SMS når tida er stadfesta.
+  when_help: Tidene er ledige no. De får beskjed når tida er stadfesta.
   order_by: Bestill innan {when}
   taken: oppteken
   first_free: første ledige

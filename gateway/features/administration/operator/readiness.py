@@ -11,6 +11,7 @@ from gateway.features.administration.modules import available_modules, save_modu
 from gateway.features.administration.own_utility import own_utility
 from gateway.features.administration.readiness import CONTACTS, readiness_of
 from gateway.features.administration.small_office import ROLES, decision_types, share_all_roles
+from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, access_to
 from gateway.platform.session.check import SessionCheck
 from gateway.platform.state import gateway_of
@@ -64,11 +65,11 @@ FORMS = {**dict.fromkeys(STAFF_POINTS, "kontor"), "zones": "omrade", "contacts":
 async def show_readiness(request: Request, caller: Administrator) -> Response:
     """Show the next step, then what is required, optional and done."""
     gateway = gateway_of(request)
-    found, own = await asyncio.gather(readiness_of(gateway, caller), own_utility(caller))
+    found, own = await asyncio.gather(readiness_of(gateway, caller), or_none(own_utility(caller)))
     site = await gateway.part(SiteContextCache).get(caller.utility)
     left = [each for each in found.items if each.state != "ready"]
     step = next((each for each in left if each.required and each.state == "missing"), None)
-    form = FORMS.get(step.name) if step and site.is_opening else None
+    form = FORMS.get(step.name) if step and own and site.is_opening else None
     later = [each for each in left if each != step and not (form and FORMS.get(each.name) == form)]
     return await page(
         request,

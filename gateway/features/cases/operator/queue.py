@@ -198,15 +198,13 @@ class NextQuery(ListingQuery):
 
 
 @router.get("/neste")
-async def open_next(
-    request: Request, caller: Staff, query: Annotated[NextQuery, Query()]
-) -> Response:
+async def open_next(caller: Staff, query: Annotated[NextQuery, Query()]) -> Response:
     """Redirect to the next case that is still in the list, or else to the list's first case.
 
     Redirects to the list itself if it has no other case.
     """
     if not caller.actor.has(*STAFF_READERS):
-        return redirect(start_page(caller.actor, modules_off(request, caller)))
+        return redirect("/start")
     listing = queue_listing(caller.actor, query)
     found = await caller.call(listing.request(PAGE))
     others = [case.case_id for case in found.items if case.case_id != query.sak]

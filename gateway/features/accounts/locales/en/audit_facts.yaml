@@ -31,6 +31,7 @@ audit:
     case: Case
     cases: Cases
     caseworker: Caseworker
+    centre: Map centre
     change: Change
     changed: Changed
     channel: Channel

@@ -31,6 +31,7 @@ audit:
     case: Sak
     cases: Saker
     caseworker: Saksbehandler
+    centre: Midtpunkt i kartet
     change: Endring
     changed: Endret
     channel: Kanal

@@ -31,6 +31,7 @@ audit:
     case: Sak
     cases: Saker
     caseworker: Saksbehandlar
+    centre: Midtpunkt i kartet
     change: Endring
     changed: Endra
     channel: Kanal

@@ -41,7 +41,9 @@ def test_only_the_chosen_types_are_decided_alone_and_both_steps_are_logged(drive
 
 
 def test_work_starts_without_the_order_that_cannot_be_placed(driver: Driver) -> None:
-    case = driver.decided("RORM", "approved", closes_public_line=True)
+    case = driver.decided(
+        "RORM", "approved", closes_public_line=True, closure_description="En time"
+    )
     assert reasons(driver.look(case))["report_start"] == "order_first"
     configure(driver, modules_off=["orders"])
     assert reasons(driver.look(case))["report_start"] is None

@@ -10,9 +10,10 @@ from typing import Any
 from gateway.platform.rpc import RemoteRefusal, ServiceUnavailable
 from gateway.settings import Portal
 from services.chassis import clock
-from services.chassis.messages import Actor, Envelope, Event, Request
+from services.chassis.messages import Actor, Envelope, Event, Nothing, Request
 from services.identity.contract.operations.api_keys import CheckApiKey
 from services.identity.contract.operations.sessions import CheckSession
+from services.identity.contract.operations.trail import RecordExport
 from services.identity.contract.types.api_keys import KeyScope
 from services.identity.contract.types.login import CheckedSession
 from tests.support import seeded
@@ -35,6 +36,7 @@ class Bus:
     def __init__(self) -> None:
         self.asked: list[Asked] = []
         self._answers: dict[type, Any] = {CheckSession: self._check, CheckApiKey: self._check_key}
+        self.answer(RecordExport, Nothing())
         self._sessions: dict[str, tuple[Portal, Actor]] = {}
         self._keys: dict[str, tuple[Actor, frozenset[KeyScope]]] = {}
         self._listeners: list[Callable[[Envelope], None]] = []

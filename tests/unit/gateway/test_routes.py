@@ -9,7 +9,7 @@ from fastapi import FastAPI
 from fastapi.routing import APIRoute, iter_route_contexts
 from httpx import AsyncClient
 
-from gateway.hooks import signature, vonage_signature
+from gateway.hooks import signature, sveve, vonage_signature
 from gateway.platform.api.description import ADDRESS, openapi
 from gateway.platform.session.access import access_of
 
@@ -78,6 +78,8 @@ OPEN_TO_ANONYMOUS = {
     "DELETE /api/v1/seminar-invitations/{secret}",
     "POST /api/v1/password-resets",
     "POST /api/v1/password-resets/{token}",
+    "POST /api/v1/sessions/current/app",
+    "POST /api/v1/sessions/current/app/confirm",
     "POST /api/v1/sessions/current/mobile",
     "POST /api/v1/sessions/current/mobile/confirm",
     "PUT /api/v1/uploads/{upload_id}/parts/{number}",  # the URL is signed
@@ -122,8 +124,8 @@ async def test_every_webhook_requires_a_signature(app: FastAPI) -> None:
         for context in iter_route_contexts(app.routes)
         if str(context.path).startswith("/hooks/")
     ]
-    proofs = {signature.signed, vonage_signature.signed}
-    assert len(hooks) == 15
+    proofs = {signature.signed, vonage_signature.signed, sveve.has_secret}
+    assert len(hooks) == 16
     for hook in hooks:
         assert isinstance(hook, APIRoute)
         assert proofs & {inner.call for inner in hook.dependant.dependencies}, hook.path

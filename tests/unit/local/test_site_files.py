@@ -246,7 +246,7 @@ def test_unedited_example_values_are_refused(filled_in: Path) -> None:
     filled_in.write_text(re.sub("OBJECT_STORE=.*", copied, filled_in.read_text()))
     with pytest.raises(CannotStart, match=r"still has the example's OBJECT_STORE\."):
         read_site(filled_in)
-    with pytest.raises(CannotStart, match="still has the example's PUBLIC_URL, OPERATOR_URL"):
+    with pytest.raises(CannotStart, match=r"still has the example's .*PUBLIC_URL, OPERATOR_URL"):
         read_site(IMAGES / "site.example")
 
 

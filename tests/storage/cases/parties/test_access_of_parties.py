@@ -18,7 +18,7 @@ from tests.storage.cases.people import CASEWORKER, FIRM, STRANGER
 from tests.storage.cases.test_access_rules import ABOUT_A_CASE, _request
 
 A_FIRMS = [spec for spec in ABOUT_A_CASE if "contractor" in spec.request.access.grants]
-SEES_WHAT_IT_SAW = {"get_case", "get_case_map", "get_timeline"}
+SEES_WHAT_IT_SAW = {"get_case", "get_case_for_stream", "get_case_map", "get_timeline"}
 """The only operations open to a former firm. They show the case as it was at the transfer."""
 
 

@@ -13,7 +13,7 @@ from tests.unit.gateway.people import SIGRID, by_cookie
 @pytest.mark.parametrize("transport", ["folder", "fiks-io"])
 async def test_migrating_old_cases_through_fiks_io_is_discouraged(staff_client, bus, transport):
     bus.open_session("arne", SIGRID.model_copy(update={"roles": {"archivist"}}), "operator")
-    empty = dict.fromkeys(ArchiveSettingsView.model_fields, "")
+    empty = dict.fromkeys(ArchiveSettingsView.model_fields.keys() - {"municipalities"}, "")
     bus.answer(
         GetArchiveSettings, ArchiveSettingsView(**empty | {"since": None, "transport": transport})
     )

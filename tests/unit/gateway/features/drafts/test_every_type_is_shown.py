@@ -35,7 +35,14 @@ def _shown(kind: CaseType, language: Language, values: dict[str, object]) -> str
         csrf="",
         new_key=lambda: "",
         case={"case_id": "1"},
-        site={"utility": {"name": "Fjordby Vann", "duty_phone": "+4712345678", "centre": None}},
+        site={
+            "utility": {
+                "name": "Fjordby Vann",
+                "duty_phone": "+4712345678",
+                "centre": None,
+                "utm_zone": 32,
+            }
+        },
         map_tiles=TileService(),
         lookup=None,
         problem=None,

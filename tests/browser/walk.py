@@ -93,7 +93,7 @@ STRANGER = (
     "/utviklere?q=upload",
     "/utviklere/feil/StaleVersion",
     "/utviklere/operasjoner/uploads",
-    "/utviklere/typer/UploadView",
+    "/utviklere/typer/UploadLinks",
     "/registrer",
     "/status",
     "/tilgjengelighet",

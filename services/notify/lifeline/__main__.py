@@ -55,9 +55,12 @@ def main() -> None:
             **({"on_call": on_call.ensure_known} if settings.telephony == "sms_and_calls" else {}),
         },
     )
+    parts: list[Listener | LiveListener | Fallback] = [listener, live_listener]
+    if secret:
+        parts.append(fallback)
     threads = [
         threading.Thread(target=part.run, args=(stopping,), name=type(part).__name__)
-        for part in (listener, live_listener, *([fallback] if secret else []))
+        for part in parts
     ]
     for thread in threads:
         thread.start()

@@ -27,7 +27,7 @@ Wall = Annotated[Caller, public(portal="operator")]
 async def show_board(request: Request, caller: Staff) -> Response:
     """Show the board of open incidents, most severe first. The page refreshes its own list."""
     rows = (await caller.call(ListIncidents(open_only=True))).items
-    return await _board(request, caller, rows, await on_call_now(caller), "/tavle")
+    return await _board(request, caller, rows, await on_call_now(caller, modules_off=()), "/tavle")
 
 
 @router.get("/tavle/{secret}")

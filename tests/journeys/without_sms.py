@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+import time
 from collections.abc import Callable
 
 import pyotp
 
+from gateway.platform.session.check import FRESH_SECONDS
 from tests.journeys.conftest import NewFirm
 from tests.journeys.test_main_job_api import (
     answer_items,
@@ -63,6 +65,7 @@ def main_job(staff: Visitor, applicant: Visitor, mails: Mails, invitation: str) 
     person_id = enrol_app(staff, mails, email)
     roles = ["administrator", "caseworker", "approver", "firm_registrar"]
     staff.post(f"/operator/staff/{person_id}/roles", {"roles": roles})
+    time.sleep(FRESH_SECONDS)  # until every gateway's cached session has the new roles
     staff.request_json(
         "PATCH", "/operator/rules", json={"decide_alone": ["RORM"], "open_now": True}
     )

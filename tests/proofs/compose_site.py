@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import ctypes
 import ssl
 import subprocess
@@ -16,7 +17,7 @@ from typing import Any
 import httpx
 import trustme
 from aiosmtpd.controller import Controller
-from aiosmtpd.smtp import Envelope
+from aiosmtpd.smtp import SMTP, Envelope
 
 from deploy.clamav.signatures import signature_base
 from deploy.local.paths import ROOT
@@ -49,11 +50,20 @@ class Inbox:
 
     def __init__(self) -> None:
         self._mails: list[tuple[str, str]] = []
+        self._connections: list[asyncio.Transport] = []
 
-    async def handle_DATA(self, _server: object, _session: object, mail: Envelope) -> str:  # noqa: N802 - aiosmtpd's hook
+    async def handle_DATA(self, server: SMTP, _session: object, mail: Envelope) -> str:  # noqa: N802 - aiosmtpd's hook
         body = message_from_bytes(mail.content, policy=policy.default).get_body(["plain"])
         self._mails.append((mail.rcpt_tos[0], body.get_content()))
+        self._connections.append(server.transport)
         return "250 OK"
+
+    async def disconnect(self) -> None:
+        """Close the connections that the site holds open, which stopping the server does not."""
+        for connection in set(self._connections):
+            if not connection.is_closing():
+                connection.abort()
+        await asyncio.sleep(0.1)
 
     def to(self, address: str) -> list[str]:
         return [body for recipient, body in self._mails if recipient == address]
@@ -75,6 +85,9 @@ def mail_server(engine: dict[str, str], authority: trustme.CA) -> Iterator[Inbox
         server = Controller(inbox, hostname="", port=MAIL_PORT, tls_context=tls)
         server.start()
         stack.callback(server.stop)
+        stack.callback(
+            lambda: asyncio.run_coroutine_threadsafe(inbox.disconnect(), server.loop).result()
+        )
         yield inbox
 
 

@@ -131,14 +131,14 @@ steps:
         maximum: 1400000
         unit: m
         label: {nb: Utslippspunkt øst, nn: Utsleppspunkt aust, en: Outlet east}
-        help: {nb: I koordinatsystemet som du velger under., nn: I koordinatsystemet som du vel under., en: In the coordinate system that you choose below.}
+        help: {nb: I koordinatsystemet som dere velger under., nn: I koordinatsystemet som de vel under., en: In the coordinate system that you choose below.}
       - name: outlet_north
         type: number
         minimum: 6000000
         maximum: 8100000
         unit: m
         label: {nb: Utslippspunkt nord, nn: Utsleppspunkt nord, en: Outlet north}
-        help: {nb: I koordinatsystemet som du velger under., nn: I koordinatsystemet som du vel under., en: In the coordinate system that you choose below.}
+        help: {nb: I koordinatsystemet som dere velger under., nn: I koordinatsystemet som de vel under., en: In the coordinate system that you choose below.}
       - name: outlet_zone
         type: choice
         label: {nb: Koordinatsystem for utslippspunktet, nn: Koordinatsystem for utsleppspunktet, en: Coordinate system of the outlet}

@@ -9,7 +9,8 @@ from services.cases.contract.types.zones import HIGHEST, ZoneRange
 from services.chassis.messages import FieldError, InvalidRequest
 
 _RANGE = re.compile(r"(\d{4})[\s-]+(\d+)(?:\s*-\s*(\d+))?(?:\s*/\s*(\d+)(?:\s*-\s*(\d+))?)?")
-_CORNER = re.compile(r"(-?\d{1,12}(?:[.,]\d+)?)[\s;]+(\d{1,12}(?:[.,]\d+)?)")
+_MAX_LINE = 100
+_CORNER = re.compile(r"(-?\d+(?:[.,]\d+)?)[\s;]+(\d+(?:[.,]\d+)?)")
 
 
 def ranges(text: str) -> list[dict[str, Any]]:
@@ -54,7 +55,7 @@ def polygons(text: str) -> list[list[tuple[float, float]]]:
     rings: list[list[tuple[float, float]]] = [[]]
     for number, line in enumerate(text.splitlines(), start=1):
         match = _CORNER.fullmatch(line.strip())
-        if match:
+        if match and len(match[0]) <= _MAX_LINE:
             east, north = (float(part.replace(",", ".")) for part in match.groups())
             rings[-1].append((east, north))
         elif line.strip():

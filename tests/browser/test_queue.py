@@ -8,6 +8,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow, Window
+from tests.browser.maps import look
 from tests.browser.test_security import violations
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
@@ -42,22 +43,30 @@ def row(page: Page, case_id: str) -> Locator:
     return page.locator(f'[data-row="{case_id}"]')
 
 
-def test_twenty_notices_fit_on_the_screen_and_are_accepted_in_four_presses(
+def test_25_notices_fit_on_the_screen_and_are_accepted_one_by_one_or_together(
     new_client: NewWindow, testbed: Description
 ) -> None:
-    street, case_ids = meter_notices(testbed, 20)
+    street, case_ids = meter_notices(testbed, 25)
     page = caseworker(new_client).page
     expect(page.locator("#faner [aria-current]")).to_contain_text("Venter på meg")
-    assert page.evaluate(ROWS_IN_VIEW) >= 20
+    assert page.evaluate(ROWS_IN_VIEW) >= 25
 
     page.keyboard.press("/")
     page.keyboard.type(street)
     page.keyboard.press("Enter")
     page.wait_for_url(f"**q={street}")
+    page.goto(page.url.replace("vis=alle", "vis=min-tur&sort=submitted"))
+    page.keyboard.type("jjj")
+    for case_id in case_ids[2:12]:
+        expect(page.locator(f'[data-previewed="{case_id}"]')).to_be_visible()
+        page.keyboard.press("Control+Enter")
+        expect(page.locator(f'#resultat a[href="/saker/{case_id}"]')).to_contain_text("VA-")
+        page.wait_for_load_state()
     page.get_by_role("checkbox", name="Merk alle på siden").check()
-    page.get_by_role("button", name="Ta til etterretning").click()
+    look(page, "queue")
+    page.locator("#samlet").get_by_role("button", name="Ta til etterretning").click()
 
-    expect(page.locator("#resultat")).to_have_text("20 meldinger er tatt til etterretning.")
+    expect(page.locator("#resultat")).to_have_text("15 meldinger er tatt til etterretning.")
     with Visitor(testbed, "operator") as staff:
         staff.log_in(*STAFF["caseworker"])
         accepted = staff.get("/cases", params={"q": street, "status": "approved"})["items"]

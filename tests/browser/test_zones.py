@@ -100,6 +100,7 @@ def test_zone_is_created_and_a_case_is_routed_to_it(
     caseworker.press("Gi saken til")
     expect(caseworker.page.locator("#fakta")).to_contain_text("Siri Saksbehandler")
     caseworker.open("/?vis=alle")
+    caseworker.page.click("#filtre > summary")
     caseworker.page.select_option("[name=zone]", label=f"Sone {code}")
     caseworker.page.click(".queue-filters [type=submit]")
     shown = caseworker.page.locator("#ko [data-row]")

@@ -100,18 +100,27 @@ async def act_on_selection(
     """Run a bulk action on the selected cases, and show the results above the queue."""
     form = await read_form(request)
     action = _bulk_action(form)
+    listing, previewed = queue_listing(caller.actor, query), form.text("previewed")
+    finishes = previewed and action.action in ("accept", "approve")
+    following = await or_none(_neighbour(caller, listing, previewed)) if finishes else previewed
     results = await bulk_actions.perform(with_idempotency_key(caller, form), action)
+    named = [(x, form.text(f"number.{x.case_id}", x.case_id)) for x in results.items]
     report = {
         "action": action.action,
-        "done": sum(each.outcome == "done" for each in results.items),
-        "problems": [
-            (each.case_id, form.text(f"number.{each.case_id}", each.case_id), each.problem)
-            for each in results.items
-            if each.problem
-        ],
+        "done": [(x.case_id, number) for x, number in named if x.outcome == "done"],
+        "problems": [(x.case_id, number, x.problem) for x, number in named if x.problem],
     }
-    values = await _queue_values(caller, queue_listing(caller.actor, query), query)
+    query = query.model_copy(update={"se": (following or "") if report["done"] else previewed})
+    values = await _queue_values(caller, listing, query)
     return await page(request, caller, "operator/queue.html", **{**values, "report": report})
+
+
+async def _neighbour(caller: Caller, listing: Listing, case_id: str) -> str | None:
+    """Return the id of the row below the case, or of the row above if it is the last."""
+    ids = [each.case_id for each in (await caller.call(listing.request(PAGE + 1))).items]
+    if case_id not in ids or len(ids) == 1:
+        return None
+    return ids[-2] if case_id == ids[-1] else ids[ids.index(case_id) + 1]
 
 
 def _bulk_action(form: PostedForm) -> BulkAction:

@@ -6,6 +6,7 @@ Entries of all features are ordered by `position`.
 from __future__ import annotations
 
 from functools import cache
+from typing import Literal
 
 import yaml
 
@@ -14,6 +15,8 @@ from gateway.settings import Portal
 from services.chassis.messages import Message
 from services.chassis.messages.modules import Module
 from services.identity.contract.types.enums import StaffRole
+
+AdministrationGroup = Literal["casework", "content", "access", "fees", "integrations", "portal"]
 
 
 class MenuEntry(Message):
@@ -40,6 +43,7 @@ class AdministrationEntry(Message):
     href: str
     title: str
     lead: str
+    group: AdministrationGroup
     position: int
     roles: tuple[StaffRole, ...] = ()
     """Empty for all staff."""

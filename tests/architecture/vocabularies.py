@@ -23,6 +23,7 @@ from gateway.platform.session.access import Audience
 from gateway.platform.texts import LANGUAGE_NAMES, texts
 from gateway.ui import as_built
 from gateway.ui.audit_labels import key_of
+from gateway.ui.manifests import AdministrationGroup
 from services.cases.contract.types.calendar import CalendarKind
 from services.cases.contract.types.case_rules import CaseRuleKind
 from services.cases.contract.types.deficiencies import ClosingOutcome, ItemView
@@ -300,6 +301,7 @@ CLOSED: dict[str, frozenset[str]] = {
     "work.item.": frozenset(get_args(ItemStatus)),
     "refusal_kind.": frozenset(get_args(Kind)),
     "registry.": of_field(RegistryAnswer, "warnings"),
+    "administration.group.": frozenset(get_args(AdministrationGroup)),
     "report.chapter.": frozenset(sections.CHAPTERS),
     "report.group.": frozenset(tables.GROUPS),
     "report.heading.": frozenset(tables.GROUPS),

@@ -14,8 +14,8 @@ menu:
     daily: [firm_registrar, administrator]
     occasional: [auditor]
 administration:
-  - {href: /ansatte, title: staff.title, lead: administration.staff, position: 130, roles: [administrator, auditor]}
-  - {href: /sporing, title: trail.title, lead: administration.trail, position: 200, roles: [administrator, auditor]}
+  - {href: /ansatte, title: staff.title, lead: administration.staff, group: access, position: 130, roles: [administrator, auditor]}
+  - {href: /sporing, title: trail.title, lead: administration.trail, group: access, position: 200, roles: [administrator, auditor]}
 chapters:
   - {slug: brukere, portal: contractor, group: begin, position: 30}
   - {slug: hjelpe-brukere, portal: operator, group: firms, position: 20}

@@ -7,10 +7,10 @@ menu:
     count: problem_reports
     counted_for: [administrator]
 administration:
-  - {href: /oppsett/klart, title: ready.title, lead: administration.ready, position: 10, roles: [administrator]}
-  - {href: /kontaktpunkter, title: contacts.title, lead: administration.contacts, position: 110, roles: [editor, administrator, duty_officer, zone_operator]}
-  - {href: /oppsett, title: setup.title, lead: administration.setup, position: 150}
-  - {href: /drift, title: running.title, lead: administration.running, position: 240, roles: [administrator]}
+  - {href: /oppsett/klart, title: ready.title, lead: administration.ready, group: portal, position: 10, roles: [administrator]}
+  - {href: /kontaktpunkter, title: contacts.title, lead: administration.contacts, group: content, position: 110, roles: [editor, administrator, duty_officer, zone_operator]}
+  - {href: /oppsett, title: setup.title, lead: administration.setup, group: portal, position: 150}
+  - {href: /drift, title: running.title, lead: administration.running, group: portal, position: 240, roles: [administrator]}
 chapters:
   - {slug: kontaktpunkter, portal: operator, group: editor, position: 40}
   - {slug: ta-i-bruk, portal: operator, group: running, position: 10}

@@ -1,5 +1,5 @@
 administration:
-  - {href: /api-nokler, title: api_keys.title, lead: utility_keys.lead, position: 180, roles: [administrator, auditor]}
+  - {href: /api-nokler, title: api_keys.title, lead: utility_keys.lead, group: integrations, position: 180, roles: [administrator, auditor]}
 help:
   contractor:
     /foretak/api-nokler: egne-programmer

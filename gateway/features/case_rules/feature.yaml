@@ -1,5 +1,5 @@
 administration:
-  - {href: /regler, title: case_rules.title, lead: case_rules.lead, position: 50, roles: [caseworker, administrator, auditor]}
+  - {href: /regler, title: case_rules.title, lead: case_rules.lead, group: casework, position: 50, roles: [caseworker, administrator, auditor]}
 chapters:
   - {slug: regler, portal: operator, group: running, position: 70}
 help:

@@ -1,5 +1,5 @@
 administration:
-  - {href: /katalog, title: type_desk.title, lead: administration.types, position: 20, roles: [administrator]}
+  - {href: /katalog, title: type_desk.title, lead: administration.types, group: casework, position: 20, roles: [administrator]}
 chapters:
   - {slug: rorleggermelding, portal: contractor, group: apply, position: 30}
   - {slug: forhandsuttalelse, portal: contractor, group: apply, position: 40}

@@ -1,6 +1,6 @@
 administration:
-  - {href: /priser, title: fees.prices, lead: fees.prices_lead, position: 70, roles: [administrator]}
-  - {href: /fakturagrunnlag, title: fees.basis, lead: fees.basis_lead, position: 80, roles: [administrator]}
+  - {href: /priser, title: fees.prices, lead: fees.prices_lead, group: fees, position: 70, roles: [administrator]}
+  - {href: /fakturagrunnlag, title: fees.basis, lead: fees.basis_lead, group: fees, position: 80, roles: [administrator]}
 chapters:
   - {slug: priser-og-faktura, portal: operator, group: running, position: 90, module: fees}
 help:

@@ -1,5 +1,5 @@
 administration:
-  - {href: /nedetid, title: freezes.title, lead: administration.freezes, position: 100}
+  - {href: /nedetid, title: freezes.title, lead: administration.freezes, group: casework, position: 100}
 chapters:
   - {slug: nedetid, portal: operator, group: running, position: 110}
 help:

@@ -1,5 +1,5 @@
 administration:
-  - {href: /import, title: legacy.title, lead: administration.legacy, position: 170, roles: [administrator]}
+  - {href: /import, title: legacy.title, lead: administration.legacy, group: integrations, position: 170, roles: [administrator]}
 help:
   operator:
     /brukere/import: ta-i-bruk#ta-med-foretak-og-brukere

@@ -8,7 +8,7 @@ menu:
     count: incidents
     counted_for: [duty_officer, administrator]
 administration:
-  - {href: /skjermer, title: screens.title, lead: screens.lead, position: 140, roles: [duty_officer, administrator]}
+  - {href: /skjermer, title: screens.title, lead: screens.lead, group: access, position: 140, roles: [duty_officer, administrator]}
 chapters:
   - {slug: akutt, portal: contractor, group: around, position: 10, module: duty_centre}
   - {slug: vakt, portal: operator, group: duty, position: 10, module: duty_centre}

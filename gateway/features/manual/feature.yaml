@@ -4,7 +4,7 @@ menu:
     position: 210
     daily: [editor]
 administration:
-  - {href: /hjelpesider, title: manual_desk.title, lead: manual_desk.place, position: 120, roles: [editor]}
+  - {href: /hjelpesider, title: manual_desk.title, lead: manual_desk.place, group: content, position: 120, roles: [editor]}
 chapters:
   - {slug: hjelpesider, portal: operator, group: editor, position: 30}
 help:

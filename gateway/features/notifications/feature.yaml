@@ -1,5 +1,5 @@
 administration:
-  - {href: /meldinger, title: sent_texts.title, lead: sent_texts.lead, position: 210}
+  - {href: /meldinger, title: sent_texts.title, lead: sent_texts.lead, group: content, position: 210}
 chapters:
   - {slug: varsler, portal: contractor, group: follow, position: 70}
 help:

@@ -6,7 +6,7 @@ menu:
     count: opinions
     counted_for: [caseworker, approver, zone_operator, duty_officer, archivist, administrator]
 administration:
-  - {href: /enheter, title: units.title, lead: units.lead, position: 90, roles: [administrator]}
+  - {href: /enheter, title: units.title, lead: units.lead, group: casework, position: 90, roles: [administrator]}
 chapters:
   - {slug: uttalelser, portal: operator, group: cases, position: 50}
 help:

@@ -1,2 +1,2 @@
 administration:
-  - {href: /oppsett/oving, title: practices.title, lead: practices.lead, position: 160, roles: [administrator]}
+  - {href: /oppsett/oving, title: practices.title, lead: practices.lead, group: portal, position: 160, roles: [administrator]}

@@ -1,5 +1,5 @@
 administration:
-  - {href: /feilmeldinger, title: issues.title, lead: issues.lead, position: 230, roles: [administrator]}
+  - {href: /feilmeldinger, title: issues.title, lead: issues.lead, group: portal, position: 230, roles: [administrator]}
 chapters:
   - {slug: feilmeldinger, portal: operator, group: running, position: 130, module: problem_reports}
 help:

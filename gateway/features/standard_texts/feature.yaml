@@ -1,5 +1,5 @@
 administration:
-  - {href: /standardtekster, title: standard_texts.title, lead: standard_texts.lead, position: 30, roles: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]}
+  - {href: /standardtekster, title: standard_texts.title, lead: standard_texts.lead, group: casework, position: 30, roles: [caseworker, approver, zone_operator, duty_officer, archivist, administrator, auditor]}
 help:
   operator:
     /standardtekster: saksbehandling#standardtekster-og-sjekklister

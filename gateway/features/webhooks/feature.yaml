@@ -1,5 +1,5 @@
 administration:
-  - {href: /webhooks, title: webhooks.title, lead: webhooks.lead, position: 190, roles: [administrator]}
+  - {href: /webhooks, title: webhooks.title, lead: webhooks.lead, group: integrations, position: 190, roles: [administrator]}
 help:
   contractor:
     /foretak/webhooks: egne-programmer#webhooks

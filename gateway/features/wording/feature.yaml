@@ -1,5 +1,5 @@
 administration:
-  - {href: /ordlyd, title: wording.letters, lead: wording.letters_lead, position: 220, roles: [administrator]}
+  - {href: /ordlyd, title: wording.letters, lead: wording.letters_lead, group: content, position: 220, roles: [administrator]}
 chapters:
   - {slug: ordlyd, portal: operator, group: running, position: 80}
 help:

@@ -1,5 +1,5 @@
 administration:
-  - {href: /soner, title: zones.title, lead: administration.zones, position: 40}
+  - {href: /soner, title: zones.title, lead: administration.zones, group: casework, position: 40}
 chapters:
   - {slug: soner, portal: operator, group: running, position: 50}
 help:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Annotated, Any
+from typing import Annotated, Any, get_args
 
 from fastapi import Request, Response
 
@@ -13,6 +13,7 @@ from gateway.features.administration.small_office import decision_types
 from gateway.platform.session import Caller, access_to, operator
 from gateway.platform.state import gateway_of
 from gateway.ui.forms import LANGUAGES, on_refusal, read_form, submit
+from gateway.ui.manifests import AdministrationGroup
 from gateway.ui.navigation import administration_for
 from gateway.ui.page import page, redirect
 from gateway.ui.routes import operator_pages
@@ -36,7 +37,10 @@ Administrator = Annotated[Caller, access_to(SetRules)]
 @router.get("/administrasjon")
 async def show_menu(request: Request, caller: Staff) -> Response:
     entries = administration_for(caller.actor)
-    return await page(request, caller, "operator/administration.html", entries=entries)
+    groups = {
+        name: [x for x in entries if x.group == name] for name in get_args(AdministrationGroup)
+    }
+    return await page(request, caller, "operator/administration.html", groups=groups)
 
 
 @router.get("/oppsett")

@@ -10,3 +10,10 @@ administration:
   setup: Settings for the whole utility.
   trail: Who has done or attempted what.
   running: Sent messages, and failed events waiting for a fix.
+  group:
+    casework: Casework
+    content: Content and contacts
+    access: Access
+    fees: Fees
+    integrations: Other systems
+    portal: The portal

@@ -10,3 +10,10 @@ administration:
   setup: Valg som gjelder hele vannverket.
   trail: Hvem som har gjort hva, og hvem som har prøvd.
   running: Utsendinger, og hendelser som venter på at noe rettes.
+  group:
+    casework: Saksbehandling
+    content: Tekster og kontakt
+    access: Tilgang
+    fees: Gebyrer
+    integrations: Andre systemer
+    portal: Portalen

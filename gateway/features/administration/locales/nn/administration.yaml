@@ -10,3 +10,10 @@ administration:
   setup: Val som gjeld heile vassverket.
   trail: Kven som har gjort kva, og kven som har prøvd.
   running: Utsendingar, og hendingar som ventar på at noko blir retta.
+  group:
+    casework: Saksbehandling
+    content: Tekstar og kontakt
+    access: Tilgang
+    fees: Gebyr
+    integrations: Andre system
+    portal: Portalen

@@ -1,10 +1,12 @@
-"""The report as one CSV table, with a row for each month, case type, zone and so on."""
+"""The report as CSV: one of its tables, or all of them below one another."""
 
 from __future__ import annotations
 
 from gateway.features.reports.report import HandlingTimesReport
+from gateway.features.reports.sections import Section
 from gateway.features.reports.tables import MEASURES, tables_of
 from gateway.platform.formats.spreadsheet import BOM, lines
+from gateway.platform.rpc import ServiceUnavailable
 from gateway.platform.texts import texts
 from services.chassis.i18n import Language
 
@@ -29,6 +31,20 @@ def as_csv(report: HandlingTimesReport, language: Language) -> str:
         note = [say("report.group.incident_month"), say("report.incidents_unavailable")]
         rows.append(note + [""] * (len(rows[0]) - len(note)))
     return BOM + lines(rows)
+
+
+def section_as_csv(report: HandlingTimesReport, section: Section, language: Language) -> str:
+    """Return one table as on the page, without the total, so that it can be charted."""
+    say = texts().bound(language)
+    table = tables_of(report, language).get(section.group)
+    if table is None and not report.training:
+        raise ServiceUnavailable("notify")
+    header = [say(f"report.measure.{name}") for name in section.columns]
+    rows = [
+        [row.label, *(_number(row.values.get(name)) for name in section.columns)]
+        for row in (table.rows if table else [])
+    ]
+    return BOM + lines([[say(f"report.heading.{section.group}"), *header], *rows])
 
 
 def _number(value: float | None) -> str:

@@ -7,6 +7,19 @@ from typing import Literal
 
 from gateway.features.reports.tables import SHARE
 
+SectionName = Literal[
+    "volumes",
+    "times",
+    "deadlines",
+    "types",
+    "split",
+    "age",
+    "zone",
+    "person",
+    "orders",
+    "incidents",
+    "severity",
+]
 Layout = Literal["beside", "stacked", "overlaid"]
 """How a row's series share a bar: next to each other, end to end, or all from zero."""
 
@@ -15,7 +28,7 @@ Layout = Literal["beside", "stacked", "overlaid"]
 class Section:
     """A chart with its table."""
 
-    name: str
+    name: SectionName
     group: str
     """The key of its table in `tables_of`."""
     columns: tuple[str, ...]
@@ -46,7 +59,11 @@ CHAPTERS: dict[str, tuple[Section, ...]] = {
         Section("types", "type", ("received", "answered", *_TIMES, SHARE), _TIMES, "overlaid"),
         Section("split", "type", (*_SPLIT, "utility_median_days", "utility_p90_days"), _SPLIT),
     ),
-    "backlog": tuple(Section(name, name, _BACKLOG, _WAITING) for name in ("age", "zone", "person")),
+    "backlog": (
+        Section("age", "age", _BACKLOG, _WAITING),
+        Section("zone", "zone", _BACKLOG, _WAITING),
+        Section("person", "person", _BACKLOG, _WAITING),
+    ),
     "orders": (
         Section(
             "orders",
@@ -63,3 +80,4 @@ CHAPTERS: dict[str, tuple[Section, ...]] = {
         Section("severity", "severity", _INCIDENTS, ("incidents",)),
     ),
 }
+SECTIONS = {each.name: each for chapter in CHAPTERS.values() for each in chapter}

@@ -97,3 +97,4 @@ report:
     backlog: The backlog is the cases that await an answer on the day of the report, whatever the period. Overdue cases are among those with the utility.
     orders: Orders count on the day they were placed. The wait runs until the booked day of work that was carried out.
     incidents: Incidents exclude tests, false reports and further reports of the same event.
+  download_table: Download the table

@@ -97,3 +97,4 @@ report:
     backlog: Restansen er sakene som venter på svar den dagen rapporten er laget, uansett periode. Saker over fristen er en del av dem som ligger hos vannverket.
     orders: Bestillinger telles den dagen de ble lagt inn. Ventetiden går fram til avtalt dag for utført arbeid.
     incidents: Hendelser telles uten prøver, falske meldinger og flere meldinger om det samme.
+  download_table: Last ned tabellen

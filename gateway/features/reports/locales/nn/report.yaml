@@ -97,3 +97,4 @@ report:
     backlog: Restansen er sakene som ventar på svar den dagen rapporten er laga, uansett periode. Saker over fristen er ein del av dei som ligg hos vassverket.
     orders: Bestillingar blir talde den dagen dei vart lagde inn. Ventetida går fram til avtalt dag for utført arbeid.
     incidents: Hendingar blir talde utan prøver, falske meldingar og fleire meldingar om det same.
+  download_table: Last ned tabellen

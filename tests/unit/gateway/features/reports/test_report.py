@@ -128,6 +128,18 @@ async def test_csv_has_a_row_for_each_group(staff_client: AsyncClient) -> None:
     assert rows["Hendelser per måned", "2025-12"]["Hendelser"] == "0"
 
 
+async def test_each_table_links_to_a_csv_of_its_own(staff_client: AsyncClient, bus: Bus) -> None:
+    page = (await staff_client.get("/rapporter", headers=STAFF)).text
+    assert "until=2026-01-31&amp;table=deadlines" in page
+    answer = await staff_client.get(f"{API}.csv?table=deadlines", headers=STAFF)
+    header, december, january = csv.reader(answer.text.splitlines(), delimiter=";")
+    assert (len(header), december[0], january[-1]) == (4, "2025-12", "66,67")
+    bus.answer(SummariseIncidents, ServiceUnavailable("notify"))
+    for table, status in (("severity", 503), ("nonsense", 422)):
+        answer = await staff_client.get(f"{API}.csv?table={table}", headers=STAFF)
+        assert answer.status_code == status
+
+
 async def test_report_works_while_notify_is_unavailable(
     staff_client: AsyncClient, bus: Bus
 ) -> None:

@@ -52,6 +52,7 @@ _BY_VALUE: dict[str, ColumnElement[bool]] = {
     "fitter": literal_column(FITTER_KEY, Text) == func.lower(bindparam("fitter", type_=Text)),
     "due": Case.due_order < bindparam("due_before"),
     "urgent": Case.urgent.is_(True),
+    "started": Case.started_at.is_not(None),
 }
 """The filters whose SQL is the same for every value, by field of `ListCases`."""
 
@@ -93,7 +94,7 @@ def shape_of(actor: Actor, wanted: ListCases) -> Shape:
 def has_filters(wanted: ListCases) -> bool:
     """Return whether the request has any filter other than the search text."""
     exact = (wanted.type, wanted.zone, wanted.status, wanted.waiting_on, wanted.assignee)
-    of_firm = (wanted.task, wanted.fitter, wanted.news)
+    of_firm = (wanted.task, wanted.fitter, wanted.news, wanted.started)
     return any(
         (*exact, *of_firm, wanted.firm, wanted.my_turn, wanted.urgent, wanted.due, wanted.shared)
     )

@@ -1,4 +1,4 @@
-"""A firm's start page ("I dag"): search, its usual case types, and everything that waits for it."""
+"""A firm's start page ("I dag"): today's visits, work in progress, and what is due."""
 
 from __future__ import annotations
 
@@ -19,6 +19,8 @@ from services.cases.contract.types.case import CasePage, CaseRow
 from services.chassis import clock
 
 FEW = 5
+ROWS = 3
+"""Rows in each section of the start page. The counts open the whole lists."""
 
 
 async def show_start(request: Request, caller: Caller) -> Response:
@@ -48,17 +50,22 @@ async def find_cases(caller: Caller, request: ListCases) -> tuple[CasePage, list
 async def _pending(caller: Caller) -> dict[str, Any]:
     today = clock.today()
     (latest, others), overview, calendar, work, requests = await asyncio.gather(
-        find_cases(caller, ListCases(limit=FEW)),
+        find_cases(caller, ListCases(limit=ROWS)),
         or_none(caller.call(GetOverview())),
         or_none(caller.call(GetCalendar(from_=today, to=today))),
-        or_none(caller.call(ListCases(task=["work"], limit=FEW))),
+        or_none(caller.call(ListCases(task=["work"], started=True, limit=ROWS))),
         or_none(caller.call(ListFirmRequests())),
     )
-    pressing = {row.case_id for row in overview.next} if overview else set()
+    started = work.items if work else []
+    shown = {row.case_id for row in started}
+    agenda = without_cancelled(calendar.items) if calendar else []
+    visits = sum(entry.kind == "order" for entry in agenda)
     return {
         "overview": overview,
-        "agenda": without_cancelled(calendar.items) if calendar else [],
-        "work": [row for row in work.items if row.case_id not in pressing] if work else [],
+        "agenda": sorted(agenda, key=lambda entry: entry.kind != "order")[: max(ROWS, visits)],
+        "agenda_total": len(agenda),
+        "work": started,
+        "due": [x for x in overview.next if x.case_id not in shown][:ROWS] if overview else [],
         "requests": requests.items if requests else [],
         "latest": latest.items,
         "others": others,

@@ -28,6 +28,8 @@ class ListCases(CaseFilters, Query[CasePage]):
     limit: int = Field(default=25, ge=1, le=100)
     with_total: bool = False
     """Whether to count the cases on all pages."""
+    started: bool = False
+    """Whether to list only cases whose work the firm has reported as started."""
 
 
 class GetTimeline(Query[Timeline]):

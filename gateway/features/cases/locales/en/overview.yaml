@@ -4,7 +4,7 @@ start:
   usual_types: Usual case types
   agenda: In the calendar today
   in_calendar: in the calendar today
-  work: Approved work
+  work: Work in progress
   latest: Recently changed
   all_cases: All cases
   duties:
@@ -36,6 +36,7 @@ start:
   theirs: being processed by us
   drafts: in draft
   unread: with updates
+  due_today: Due today
 cases:
   news: New since your last visit
 filter:

@@ -4,7 +4,7 @@ start:
   usual_types: Vanlige sakstyper
   agenda: I kalenderen i dag
   in_calendar: i kalenderen i dag
-  work: Godkjent arbeid
+  work: Arbeid i gang
   latest: Sist endret
   all_cases: Alle saker
   duties:
@@ -36,6 +36,7 @@ start:
   theirs: til behandling hos oss
   drafts: utkast
   unread: med noe nytt
+  due_today: Frist i dag
 cases:
   news: Nytt siden sist
 filter:

@@ -6,7 +6,7 @@ import subsetFont from "subset-font";
 
 const SHARED = "gateway/ui";
 const LIBRARIES = ["openlayers", "prosemirror"];
-const SCRIPTS = ["app", "addresses", "board", "case-map", "drawings", "editor", "folds", "order-times", "organisation-names", "place", "queue", "redaction", "reports", "staff", "workbench"];
+const SCRIPTS = ["app", "addresses", "board", "case-map", "drawings", "editor", "folds", "job-search", "order-times", "organisation-names", "place", "queue", "redaction", "reports", "staff", "workbench"];
 // Bundled without shared chunks, so that a page that is cached for offline use can name every file that it needs.
 // It also keeps `attachments` from splitting the modules that it shares with `app` into chunks that every page loads.
 const STANDALONE = ["attachments", "barcode-search", "notices", "passkeys", "quick-form"];

@@ -9,9 +9,10 @@ from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow
+from tests.browser.maps import look
 from tests.browser.test_parties import approved_rival
 from tests.journeys.cases import sent_in
-from tests.journeys.conftest import STAFF, NewFirm
+from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
@@ -75,3 +76,21 @@ def test_start_list_and_search_show_their_first_result_without_scrolling(
     page.keyboard.press("Enter")
     expect(page.locator("#saksliste")).to_contain_text("Navn på tiltakshaver: Kari Kundesen")
     on_first_screen(first)
+
+
+def test_the_stored_job_list_is_searched_without_a_network(
+    new_client: NewWindow, testbed: Description
+) -> None:
+    with Visitor(testbed) as own:
+        own.log_in(*FIRM_ADMIN)
+        sent_in(own, "RORM", **JOB)
+    phone = new_client(viewport={"width": 390, "height": 844})
+    phone.log_in(*FIRM_ADMIN)
+    page = phone.page
+    phone.open("/uten-nett")
+    look(page, "offline-jobs")
+    page.context.set_offline(True)
+    page.get_by_role("searchbox").fill("4471 KUNDESEN")
+    expect(page.locator(".jobs > li:visible")).to_have_text([re.compile("Kari Kundesen")])
+    page.get_by_role("searchbox").fill("4472 kundesen")
+    expect(page.locator("#ingen-jobb")).to_be_visible()

@@ -20,11 +20,11 @@ PHOTO_KINDS = ("FOTO", "ANNET")
 
 
 def list_jobs(request: ListJobs, work: Work) -> Jobs:
-    """List the firm's open cases and drafts, with the caller's own first."""
+    rows = [*jobs.list_approved(work, request.approved), *jobs.list_open(work, request.limit)]
     return Jobs(
         items=[
             shown_to(work.actor, row.withheld, _job(GuardedCase(work, row)))
-            for row in jobs.list_open(work, request.limit)
+            for row in dict.fromkeys(rows)
         ]
     )
 

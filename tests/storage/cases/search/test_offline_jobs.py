@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from services.cases.contract.operations.drafts import SaveForm, WithdrawCase
+from services.cases.contract.operations.endings import ReportStart
 from services.cases.contract.operations.files import AttachFile
 from services.cases.contract.operations.jobs import ListJobs
+from services.cases.contract.operations.reading import ListCases
 from services.cases.contract.types.case import CaseView
 from services.chassis.messages import Actor
 from tests.storage.cases.driver import Driver
@@ -42,6 +44,19 @@ def test_own_jobs_come_before_newer_ones_of_colleagues(driver: Driver) -> None:
     assert list(targets(driver)) == [as_fitter.case_id, own.case_id, newest.case_id]
     [first] = driver.request(ListJobs(limit=1), FIRM).items
     assert first.case.case_id == as_fitter.case_id
+
+
+def test_approved_jobs_come_first_however_old_and_started_ones_lead(driver: Driver) -> None:
+    started = driver.request(ReportStart(case_id=driver.decided("RORM", "approved").case_id), FIRM)
+    driver.later(hours=1)
+    approved = driver.decided("RORM", "approved")
+    driver.later(hours=1)
+    expected = [each.case_id for each in (started, approved, driver.draft())]
+    for limit in (1, 30):
+        jobs = driver.request(ListJobs(limit=limit, approved=9), FIRM).items
+        assert [job.case.case_id for job in jobs] == expected
+    assert driver.request(ListJobs(approved=9), STRANGER).items == []
+    assert [x.case_id for x in driver.request(ListCases(started=True), FIRM).items] == expected[:1]
 
 
 def test_attached_file_joins_what_others_saved_meanwhile(driver: Driver) -> None:

@@ -9,3 +9,5 @@ offline:
   photo_message: Photo from the site, taken {when}.
   lose: Something you made on this device has not been sent yet. Logging out deletes it. Log out anyway?
   install: Install as an app
+  visits: Appointments
+  search: Search by address, customer or number

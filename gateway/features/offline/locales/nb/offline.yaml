@@ -9,3 +9,5 @@ offline:
   photo_message: Bilde fra arbeidsstedet, tatt {when}.
   lose: Noe du har laget på denne enheten, er ikke sendt ennå. Det slettes hvis du logger ut. Vil du logge ut likevel?
   install: Installer som app
+  visits: Avtaler
+  search: Søk på adresse, kunde eller nummer

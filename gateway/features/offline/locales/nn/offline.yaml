@@ -9,3 +9,5 @@ offline:
   photo_message: Bilete frå arbeidsstaden, teke {when}.
   lose: Noko du har laga på denne eininga, er ikkje sendt enno. Det blir sletta om du loggar ut. Vil du logge ut likevel?
   install: Installer som app
+  visits: Avtalar
+  search: Søk på adresse, kunde eller nummer

@@ -111,19 +111,7 @@ def _photo_names(by_api: Visitor, case: Any) -> list[str]:
     return sorted(each["filename"] for each in photos)
 
 
-def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
-    new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
-) -> None:
-    window = new_client(viewport=PHONE, geolocation=AT_NUMBER_14, permissions=["geolocation"])
-    page, old, new = window.page, seeded.digits(8), seeded.digits(8)
-    window.log_in(new_firm.email, new_firm.mobile)
-    taps: list[None] = []
-    page.expose_function("tapped", lambda: taps.append(None))
-    page.add_init_script(COUNT_TAPS)
-    page.add_init_script(LIKE_SAFARI)
-    window.open("/saker")
-
-    page.locator(f'main a[href="{PATH}"]').first.click()
+def _swap_meter(page: Page, old: str, new: str) -> None:
     page.wait_for_selector("form[data-quick][data-ready]")
     page.locator("[data-here]").click()
     expect(page.locator("[data-editor] > summary")).to_contain_text("Eksempelveien 14")
@@ -138,6 +126,22 @@ def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
     page.get_by_role("button", name="Send inn").click()
     page.wait_for_url("**/kvittering")
 
+
+def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
+    new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
+) -> None:
+    window = new_client(viewport=PHONE, geolocation=AT_NUMBER_14, permissions=["geolocation"])
+    page, old, new = window.page, seeded.digits(8), seeded.digits(8)
+    window.log_in(new_firm.email, new_firm.mobile)
+    taps: list[None] = []
+    page.expose_function("tapped", lambda: taps.append(None))
+    page.add_init_script(COUNT_TAPS)
+    page.add_init_script(LIKE_SAFARI)
+    window.open("/saker")
+
+    page.locator(f'main a[href="{PATH}"]').first.click()
+    _swap_meter(page, old, new)
+
     assert 7 <= len(taps) <= 10
     [case] = _cases_of(by_api, "Tiril Tapp")
     values = case["values"]
@@ -148,6 +152,11 @@ def test_a_meter_swap_takes_at_most_ten_taps_from_the_start_page(
     assert values["responsible_name"] == "Nils Nyrør"
     assert _photo_names(by_api, case) == ["Gammel måler.jpg", "Ny måler.jpg"]
     assert page.evaluate(STORED) == []
+
+    taps.clear()
+    page.get_by_role("link", name="Neste: Målerbytte").click()
+    _swap_meter(page, seeded.digits(8), seeded.digits(8))
+    assert len(taps) <= 7
 
 
 def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
@@ -229,6 +238,7 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
 
     page = other_tab
     page.context.set_offline(False)
+    expect(page.locator("#notices [data-state=refused]")).to_contain_text("samme nummer")
     page.get_by_role("link", name="Rett og send").click()
     page.wait_for_selector("form[data-quick][data-ready]")
     expect(page.locator(f"#f-{NEW}-wrong")).to_contain_text("samme nummer")

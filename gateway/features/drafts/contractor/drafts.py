@@ -175,7 +175,11 @@ async def show_receipt(request: Request, caller: Contractor, case_id: str) -> Re
     documents = await or_none(caller.call(ListDocuments(case_id=case_id)))
     letters = [each for each in documents.items if each.letter == "receipt"] if documents else []
     receipt = letters[0] if letters else None
-    return await page(request, caller, "contractor/receipt.html", case=case, receipt=receipt)
+    case_type = await or_none(type_of(caller, case))
+    quick = case_type.quick if case_type and caller.actor.has("firm_admin", "applicant") else None
+    return await page(
+        request, caller, "contractor/receipt.html", case=case, receipt=receipt, quick=quick
+    )
 
 
 async def _summary(

@@ -16,7 +16,7 @@ let needsLogin = false;
 let timer = 0;
 
 // Post a form. The outcome is `accepted` with the next page's `url`, `refused`, or `later` if it should be retried.
-// A refusal has a `url` if the server stored the answers as a draft, and a `reason` unless only answers are at fault.
+// A refusal has a `url` if the server stored the answers as a draft, and a `reason` or the answers' `errors`.
 export async function post({ home, fields }) {
   const body = new FormData();
   try {
@@ -29,16 +29,17 @@ export async function post({ home, fields }) {
     if (!isFinal(answer.status)) return { outcome: "later" };
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     const { savedAt, reason } = page.querySelector("form[data-quick]")?.dataset ?? { reason: page.querySelector("h1")?.textContent };
-    return { outcome: "refused", url: savedAt, reason };
+    const errors = [...page.querySelectorAll(".summary li")].map((each) => each.textContent.trim()).join(" ");
+    return { outcome: "refused", url: savedAt, reason, errors };
   } catch {
     return { outcome: "later" };
   }
 }
 
 // Record a refusal. The answers and files stay on the device unless the server has them.
-export async function markRefused(notice, { url, reason }) {
+export async function markRefused(notice, { url, reason, errors }) {
   const where = url ? { url, home: url, fields: [] } : { url: `${notice.home}#${notice.key}` };
-  await notices.change(notice.key, { state: "refused", reason, ...where });
+  await notices.change(notice.key, { state: "refused", reason, errors, ...where });
   return where.url;
 }
 
@@ -53,10 +54,11 @@ async function show() {
   const form = document.querySelector("form[data-quick]");
   const isListed = ({ key, state, url }) => state !== "filling" && key !== form?.elements.key.value && url !== location.pathname;
   const listed = [...await ownNotices(), ...sent.values()].filter(isListed);
-  bar.querySelector("[data-list]").replaceChildren(...listed.map(({ key, state, title, url, fields }) => {
+  bar.querySelector("[data-list]").replaceChildren(...listed.map(({ key, state, title, url, fields, reason, errors }) => {
     const name = state === "queued" && needsLogin ? "login" : state;
     const line = bar.querySelector("template").content.querySelector(`[data-state=${name}]`).cloneNode(true);
     line.querySelector("b").textContent = title;
+    line.querySelector("[data-cause]")?.append(reason || errors || "");
     if (url) line.querySelector("a").href = url;
     if (fields.length) line.querySelector("button")?.remove(); // the device has the only copy
     line.querySelector("button")?.addEventListener("click", () => dismiss(key));

@@ -307,3 +307,4 @@ receipt:
   to_case: Go to the case
   pdf: Download the receipt (PDF)
   pdf_soon: The PDF receipt is being generated and will appear on the case shortly.
+  another: "Next: {title}"

@@ -307,3 +307,4 @@ receipt:
   to_case: Gå til saken
   pdf: Last ned kvitteringen (PDF)
   pdf_soon: PDF-kvitteringen lages nå og dukker opp i saken om et øyeblikk.
+  another: "Neste: {title}"

@@ -307,3 +307,4 @@ receipt:
   to_case: Gå til saka
   pdf: Last ned kvitteringa (PDF)
   pdf_soon: PDF-kvitteringa blir laga no og dukkar opp i saka om ein augneblink.
+  another: "Neste: {title}"

@@ -24,3 +24,4 @@ export { default as Fill } from "ol/style/Fill.js";
 export { default as Stroke } from "ol/style/Stroke.js";
 export { default as Style } from "ol/style/Style.js";
 export { default as View } from "ol/View.js";
+export { getLength } from "ol/sphere.js";

@@ -14,6 +14,7 @@ from tests.browser.conftest import NewWindow
 from tests.browser.maps import look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
+from tests.storage.cases.complete_forms import PROPERTY
 from tests.support import seeded
 from tests.support.waiting import until
 
@@ -100,3 +101,22 @@ def test_a_zone_and_a_route_land_within_a_metre(
         until(lambda: len(saved()) == 2, what="the drawn and the typed route")
         for first, *_ in saved():
             assert math.dist(convert(4258, epsg, first["lon"], first["lat"]), expected) < 1
+
+
+def test_the_route_map_opens_on_the_property_and_shows_the_length(
+    testbed: Description, new_client: NewWindow
+) -> None:
+    house = {**PROPERTY, "lat": 60.4, "lon": 5.33}
+    with Visitor(testbed) as applicant:
+        applicant.log_in(*FIRM_ADMIN)
+        draft = applicant.post("/cases", {"type": "SAN"})
+        form = {"version": draft["version"], "values": {"properties": [house]}}
+        applicant.request_json("PATCH", f"/cases/{draft['case_id']}/form", json=form)
+    firm = new_client(viewport={"width": 390, "height": 844})
+    firm.log_in(*FIRM_ADMIN)
+    firm.open(f"/saker/{draft['case_id']}/skjema/work")
+    field, outline = firm.page.locator("#f-route"), firm.page.locator("[data-outline=f-route]")
+    first = click_centre(firm.page, outline.locator("[data-map]"), field)
+    assert first == pytest.approx([60.4, 5.33], abs=1e-5)
+    expect(outline.locator("[data-length]")).to_have_text("Lengde: 9 m")  # 120 px of 7.4 cm
+    look(firm.page, "route")

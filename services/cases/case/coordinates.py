@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -11,13 +11,17 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.copying import fitting_answers
 from services.cases.catalogue.warnings import warning
 from services.cases.contract.types.forms import AnswerWarning
+from services.cases.contract.types.map import Corner
 from services.cases.contract.types.zones import FAR_METRES
+from services.cases.domain.paths import nearest_point
 from services.cases.store import identity
 from services.chassis.db.work import Work
 from services.chassis.geometry import Point, distance
 from services.chassis.norway.utm import utm, utm_zone_of
 
 EAST, NORTH, ZONE = "outlet_east", "outlet_north", "outlet_zone"
+NEAR_METRES = 100
+"""A property's position is its address point, which may be well inside a large plot."""
 _ZONES = {"utm33": 33, "utm35": 35}
 
 
@@ -31,7 +35,7 @@ def default_zone(work: Work, case_type: CaseType) -> dict[str, Any]:
 
 
 def find_distant(case: GuardedCase) -> list[AnswerWarning]:
-    """Return a warning for each answer that is far from both the utility and the properties."""
+    """Return a warning for each answer that is far from the utility or the properties."""
     points = list(_points(case))
     if not points:
         return []
@@ -43,7 +47,22 @@ def find_distant(case: GuardedCase) -> list[AnswerWarning]:
         (min((distance(x, at) for x in anchors), default=0), name) for name, at in points
     )
     furthest = {name: metres for metres, name in distances if metres > FAR_METRES}
-    return [warning(case.type, name, "far_away", f"{x / 1000:.0f}") for name, x in furthest.items()]
+    far = [warning(case.type, name, "far_away", f"{x / 1000:.0f}") for name, x in furthest.items()]
+    return far or list(_off_property(case))
+
+
+def _off_property(case: GuardedCase) -> Iterator[AnswerWarning]:
+    """Question a route that comes near none of the properties, if all have a position."""
+    properties = case.type.properties(case.row.form)
+    positions = [Corner(lat=x.lat, lon=x.lon) for x in properties if x.lat and x.lon]
+    routes: dict[str, list[Sequence[Corner]]] = {}
+    for field, shape in case.type.drawings(case.row.form):
+        if field.type == "line" and len(positions) == len(properties):
+            routes.setdefault(field.name, []).append(shape)
+    for name, lines in routes.items():
+        metres = min((x.metres for at in positions if (x := nearest_point(at, lines))), default=0)
+        if metres > NEAR_METRES:
+            yield warning(case.type, name, "off_property", f"{metres:.0f}")
 
 
 def _points(case: GuardedCase) -> Iterator[tuple[str, Point]]:

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
-from itertools import pairwise
-from math import cos, hypot, radians
-from typing import Any, NamedTuple
+from typing import Any
 
 from phonenumbers import PhoneNumberFormat, PhoneNumberMatcher, format_number
 
@@ -15,7 +13,7 @@ from services.cases.catalogue.case_type import CaseType
 from services.cases.catalogue.form_check import condition_holds
 from services.cases.contract.types.map import Corner
 from services.cases.contract.types.sites import SiteContact
-from services.chassis.geometry import METRES_PER_DEGREE
+from services.cases.domain.paths import Nearest, nearest_point
 
 RADIUS = 300
 """In metres. Water from a damaged main can surface a street away."""
@@ -26,14 +24,6 @@ TRENCH_ITEMS = frozenset({SURVEY_ITEM, "trench_photos", "plug_photo"})
 """The items of `catalogue/documentation.yaml` that are recorded in an open trench."""
 USUAL_DURATION, OVERRUN = timedelta(days=30), timedelta(days=14)
 """The assumed length of work without an end date, and how long work may overrun its end date."""
-
-
-class Nearest(NamedTuple):
-    """The point of a site that is nearest to a position."""
-
-    metres: float
-    lat: float
-    lon: float
 
 
 def paths_of(case_type: CaseType, form: Mapping[str, Any]) -> list[list[Corner]]:
@@ -49,19 +39,8 @@ def paths_of(case_type: CaseType, form: Mapping[str, Any]) -> list[list[Corner]]
 
 def nearest(at: Corner, paths: Iterable[Sequence[Corner]]) -> Nearest | None:
     """Return the nearest point on the paths, or None if it is beyond `RADIUS`."""
-    segments = (each for path in paths for each in pairwise([*path, path[-1]]))
-    found = min((_on_segment(at, *segment) for segment in segments), default=None)
+    found = nearest_point(at, paths)
     return found if found and found.metres <= RADIUS else None
-
-
-def _on_segment(at: Corner, start: Corner, end: Corner) -> Nearest:
-    """Uses a flat projection, whose error is far below a metre at these distances."""
-    narrowing = cos(radians(at.lat))
-    x, y = (start.lon - at.lon) * narrowing, start.lat - at.lat
-    dx, dy = (end.lon - start.lon) * narrowing, end.lat - start.lat
-    share = min(1.0, max(0.0, -(x * dx + y * dy) / (dx * dx + dy * dy))) if dx or dy else 0.0
-    metres = hypot(x + share * dx, y + share * dy) * METRES_PER_DEGREE
-    return Nearest(metres, start.lat + share * dy, start.lon + share * (end.lon - start.lon))
 
 
 def needs_trench(case_type: CaseType, form: Mapping[str, Any]) -> bool:

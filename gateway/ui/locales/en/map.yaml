@@ -29,10 +29,11 @@ map:
     move: Move
     cut: Delete
   draw_help:
-    area: "Draw: select each corner, then the first one again to finish. Move: drag a corner, or drag an edge to add one. Delete: select a corner or an area. The corners are also listed in the field, which is what gets saved."
-    line: "Draw: select each bend, and select the last point twice to finish. Move: drag a point, or drag the line to add one. Delete: select a point or a line. The points are also listed in the field, which is what gets saved."
+    area: "Draw: select each corner, then the first one again to finish. Move: drag a corner, or drag an edge to add one. Delete: select a corner or an area."
+    line: "Draw: select each bend, and select the last point twice to finish. Move: drag a point, or drag the line to add one. Delete: select a point or a line."
   shape_help: Enter one point per line as latitude and longitude, for example 60.39130, 5.32210. Leave a blank line between drawings.
   drawn:
     one: Drawn on the map with {count} point
     other: Drawn on the map with {count} points
   shape_metres: You can also enter easting and northing in UTM zone {zone}.
+  length: "Length: {metres} m"

@@ -29,10 +29,11 @@ map:
     move: Flytt
     cut: Slett
   draw_help:
-    area: 'Tegn: trykk på hvert hjørne, og på det første til slutt. Flytt: dra i et hjørne, eller i en kant for å lage et nytt. Slett: trykk på et hjørne eller et område. Hjørnene står også i feltet, og er det som lagres.'
-    line: 'Tegn: trykk på hvert knekkpunkt, og to ganger på det siste. Flytt: dra i et punkt, eller i linjen for å lage et nytt. Slett: trykk på et punkt eller en linje. Punktene står også i feltet, og er det som lagres.'
+    area: 'Tegn: trykk på hvert hjørne, og på det første til slutt. Flytt: dra i et hjørne, eller i en kant for å lage et nytt. Slett: trykk på et hjørne eller et område.'
+    line: 'Tegn: trykk på hvert knekkpunkt, og to ganger på det siste. Flytt: dra i et punkt, eller i linjen for å lage et nytt. Slett: trykk på et punkt eller en linje.'
   shape_help: Ett punkt per linje med breddegrad og lengdegrad, for eksempel 60.39130, 5.32210. Tom linje mellom to tegninger.
   drawn:
     one: Tegnet i kartet med {count} punkt
     other: Tegnet i kartet med {count} punkter
   shape_metres: Du kan også skrive øst og nord i UTM-sone {zone}.
+  length: "Lengde: {metres} m"

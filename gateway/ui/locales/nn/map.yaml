@@ -29,10 +29,11 @@ map:
     move: Flytt
     cut: Slett
   draw_help:
-    area: 'Teikn: trykk på kvart hjørne, og på det første til slutt. Flytt: dra i eit hjørne, eller i ein kant for å lage eit nytt. Slett: trykk på eit hjørne eller eit område. Hjørna står òg i feltet, og er det som blir lagra.'
-    line: 'Teikn: trykk på kvart knekkpunkt, og to gonger på det siste. Flytt: dra i eit punkt, eller i linja for å lage eit nytt. Slett: trykk på eit punkt eller ei linje. Punkta står òg i feltet, og er det som blir lagra.'
+    area: 'Teikn: trykk på kvart hjørne, og på det første til slutt. Flytt: dra i eit hjørne, eller i ein kant for å lage eit nytt. Slett: trykk på eit hjørne eller eit område.'
+    line: 'Teikn: trykk på kvart knekkpunkt, og to gonger på det siste. Flytt: dra i eit punkt, eller i linja for å lage eit nytt. Slett: trykk på eit punkt eller ei linje.'
   shape_help: Eitt punkt per linje med breiddegrad og lengdegrad, til dømes 60.39130, 5.32210. Tom linje mellom to teikningar.
   drawn:
     one: Teikna i kartet med {count} punkt
     other: Teikna i kartet med {count} punkt
   shape_metres: Du kan òg skrive aust og nord i UTM-sone {zone}.
+  length: "Lengd: {metres} m"

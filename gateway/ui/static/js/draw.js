@@ -1,12 +1,13 @@
 // Drawing of areas and lines on a map. The form submits the text field beside it: one line per vertex, and a blank line
 // between shapes.
 import {
-  Draw, Feature, fromLonLat, LineString, Modify, Polygon, Snap, toLonLat, VectorLayer, VectorSource,
+  Draw, Feature, fromLonLat, getLength, LineString, Modify, Point, Polygon, Snap, toLonLat, VectorLayer, VectorSource,
 } from "./openlayers.js";
 import { colourOf, drawMap, fitTo, marked } from "./map.js";
 import { fromUtm, toUtm } from "./utm.js";
 
 const HIT_TOLERANCE = 12; // click tolerance around a vertex, in pixels
+const PLOT = 19; // the zoom at which a phone shows about 50 m
 const CORNER = /^(-?\d+(?:[.,]\d+)?)\s*(?:[;,]\s*|\s)(-?\d+(?:[.,]\d+)?)$/;
 const WRITERS = {
   utm: (at, zone) => toUtm(toLonLat(at), zone).map((metres) => Number(metres.toFixed(2))).join(" "),
@@ -39,6 +40,15 @@ function shapesOf({ text, shape: kind, zone }) {
   });
 }
 
+function showLength(shapes, output) {
+  const show = () => {
+    const metres = shapes.getFeatures().reduce((sum, shape) => sum + getLength(shape.getGeometry()), 0);
+    output.textContent = metres ? output.dataset.length.replace("@", Math.round(metres)) : "";
+  };
+  shapes.on("change", show);
+  show();
+}
+
 // Create the drawing map. `others` are the page's other drawn fields, which are shown and snapped to.
 export function drawingMap(box, field, settings, others, tools) {
   const { shape: kind, system, zone } = settings;
@@ -47,8 +57,11 @@ export function drawingMap(box, field, settings, others, tools) {
   const around = new VectorSource({ features: others.flatMap(shapesOf) });
   const mine = new VectorLayer({ source: shapes, style: marked(colourOf(box, "danger-base-default")) });
   const map = drawMap(box, [new VectorLayer({ source: around, style: marked(colourOf(box, "neutral-border-strong")) }), mine]);
-  const known = [shapes, around].find((source) => !source.isEmpty());
-  if (known) fitTo(map, known);
+  const properties = new VectorSource({ features: JSON.parse(box.dataset.properties).map((at) => new Feature(new Point(fromLonLat(at)))) });
+  map.addLayer(new VectorLayer({ source: properties, style: marked(colourOf(box, "accent-base-default")) }));
+  const known = [shapes, around, properties].find((source) => !source.isEmpty());
+  if (known) fitTo(map, known, kind === "line" ? PLOT : undefined);
+  if (kind === "line") showLength(shapes, box.parentElement.querySelector("[data-length]"));
 
   const draw = new Draw({ source: shapes, type: kind === "area" ? "Polygon" : "LineString" });
   const modify = new Modify({ source: shapes });

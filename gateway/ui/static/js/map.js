@@ -45,8 +45,8 @@ export function drawMap(box, layers) {
   return map;
 }
 
-export function fitTo(map, source) {
-  map.getView().fit(source.getExtent(), { padding: [48, 48, 48, 48], maxZoom: HOUSE });
+export function fitTo(map, source, maxZoom = HOUSE) {
+  map.getView().fit(source.getExtent(), { padding: [48, 48, 48, 48], maxZoom });
 }
 
 // A map for picking one point, by click or by Enter at the centre. Returns a function that moves the marker.

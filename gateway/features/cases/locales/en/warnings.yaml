@@ -7,6 +7,7 @@ field:
   planned_date_passed: "The date has passed. Check the day and the year."
   meter_in_doubt: "A meter number needs checking. Open the case to see why."
   far_away: The coordinates are {value} km away. Check the numbers and the UTM zone.
+  off_property: The route is {value} m from the property. Check that it is drawn in the right place.
 warning:
   heading: Is this right?
   go_on: Correct the answer, or continue if it is right.

@@ -7,6 +7,7 @@ field:
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: "Et målernummer må sjekkes. Åpne saken for å se hvorfor."
   far_away: Koordinatene ligger {value} km unna. Sjekk tallene og UTM-sonen.
+  off_property: Traseen ligger {value} m fra eiendommen. Sjekk at den er tegnet på rett sted.
 warning:
   heading: Stemmer dette?
   go_on: Rett svaret, eller gå videre hvis det stemmer.

@@ -7,6 +7,7 @@ field:
   planned_date_passed: "Datoen har passert. Sjekk dag og år."
   meter_in_doubt: "Eit målarnummer må sjekkast. Opne saka for å sjå kvifor."
   far_away: Koordinatane ligg {value} km unna. Sjekk tala og UTM-sona.
+  off_property: Traseen ligg {value} m frå eigedomen. Sjekk at han er teikna på rett stad.
 warning:
   heading: Stemmer dette?
   go_on: Rett svaret, eller gå vidare om det stemmer.

@@ -34,7 +34,7 @@ refusal:
   FirmNotFound: Vi finner ikke foretaket.
   UnknownUtility: Vi kjenner ikke dette vannverket.
   FirmNotOpen: Foretakets status gjør at dette ikke kan gjøres nå.
-  FirmProfileChanged: Opplysningene er endret siden du åpnet siden. Les dem på nytt først.
+  FirmProfileChanged: Opplysningene er endret etter at du åpnet siden. Les dem på nytt først.
   NameNotWaiting: Navnet venter ikke på godkjenning lenger.
   ProfessionsNotWaiting: Fagområdene venter ikke på godkjenning lenger.
   NotApprovedYet: Dere kan invitere flere når foretaket er godkjent.

@@ -34,7 +34,7 @@ refusal:
   FirmNotFound: Vi finn ikkje føretaket.
   UnknownUtility: Vi kjenner ikkje dette vassverket.
   FirmNotOpen: Statusen til føretaket gjer at dette ikkje kan gjerast no.
-  FirmProfileChanged: Opplysningane er endra sidan du opna sida. Les dei på nytt først.
+  FirmProfileChanged: Opplysningane er endra etter at du opna sida. Les dei på nytt først.
   NameNotWaiting: Namnet ventar ikkje på godkjenning lenger.
   ProfessionsNotWaiting: Fagområda ventar ikkje på godkjenning lenger.
   NotApprovedYet: De kan invitere fleire når føretaket er godkjent.

@@ -2,12 +2,12 @@ address:
   label: Adresse eller gnr./bnr.
   help: For eksempel Storgata 7 A eller 164/123.
   look_up: Søk opp adressen
-  manual: Skriv numrene selv
+  manual: Skriv gnr. og bnr.
   change: Endre
   suggestions: Forslag
   suggested: 'Antall forslag: {number}.'
   asking: Søker hos Kartverket …
-  away: Adressesøket svarer ikke nå. Skriv numrene selv, eller prøv igjen.
+  away: Adressesøket svarer ikke nå. Skriv gnr. og bnr., eller prøv igjen.
   none: Ingen adresse passer. Sjekk stavemåten, eller skriv numrene selv.
   none_near: Vi fant ingen adresse i nærheten. Skriv adressen eller numrene.
   nothing_asked: Skriv en adresse eller gnr./bnr., og søk igjen.

@@ -2,12 +2,12 @@ address:
   label: Adresse eller gnr./bnr.
   help: Til dømes Storgata 7 A eller 164/123.
   look_up: Søk opp adressa
-  manual: Skriv nummera sjølv
+  manual: Skriv gnr. og bnr.
   change: Endre
   suggestions: Forslag
   suggested: 'Tal på forslag: {number}.'
   asking: Søkjer hos Kartverket …
-  away: Adressesøket svarar ikkje no. Skriv nummera sjølv, eller prøv igjen.
+  away: Adressesøket svarar ikkje no. Skriv gnr. og bnr., eller prøv igjen.
   none: Inga adresse passar. Sjekk stavemåten, eller skriv nummera sjølv.
   none_near: Vi fann inga adresse i nærleiken. Skriv adressa eller nummera.
   nothing_asked: Skriv ei adresse eller gnr./bnr., og søk på nytt.

@@ -53,7 +53,7 @@ reason:
   already_started: Oppstart er meldt.
   not_yet: Tiden er ikke ute.
 refusal:
-  CaseChanged: "Saken er endret siden du åpnet siden: foretaket har sendt noe, eller forslaget er et annet. Les den på nytt først."
+  CaseChanged: "Saken er endret etter at du åpnet siden: foretaket har sendt noe, eller forslaget er et annet. Les den på nytt først."
   LimitPassed: Fristen er ute eller løper ikke, og kan ikke forlenges.
   BadExtension: Den nye datoen må være senere enn den foretaket har fått.
   ClosingNotAnnounced: Saken kan avsluttes uten svar når foretaket er varslet og varslingstiden er ute.

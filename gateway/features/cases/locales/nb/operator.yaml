@@ -82,9 +82,9 @@ desk:
 running:
   title: Drift
   away: Svarer ikke
-  parked: Parkerte hendelser
+  parked: Parkerte bakgrunnsjobber
   parked_lead: Det som ikke lot seg behandle etter flere forsøk. Rett årsaken og kjør på nytt.
-  none_parked: Ingen parkerte hendelser.
+  none_parked: Ingen parkerte bakgrunnsjobber.
   event: Hendelse
   service: Tjeneste
   tries: Forsøk

@@ -53,7 +53,7 @@ reason:
   already_started: Oppstart er meld.
   not_yet: Tida er ikkje ute.
 refusal:
-  CaseChanged: "Saka er endra sidan du opna sida: føretaket har sendt noko, eller forslaget er eit anna. Les ho på nytt først."
+  CaseChanged: "Saka er endra etter at du opna sida: føretaket har sendt noko, eller forslaget er eit anna. Les ho på nytt først."
   LimitPassed: Fristen er ute eller går ikkje, og kan ikkje forlengjast.
   BadExtension: Den nye datoen må vere seinare enn den føretaket har fått.
   ClosingNotAnnounced: Saka kan avsluttast utan svar når føretaket er varsla og varslingstida er ute.

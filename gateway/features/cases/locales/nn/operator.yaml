@@ -82,9 +82,9 @@ desk:
 running:
   title: Drift
   away: Svarer ikkje
-  parked: Parkerte hendingar
+  parked: Parkerte bakgrunnsjobbar
   parked_lead: Det som ikkje lét seg behandle etter fleire forsøk. Rett årsaka og køyr på nytt.
-  none_parked: Ingen parkerte hendingar.
+  none_parked: Ingen parkerte bakgrunnsjobbar.
   event: Hending
   service: Teneste
   tries: Forsøk

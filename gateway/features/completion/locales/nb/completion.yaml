@@ -58,7 +58,7 @@ refusal:
   KindNotOffered: Dette kan ikke bestilles i denne saken.
   OrderTooLate: Det er for sent å bestille til den dagen.
   WindowTaken: Tiden er opptatt.
-  OrderMoved: Bestillingen har fått en annen tid siden du åpnet siden.
+  OrderMoved: Bestillingen har fått en annen tid etter at du åpnet siden.
   NoWorkThatDay: Vi kan ikke komme da.
   PlansChanged: Send reviderte planer først. Bestill når de er godkjent.
   AnswerMissing: Noe mangler i bestillingen.

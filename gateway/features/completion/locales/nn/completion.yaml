@@ -58,7 +58,7 @@ refusal:
   KindNotOffered: Dette kan ikkje bestillast i denne saka.
   OrderTooLate: Det er for seint å bestille til den dagen.
   WindowTaken: Tida er oppteken.
-  OrderMoved: Bestillinga har fått ei anna tid sidan du opna sida.
+  OrderMoved: Bestillinga har fått ei anna tid etter at du opna sida.
   NoWorkThatDay: Vi kan ikkje kome då.
   PlansChanged: Send reviderte planar først. Bestill når dei er godkjende.
   AnswerMissing: Noko manglar i bestillinga.

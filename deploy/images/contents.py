@@ -28,9 +28,7 @@ def bill_of_materials(root: Path, name: str) -> dict[str, Any]:
 
 def locked_bill() -> str:
     """Return a bill of the locked Python and npm packages, as JSON with one package per line."""
-    pinned = re.findall(
-        r"^([\w.-]{1,100})==(\S{1,100})", (ROOT / "requirements.lock").read_text(), re.M
-    )
+    pinned = re.findall(r"^([\w.-]+)==(\S+)", (ROOT / "requirements.lock").read_text(), re.M)
     found = {
         *(("pypi", name, version) for name, version in pinned),
         *_npm(ROOT / "package-lock.json"),

@@ -12,6 +12,7 @@ from tests.architecture.checks.sources import Source, python
 from tests.architecture.verdict import none_of
 
 SHORT_OR_OURS = {
+    "deploy/images/contents.py": "our own lock file",
     "gateway/ui/bundle.py": "our own style sheets, read once",
     "gateway/ui/icons.py": "files of a pinned package",
     "gateway/ui/summaries.py": "our own pages, in which nobody else's text has a `<`",

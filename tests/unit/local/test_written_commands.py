@@ -13,7 +13,8 @@ from deploy.local.paths import ROOT
 
 PAGE = (ROOT / "docs" / "deployment.md").read_text().replace("\\\n", " ")
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "deploy" / "compose.yaml").read_text())
-COMMANDS = re.findall(r"^docker compose (?:-f \S+ )?(.+)$", PAGE, re.M)
+COMMANDS = re.findall(r"^\./entreprenorportalen site compose (.+)$", PAGE, re.M)
+assert COMMANDS, "without commands, pytest would skip the test"
 TAKES_A_VALUE = ("-v", "--env", "-e")
 
 

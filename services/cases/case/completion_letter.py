@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from services.cases.case import letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.completion import (
     CompletionLetterOrdered,
@@ -26,6 +27,7 @@ def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None
         completed_on=row.completed_on,
         closed_at=closed_at or work.now,
         closed_by=closed_by,
+        answers=letter_summary.answers(case),
         items=[
             _reviewed(each)
             for each in after.checklist().items

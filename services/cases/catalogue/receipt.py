@@ -1,4 +1,4 @@
-"""Formats form answers for display on the receipt."""
+"""Formats form answers for the receipt and other letters."""
 
 from __future__ import annotations
 
@@ -15,6 +15,8 @@ from services.chassis.norway import Property, format_orgnr, show_phone
 
 YES: Texts = {"nb": "Ja", "nn": "Ja", "en": "Yes"}
 NO: Texts = {"nb": "Nei", "nn": "Nei", "en": "No"}
+_TECHNICAL_TYPES = frozenset({"number", "choice", "choices", "rows"})
+_COMMON_STEPS = frozenset({"property", "parties", "attachments"})
 
 
 def answers_for_receipt(
@@ -39,6 +41,18 @@ def answers_for_receipt(
         "summary": [(label, value["nb"]) for label, value in answered],
         "translations": differing,
     }
+
+
+def technical_answers(case_type: CaseType, values: Values) -> list[tuple[Texts, Texts]]:
+    """Return the label and value of the answers that specify the work, without its descriptions."""
+    steps = (each for each in case_type.definition.steps if each.key not in _COMMON_STEPS)
+    return [
+        (field.label, {x: format_answer(field, values[field.name], {}, x) for x in LANGUAGES})
+        for step in steps
+        for field in step.fields
+        if field.name in values
+        and (field.type in _TECHNICAL_TYPES or field.name.endswith("meter_number"))
+    ]
 
 
 def format_answer(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
@@ -28,6 +30,9 @@ WHERE utility = %(utility)s AND applies_at <= %(at)s
         WHERE utility = %(utility)s AND (modules_off ? 'fees' OR fees_since > %(at)s))
 ORDER BY item, kommunenr, applies_at DESC
 """
+_LINES = """
+SELECT case_id, firm_orgnr, amount_ore, vat_percent FROM fee_line WHERE case_id = ANY(%(ids)s)
+"""
 
 
 def prices_at(session: Session, utility: str, at: datetime) -> dict[str, ListedFee]:
@@ -45,6 +50,21 @@ def prices_for(session: Session, case: Case, at: datetime) -> dict[str, Fee]:
     own = _municipality(session, case)
     fees = {item: x.get(own, x.get("")) for item, x in _load(session, case.utility, at).items()}
     return {item: fee for item, fee in fees.items() if fee and fee.amount_ore}
+
+
+def of_case(session: Session, case: Case) -> Fee | None:
+    """Return the fee for handling the case, as listed when it was submitted."""
+    sent_at = case.submitted_at
+    return prices_for(session, case, sent_at).get(case_item(case.type)) if sent_at else None
+
+
+def charged(work: Work, case_ids: Sequence[str]) -> dict[str, int]:
+    """Return each case's charges less credits, in øre with VAT. A firm gets only its own."""
+    actor, totals = work.actor, Counter[str]()
+    for case_id, orgnr, ore, vat in run_planned(work.session, _LINES, {"ids": list(case_ids)}):
+        if orgnr == actor.firm_orgnr or (actor.audience == "operator" and actor.scopes is None):
+            totals[case_id] += with_vat(ore, vat).total_ore
+    return totals
 
 
 def _load(session: Session, utility: str, at: datetime) -> dict[str, dict[str, Fee]]:
@@ -66,8 +86,7 @@ def charge_case(work: Work, case: Case) -> None:
     A withdrawn case is free if no member of staff had done anything with it. After `credit_case`,
     a notice is charged again only if it is answered.
     """
-    item, sent_at = case_item(case.type), case.submitted_at
-    fee = prices_for(work.session, case, sent_at).get(item) if sent_at else None
+    item, fee = case_item(case.type), of_case(work.session, case)
     is_withdrawn = case.status == "withdrawn"
     if fee is None or (is_withdrawn and not _was_handled(work.session, case.id)):
         return

@@ -62,9 +62,22 @@ class GeneratedText:
             details = [value for part, value in client.items() if value and part != "kind"]
             if any(each in answer for _, answer in entry._blocks("rows") for each in details):
                 return True
+            if self._quotes_answer(entry):
+                return True
         if self.letter in _COMPOSED_BY_STAFF and self._identity() != entry._identity():
             return False
         return not self.shown.isdisjoint(entry.written)
+
+    def _quotes_answer(self, entry: GeneratedText) -> bool:
+        """Return whether this letter lists a form answer that the entry gave."""
+        part = {"decision": "permit", "completion": "summary"}.get(self.letter or "", "")
+        rows = entry._blocks("rows")
+        return any(
+            [label[language], text] == row or row[1].endswith(f"{label[language]}: {text}")
+            for label, value in (self.content.get(part) or {}).get("answers", ())
+            for language, text in value.items()
+            for row in rows
+        )
 
     def _identity(self) -> tuple[object, object]:
         """Return what all versions of one letter have in common."""

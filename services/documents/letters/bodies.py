@@ -7,10 +7,18 @@ JSON and is never interpreted as markup.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any
 
-from services.chassis.i18n import BoundTexts, last_day, show_date, show_datetime, show_deadline
+from services.cases.contract.types.enums import Texts
+from services.chassis.i18n import (
+    BoundTexts,
+    last_day,
+    show_date,
+    show_datetime,
+    show_deadline,
+    show_number,
+)
 from services.documents.letters.content import (
     AcceptanceContent,
     AppealContent,
@@ -132,17 +140,37 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
     if content.client:  # the decision binds the client, although the firm applied
         names = {"client": content.client.name, "firm": content.firm.name}
         body.append(paragraph(texts("decision.client", **names)))
+    if content.permit:
+        body += _answers(texts("decision.work_heading"), content.permit.answers, texts)
     if content.conditions:
         body.append(heading(texts("decision.conditions_heading")))
         body.append(numbered(content.conditions))
         body.append(paragraph(texts("decision.conditions_note")))
     return [
         *body,
+        *_section(texts("decision.next_heading"), "\n\n".join(_next_steps(content, texts))),
         heading(texts("decision.reasons_heading")),
         *paragraphs(content.text),
         *_section(texts("decision.legal_basis_heading"), content.legal_basis),
         framed(texts("decision.appeal_heading"), _appeal(content, texts)),
     ]
+
+
+def _answers(title: str, answers: list[tuple[Texts, Texts]], texts: BoundTexts) -> list[Block]:
+    rows = [[cell[texts.language] for cell in row] for row in answers]
+    columns = (texts("receipt.field"), texts("receipt.value"))
+    return [heading(title), table(columns, rows)] if rows else []
+
+
+def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
+    permit, language = content.permit, texts.language
+    if permit and permit.start_by:
+        yield texts("decision.start_by", day=show_date(last_day(permit.start_by), language))
+    if permit and permit.documentation:
+        items = (f"– {label[language]}" for label in permit.documentation)
+        yield "\n".join([texts("decision.documentation"), *items])
+    if content.fee:
+        yield texts("decision.fee", amount=show_number(content.fee.total_ore / 100, language, 2))
 
 
 def _appeal(content: DecisionContent, texts: BoundTexts) -> list[str]:
@@ -244,6 +272,7 @@ def completion(content: CompletionContent, texts: BoundTexts) -> list[Block]:
     ]
     if not summary.closed_by:
         body.append(paragraph(texts("completion.automatic")))
+    body += _answers(texts("completion.work_heading"), summary.answers, texts)
     if summary.items:
         rows = [
             (
@@ -258,6 +287,7 @@ def completion(content: CompletionContent, texts: BoundTexts) -> list[Block]:
         body.append(note(texts("completion.inspection_failed")))
     if summary.duties:
         body.append(heading(texts("completion.duties_heading")))
+        body.append(paragraph(texts("completion.duties_of", firm=content.firm.name)))
     for duty in summary.duties:
         label = duty.label.get(language) or duty.label["nb"]
         day = show_date(last_day(duty.due_at), language)

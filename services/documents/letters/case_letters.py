@@ -120,6 +120,8 @@ def _decision(event: DecisionEvent, _published_at: datetime, contact: Contact) -
         appeal_weeks=event.appeal_weeks,
         client=event.client,
         appeal_body=event.appeal_body,
+        permit=event.permit,
+        fee=event.fee,
     )
 
 

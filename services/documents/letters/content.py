@@ -9,7 +9,9 @@ from pydantic import BaseModel, ConfigDict
 
 from services.cases.contract.events.completion import CompletionSummary, DutyDue
 from services.cases.contract.types.case_rules import RuleRef
+from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Outcome, Severity, Texts
+from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import ClientView, FirmRef, ZoneView
 from services.chassis.i18n import Language
 from services.documents.contract.types import FirmDecision, LetterKind
@@ -112,6 +114,8 @@ class DecisionContent(LetterContent):
     appeal_weeks: int | None = None
     """The appeal period in weeks. None means the statutory period."""
     appeal_body: Texts | None = None
+    permit: PermitSummary | None = None
+    fee: Fee | None = None
     corrected: str = ""
     """A description of what was corrected in the superseded letter."""
     decided_at: datetime | None = None

@@ -29,7 +29,14 @@ interim:
   - {}
   - {expected_by: null}
 decision:
-  - {outcome: approved, legal_basis: *written}
+  - outcome: approved
+    legal_basis: *written
+    fee: {amount_ore: 240000, vat_percent: 25, vat_ore: 60000, total_ore: 300000}
+    permit:
+      answers: &answers
+        - [{nb: Ledninger, nn: Leidningar, en: Pipes}, {nb: "Vann, 32 mm, PE", nn: "Vatn, 32 mm, PE", en: "Water, 32 mm, PE"}]
+      documentation: [{nb: Innmåling, nn: Innmåling, en: Survey}]
+      start_by: 2029-03-12T23:00:00Z
   - {outcome: approved_with_conditions, conditions: [*written], client: {kind: person, name: Kari Kunde}}
   - {outcome: refused, appeal_body: {nb: Klagenemnda, nn: Klagenemnda, en: The appeals board}}
   - {outcome: dismissed}
@@ -50,6 +57,7 @@ completion:
       closed_by: Siri Saksbehandler
       items: [{label: {nb: Innmåling, nn: Innmåling, en: Survey}, review: approved}]
       inspection_failed: false
+      answers: *answers
       duties: *duties
   - summary: {<<: *summary, closed_by: "", inspection_failed: true}
 firm_decision:

@@ -130,6 +130,8 @@ class CompletionSummary(Message):
     inspection_failed: bool
     """Whether the last trench inspection failed."""
     duties: list[DutyDue]
+    answers: list[tuple[Texts, Texts]] = []
+    """The label and value of each technical answer."""
 
 
 class CompletionLetterOrdered(CaseEvent):

@@ -6,7 +6,9 @@ from datetime import datetime
 from typing import ClassVar
 
 from services.cases.contract.events.case_event import CaseEvent
+from services.cases.contract.types.decisions import PermitSummary
 from services.cases.contract.types.enums import Outcome, Texts
+from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import ClientView, PersonRef
 
 
@@ -35,7 +37,9 @@ class ProposalTakenBack(CaseEvent):
 class DecisionEvent(CaseEvent):
     """Base class of events that carry the content of a new or corrected decision."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"text", "legal_basis", "client"})
+    unaudited: ClassVar[frozenset[str]] = frozenset(
+        {"text", "legal_basis", "client", "permit", "fee"}
+    )
     outcome: Outcome
     conditions: list[str]
     text: str
@@ -48,6 +52,9 @@ class DecisionEvent(CaseEvent):
     appeal_body: Texts | None = None
     """Name of the body that decides appeals."""
     client: ClientView | None = None
+    permit: PermitSummary | None = None
+    """None unless the case is approved."""
+    fee: Fee | None = None
 
 
 class DecisionRecorded(DecisionEvent):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Literal
 
-from services.cases.contract.types.enums import Outcome
+from services.cases.contract.types.enums import Outcome, Texts
 from services.cases.contract.types.parties import PersonRef
 from services.chassis.messages import Message
 
@@ -58,3 +58,13 @@ class ProposalView(DecisionView):
     """The approver's rejection, until a new proposal is made."""
     news_since: bool = False
     """Whether the firm has submitted anything since the proposal was made."""
+
+
+class PermitSummary(Message):
+    """What an approval covers and requires, for the decision letter."""
+
+    answers: list[tuple[Texts, Texts]]
+    """The label and value of each technical answer."""
+    documentation: list[Texts]
+    """The required final documentation."""
+    start_by: datetime | None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.cases.case import letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.contract.events.decisions import DecisionCorrected
 from services.cases.contract.operations.corrected_decisions import (
@@ -61,6 +62,7 @@ def correct_decision(request: CorrectDecision, work: Work) -> CaseView:
                 "corrected_at",
             }
         ),
+        **letter_summary.of_decision(case, after.outcome, case.row.lapses_at),
         conditions=after.all_conditions,
         reason=request.reason,
         appeal_anew=request.appeal_anew,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Literal
 
+from services.cases.case import letter_summary
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
     ensure_confirmed,
@@ -80,7 +81,7 @@ def preview_proposal(request: PreviewProposal, work: Work) -> DecisionRecorded:
     ensure_conditions_fit(proposed.outcome, conditions)
     return case.event(
         DecisionRecorded,
-        **_terms(case),
+        **_terms(case, proposed.outcome),
         outcome=proposed.outcome,
         conditions=conditions,
         text=proposed.text,
@@ -144,7 +145,7 @@ def decide_case(request: DecideCase, work: Work) -> CaseView:
         row.lapses_at = lapses_at(work.now, case.type.definition.lapse_years)
     case.emit(
         DecisionRecorded,
-        **_terms(case),
+        **_terms(case, outcome),
         outcome=outcome,
         conditions=decision.all_conditions,
         text=decision.text,
@@ -164,10 +165,11 @@ def preview_decision(request: PreviewDecision, work: Work) -> DecisionRecorded:
     return work.rehearse(lambda: decide_case(move, work), DecisionRecorded)
 
 
-def _terms(case: LockedCase) -> dict[str, Any]:
-    """Return the event fields common to all decisions: date, appeal terms and client."""
+def _terms(case: LockedCase, outcome: str) -> dict[str, Any]:
+    """Return the event fields common to all decisions: summary, date, appeal terms and client."""
     terms, now = case.type.definition, case.work.now
     return {
+        **letter_summary.of_decision(case, outcome, lapses_at(now, terms.lapse_years)),
         "decided_at": now,
         "appeal_until": appeal_until(now, terms.appeal_weeks),
         "appeal_weeks": terms.appeal_weeks,

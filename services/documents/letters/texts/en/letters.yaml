@@ -89,6 +89,11 @@ decision:
   appeal_who: If we do not change the decision, we will forward your appeal to the appeal body for a decision.
   appeal_to: "If we do not change the decision, we will forward your appeal to the appeal body for a decision. Appeal body: {body}."
   appeal_rights: You have the right to see the case documents (Public Administration Act, sections 18 and 19). You may also ask for the decision not to be implemented until the appeal has been decided (section 42). Contact us if you need guidance.
+  work_heading: What is approved
+  next_heading: What happens now?
+  start_by: The work must start by {day}, or the approval lapses.
+  documentation: "When the work is complete, you must deliver:"
+  fee: The listed fee for the case is NOK {amount}, including any VAT.
 appeal:
   filename: Referral of appeal
   title: Appeal referred for decision
@@ -143,6 +148,8 @@ completion:
   duties_heading: Still to do
   duty: "{duty}. Due by {day}."
   nature: This letter confirms only what it states. The firm is responsible for carrying out the work correctly. The letter is not a certificate of completion under the Planning and Building Act.
+  work_heading: The work, as described in the form
+  duties_of: "{firm} is responsible for following this up."
 firm_decision:
   filename: "Decision about the firm"
   next: What happens next

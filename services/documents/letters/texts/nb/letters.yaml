@@ -89,6 +89,11 @@ decision:
   appeal_who: Endrer ikke vi vedtaket, sender vi klagen videre til klageinstansen, som avgjør den.
   appeal_to: "Endrer ikke vi vedtaket, sender vi klagen videre til klageinstansen, som avgjør den. Klageinstans: {body}."
   appeal_rights: Dere har rett til å se dokumentene i saken (forvaltningsloven §§ 18 og 19), og kan be om at vedtaket ikke blir gjennomført før klagen er avgjort (§ 42). Vi veileder dere gjerne.
+  work_heading: Dette er godkjent
+  next_heading: Hva skjer nå?
+  start_by: Arbeidet må starte senest {day}. Ellers faller godkjenningen bort.
+  documentation: "Når arbeidet er ferdig, skal dere levere:"
+  fee: Gebyret for saken er {amount} kr etter prislisten, medregnet eventuell mva.
 appeal:
   filename: Oversendelse av klage
   title: Oversendelse av klage til avgjørelse
@@ -143,6 +148,8 @@ completion:
   duties_heading: Dette gjenstår
   duty: "{duty}. Fristen er {day}."
   nature: Brevet bekrefter bare det som står her. Foretaket har ansvaret for at arbeidet er riktig utført. Brevet er ikke en ferdigattest etter plan- og bygningsloven.
+  work_heading: Arbeidet, slik det er beskrevet i skjemaet
+  duties_of: "{firm} har ansvaret for å følge opp dette."
 firm_decision:
   filename: "Vedtak om foretaket"
   next: "Hva nå?"

@@ -89,6 +89,11 @@ decision:
   appeal_who: Endrar ikkje vi vedtaket, sender vi klaga vidare til klageinstansen, som avgjer ho.
   appeal_to: "Endrar ikkje vi vedtaket, sender vi klaga vidare til klageinstansen, som avgjer ho. Klageinstans: {body}."
   appeal_rights: De har rett til å sjå dokumenta i saka (forvaltningslova §§ 18 og 19), og kan be om at vedtaket ikkje blir gjennomført før klaga er avgjord (§ 42). Vi rettleier dykk gjerne.
+  work_heading: Dette er godkjent
+  next_heading: Kva skjer no?
+  start_by: Arbeidet må starte seinast {day}. Elles fell godkjenninga bort.
+  documentation: "Når arbeidet er ferdig, skal de levere:"
+  fee: Gebyret for saka er {amount} kr etter prislista, medrekna eventuell mva.
 appeal:
   filename: Oversending av klage
   title: Oversending av klage til avgjerd
@@ -143,6 +148,8 @@ completion:
   duties_heading: Dette står att
   duty: "{duty}. Fristen er {day}."
   nature: Brevet stadfestar berre det som står her. Føretaket har ansvaret for at arbeidet er rett utført. Brevet er ikkje ein ferdigattest etter plan- og bygningslova.
+  work_heading: Arbeidet, slik det er skildra i skjemaet
+  duties_of: "{firm} har ansvaret for å følgje opp dette."
 firm_decision:
   filename: "Vedtak om føretaket"
   next: "Kva no?"

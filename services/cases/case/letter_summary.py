@@ -1,0 +1,32 @@
+"""What decisions and completion letters say about the work."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.catalogue.form_check import condition_holds
+from services.cases.catalogue.receipt import technical_answers
+from services.cases.contract.types.decisions import PermitSummary
+from services.cases.contract.types.enums import Texts
+from services.cases.domain.transitions.base import APPROVED
+from services.cases.store import fees
+
+
+def answers(case: GuardedCase) -> list[tuple[Texts, Texts]]:
+    """Return the technical answers, except shielded ones: letters go to the firm."""
+    shown, withheld = case.type.visible(case.row.form), case.row.withheld
+    return technical_answers(case.type, withheld.form(shown) if withheld else shown)
+
+
+def of_decision(case: GuardedCase, outcome: str, start_by: datetime | None) -> dict[str, Any]:
+    """Return the `permit` and `fee` of a decision event."""
+    fee = fees.of_case(case.work.session, case.row)
+    if outcome not in APPROVED:
+        return {"fee": fee}
+    shown = case.type.visible(case.row.form)
+    parts = case.work_terms.documentation if case.work_terms else []
+    required = [x.label for x in parts if x.required and condition_holds(x.shown_when, shown)]
+    permit = PermitSummary(answers=answers(case), documentation=required, start_by=start_by)
+    return {"fee": fee, "permit": permit}

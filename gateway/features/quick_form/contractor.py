@@ -16,13 +16,14 @@ from gateway.features.cases.applicant import find_applicant
 from gateway.features.quick_form.answers import outdated_answers, read_answers
 from gateway.features.quick_form.files import upload_all
 from gateway.features.quick_form.form_page import FormState, form_page
-from gateway.features.quick_form.layout import page_fields, presets
+from gateway.features.quick_form.layout import missing_scans, page_fields, presets
 from gateway.platform.refusals import QuestionsChanged, SignInNeeded
 from gateway.platform.session import Caller, Contractor
 from gateway.ui.case_type import type_of
 from gateway.ui.forms import FAILURES, PostedForm, problem_for, read_form, with_idempotency_key
 from gateway.ui.page import redirect
 from gateway.ui.routes import contractor_pages
+from services.cases.contract.errors import FormIncomplete
 from services.cases.contract.operations.catalogue import GetCaseType
 from services.cases.contract.operations.drafts import (
     CreateCase,
@@ -60,7 +61,8 @@ async def send_quick_form(request: Request, caller: Contractor, code: str) -> Re
     """Create a draft with the answers and files, and submit it. A refused case stays a draft."""
     caller, form = await _read(request, caller)
     try:
-        created = await caller.call(CreateCase(type=code, applicant=await find_applicant(caller)))
+        applicant = await find_applicant(caller)
+        created = await caller.call(CreateCase(type=code, applicant=applicant, one_page=True))
         case = await caller.call(GetCase(case_id=created.case_id))  # a repeat has come further
     except FAILURES as failure:
         case_type = await caller.call(GetCaseType(utility=caller.utility, code=code))
@@ -122,6 +124,8 @@ async def _save_and_go(
             state = FormState.of_draft(case_type, saved)
         if outdated and not refusal:
             refusal = problem_for(caller, _requested_again(outdated, case_type))
+        if wanted == SEND and not refusal and (errors := missing_scans(case_type, state.values)):
+            refusal = problem_for(caller, FormIncomplete(errors=errors))
         if wanted == SEND and not refusal:
             confirmed = [key[:400] for key in form.all("confirmed")[:50]]
             requested = SubmitCase(case_id=case_id, within_area=True, confirmed_warnings=confirmed)

@@ -10,7 +10,13 @@ from fastapi import Request, Response
 
 from gateway.features.addresses.form_rows import AddressLookup, complete_rows, pick_value
 from gateway.features.cases.case_page_data import documents_by_id
-from gateway.features.quick_form.layout import arrange, dated_today, page_fields, quick_form_of
+from gateway.features.quick_form.layout import (
+    arrange,
+    dated_today,
+    missing_scans,
+    page_fields,
+    quick_form_of,
+)
 from gateway.platform.problem import Problem
 from gateway.platform.rpc import RemoteRefusal, or_none
 from gateway.platform.session import Caller
@@ -63,7 +69,9 @@ async def form_page(
     problem = refusal
     if check and state.is_saved:
         completed = {name for name in values if values[name] != state.values[name]}
-        problem = _merged(reason, _problem_of(caller, check, confirmed, completed)) or refusal
+        problem = (
+            _merged(reason, _problem_of(caller, state, check, confirmed, completed)) or refusal
+        )
     problem = problem and with_instructions(problem, views)
     fields = [show_field(view, values, documents, problem) for view in page_fields(state.type)]
     return await page(
@@ -103,7 +111,7 @@ async def _with_addresses(
 
 
 def _problem_of(
-    caller: Caller, check: CheckView, confirmed: list[str], completed: set[str]
+    caller: Caller, state: FormState, check: CheckView, confirmed: list[str], completed: set[str]
 ) -> Problem | None:
     """Return a draft's errors and unconfirmed warnings, except in the fields just `completed`."""
     errors = [
@@ -111,6 +119,7 @@ def _problem_of(
         for each in check.problems
         if each.field.partition(".")[0] not in completed
     ]
+    errors += missing_scans(state.type, state.values)
     doubts = [
         FieldError(field=each.field, code=each.code, facts={"value": each.value})
         for each in check.warnings

@@ -4,17 +4,21 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from pathlib import PurePath
 from typing import Any
 
 from gateway.ui.case_type import fields_of
-from gateway.ui.form_fields import ShownField
+from gateway.ui.form_fields import ShownField, show_field
 from services.cases.contract.types.catalogue import (
     TODAY,
     WIZARD_ONLY,
     CaseTypeView,
     FieldView,
     QuickForm,
+    ScannedField,
 )
+from services.chassis.messages import FieldError
+from services.documents.contract.types import DocumentView
 
 
 @dataclass(frozen=True)
@@ -25,7 +29,24 @@ class Layout:
     folded: list[ShownField]
     """The other fields, whose answers are summarised above the button that unfolds them."""
     photos: list[ShownField]
-    """The attachment fields that are filled by scanning, shown as a list of their files."""
+    """The attachment fields that are filled by scanning."""
+    scans: dict[str, ScannedField]
+    """The scanned fields, in the page's order."""
+
+    def first_scan(self, into: str) -> str:
+        """Return the scanned field at which an attachment field's errors are shown."""
+        return next(name for name, scan in self.scans.items() if scan.into == into)
+
+    def files_of(self, photos: ShownField, scanned: str) -> list[DocumentView | str]:
+        """Return the photos taken for a scanned field, or the other files if the name is empty."""
+        fields = {
+            x.title["nb"]: name for name, x in self.scans.items() if x.into == photos.view.name
+        }
+        return [
+            file
+            for file in photos.files
+            if fields.get(PurePath(getattr(file, "filename", "")).stem, "") == scanned
+        ]
 
 
 def quick_form_of(case_type: CaseTypeView) -> QuickForm:
@@ -39,8 +60,27 @@ def quick_form_of(case_type: CaseTypeView) -> QuickForm:
 
 
 def page_fields(case_type: CaseTypeView) -> list[FieldView]:
-    """Return the fields that a one-page form can show, in the wizard's order."""
-    return [view for view in fields_of(case_type).values() if view.type not in WIZARD_ONLY]
+    """Return the fields that a one-page form can show, in the wizard's order.
+
+    A scanned number is required here, although the wizard may let it be sent later.
+    """
+    scanned = case_type.quick.scan if case_type.quick else {}
+    return [
+        view.model_copy(update={"required": True}) if view.name in scanned else view
+        for view in fields_of(case_type).values()
+        if view.type not in WIZARD_ONLY
+    ]
+
+
+def missing_scans(case_type: CaseTypeView, values: dict[str, Any]) -> list[FieldError]:
+    """Return an error for each empty number that only the one-page form requires."""
+    views = fields_of(case_type)
+    fields = (show_field(views[name], values, {}, None) for name in quick_form_of(case_type).scan)
+    return [
+        FieldError(field=each.view.name, code="required")
+        for each in fields
+        if each.shown and not (each.needed or each.value)
+    ]
 
 
 def dated_today(case_type: CaseTypeView, quick: QuickForm) -> list[str]:
@@ -64,6 +104,7 @@ def arrange(quick: QuickForm, fields: list[ShownField]) -> Layout:
         asked=[*(by_name[name] for name in quick.ask), *added],
         folded=[each for each in others if each not in added],
         photos=[each for name, each in by_name.items() if name in scanned],
+        scans={name: quick.scan[name] for name in quick.ask if name in quick.scan},
     )
 
 

@@ -37,6 +37,7 @@ from services.cases.store import (
 )
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.text import clean_line
 
 E = TypeVar("E", bound=CaseEvent)
 _SETTLES_QUESTION_TO_FIRM = frozenset({"supplemented", "statement_given", *DECIDED, *ENDED})
@@ -283,7 +284,9 @@ class LockedCase(VisibleCase):
         self.row.client_text = f"{client.name} {client.orgnr}".strip() if client else ""
         if self.type.property_field:
             places = self.type.properties(form)
-            self.row.place = (places[0].address or str(places[0])) if places else ""
+            typed = (self.row.unfinished.get(self.type.property_field) or [{}])[0]
+            unmatched = clean_line(str(typed.get("address") or ""))[:200]
+            self.row.place = (places[0].address or str(places[0])) if places else unmatched
             self.row.property_text = " ".join(
                 f"{place.address} {place.plot} {place.gnr}/{place.bnr} {place}" for place in places
             )

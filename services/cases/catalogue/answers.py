@@ -57,11 +57,11 @@ def form_model(definition: CaseTypeDefinition) -> type[BaseModel]:
 
 
 def _without_unit(written: str, unit: str) -> str:
-    """Strip the field's unit from input such as «4,5 m», accepting m2 for m²."""
+    """Strip the field's unit from input such as «4,5 m» or «Ø32 mm», accepting m2 for m²."""
     text_value, own = (
         text.strip().rstrip(".").lower().translate(SUPERSCRIPTS) for text in (written, unit)
     )
-    return text_value.removesuffix(own)
+    return text_value.lstrip("ø⌀∅" if own == "mm" else "").removesuffix(own)
 
 
 def _number(value: Any, unit: str) -> Any:

@@ -54,12 +54,12 @@ def changes(old: CaseType, new: CaseType) -> list[TypeChange]:
 
 def requires_renewal(old: CaseType, new: CaseType) -> bool:
     """Return whether drafts must upgrade because fields, eligibility or terms changed, not just
-    wording.
+    wording or the division into steps.
     """
     return any(
         change.field not in NON_BINDING_TERMS if change.kind == "terms_changed" else True
         for change in changes(old, new)
-        if change.kind != "words_changed"
+        if change.kind not in {"words_changed", "field_moved"}
     )
 
 

@@ -86,7 +86,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
         **values,
         "letters": case_highlights.current_letters(case, documents),
         "photos": case_highlights.photos_of(documents),
-        "names": case_highlights.document_names(case, documents, caller.language),
+        "names": case_highlights.document_names(case, documents, caller.language, data.type.quick),
         "corrections": Corrections(case, data.type).show(),
         "takes_reference": "own_reference" in values["fields"] and case.status not in ENDED,
         "lookup": None,
@@ -97,8 +97,10 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
 
 
 async def _resume(caller: Caller, data: CasePageData) -> Response:
-    """Redirect to the draft's first incomplete step, or to the summary."""
+    """Redirect to the draft's one-page form, its first incomplete step, or the summary."""
     case_id = data.case.case_id
+    if data.case.origin.one_page:
+        return redirect(f"/saker/{case_id}/rask")
     check = await or_none(caller.call(CheckCase(case_id=case_id)))
     complete = check.steps_complete if check else []
     for step in data.type.steps:

@@ -7,6 +7,7 @@ from pathlib import PurePath
 
 from gateway.ui.document_names import name_of
 from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.catalogue import QuickForm
 from services.chassis.i18n import Language
 from services.documents.contract.types import DocumentView, LetterKind
 
@@ -48,7 +49,7 @@ def photos_of(documents: Sequence[DocumentView]) -> list[DocumentView]:
 
 
 def document_names(
-    case: CaseView, documents: Sequence[DocumentView], language: Language
+    case: CaseView, documents: Sequence[DocumentView], language: Language, quick: QuickForm | None
 ) -> Mapping[str, str]:
     """Return display names by document id. `documents` must be ordered oldest first.
 
@@ -58,7 +59,10 @@ def document_names(
     for item in case.checklist.items:
         if not item.condition:  # a condition's label is its full text
             names.update(dict.fromkeys(item.document_ids, item.label[language]))
+    scans = {x.title["nb"]: x.title[language] for x in quick.scan.values()} if quick else {}
     for each in documents:
+        if title := scans.get(PurePath(each.filename).stem):
+            names[each.document_id] = title
         is_named = names[each.document_id] not in (PurePath(each.filename).stem, each.filename)
         if each.replaced_by and each.direction == "incoming" and is_named:
             names[each.replaced_by] = names[each.document_id]

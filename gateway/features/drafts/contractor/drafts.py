@@ -82,6 +82,7 @@ async def create_draft(request: Request, caller: Contractor) -> Response:
         CreateCase,
         type=form.text("type"),
         copy_of=form.text("copy_of") or None,
+        same_property=form.text("same_property") != "no",
         reference_case=form.text("reference_case") or None,
         applicant=await find_applicant(caller),
     )

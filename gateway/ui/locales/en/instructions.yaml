@@ -1,7 +1,7 @@
 # What to do about a missing answer in a case form, by field type.
 instruction:
   text: Enter an answer.
-  long_text: Enter a description.
+  long_text: Enter an answer.
   number: Enter a number.
   date: Select a date.
   choice: Select one of the options.

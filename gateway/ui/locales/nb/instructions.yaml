@@ -1,7 +1,7 @@
 # What to do about a missing answer in a case form, by field type.
 instruction:
   text: Skriv et svar.
-  long_text: Skriv en beskrivelse.
+  long_text: Skriv et svar.
   number: Skriv et tall.
   date: Velg en dato.
   choice: Velg ett av alternativene.

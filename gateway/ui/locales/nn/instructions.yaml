@@ -1,7 +1,7 @@
 # What to do about a missing answer in a case form, by field type.
 instruction:
   text: Skriv eit svar.
-  long_text: Skriv ei skildring.
+  long_text: Skriv eit svar.
   number: Skriv eit tal.
   date: Vel ein dato.
   choice: Vel eitt av alternativa.

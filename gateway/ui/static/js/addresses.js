@@ -121,7 +121,7 @@ class PropertyField {
     const more = total > items.length ? ` ${this.words.more}` : "";
     if (source === "unavailable") {
       this.say(this.words.away);
-      this.box.querySelector("[data-manual]").open = true;
+      if (!this.box.hasAttribute("data-found-later")) this.box.querySelector("[data-manual]").open = true;
     } else if (items.length) this.say("", this.words.found.replace("@", items.length) + more);
     else this.say(this.words.none);
   }

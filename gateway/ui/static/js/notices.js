@@ -54,7 +54,7 @@ async function show() {
   const form = document.querySelector("form[data-quick]");
   const isListed = ({ key, state, url }) => state !== "filling" && key !== form?.elements.key.value && url !== location.pathname;
   const listed = [...await ownNotices(), ...sent.values()].filter(isListed);
-  bar.querySelector("[data-list]").replaceChildren(...listed.map(({ key, state, title, url, fields, reason, errors }) => {
+  const lines = listed.map(({ key, state, title, url, fields, reason, errors }) => {
     const name = state === "queued" && needsLogin ? "login" : state;
     const line = bar.querySelector("template").content.querySelector(`[data-state=${name}]`).cloneNode(true);
     line.querySelector("b").textContent = title;
@@ -63,8 +63,12 @@ async function show() {
     if (fields.length) line.querySelector("button")?.remove(); // the device has the only copy
     line.querySelector("button")?.addEventListener("click", () => dismiss(key));
     return line;
-  }));
-  bar.hidden = !listed.length;
+  });
+  // On the start page, a refused form is a task above the others.
+  const tasks = document.getElementById("ikke-sendt");
+  bar.querySelector("[data-list]").replaceChildren(...lines);
+  tasks?.replaceChildren(...lines.filter((line) => line.dataset.state === "refused"));
+  bar.hidden = !bar.querySelector("[data-list] > *");
 }
 
 async function sendQueued() {

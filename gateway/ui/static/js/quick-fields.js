@@ -14,8 +14,9 @@ export function focusNext(form, from) {
 
 function isMissing(form, part) {
   if (!part.dataset.missing || part.querySelector("[data-shown-when][hidden], [data-kept] li")) return false;
+  if (part.matches(".line:has(.optional:not([hidden]))")) return false;
   const { photosOf } = part.dataset;
-  const inputs = photosOf ? form.querySelectorAll(`[name^="${photosOf}.files"]`) : part.querySelectorAll(`.field :is(${ENTERED})`);
+  const inputs = photosOf ? form.querySelectorAll(`[name="${photosOf}"], [name^="${photosOf}.files"]`) : part.querySelectorAll(`.field :is(${ENTERED})`);
   return ![...inputs].some(isAnswered);
 }
 
@@ -30,10 +31,18 @@ export function unmarkAnswered(form) {
   }
 }
 
+// Open the folded fields that need an answer, such as the reason for a larger meter.
+export function unfoldMissing(form) {
+  for (const line of form.querySelectorAll("details.line")) {
+    if (isMissing(form, line)) line.open = line.parentElement.open = true;
+  }
+}
+
 // Mark the required fields that are empty and focus the first, since a refusal may take hours to arrive offline.
 // Returns whether there are any.
 export function markMissing(form) {
   const missing = [...form.querySelectorAll("[data-missing]")].filter((part) => isMissing(form, part));
+  unfoldMissing(form);
   const targets = missing.map((part) => {
     const field = part.querySelector(".field:not(.properties)") ?? part;
     const input = field.querySelector(ENTERED);
@@ -59,8 +68,8 @@ function textOf(input) {
 
 export function summarise(form) {
   for (const line of form.querySelectorAll("[data-answer]")) {
-    const texts = inputsOf(form, line.dataset.answer).filter(isAnswered).map(textOf);
+    const texts = inputsOf(form, line.dataset.answer).filter((input) => !input.closest("[data-kept]") && isAnswered(input)).map(textOf);
     line.querySelector("b").textContent = texts.join(", ");
-    line.hidden = !texts.length;
+    line.hidden = !texts.length && line.matches("li");
   }
 }

@@ -1,7 +1,7 @@
 // The one-page form. Its answers and photos are stored on the device from the first input, and notices.js sends them.
 import { markRefused, notices, ownNotices, post, sendNotices } from "./notices.js";
 import { showPhotos, watchCameras } from "./quick-camera.js";
-import { focusNext, markMissing, summarise, unmarkAnswered } from "./quick-fields.js";
+import { focusNext, markMissing, summarise, unfoldMissing, unmarkAnswered } from "./quick-fields.js";
 import { newKey } from "./requests.js";
 import { loaded } from "./shelf.js";
 
@@ -108,6 +108,7 @@ async function submit(button) {
   await cameras.idle();
   if (isSending || (isSend && markMissing(form))) return;
   const notice = noticeOf("queued", button);
+  waiting.querySelector("[data-job]").textContent = notice.title;
   showWaiting("sending");
   if (!isSend || !(await notices.put(notice).then(() => true, () => false))) {
     await postNow(notice);
@@ -128,7 +129,10 @@ function refreshCachedPage() {
 // Offline, the server looks up the address later. It accepts a bare position only if that is accurate enough.
 function watchProperty(box) {
   const unavailable = box.dataset.away;
-  const explain = () => { box.dataset.away = isFromDevice || !navigator.onLine ? form.dataset.foundLater : unavailable; };
+  const explain = () => {
+    const isOffline = box.toggleAttribute("data-found-later", isFromDevice || !navigator.onLine);
+    box.dataset.away = isOffline ? form.dataset.foundLater : unavailable;
+  };
   for (const kind of ["online", "offline"]) window.addEventListener(kind, explain);
   explain();
   box.querySelector("[data-position]").addEventListener("change", () => { form.elements.accuracy.value = ""; });
@@ -155,5 +159,5 @@ form.addEventListener("keydown", (event) => {
 });
 form.querySelector("[data-restored] button").addEventListener("click", startOver);
 form.addEventListener("input", () => { unmarkAnswered(form); store(); });
-form.addEventListener("change", () => { unmarkAnswered(form); summarise(form); store(); });
+form.addEventListener("change", () => { unmarkAnswered(form); summarise(form); unfoldMissing(form); store(); });
 restore().then(() => { form.dataset.ready = "1"; });

@@ -3,7 +3,7 @@ fields:
   - name: owner_kind
     type: choice
     required: true
-    label: {nb: "Hvem er arbeidet for?", nn: "Kven er arbeidet for?", en: "Whom is the work for?"}
+    label: {nb: "Hvem er arbeidet for?", nn: "Kven er arbeidet for?", en: "Who is the customer?"}
     help:
       nb: Den arbeidet gjøres for, kalles tiltakshaver.
       nn: Tiltakshavar er den arbeidet blir gjort for.

@@ -1,5 +1,5 @@
 code: FORH
-version: 3
+version: 4
 order: 3
 class: statement
 topic: plan

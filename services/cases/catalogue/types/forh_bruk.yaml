@@ -1,5 +1,5 @@
 code: FORH-BRUK
-version: 2
+version: 3
 order: 12
 class: statement
 topic: plan

@@ -1,5 +1,5 @@
 code: FORH-DEL
-version: 2
+version: 3
 order: 11
 class: statement
 topic: plan

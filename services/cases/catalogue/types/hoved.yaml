@@ -1,5 +1,5 @@
 code: HOVED
-version: 6
+version: 7
 order: 90
 class: application
 topic: mains

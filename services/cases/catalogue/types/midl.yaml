@@ -1,5 +1,5 @@
 code: MIDL
-version: 4
+version: 5
 order: 22
 class: application
 topic: connect

@@ -1,5 +1,5 @@
 code: PALEGG
-version: 5
+version: 6
 order: 43
 class: notice
 topic: work

@@ -1,5 +1,5 @@
 code: PLUG
-version: 5
+version: 6
 order: 41
 class: notice
 topic: work

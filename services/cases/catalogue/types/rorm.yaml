@@ -1,5 +1,5 @@
 code: RORM
-version: 9
+version: 10
 order: 1
 class: notice
 topic: work

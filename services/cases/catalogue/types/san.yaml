@@ -1,5 +1,5 @@
 code: SAN
-version: 6
+version: 7
 order: 2
 class: application
 topic: connect
@@ -7,7 +7,7 @@ lifecycle: decision
 title:
   nb: Tilknytning og sanitærabonnement
   nn: Tilknyting og sanitærabonnement
-  en: Connection and water and sewer subscription
+  en: Water and sewer connection
 summary:
   nb: Søknad om å knytte en eiendom til vann og avløp, endre tilknytningen eller avslutte den.
   nn: Søknad om å knyte ein eigedom til vatn og avløp, endre tilknytinga eller avslutte ho.
@@ -94,6 +94,26 @@ steps:
       - block: work
         only: [dwelling_units]
         shown_when: {building_kind: [house, small_houses, apartments, leisure]}
+      - name: ended_reason
+        type: long_text
+        required: true
+        max_length: 1000
+        shown_when: {subscription: [end]}
+        label: {nb: "Hvorfor avsluttes tilknytningen?", nn: "Kvifor blir tilknytinga avslutta?", en: "Why does the connection end?"}
+        help:
+          nb: Gebyrene stopper først når pluggingen er meldt og godkjent.
+          nn: Gebyra stoppar først når plugginga er meld og godkjend.
+          en: Fees stop only when the plugging is reported and approved.
+      - block: urgency
+      - block: dates
+
+  - key: pipes
+    title: {nb: Ledningene, nn: Leidningane, en: The pipes}
+    intro:
+      nb: Hvor ledningene går, og hva de er laget av.
+      nn: Kvar leidningane går, og kva dei er laga av.
+      en: Where the pipes run, and what they are made of.
+    fields:
       - block: route
       - block: pipe_rows
       - name: stop_valve
@@ -109,6 +129,14 @@ steps:
           - {value: new, label: {nb: Ny settes ned, nn: Ny blir sett ned, en: A new one is set}}
           - {value: existing, label: {nb: Eksisterende brukes, nn: Eksisterande blir brukt, en: The existing one is used}}
           - {value: none, label: {nb: Finnes ikke, nn: Finst ikkje, en: There is none}}
+
+  - key: drainage
+    title: {nb: Høyder og overvann, nn: Høgder og overvatn, en: Levels and stormwater}
+    intro:
+      nb: Hvordan vannet ledes bort fra eiendommen.
+      nn: Korleis vatnet blir leidd bort frå eigedomen.
+      en: How water drains from the property.
+    fields:
       - name: pipe_level
         type: number
         minimum: -50
@@ -165,18 +193,6 @@ steps:
           nb: Drensvann skal ikke til spillvannsledningen.
           nn: Drensvatn skal ikkje til spillvassleidningen.
           en: Drain water must not go to the foul sewer.
-      - name: ended_reason
-        type: long_text
-        required: true
-        max_length: 1000
-        shown_when: {subscription: [end]}
-        label: {nb: "Hvorfor avsluttes tilknytningen?", nn: "Kvifor blir tilknytinga avslutta?", en: "Why does the connection end?"}
-        help:
-          nb: Gebyrene stopper først når pluggingen er meldt og godkjent.
-          nn: Gebyra stoppar først når plugginga er meld og godkjend.
-          en: Fees stop only when the plugging is reported and approved.
-      - block: urgency
-      - block: dates
 
   - block: parties_step
     fields:

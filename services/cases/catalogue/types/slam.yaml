@@ -1,5 +1,5 @@
 code: SLAM
-version: 5
+version: 6
 order: 42
 class: notice
 topic: work

@@ -1,5 +1,5 @@
 code: SPRI
-version: 3
+version: 4
 order: 23
 class: application
 topic: connect

@@ -1,5 +1,5 @@
 code: UTSL
-version: 5
+version: 6
 order: 80
 class: application
 topic: discharge

@@ -1,5 +1,5 @@
 code: VMAL
-version: 6
+version: 7
 order: 5
 class: notice
 topic: meter
@@ -41,7 +41,7 @@ work:
 
 quick:
   title: {nb: Målerbytte, nn: Målarbyte, en: Meter swap}
-  ask: [properties, old_meter_number, old_meter_reading, new_meter_number, owner_name]
+  ask: [properties, old_meter_number, old_meter_reading, new_meter_number, owner_name, own_reference]
   scan:
     old_meter_number: {into: photos, title: {nb: Gammel måler, nn: Gammal målar, en: Old meter}}
     new_meter_number: {into: photos, title: {nb: Ny måler, nn: Ny målar, en: New meter}}
@@ -152,7 +152,7 @@ steps:
         required: true
         max_length: 500
         shown_when: {meter_size: [dn25, dn32, dn40, larger]}
-        label: {nb: Begrunnelse for størrelsen, nn: Grunngiving for storleiken, en: Reason for the size}
+        label: {nb: "Hvorfor må måleren være større?", nn: "Kvifor må målaren vere større?", en: "Why must the meter be larger?"}
         help: {nb: Beregnet største vannmengde., nn: Berekna største vassmengd., en: Calculated highest demand.}
       - name: meter_place
         type: choice
@@ -194,6 +194,7 @@ steps:
   - block: parties_step
     fields:
       - block: owner
+        with: {owner_name: {label: {nb: Kundens navn, nn: Namnet på kunden, en: Name of the customer}}}
       - block: subscriber
       - block: qualification
         shown_when: {meter_work: [new, replace, move, remove]}
@@ -204,6 +205,7 @@ steps:
             help: {nb: "Den som setter opp eller tar ned måleren, må ha dette.", nn: "Den som set opp eller tek ned målaren, må ha dette.", en: "Whoever fits or removes the meter must hold this."}
       - block: responsible
       - block: reference
+        with: {own_reference: {label: {nb: Ordrenummer eller referanse, nn: Ordrenummer eller referanse, en: Order number or reference}}}
 
   - block: attachments_step
     fields:

@@ -30,12 +30,16 @@ class CreateCase(Command[CaseView]):
     """
 
     access = firm(*FIRM_WRITERS, scope="cases:write")
-    looked_up: ClassVar[frozenset[str]] = frozenset({"applicant"})
+    looked_up: ClassVar[frozenset[str]] = frozenset({"applicant", "one_page", "same_property"})
 
     type: str
     title: Annotated[str, Field(max_length=200), OneLine] = ""
     copy_of: str | None = Field(default=None, max_length=100)
     """One of the firm's cases, whose technical answers are copied where they fit the new form."""
+    same_property: bool = True
+    """Whether a copy also gets the properties and what is drawn on the map."""
+    one_page: bool = False
+    """Whether the portal continues the draft in the one-page form."""
     reference_case: Annotated[str, Field(max_length=100), OneLine] | None = None
     """The firm's case that this one follows up; its location and client are copied."""
     applicant: Applicant | None = None

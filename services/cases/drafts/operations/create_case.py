@@ -28,6 +28,7 @@ from services.cases.store import access, case_types, drafts, utility_rules
 from services.chassis.db.work import Work
 
 Form = dict[str, Any]
+_OF_THE_PROPERTY = ("properties", "line", "area")
 
 
 def create_case(request: CreateCase, work: Work) -> CaseView:
@@ -44,6 +45,9 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
     copied, title = CopiedAnswers(), request.title
     if source is not None:
         answers = source.row.form_for(actor)
+        if not request.same_property:
+            placed = {name for name, x in source.type.fields.items() if x.type in _OF_THE_PROPERTY}
+            answers = {name: value for name, value in answers.items() if name not in placed}
         copied = copy_answers(source.type, answers, case_type, local_day(work.now))
         title = title or copy_title(source.row.title, source.row.place, source.row.form)
     known = _known_answers(work, case_type, request.applicant or Applicant(), copied.values)
@@ -60,6 +64,7 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
         origin=Origin(
             copy_of=source.row.ref if source else None,
             reference=reference.row.ref if reference else None,
+            one_page=request.one_page,
             dropped=[each for each in copied.dropped if each.field not in form],
             prefilled=sorted(known.keys() - copied.values.keys()),
         ),

@@ -2,6 +2,16 @@ rows:
   row: Row
   add: Add a row
   remove: Remove row
+  of:
+    pipes:
+      row: Pipe
+      add: Add a pipe
+    manholes:
+      row: Manhole
+      add: Add a manhole
+    firms:
+      row: Firm
+      add: Add a firm
 field:
   case_unknown: We cannot find this among your cases. Check the case number.
   case_not_open: The case is closed or has not been submitted.

@@ -2,6 +2,16 @@ rows:
   row: Rad
   add: Legg til rad
   remove: Fjern raden
+  of:
+    pipes:
+      row: Ledning
+      add: Legg til ledning
+    manholes:
+      row: Kum
+      add: Legg til kum
+    firms:
+      row: Foretak
+      add: Legg til foretak
 field:
   case_unknown: Vi finner ikke saken blant sakene deres. Sjekk saksnummeret.
   case_not_open: Saken er avsluttet, eller ikke sendt inn.

@@ -2,6 +2,16 @@ rows:
   row: Rad
   add: Legg til rad
   remove: Fjern rada
+  of:
+    pipes:
+      row: Leidning
+      add: Legg til leidning
+    manholes:
+      row: Kum
+      add: Legg til kum
+    firms:
+      row: Føretak
+      add: Legg til føretak
 field:
   case_unknown: Vi finn ikkje saka blant sakene dykkar. Sjekk saksnummeret.
   case_not_open: Saka er avslutta, eller ikkje send inn.

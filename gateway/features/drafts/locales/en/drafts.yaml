@@ -12,7 +12,7 @@ draft:
   restore: Restore
   also_writing: "{name} saved this draft {when}. You can both edit it, and you will be asked before overwriting each other's changes."
   copied: Copy of {case}
-  copied_words: The technical answers were copied. Check the address first.
+  copied_words: The technical answers are included.
   dropped: "The following was not copied:"
   prefilled: Some fields are filled in with what we already know. Check them.
   follows_on: Based on
@@ -35,6 +35,7 @@ draft:
     does_not_fit: The answer is no longer valid
     attachment: Attach files again
     date_passed: The date has passed
+  same_property: Is the new case also for {place}?
 sorter:
   choose: Choose all the files
   help: Or drag them here. We suggest where each file belongs.

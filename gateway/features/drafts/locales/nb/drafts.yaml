@@ -12,7 +12,7 @@ draft:
   restore: Hent tilbake
   also_writing: '{name} lagret i utkastet {when}. Dere kan skrive begge to: ingen overskriver den andre uten å bli spurt.'
   copied: Kopi av {case}
-  copied_words: De tekniske svarene er med. Sjekk adressen først.
+  copied_words: De tekniske svarene er med.
   dropped: Dette ble ikke med
   prefilled: Noen felt er fylt inn med det vi vet fra før. Se over dem.
   follows_on: Bygger på
@@ -35,6 +35,7 @@ draft:
     does_not_fit: Svaret passer ikke lenger
     attachment: Vedlegg legges ved på nytt
     date_passed: Datoen har passert
+  same_property: Gjelder den nye saken også {place}?
 sorter:
   choose: Velg alle filene
   help: Eller dra dem hit. Vi foreslår hvor hver fil hører hjemme.

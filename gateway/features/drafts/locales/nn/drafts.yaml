@@ -12,7 +12,7 @@ draft:
   restore: Hent tilbake
   also_writing: '{name} lagra i utkastet {when}. De kan skrive begge to: ingen skriv over den andre utan å bli spurd.'
   copied: Kopi av {case}
-  copied_words: Dei tekniske svara er med. Sjekk adressa først.
+  copied_words: Dei tekniske svara er med.
   dropped: Dette vart ikkje med
   prefilled: Nokre felt er fylte inn med det vi veit frå før. Sjå over dei.
   follows_on: Byggjer på
@@ -35,6 +35,7 @@ draft:
     does_not_fit: Svaret passar ikkje lenger
     attachment: Vedlegg må leggjast ved på nytt
     date_passed: Datoen har passert
+  same_property: Gjeld den nye saka også {place}?
 sorter:
   choose: Vel alle filene
   help: Eller dra dei hit. Vi føreslår kvar filene høyrer heime.

@@ -14,10 +14,13 @@ from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
 from services.chassis.messages import Message
 from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.references import is_reference
+from services.notify.contract.types.incidents import IncidentState
 
 ReceiptState = Literal["received", "unsure", "taken", "closed"]
 MAX_WAIT = 1.0
 SECRET_DIGITS = 32
+_NO_CREW = ("reported", "acknowledged", "resolved")
+_NOT_SHOWN = ("false_report", "other", "unknown")
 
 
 class Receipt(Message):
@@ -30,6 +33,10 @@ class Receipt(Message):
     resolved_at: datetime | None = None
     up_to_date: bool
     """False while notify is unavailable."""
+    work_state: IncidentState | None = None
+    """What the crew is doing, between the acknowledgement and the closing."""
+    cause: str | None = None
+    """The cause that a closed incident was found to have."""
     photos_refused: int = 0
     """Number of the reporter's photos that were rejected."""
 
@@ -47,7 +54,7 @@ class Receipt(Message):
     @property
     def news(self) -> str:
         """A version string that changes whenever the receipt page needs to be refreshed."""
-        return f"{self.state}{self.photos_refused or ''}"
+        return f"{self.work_state or self.state}{self.photos_refused or ''}"
 
 
 def secret_of(reference: str) -> str:
@@ -85,5 +92,7 @@ async def read_receipt(spool: Spool, services: Services, reference: str, secret:
         acknowledged_at=progress.acknowledged_at or here.acknowledged_at,
         resolved_at=progress.resolved_at,
         up_to_date=True,
+        work_state=None if progress.work_state in _NO_CREW else progress.work_state,
+        cause=None if progress.cause in _NOT_SHOWN else progress.cause,
         photos_refused=progress.photos_refused,
     )

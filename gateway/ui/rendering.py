@@ -262,7 +262,7 @@ def _link_phone_numbers(text: str) -> Markup:
     """Escape a text and turn its phone numbers into `tel:` links."""
 
     def link(number: re.Match[str]) -> str:
-        return f'<a href="tel:{"".join(number[0].split())}">{number[0]}</a>'
+        return f'<a href="tel:{"".join(number[0].split())}">{_phone(number[0])}</a>'
 
     return Markup(PHONE_NUMBER.sub(link, str(escape(text))))  # noqa: S704 - the input is escaped
 

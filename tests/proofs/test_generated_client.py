@@ -51,3 +51,5 @@ def test_the_guide_submits_a_case_and_receives_its_webhook(
     run("sh", "-c", example(GUIDE, "sh"))
     (tmp_path / "example.py").write_text(example(GUIDE, "python"), encoding="utf-8")
     assert re.fullmatch(r"VA-\d{4}-\d{6} received\n", run(str(tools / "python"), "example.py"))
+    del environment["WEBHOOK_URL"]
+    assert re.fullmatch(r"VA-\d{4}-\d{6} received\n", run(str(tools / "python"), "example.py"))

@@ -36,6 +36,9 @@ COLUMNS = (
     "utility_days",
     "firm_days",
     "within_deadline",
+    "charged",
+    "customer",
+    "own_reference",
 )
 FALLBACK = "fordeling"
 """The code of the queue for cases that match no zone. It has no zone name."""
@@ -50,7 +53,9 @@ async def stream_cases_csv(
     while True:
         timings = await caller.call(GetCaseTimings(case_ids=[row.case_id for row in page.items]))
         yield lines(
-            _cells(row, caller) + _timing(timings.items.get(row.case_id, CaseTiming()), caller)
+            _cells(row, caller)
+            + _timing(timings.items.get(row.case_id, CaseTiming()), caller)
+            + [row.customer, row.own_reference]
             for row in page.items
         ).encode()
         if page.next is None:
@@ -87,6 +92,7 @@ def _timing(timing: CaseTiming, caller: Caller) -> list[str]:
     return [
         *("" if value is None else str(value) for value in values),
         in_time[timing.within_deadline],
+        f"{timing.charged_ore / 100:.2f}".replace(".", ",") if timing.charged_ore else "",
     ]
 
 

@@ -81,8 +81,10 @@ async def show_code(request: Request, caller: Public) -> Response:
 @on_refusal(show_code)
 async def confirm_by_code(request: Request, caller: Public, subscription_id: str) -> Response:
     code = (await read_form(request)).text("code")
-    await submit(request, caller, ConfirmSubscription, subscription_id=subscription_id, code=code)
-    return await _step(request, caller, "confirmed")
+    made = await submit(
+        request, caller, ConfirmSubscription, subscription_id=subscription_id, code=code
+    )
+    return await _step(request, caller, "confirmed", made.address)
 
 
 @router.get("/adressevarsel/bekreft/{subscription_id}/{secret}")
@@ -97,8 +99,10 @@ async def confirm_by_link(
     request: Request, caller: Public, subscription_id: str, secret: str
 ) -> Response:
     """Confirm a subscription by e-mail."""
-    await submit(request, caller, ConfirmSubscription, subscription_id=subscription_id, code=secret)
-    return await _step(request, caller, "confirmed")
+    made = await submit(
+        request, caller, ConfirmSubscription, subscription_id=subscription_id, code=secret
+    )
+    return await _step(request, caller, "confirmed", made.address)
 
 
 @router.get("/adressevarsel/stopp/{secret}")
@@ -127,5 +131,5 @@ def _validate(values: dict[str, str]) -> SubscribeToAddress:
         raise InvalidRequest(errors=list(by_field.values())) from None
 
 
-async def _step(request: Request, caller: Caller, step: str) -> Response:
-    return await page(request, caller, "contractor/subscription.html", step=step)
+async def _step(request: Request, caller: Caller, step: str, address: str = "") -> Response:
+    return await page(request, caller, "contractor/subscription.html", step=step, address=address)

@@ -10,6 +10,8 @@ import re
 import unicodedata
 from dataclasses import dataclass, replace
 
+from services.chassis.norway.streets import street_stem
+
 _LABEL = re.compile(
     r"(?<![^\W\d])(?:(?:gb|[gbfsk]\.? ?|(?:g[aå]rds|bruks|feste|seksjons|kommune|matrikkel) ?)"
     r"(?:nr|nummer)|matrikkel|g[aå]rds- og)(?![^\W\d])[.:/ ]{0,4}"
@@ -34,12 +36,6 @@ _MORE_HOUSES = re.compile(r"(\d ?[a-z]?) ?(?:[-–/+&]|og) ?(?:\d{1,3} ?[a-z]?|[
 _DWELLING = re.compile(r"\b[hukl]\d{4}\b")
 """A dwelling number (bolignummer) such as H0101, which is not part of the street address."""
 _TOKEN = re.compile(r"\d+|[^\W\d_]+(?:['\N{RIGHT SINGLE QUOTATION MARK}][^\W\d_]+)?")
-_ENDINGS = {
-    "ve": ("veien", "vegen", "vei", "veg", "vn", "v"),
-    "gat": ("gaten", "gata", "gate", "gt"),
-    "pl": ("plassen", "plass"),
-}
-"""The spellings of common street name endings, by the prefix that the full spellings share."""
 _MAX_HOUSE_DIGITS = 4
 
 
@@ -99,7 +95,7 @@ def parse_street(typed: str) -> StreetAddress:
     if len(tokens) == 2 and _is_house_number(tokens[0]) and _is_letter(tokens[1]):
         return StreetAddress((), int(tokens[0]), tokens[1])
     at = next((at for at in numbers if at > 0), len(tokens))
-    street, rest = tuple(map(_stem, tokens[:at])), tokens[at + 1 :]
+    street, rest = tuple(map(street_stem, tokens[:at])), tokens[at + 1 :]
     if at == len(tokens):
         return StreetAddress(street)
     letter = rest.pop(0) if rest and _is_letter(rest[0]) else ""
@@ -112,12 +108,3 @@ def _is_house_number(token: str) -> bool:
 
 def _is_letter(token: str) -> bool:
     return len(token) == 1 and token.isalpha()
-
-
-def _stem(word: str) -> str:
-    """Reduce `eksempelveien`, `eksempelvegen` and `eksempelvn` to `eksempelve`."""
-    for prefix, endings in _ENDINGS.items():
-        for ending in endings:
-            if word.endswith(ending):
-                return word.removesuffix(ending) + prefix
-    return word

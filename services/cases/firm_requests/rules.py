@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from datetime import timedelta
 
 from services.chassis.norway import Property
+from services.chassis.norway.streets import street_stem
 
 TAKEOVER_LIFETIME = timedelta(days=14)
 ATTEMPT_WINDOW = timedelta(hours=24)
@@ -29,4 +30,6 @@ def knows_the_job(proof: str, properties: Iterable[Property], customer: str) -> 
 
 
 def _tokens(text: str) -> list[str]:
-    return [each for each in _TOKENS.findall(text.casefold()) if each not in {"gnr", "bnr"}]
+    return [
+        street_stem(each) for each in _TOKENS.findall(text.casefold()) if each not in {"gnr", "bnr"}
+    ]

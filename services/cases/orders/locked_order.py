@@ -178,7 +178,7 @@ class LockedOrder(VisibleOrder):
         return [cls(case, row) for row in placed if row.kind in FOR_WORK and row.status in coming]
 
     def _cancel(self, reason: str, *, nothing_to_turn_on: bool = False) -> None:
-        self.row.status = "cancelled"
+        self.row.status, contact = "cancelled", self.row.contact
         self._write("cancel", reason)
         self.case.note("order_cancel", {**self.facts(), "reason": reason})
         self.emit(
@@ -186,6 +186,7 @@ class LockedOrder(VisibleOrder):
             reason=reason,
             zone_email=self.zone_email,
             called_off=True,
+            by_contact=bool(contact and contact.person_id == self.work.actor.user_id),
             nothing_to_turn_on=nothing_to_turn_on,
         )
 

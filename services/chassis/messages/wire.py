@@ -33,6 +33,8 @@ class Actor(BaseModel):
     firm_name: str = ""
     firm_orgnr: str = ""
     firm_approved: bool = False
+    firm_pending: bool = False
+    """Whether the firm's registration awaits approval."""
     utility: str = ""
     roles: frozenset[str] = frozenset()
     professions: frozenset[str] = frozenset()

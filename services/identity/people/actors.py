@@ -120,6 +120,7 @@ def _firm(work: Work, known: FirmAtUtility, orgnr: str) -> dict[str, Any]:
         "firm_name": known.name,
         "firm_orgnr": orgnr,
         "firm_approved": known.status == "approved",
+        "firm_pending": known.status == "waiting",
         "professions": frozenset(known.professions),
         "qualifications": codes,
     }

@@ -162,7 +162,7 @@ def _unit(orgnr: str, unit: dict[str, Any], *, is_branch: bool) -> RegistryAnswe
             "name": unit["navn"],
             "suggested_name": in_ordinary_case(str(unit["navn"])),
             "address": ", ".join(filter(None, [*place.get("adresse", []), town])),
-            "municipality": place.get("kommune", ""),
+            "municipality": place.get("kommune", "").title().replace(" Og ", " og "),
             "language": "nn" if unit.get("maalform") == "Nynorsk" else "nb",
             "main_orgnr": main_orgnr,
             "warnings": [] if main_orgnr else _warnings(unit),

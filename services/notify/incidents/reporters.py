@@ -1,4 +1,4 @@
-"""SMS to the reporter of an emergency: the status link, and that the report is acknowledged."""
+"""SMS to the reporter of an emergency: the status link, the acknowledgement and the closing."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.notify.incidents.rules.reporter_texts import LIMIT_WINDOW, MAX_PER
 from services.notify.incidents.store import incidents
 from services.notify.incidents.texts import written_phone
 
-RECEIVED, TAKEN = "report_received", "report_taken"
+RECEIVED, TAKEN, CLOSED = "report_received", "report_taken", "report_closed"
 
 
 def queue_status_link(work: Work, report: EmergencyReport, secret: str) -> None:
@@ -28,24 +28,27 @@ def queue_status_link(work: Work, report: EmergencyReport, secret: str) -> None:
         return
     incidents.lock_status_links(work.session, report.utility)
     sent = _sent_last_hour(work, report.utility)
-    if may_text(report, sent[RECEIVED], others=len(sent[TAKEN])):
+    if may_text(report, sent[RECEIVED], others=len(sent[TAKEN] + sent[CLOSED])):
         link = links.contractor(f"/akutt/{report.reference}/{{token}}")
         values = {"phone": written_phone(utility.duty_phone), "link": link}
         send(work, [_delivery(work, RECEIVED, report, values, sealed=seal(secret))])
 
 
-def notify_reporters(work: Work, utility: str, taken: Sequence[str]) -> None:
-    """Queue an SMS to each acknowledged incident's reporter, within the same limits."""
+def notify_reporters(
+    work: Work, utility: str, references: Sequence[str], message: str = TAKEN
+) -> None:
+    """Queue an SMS to each incident's reporter, within the same limits."""
     at = contacts.find_utility(work.session, utility)
     if at is None:
         return
     sent = _sent_last_hour(work, utility)
+    others = sum(len(each) for kind, each in sent.items() if kind != message)
     new: list[NewDelivery] = []
-    for incident in incidents.unbatched(work.session, taken, MAX_PER_UTILITY):
+    for incident in incidents.unbatched(work.session, references, MAX_PER_UTILITY):
         report = EmergencyReport.model_validate(incident.report)
-        if may_text(report, sent[TAKEN], others=len(sent[RECEIVED])):
-            sent[TAKEN].append((report.reporter.phone, report.source))
-            new.append(_delivery(work, TAKEN, report, {"phone": written_phone(at.duty_phone)}))
+        if may_text(report, sent[message], others):
+            sent[message].append((report.reporter.phone, report.source))
+            new.append(_delivery(work, message, report, {"phone": written_phone(at.duty_phone)}))
     send(work, new)
 
 
@@ -54,6 +57,7 @@ def _sent_last_hour(work: Work, utility: str) -> dict[str, list[tuple[str, str]]
     return {
         RECEIVED: incidents.linked_reporters(work.session, utility, f"{RECEIVED}:", since),
         TAKEN: incidents.notified_reporters(work.session, utility, f"{TAKEN}:", since),
+        CLOSED: incidents.notified_reporters(work.session, utility, f"{CLOSED}:", since),
     }
 
 

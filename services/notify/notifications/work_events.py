@@ -310,7 +310,7 @@ WORK_NOTIFICATIONS = (
         "order_called_off",
         orderer,
         order_called_off,
-        when=lambda event: event.called_off,
+        when=lambda event: event.called_off and not event.by_contact,
     ),
     Notification(orders.UrgentOrderRegistered, "urgent_order_registered", orderer, urgent_order),
     Notification(orders.UrgentOrderRegistered, "order_placed", zone, order_of_firm),

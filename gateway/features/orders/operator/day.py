@@ -12,9 +12,11 @@ from fastapi import Query, Request, Response
 from gateway.features.orders.contacts import contacts_of, number_to_call, route_url
 from gateway.features.orders.notices import drafts_from_orders
 from gateway.features.orders.operator.orders import WAITING, all_orders
+from gateway.platform.rpc import or_none
 from gateway.platform.session import Caller, operator
 from gateway.ui.page import page
 from gateway.ui.routes import operator_pages
+from services.cases.contract.operations.opinions import CountWaitingOpinions
 from services.cases.contract.operations.zones import ListZones
 from services.cases.contract.types.orders import OrderView
 from services.chassis import clock
@@ -65,6 +67,7 @@ async def show_day(
         upcoming=upcoming,
         waiting=waiting,
         water_off=water_off,
+        opinions=await or_none(caller.call(CountWaitingOpinions())),
         notice_drafts=notice_drafts,
         contacts=await contacts_of(caller, [*jobs, *overdue, *upcoming]),
         number_to_call=number_to_call,

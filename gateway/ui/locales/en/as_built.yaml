@@ -1,6 +1,6 @@
 as_built:
   title: The survey compared with the permit
-  unavailable: The comparison is not available right now. Reload the page in a moment.
+  unavailable: The comparison is not available now. We will try again shortly.
   download: Download the approved survey with photos (ZIP)
   differs: 'The survey differs from the permit:'
   differs_then: Take back the file and deliver a corrected one, or explain the difference in a note. You can still send the documentation.

@@ -47,6 +47,8 @@ form:
   characters_over: 'Characters over the limit: {number}'
   saved_now: "Currently saved: {text}"
   empty_now: The field is now empty.
+  copy: Copy
+  copied: Copied
 error:
   status: Error {status}
   again: Try again

@@ -1,6 +1,6 @@
 as_built:
   title: Innmålingen sammenlignet med tillatelsen
-  unavailable: Sammenligningen er ikke tilgjengelig nå. Last siden på nytt om litt.
+  unavailable: Sammenligningen er ikke tilgjengelig nå. Vi prøver igjen om litt.
   download: Last ned godkjent innmåling med bilder (ZIP)
   differs: 'Innmålingen avviker fra tillatelsen:'
   differs_then: Ta tilbake filen og lever en rettet, eller forklar avviket i en merknad. Du kan sende dokumentasjonen likevel.

@@ -47,6 +47,8 @@ form:
   characters_over: '{number} tegn for mye'
   saved_now: 'Nå er dette lagret: {text}'
   empty_now: Nå er feltet tomt.
+  copy: Kopier
+  copied: Kopiert
 error:
   status: Feil {status}
   again: Prøv igjen

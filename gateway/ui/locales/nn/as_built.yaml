@@ -1,6 +1,6 @@
 as_built:
   title: Innmålinga samanlikna med løyvet
-  unavailable: Samanlikninga er ikkje tilgjengeleg no. Last sida på nytt om litt.
+  unavailable: Samanlikninga er ikkje tilgjengeleg no. Vi prøver igjen om litt.
   download: Last ned godkjend innmåling med bilete (ZIP)
   differs: 'Innmålinga vik frå løyvet:'
   differs_then: Ta tilbake fila og lever ei retta, eller forklar avviket i ein merknad. Du kan sende dokumentasjonen likevel.

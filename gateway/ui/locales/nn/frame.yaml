@@ -47,6 +47,8 @@ form:
   characters_over: '{number} teikn for mykje'
   saved_now: 'No er dette lagra: {text}'
   empty_now: No er feltet tomt.
+  copy: Kopier
+  copied: Kopiert
 error:
   status: Feil {status}
   again: Prøv igjen

@@ -2,6 +2,7 @@
 import { openMenuWhenWide } from "./menu.js";
 import { countDown } from "./countdown.js";
 import { countCharacters, watchLimits } from "./counter.js";
+import { copyOnPress } from "./copy.js";
 import { listen } from "./events.js";
 import { watchIdle } from "./idle.js";
 import { watchForm } from "./autosave.js";
@@ -52,6 +53,7 @@ document.querySelector("form[data-send-now]")?.requestSubmit();
 focusProblem();
 removeHiddenDocuments();
 listen();
+copyOnPress();
 watchIdle();
 watchPhotos();
 setUpViewer();

@@ -109,6 +109,7 @@ export async function restoreFromOtherTabs() {
 
 // Show saved input as text when its form is gone, for example because a colleague acted first.
 export function showOrphanedInput(only) {
+  if (document.querySelector("[data-shows-input]")) return;
   const here = formsHere(), refused = document.body.hasAttribute("data-refused");
   const above = document.querySelector("[data-focus]") ?? document.querySelector("main .crumbs");
   for (const [name, entry] of ownEntries()) {

@@ -8,9 +8,11 @@ const mainAction = () => document.querySelector("[data-main-action]");
 function followForm() {
   const button = mainAction();
   if (!button?.form) return;
-  // While the user fills in another action's form, that form's button is the primary one.
-  const isElsewhere = [...document.querySelectorAll(".moves > details[open]")].some((each) => !each.contains(button.form));
-  button.dataset.variant = isElsewhere ? "secondary" : "primary";
+  // While the user fills in another action's form, the bar offers that form's button instead.
+  const other = [...document.querySelectorAll(".moves details.more[open] > form")].find((each) => each !== button.form);
+  const own = button.form.closest("details")?.open ? null : other?.querySelector(".actions > [type=submit]");
+  Object.assign(document.querySelector("[data-open-action]"), { hidden: !own, textContent: own?.textContent, onclick: () => own.click() });
+  button.hidden = Boolean(own);
   if (!button.dataset.sendsAs) return;
   const { open } = button.form.closest("details");
   button.name = open ? button.dataset.sendsAs : "open_form";

@@ -132,6 +132,8 @@ class OrderCancelled(OrderEvent):
     """Whether the system cancelled the order: its case ended or needs a new decision, or there is
     no shut-off to reverse.
     """
+    by_contact: bool = False
+    """Whether the order's own contact person caused that, and needs no notification."""
     nothing_to_turn_on: bool = False
     """Whether a turn-on order was cancelled because the water will not be shut off."""
     turn_on_missing: bool = False

@@ -221,6 +221,8 @@ class CaseView(CaseRow):
     """The earlier case whose work this case takes over."""
     follows: CaseLink | None = None
     """The case that the form refers to, if the caller may see it."""
+    charged_ore: int = 0
+    """Fees for the case and its orders with VAT, for a firm its own. Set only by `GetCase`."""
     sees_pipes: bool = False
     """Whether the caller is the applicant firm, and may now get the pipes around the case."""
     exemptions: list[ExemptionView] = []

@@ -163,6 +163,8 @@ class OrderView(Message):
     details: OrderDetails
     radius_metres: int | None = None
     """How far from the property customers lose water, if the firm has stated it."""
+    fee: Fee | None = None
+    """The listed price when the order was placed. Set only by `GetOrder`."""
     wasted_trips: int = 0
     told_wrong_time: bool = False
     """Whether affected residents were given a different time, so the firm must notify them

@@ -131,6 +131,8 @@ class CaseTiming(Message):
     utility_days: int | None = None
     firm_days: int | None = None
     within_deadline: bool | None = None
+    charged_ore: int = 0
+    """As in `CaseView`."""
 
 
 class CaseTimings(Message):

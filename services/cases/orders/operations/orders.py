@@ -55,6 +55,7 @@ from services.cases.domain.deadlines import local_day
 from services.cases.domain.fees import order_item
 from services.cases.domain.order_moves import CONFIRMED, ORDER_HANDLERS
 from services.cases.domain.withheld import restore_withheld
+from services.cases.model import Case
 from services.cases.orders.locked_order import LockedOrder
 from services.cases.orders.order_book import OrderBook
 from services.cases.orders.turn_ons import TurnOn
@@ -187,7 +188,9 @@ def list_orders(request: ListOrders, work: Work) -> Orders:
 def get_order(request: GetOrder, work: Work) -> OrderView:
     """Return an order. Raises OrderNotFound."""
     row = orders.get(work, request.order_id)
-    return VisibleOrder(work, row, order_rules.get(work.session, row.utility)).view()
+    view = VisibleOrder(work, row, order_rules.get(work.session, row.utility)).view()
+    prices = fees.prices_for(work.session, work.session.get_one(Case, row.case_id), row.created_at)
+    return view.model_copy(update={"fee": prices.get(order_item(row.kind))})
 
 
 def change_order(request: ChangeOrder, work: Work) -> OrderView:

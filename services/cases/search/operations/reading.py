@@ -13,10 +13,11 @@ from services.cases.contract.operations.reading import (
     ListCases,
 )
 from services.cases.contract.types.case import CasePage, CaseView, MatchedAnswer, Timeline
+from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import shown_to, withheld_from
 from services.cases.search.rules import match_answers
 from services.cases.search.store import answers, place_words
-from services.cases.store import case_types, cases, documents, previous_firms, search
+from services.cases.store import case_types, cases, documents, fees, previous_firms, search
 from services.chassis.db import audit
 from services.chassis.db.work import Work, autocommit
 
@@ -48,7 +49,10 @@ def _view(work: Work, case_id: str) -> CaseView:
     if row is None:
         previous = previous_firms.get(work, case_id)
         return shown_to(work.actor, previous.withheld, previous.view())
-    return VisibleCase(work, row).view()
+    view = VisibleCase(work, row).view()
+    if row.status in {"draft", *BEING_HANDLED}:
+        return view
+    return view.model_copy(update={"charged_ore": fees.charged(work, [row.id]).get(row.id, 0)})
 
 
 @autocommit

@@ -36,7 +36,13 @@ class SubscribeToAddress(Command[PendingSubscription]):
         return self
 
 
-class ConfirmSubscription(Command[Nothing]):
+class ConfirmedSubscription(Nothing):
+    """The address that alerts are sent for."""
+
+    address: str = ""
+
+
+class ConfirmSubscription(Command[ConfirmedSubscription]):
     """Confirm a subscription with the SMS code or the link's secret (public).
 
     Raises SubscriptionNotFound, SubscriptionCodeWrong, TooManySubscriptions.

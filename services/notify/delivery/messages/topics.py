@@ -14,6 +14,7 @@ _PREFIXES: dict[MessageTopic, tuple[str, ...]] = {
         "test_",
         "report_received",
         "report_taken",
+        "report_closed",
         "text_answer",
     ),
     "publishing": ("news_", "seminar_", "public_notice", "notice_waits", "notice_still_waits"),

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from sqlalchemy import select
+
 from services.chassis.db.work import Work
 from services.chassis.messages import FieldError, InvalidRequest
 from services.notify.contract.errors import IncidentNotFound
@@ -22,6 +24,7 @@ from services.notify.contract.types.incidents import ClosedIncidents, IncidentFa
 from services.notify.incidents.locked_incident import LockedIncident, find_incident, write_log
 from services.notify.incidents.model.incidents import Incident
 from services.notify.incidents.pager import cancel_calls
+from services.notify.incidents.reporters import CLOSED, notify_reporters
 from services.notify.incidents.store import incidents
 from services.notify.incidents.views import view
 
@@ -44,6 +47,11 @@ def resolve_incident(request: ResolveIncident, work: Work) -> IncidentRow:
         work.session.refresh(row)
         work.emit(IncidentResolved(reference=row.reference, by=work.actor.name, at=work.now))
         _ask_the_firm(incident)
+        if row.cause != "false_report":
+            parts = work.session.scalars(
+                select(Incident.reference).filter_by(part_of=row.reference)
+            )
+            notify_reporters(work, row.utility, [row.reference, *parts], CLOSED)
     elif row.note != request.note:
         incident.note("note", request.note)
     return incident.view()

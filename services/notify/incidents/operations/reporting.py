@@ -97,6 +97,8 @@ def follow_report(request: FollowReport, work: Work) -> ReportProgress:
         reported_at=reported.reported_at,
         acknowledged_at=handled.acknowledged_at,
         resolved_at=handled.resolved_at,
+        work_state=handled.state,
+        cause=handled.cause,
         utility=reported.utility,
         source=reported.source,
         photos_refused=incident_log.count_refused_photos(

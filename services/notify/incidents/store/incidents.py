@@ -136,7 +136,11 @@ def notified_reporters(
     The deliveries are identified by a cause made of `cause` and the report's reference.
     """
     return _texted(
-        session, cause, since, Incident.utility == utility, Incident.acknowledged_at > since
+        session,
+        cause,
+        since,
+        Incident.utility == utility,
+        (Incident.acknowledged_at > since) | (Incident.resolved_at > since),
     )
 
 

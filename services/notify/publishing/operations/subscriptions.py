@@ -14,6 +14,7 @@ from services.chassis.messages import Actor, FieldError, InvalidRequest, Nothing
 from services.chassis.seal import seal
 from services.chassis.settings import settings
 from services.notify.contract.operations.subscriptions import (
+    ConfirmedSubscription,
     ConfirmSubscription,
     EndSubscriptions,
     SubscribeToAddress,
@@ -82,7 +83,7 @@ def subscribe_to_address(request: SubscribeToAddress, work: Work) -> PendingSubs
     return PendingSubscription(subscription_id=subscription_id)
 
 
-def confirm_subscription(request: ConfirmSubscription, work: Work) -> Nothing:
+def confirm_subscription(request: ConfirmSubscription, work: Work) -> ConfirmedSubscription:
     """Confirm a subscription, replacing an earlier one to the same address; idempotent.
 
     Raises SubscriptionNotFound, SubscriptionCodeWrong, TooManySubscriptions.
@@ -97,7 +98,7 @@ def confirm_subscription(request: ConfirmSubscription, work: Work) -> Nothing:
         row.wrong_codes += 1
         raise SubscriptionCodeWrong
     if row.confirmed_at is not None:
-        return Nothing()
+        return ConfirmedSubscription(address=row.address)
     confirmed = [each for each in own if each.confirmed_at]
     replaced = [each for each in confirmed if (each.lat, each.lon) == (row.lat, row.lon)]
     if len(confirmed) - len(replaced) >= MAX_ADDRESSES:
@@ -107,7 +108,7 @@ def confirm_subscription(request: ConfirmSubscription, work: Work) -> Nothing:
     row.confirmed_at = work.now
     alerts.catch_up(work, row)
     work.record("subscription_confirmed", **_anonymous(row.utility))
-    return Nothing()
+    return ConfirmedSubscription(address=row.address)
 
 
 def end_subscriptions(request: EndSubscriptions, work: Work) -> Nothing:

@@ -27,6 +27,7 @@ audit:
     blocks: Blocks
     body: Text
     by: By
+    by_contact: Caused by the contact person
     called_off: Cancelled automatically
     case: Case
     cases: Cases

@@ -27,6 +27,7 @@ audit:
     blocks: Stenger for
     body: Tekst
     by: Av
+    by_contact: Utløst av kontaktpersonen
     called_off: Avlyst automatisk
     case: Sak
     cases: Saker

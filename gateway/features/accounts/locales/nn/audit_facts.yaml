@@ -27,6 +27,7 @@ audit:
     blocks: Stengjer for
     body: Tekst
     by: Av
+    by_contact: Utløyst av kontaktpersonen
     called_off: Avlyst automatisk
     case: Sak
     cases: Saker

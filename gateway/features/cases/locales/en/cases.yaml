@@ -21,7 +21,8 @@ cases:
   changed: Changed {when}
   may_not_submit: The firm cannot submit cases at the moment
   may_not_submit_words: You can write drafts.
-  may_not_submit_why: See why
+  may_not_submit_why: See the status
+  awaits_approval: The firm is awaiting approval
 status:
   draft: Draft
   submitted: Submitted

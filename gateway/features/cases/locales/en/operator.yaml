@@ -4,8 +4,8 @@ queue:
   search: Search by case number, firm, client, address or text
   none: No cases here.
   view:
-    aktive: Waiting for us
-    mine: Mine
+    aktive: With the utility
+    mine: Assigned to me
     ufordelte: Unassigned
     godkjenning: For approval
     hos-foretak: With the firm

@@ -91,6 +91,9 @@ csv:
   utility_days: With the utility (days)
   firm_days: Waiting for the firm (days)
   within_deadline: Answered within the deadline
+  charged: Fees including VAT
+  customer: Customer
+  own_reference: The firm's reference
 refusal:
   ViewNotFound: We cannot find the view.
   TooManyViews: You have reached the maximum number of saved views. Delete one first.

@@ -21,7 +21,8 @@ cases:
   changed: Endret {when}
   may_not_submit: Foretaket kan ikke sende inn nå
   may_not_submit_words: Dere kan skrive utkast.
-  may_not_submit_why: Se hvorfor
+  may_not_submit_why: Se status
+  awaits_approval: Foretaket venter på godkjenning
 status:
   draft: Utkast
   submitted: Sendt inn

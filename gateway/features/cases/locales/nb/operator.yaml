@@ -4,8 +4,8 @@ queue:
   search: Søk på saksnummer, foretak, tiltakshaver, adresse eller tekst
   none: Ingen saker her.
   view:
-    aktive: Venter på oss
-    mine: Mine
+    aktive: Hos vannverket
+    mine: Tildelt meg
     ufordelte: Uten saksbehandler
     godkjenning: Til godkjenning
     hos-foretak: Hos foretaket

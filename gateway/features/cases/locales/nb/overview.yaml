@@ -91,6 +91,9 @@ csv:
   utility_days: Hos vannverket (dager)
   firm_days: Ventetid hos foretaket (dager)
   within_deadline: Svar innen fristen
+  charged: Gebyrer med mva.
+  customer: Kunde
+  own_reference: Foretakets referanse
 refusal:
   ViewNotFound: Vi finner ikke utvalget.
   TooManyViews: Dere har lagret så mange utvalg det er plass til. Slett ett først.

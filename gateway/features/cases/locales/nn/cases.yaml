@@ -21,7 +21,8 @@ cases:
   changed: Endra {when}
   may_not_submit: Føretaket kan ikkje sende inn no
   may_not_submit_words: De kan skrive utkast.
-  may_not_submit_why: Sjå kvifor
+  may_not_submit_why: Sjå status
+  awaits_approval: Føretaket ventar på godkjenning
 status:
   draft: Utkast
   submitted: Sendt inn

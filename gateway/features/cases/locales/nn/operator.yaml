@@ -4,8 +4,8 @@ queue:
   search: Søk på saksnummer, føretak, tiltakshavar, adresse eller tekst
   none: Ingen saker her.
   view:
-    aktive: Ventar på oss
-    mine: Mine
+    aktive: Hos vassverket
+    mine: Tildelt meg
     ufordelte: Utan saksbehandlar
     godkjenning: Til godkjenning
     hos-foretak: Hos føretaket

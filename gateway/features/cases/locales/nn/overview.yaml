@@ -91,6 +91,9 @@ csv:
   utility_days: Hos vassverket (dagar)
   firm_days: Ventetid hos føretaket (dagar)
   within_deadline: Svar innan fristen
+  charged: Gebyr med mva.
+  customer: Kunde
+  own_reference: Referansen til føretaket
 refusal:
   ViewNotFound: Vi finn ikkje utvalet.
   TooManyViews: De har lagra så mange utval det er plass til. Slett eitt først.

@@ -180,7 +180,7 @@ work:
   papers: Documentation
   papers_for: 'Documentation: {place}'
   undelivered: Files under “{item}” have not been delivered. Deliver or remove them before you submit for review.
-  parts_missing: 'Missing: {parts}.'
+  parts_missing: Still missing
   papers_in: Everything is delivered.
   papers_open: Upload documentation
   papers_see: View documentation
@@ -218,6 +218,9 @@ work:
     delivered: Uploaded
     returned: Needs correcting
     approved: Approved
+  nothing_missing: Nothing is missing
+  add_files: Attach files
+  to_case: Back to the case
 photos:
   take: Take photo
   choose: Choose photos

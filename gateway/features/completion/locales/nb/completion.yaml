@@ -180,7 +180,7 @@ work:
   papers: Dokumentasjon
   papers_for: 'Dokumentasjon: {place}'
   undelivered: Filer under «{item}» er ikke levert. Lever eller fjern dem før dere sender til kontroll.
-  parts_missing: 'Mangler: {parts}.'
+  parts_missing: Dette mangler
   papers_in: Alt er levert.
   papers_open: Lever dokumentasjon
   papers_see: Se dokumentasjonen
@@ -218,6 +218,9 @@ work:
     delivered: Levert
     returned: Må rettes
     approved: Godkjent
+  nothing_missing: Ingenting mangler
+  add_files: Legg ved filer
+  to_case: Tilbake til saken
 photos:
   take: Ta bilde
   choose: Velg bilder

@@ -180,7 +180,7 @@ work:
   papers: Dokumentasjon
   papers_for: 'Dokumentasjon: {place}'
   undelivered: Filer under «{item}» er ikkje leverte. Lever eller fjern dei før de sender til kontroll.
-  parts_missing: 'Manglar: {parts}.'
+  parts_missing: Dette manglar
   papers_in: Alt er levert.
   papers_open: Lever dokumentasjon
   papers_see: Sjå dokumentasjonen
@@ -218,6 +218,9 @@ work:
     delivered: Levert
     returned: Må rettast
     approved: Godkjent
+  nothing_missing: Ingenting manglar
+  add_files: Legg ved filer
+  to_case: Tilbake til saka
 photos:
   take: Ta bilete
   choose: Vel bilete

@@ -30,7 +30,7 @@ emergency:
   sent_later: Your report to the duty centre has been sent.
   sent_follow: Check whether the duty officer has acknowledged it
   ring_too: Also call if people or valuable property are at risk
-  afterwards: Quote the reference when you call. If you do any work on this incident, submit a plumber's notice afterwards.
+  afterwards: Give the reference when you call.
   photos: Add photos
   photo_sent: Photo received.
   photos_refused:
@@ -55,6 +55,8 @@ emergency:
   follow: Keep this page open to see when the duty officer acknowledges your report.
   phone_only: We take emergency reports by telephone.
   call_number: Call the emergency line
+  closed_at: Closed {when}.
+  notice_afterwards: If you do work in connection with the incident, send a plumber's notice afterwards.
 severity:
   '1': Critical
   '2': High

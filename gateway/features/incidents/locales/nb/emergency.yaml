@@ -30,7 +30,7 @@ emergency:
   sent_later: Meldingen til Vaktsentralen er sendt.
   sent_follow: Se om vakten har tatt den
   ring_too: Ring også hvis det er fare for folk eller store verdier
-  afterwards: Oppgi referansen når du ringer. Utfører du arbeid i forbindelse med hendelsen, sender du rørleggermelding etterpå.
+  afterwards: Oppgi referansen når du ringer.
   photos: Legg til bilder
   photo_sent: Bildet er mottatt.
   photos_refused:
@@ -55,6 +55,8 @@ emergency:
   follow: La siden stå oppe, så ser du når vakten har tatt meldingen.
   phone_only: Vi tar imot akutte meldinger på telefon.
   call_number: Ring vakttelefonen
+  closed_at: Avsluttet {when}.
+  notice_afterwards: Utfører du arbeid i forbindelse med hendelsen, sender du rørleggermelding etterpå.
 severity:
   '1': Kritisk
   '2': Høy

@@ -30,7 +30,7 @@ emergency:
   sent_later: Meldinga til Vaktsentralen er send.
   sent_follow: Sjå om vakta har teke ho
   ring_too: Ring også om det er fare for folk eller store verdiar
-  afterwards: Oppgje referansen når du ringjer. Utfører du arbeid i samband med hendinga, sender du røyrleggjarmelding etterpå.
+  afterwards: Oppgi referansen når du ringjer.
   photos: Legg til bilete
   photo_sent: Biletet er motteke.
   photos_refused:
@@ -55,6 +55,8 @@ emergency:
   follow: Lat sida stå oppe, så ser du når vakta har teke meldinga.
   phone_only: Vi tek imot akutte meldingar på telefon.
   call_number: Ring vakttelefonen
+  closed_at: Avslutta {when}.
+  notice_afterwards: Utfører du arbeid i samband med hendinga, sender du røyrleggjarmelding etterpå.
 severity:
   '1': Kritisk
   '2': Høg

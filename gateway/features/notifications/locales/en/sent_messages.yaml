@@ -63,6 +63,7 @@ sent_message:
   text_answer: Reply to an SMS from the duty officer
   test_alarm: Weekly on-call test alert
   test_alarm_untaken: Test alert not acknowledged
+  report_closed: Notice to the reporter that the incident is closed
 account_fault:
   title:
     email: Email is paused

@@ -63,6 +63,7 @@ sent_message:
   text_answer: Svar på en SMS fra vakten
   test_alarm: Ukentlig prøve av vaktvarslingen
   test_alarm_untaken: Ingen tok prøven av vaktvarslingen
+  report_closed: Beskjed til melderen om at hendelsen er avsluttet
 account_fault:
   title:
     email: E-post står på vent

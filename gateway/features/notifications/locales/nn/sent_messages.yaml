@@ -63,6 +63,7 @@ sent_message:
   text_answer: Svar på ein SMS frå vakta
   test_alarm: Vekentleg prøve av vaktvarslinga
   test_alarm_untaken: Ingen tok prøva av vaktvarslinga
+  report_closed: Melding til meldaren om at hendinga er avslutta
 account_fault:
   title:
     email: E-post står på vent

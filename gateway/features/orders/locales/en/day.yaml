@@ -17,3 +17,6 @@ day:
   to_answer:
     one: "One order awaits an answer"
     other: "{count} orders await an answer"
+  opinions:
+    one: One opinion awaits an answer
+    other: "{count} opinions await an answer"

@@ -17,3 +17,6 @@ day:
   to_answer:
     one: "Én bestilling venter på svar"
     other: "{count} bestillinger venter på svar"
+  opinions:
+    one: Én uttalelse venter på svar
+    other: "{count} uttalelser venter på svar"

@@ -17,3 +17,6 @@ day:
   to_answer:
     one: "Éi bestilling ventar på svar"
     other: "{count} bestillingar ventar på svar"
+  opinions:
+    one: Éi fråsegn ventar på svar
+    other: "{count} fråsegner ventar på svar"

@@ -8,7 +8,7 @@ survey:
   file_help: SOSI (.sos), KOF (.kof), GMI from Gemini (.gmi) or GeoJSON (.geojson, .json), up to 8 MB. Files of up to 32 MB are checked when you attach them to the case.
   check: Check file
   check_again: Check another file
-  fine: No errors found in the file
+  fine: The file is readable and correctly formatted
   wrong: The survey has errors
   then: Fix the errors in the program that created the file, then check it again.
   lines:

@@ -8,7 +8,7 @@ survey:
   file_help: SOSI (.sos), KOF (.kof), GMI fra Gemini (.gmi) eller GeoJSON (.geojson, .json), på høyst 8 MB. Filer på opptil 32 MB blir sjekket når dere legger dem ved saken.
   check: Sjekk filen
   check_again: Sjekk en fil til
-  fine: Vi fant ingen feil i filen
+  fine: Filen kan leses, og formatet er riktig
   wrong: Innmålingen har feil
   then: Rett feilene i programmet filen kommer fra, og sjekk den på nytt.
   lines:

@@ -8,7 +8,7 @@ survey:
   file_help: SOSI (.sos), KOF (.kof), GMI frå Gemini (.gmi) eller GeoJSON (.geojson, .json), på høgst 8 MB. Filer på opptil 32 MB blir sjekka når de legg dei ved saka.
   check: Sjekk fila
   check_again: Sjekk ei fil til
-  fine: Vi fann ingen feil i fila
+  fine: Fila kan lesast, og formatet er rett
   wrong: Innmålinga har feil
   then: Rett feila i programmet fila kjem frå, og sjekk ho på nytt.
   lines:

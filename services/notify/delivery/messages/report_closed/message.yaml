@@ -1,0 +1,5 @@
+audience: person
+urgency: ordinary
+channels: [sms]
+at_night: true
+values: [reference, phone]

@@ -1,0 +1,1 @@
+sms: "{utility}: Hendelsen du meldte, {reference}, er avsluttet. Ring {phone} ved feil."

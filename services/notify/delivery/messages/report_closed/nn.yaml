@@ -1,0 +1,1 @@
+sms: "{utility}: Hendinga du melde, {reference}, er avslutta. Ring {phone} ved feil."

@@ -25,7 +25,8 @@ PLAIN_SCRIPTS = ("boot.js", "offline.js")
 """Classic scripts, served unbundled: the check for module support, and the service worker."""
 OWN_STYLES = (
     "fonts", "frame", "elements", "forms", "lists", "case", "dialogue", "people", "security",
-    "duty", "viewer", "firm-case", "wizard", "notices", "jobs", "small", "themes", "print",
+    "duty", "viewer", "firm-case", "wizard", "notices", "jobs", "patterns", "small", "themes",
+    "print",
 )  # fmt: skip
 STAFF_STYLES = (
     "staff",

@@ -111,3 +111,8 @@ async def show_problem_code(request: Request, caller: Public, code: str) -> Resp
         raise PageNotFound
     title = title_of(code, found.kind, caller.language)
     return await page(request, caller, "shared/api_problem.html", found=found, message=title)
+
+
+@router.get("/utviklere/stil")
+async def show_style(request: Request, caller: Public) -> Response:
+    return await page(request, caller, "shared/style.html")

@@ -12,6 +12,7 @@ from gateway.platform.session import Caller
 from gateway.ui.agenda import without_cancelled
 from gateway.ui.page import fragment, page
 from services.cases.contract.operations.calendar import GetCalendar
+from services.cases.contract.operations.duties import ListDuties
 from services.cases.contract.operations.firm_requests import ListFirmRequests
 from services.cases.contract.operations.overview import GetOverview, ListUsualTypes
 from services.cases.contract.operations.reading import ListCases
@@ -60,7 +61,10 @@ async def _pending(caller: Caller) -> dict[str, Any]:
     shown = {row.case_id for row in started}
     agenda = without_cancelled(calendar.items) if calendar else []
     visits = sum(entry.kind == "order" for entry in agenda)
+    has_one_duty = overview is not None and overview.duties == 1
+    duties = await or_none(caller.call(ListDuties(limit=1))) if has_one_duty else None
     return {
+        "only_duty": duties.items[0] if duties and duties.items else None,
         "overview": overview,
         "agenda": sorted(agenda, key=lambda entry: entry.kind != "order")[: max(ROWS, visits)],
         "agenda_total": len(agenda),

@@ -8,7 +8,7 @@ dialogue:
     contractor: No messages yet. If you have a question, write to the caseworker here.
     operator: No messages yet.
   utility: The utility
-  new: New
+  new: New message
   file: Attachment
   read_by: Read by
   unread:

@@ -31,3 +31,5 @@ workbench:
   noted_order_first: "The notice has been accepted. Before you start, order: {work}."
   edit_decision: "Edit the decision first"
   accept_or_take: "If everything is in order, accept the notice. Otherwise, take the case and ask for more information."
+  more_actions: More actions
+  manage: Assignment, firms and access

@@ -8,7 +8,7 @@ dialogue:
     contractor: Ingen meldinger ennå. Lurer dere på noe, skriv til saksbehandleren her.
     operator: Ingen meldinger ennå.
   utility: Vannverket
-  new: Ny
+  new: Ny melding
   file: Vedlegg
   read_by: Lest av
   unread:

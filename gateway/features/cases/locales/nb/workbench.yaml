@@ -31,3 +31,5 @@ workbench:
   noted_order_first: "Meldingen er tatt til etterretning. Før dere starter, må dere bestille: {work}."
   edit_decision: "Endre vedtaket først"
   accept_or_take: "Er alt i orden, tar du meldingen til etterretning. Ellers tar du saken og ber om opplysninger."
+  more_actions: Flere handlinger
+  manage: Fordeling, foretak og innsyn

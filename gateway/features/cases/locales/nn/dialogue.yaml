@@ -8,7 +8,7 @@ dialogue:
     contractor: Ingen meldingar enno. Lurer de på noko, skriv til saksbehandlaren her.
     operator: Ingen meldingar enno.
   utility: Vassverket
-  new: Ny
+  new: Ny melding
   file: Vedlegg
   read_by: Lesen av
   unread:

@@ -31,3 +31,5 @@ workbench:
   noted_order_first: "Meldinga er teken til etterretning. Før de startar, må de bestille: {work}."
   edit_decision: "Endre vedtaket først"
   accept_or_take: "Er alt i orden, tek du meldinga til etterretning. Elles tek du saka og ber om opplysningar."
+  more_actions: Fleire handlingar
+  manage: Fordeling, føretak og innsyn

@@ -85,6 +85,7 @@ def build_gateway(settings: GatewaySettings, services: Services) -> Gateway:
         Printer(objects),
         PracticeFilling(services, objects),
     )
+    gateway.part(SessionCheck).on_change.append(gateway.part(Streams).on_session_changed)
     services.on_connect(gateway.part(Streams).resync)
     services.events(gateway.part(SessionCheck).on_event)
     services.events(gateway.part(Streams).on_event)

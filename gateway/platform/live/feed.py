@@ -28,7 +28,11 @@ def as_text(note: Note, event_id: str = "") -> bytes:
 
 
 async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
-    """Yield events until the browser disconnects, the session ends or the gateway shuts down."""
+    """Yield events until the browser disconnects, the session ends or the gateway shuts down.
+
+    The session is checked before any update is sent, and when it may have changed or expired. An
+    idle stream calls no service.
+    """
     try:
         yield f"retry: {RETRY_MILLISECONDS}\n\n".encode()
         yield as_text(
@@ -36,8 +40,9 @@ async def feed(gateway: Gateway, stream: Stream) -> AsyncIterator[bytes]:
         )
         said_at = clock.monotonic()
         while not stream.ended:
-            await stream.wait(CHECK_SECONDS)
-            if not stream.ended:
+            until_heartbeat = said_at + HEARTBEAT_SECONDS - clock.monotonic()
+            await stream.wait(CHECK_SECONDS if stream.needs_check else until_heartbeat)
+            if stream.needs_check and not stream.ended:
                 await _renew(gateway, stream)
             if stream.ended:
                 break

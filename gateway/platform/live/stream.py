@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from gateway.platform.live.event_ids import id_at
 from gateway.platform.live.topics import Note
 from gateway.platform.session.caller import Caller
+from gateway.platform.session.check import FRESH_SECONDS
+from services.chassis import clock
 
 MAX_PENDING = 500
 RESYNC = Note("resync", {}, "resync")
@@ -28,8 +30,20 @@ class Stream:
     ended: str = ""
     event_id: str = field(default_factory=id_at)
     """The id from which the client would have to resume if it were disconnected now."""
+    _check_until: float = 0.0
     _waiting: OrderedDict[str, Note] = field(default_factory=OrderedDict)
     _woken: asyncio.Event = field(default_factory=asyncio.Event)
+
+    @property
+    def needs_check(self) -> bool:
+        """Whether an update is pending, or the session may have changed or expired."""
+        has_updates = bool(self._waiting or self.unresolved)
+        return has_updates or clock.monotonic() < self._check_until or not self.caller.idle_seconds
+
+    def recheck(self) -> None:
+        """Check the session for the next few seconds, which outlast a cached result."""
+        self._check_until = clock.monotonic() + 2 * FRESH_SECONDS
+        self._woken.set()
 
     def push(self, note: Note) -> None:
         """Queue a live update for the browser."""

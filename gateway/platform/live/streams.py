@@ -17,6 +17,7 @@ from gateway.platform.live.topics import (
 )
 from gateway.platform.metrics import EVENT_STREAMS
 from gateway.platform.session.caller import Caller
+from gateway.platform.session.check import cache_key
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, PartyEnded
 from services.chassis import clock
 from services.chassis.messages import Envelope
@@ -137,12 +138,26 @@ class Streams:
             if ended is not None:
                 ended.end("signed_out")
             return
+        if envelope.source == "identity":
+            self._recheck_subjects(envelope)
         event = Received(clock.monotonic(), envelope, self._concerns.get(envelope.aggregate))
         concern = case_audience_of(envelope)
         if concern is not None:
             self.learn(envelope.aggregate, concern)
         self._recent.add(event)
         self._push(self._open.values(), event)
+
+    def on_session_changed(self, key: str) -> None:
+        """Recheck the stream of a session that a request has changed, as by switching firm."""
+        for stream in self._open.values():
+            if cache_key(stream.caller.secret, stream.caller.portal) == key:
+                stream.recheck()
+
+    def _recheck_subjects(self, envelope: Envelope) -> None:
+        """Recheck the streams of the person, key or firm that an identity event is about."""
+        for stream in self._open.values():
+            if envelope.aggregate in (stream.caller.actor.user_id, stream.caller.actor.firm_id):
+                stream.recheck()
 
     def _push(self, streams: Iterable[Stream], event: Received) -> None:
         _, envelope, before = event

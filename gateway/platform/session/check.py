@@ -50,6 +50,8 @@ class SessionCheck:
         self._known: OrderedDict[str, _CacheEntry] = OrderedDict()
         self._asking: dict[tuple[str, bool], asyncio.Task[CheckedSession]] = {}
         self._changes = Broadcast(services, SessionChanged, self._evict)
+        self.on_change: list[Callable[[str], None]] = []
+        """Called with the cache key of a session that any gateway has invalidated."""
 
     async def check(
         self,
@@ -66,7 +68,7 @@ class SessionCheck:
         session. An API key acts as a permanent session. Raises RemoteRefusal
         (SessionEnded) if the session has ended, or another CallFailed.
         """
-        name = _cache_key(secret, portal)
+        name = cache_key(secret, portal)
         known = self._known.get(name)
         if known and clock.monotonic() - known.at <= FRESH_SECONDS and (passive or known.used):
             return known.checked
@@ -84,11 +86,11 @@ class SessionCheck:
 
     def knows(self, secret: str, portal: Portal) -> bool:
         """Return whether the secret was valid at its last check; it may have expired since."""
-        return _cache_key(secret, portal) in self._known
+        return cache_key(secret, portal) in self._known
 
     def invalidate(self, secret: str, portal: Portal) -> None:
         """Remove a session from every gateway's cache after it has changed or ended."""
-        change = SessionChanged(cache_key=_cache_key(secret, portal))
+        change = SessionChanged(cache_key=cache_key(secret, portal))
         self._evict(change)
         self._changes.send(change)
 
@@ -97,6 +99,8 @@ class SessionCheck:
         self._known.pop(change.cache_key, None)
         for passive in (True, False):
             self._asking.pop((change.cache_key, passive), None)
+        for listener in self.on_change:
+            listener(change.cache_key)
 
     def on_event(self, envelope: Envelope) -> None:
         """Evict a session that has ended, and all sessions of a firm that was merged into
@@ -133,6 +137,6 @@ class SessionCheck:
         return checked
 
 
-def _cache_key(secret: str, portal: Portal) -> str:
+def cache_key(secret: str, portal: Portal) -> str:
     """Return the cache key of a secret: a hash, so that the secret does not outlive the request."""
     return hashlib.sha256(f"{portal}\0{secret}".encode()).hexdigest()

@@ -14,7 +14,6 @@ from gateway.platform.rpc import CallFailed, RemoteRefusal, Services
 from services.chassis.messages import Message
 from services.notify.contract.operations.reporting import FollowReport
 from services.notify.contract.references import is_reference
-from services.notify.contract.types.incidents import IncidentState
 
 ReceiptState = Literal["received", "unsure", "taken", "closed"]
 MAX_WAIT = 1.0
@@ -33,7 +32,7 @@ class Receipt(Message):
     resolved_at: datetime | None = None
     up_to_date: bool
     """False while notify is unavailable."""
-    work_state: IncidentState | None = None
+    work_state: str | None = None
     """What the crew is doing, between the acknowledgement and the closing."""
     cause: str | None = None
     """The cause that a closed incident was found to have."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Any, cast
 
 from jinja2 import (
@@ -27,6 +27,7 @@ from gateway.ui import surveys
 from gateway.ui.assets import assets
 from gateway.ui.document_names import name_of
 from gateway.ui.emoji import with_hidden_emoji, without_emoji
+from gateway.ui.fast_templates import FastEnvironment, InlineConstants
 from gateway.ui.form_answers import answer_of
 from gateway.ui.icons import icon
 from gateway.ui.navigation import menu_for
@@ -57,9 +58,9 @@ _LOCAL_LINK = re.compile(r"\[([^][]{1,200})\]\((/[^()\s]{0,200})\)")
 _KIBI = 1024
 
 
-@lru_cache(maxsize=1)
-def environment() -> Environment:
-    """Return the Jinja environment.
+@cache
+def environment(language: Language, *, has_sms: bool) -> Environment:
+    """Return the Jinja environment of a language.
 
     Template names start with `shared`, `contractor` or `operator`.
     """
@@ -67,11 +68,13 @@ def environment() -> Environment:
         name: FileSystemLoader(resource_folders(f"templates/{name}"))
         for name in ("shared", "contractor", "operator")
     }
-    made = Environment(
+    made = FastEnvironment(
         loader=PrefixLoader(folders),
         autoescape=select_autoescape(default=True),
         undefined=StrictUndefined,
         auto_reload=False,
+        cache_size=-1,
+        extensions=[InlineConstants],
         trim_blocks=True,
         lstrip_blocks=True,
     )
@@ -99,6 +102,9 @@ def environment() -> Environment:
         no_emoji=without_emoji,
     )
     made.globals.update(
+        language=language,
+        t=texts().bound(language) if has_sms else _without_sms(language),
+        has_text=_has_text,
         icon=icon,
         staff_menu=menu_for,
         uses=_uses,
@@ -122,12 +128,8 @@ def environment() -> Environment:
 
 
 def render(template: str, language: Language, values: Mapping[str, Any]) -> str:
-    bound = texts().bound(language) if values.get("has_sms", True) else _without_sms(language)
-    return (
-        environment()
-        .get_template(template)
-        .render(language=language, t=bound, has_text=_has_text, **values)
-    )
+    templates = environment(language, has_sms=values.get("has_sms", True))
+    return templates.get_template(template).render(values)
 
 
 def _without_sms(language: Language) -> Callable[..., str]:
@@ -250,6 +252,7 @@ def _prose(context: Context, source: str, anchors: Mapping[str, str] | None = No
     return as_html(source, anchors)
 
 
+@lru_cache(maxsize=256)
 def _phone(number: str) -> str:
     """Format a phone number in Norwegian style. Invalid input is returned unchanged."""
     try:

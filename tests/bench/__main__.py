@@ -30,7 +30,6 @@ from tests.support.runs import selected
 
 ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
     "rpc": rpc.measure,
-    "cost": cost.measure,
     "files": files.measure,
     "bulk-mail": bulk_mail.measure,
     "start": start.measure,
@@ -39,7 +38,7 @@ ON_A_SYSTEM: dict[str, Callable[[Description], list[Result]]] = {
     "renames": renames.measure,
     "import": legacy_import.measure,
 }
-NAMES = ("surveys", *ON_A_SYSTEM, *growing.MEASURED, "property", "users")
+NAMES = ("surveys", "cost", *ON_A_SYSTEM, *growing.MEASURED, "property", "users")
 ALIASES = {
     "S1": "rpc",
     "S2": "submit",
@@ -63,6 +62,8 @@ def chosen() -> list[str]:
 def _measure(wanted: Sequence[str]) -> Iterator[tuple[str, list[Result]]]:
     if "surveys" in wanted:
         yield "surveys", surveys.measure()
+    if "cost" in wanted:
+        yield "cost", cost.measure()
     for name, measure in ON_A_SYSTEM.items():
         if name in wanted:
             yield name, measure(Description.read())

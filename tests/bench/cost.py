@@ -1,4 +1,4 @@
-"""Benchmark the CPU time of a registered case, a read and a list page, against a reference.
+"""Benchmark the CPU time of a registered case, API reads and live pages, against a reference.
 
 The reference is the latest release, or the checkout that `REFERENCE` names. Both instances run at
 the same time and are measured in alternation.
@@ -6,6 +6,7 @@ the same time and are measured in alternation.
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import os
 import statistics
@@ -18,18 +19,28 @@ from pathlib import Path
 from deploy.local.description import Description
 from deploy.local.paths import TRAVERSABLE_MODE
 from deploy.local.testbed import Testbed
+from tests.bench import many_users, users
+from tests.bench.growing import demo_crowd
+from tests.bench.many_cases import copy_cases
 from tests.bench.processor_time import by_process
 from tests.bench.report import Result
-from tests.bench.submit import DRAIN_SECONDS, waiting_work
+from tests.bench.submit import DRAIN_SECONDS, database, waiting_work
 from tests.bench.workloads import WORKLOADS, Firm, Workload
+from tests.journeys.conftest import STAFF
+from tests.journeys.visitor import Visitor
 from tests.releases.source import RELEASES, runnable
-from tests.support.waiting import until
 
 ROUNDS = 5
 IDLE_SECONDS = 15.0
-SHARE, IDLE_SHARE = 0.65, 0.04
+SHARE, PAGE_SHARE, IDLE_SHARE = 0.6, 0.5, 0.04
+USERS, CASES, BROWSING_SECONDS = 50, 20_000, 60.0
 STAND_INS = "sandbox"
 """The process that stands in for the providers. It is not part of the portal."""
+UNARCHIVED = """
+SELECT count(*) FROM document LEFT JOIN archive_entry entry ON entry.document_id = document.id
+WHERE (letter = 'receipt' OR record = 'application') AND sent_at >= current_date
+    AND coalesce(entry.state, 'waiting') = 'waiting'
+"""
 Cost = dict[str, float]
 """Milliseconds of processor time by process."""
 
@@ -44,8 +55,22 @@ def _reference() -> Iterator[Description]:
             yield testbed.here
 
 
+def _start_archiving(testbed: Description) -> None:
+    """Hand entries over to the archive folder, which also makes the portal render their PDFs."""
+    with Visitor(testbed, "operator", compares=False) as archivist:
+        archivist.log_in_anew(*STAFF["archivist"])
+        archivist.request_json("PUT", "/operator/archive/settings", json={"since": "2020-01-01"})
+
+
 def _drain(testbed: Description) -> None:
-    until(lambda: waiting_work(testbed) == 0, within=DRAIN_SECONDS, what="the background work")
+    """Wait for the background work. Polling is rare, because its cost is measured too."""
+    for _ in range(int(DRAIN_SECONDS)):
+        with database(testbed, "documents") as cursor:
+            cursor.execute(UNARCHIVED)
+            if cursor.fetchone()[0] == 0 and waiting_work(testbed) == 0:
+                return
+        time.sleep(2)
+    raise TimeoutError("the background work")
 
 
 def _idle(testbed: Description) -> Cost:
@@ -97,6 +122,40 @@ def _compare(workload: Workload, firms: dict[str, Firm], idle: dict[str, Cost]) 
     )
 
 
+def _compare_pages(firms: dict[str, Firm], idle: dict[str, Cost]) -> Result:
+    """Let the same users browse both versions at once, as in the `users` benchmark."""
+    loads = []
+    for firm in firms.values():
+        crowd = demo_crowd(firm.testbed)
+        copy_cases(firm.testbed.superuser_url, "cases", crowd, 0, CASES)
+        people = many_users.sign_in(firm.testbed, crowd, USERS)
+        loads.append(users.load(firm.testbed, people, BROWSING_SECONDS))
+
+    async def browse() -> list[users.Run]:
+        return await asyncio.gather(*loads)
+
+    costs = {}
+    for name, run in zip(firms, asyncio.run(browse()), strict=True):
+        assert not run.failures, run.failures
+        costs[name] = {
+            process: (run.processor_ms[process] - used * BROWSING_SECONDS) / len(run.all_latencies)
+            for process, used in idle[name].items()
+        }
+    ours, reference = map(_total, costs.values())
+    return Result(
+        "processor time of a page with its live stream",
+        f"<= {PAGE_SHARE:.0%} of the reference",
+        f"{ours:.1f} ms, {ours / reference:.0%} of the reference's {reference:.1f} ms",
+        ours <= PAGE_SHARE * reference,
+        {
+            f"{x}, {name}": [ms]
+            for name in costs
+            for x, ms in costs[name].items()
+            if ms >= ours / 100
+        },
+    )
+
+
 def _idle_result(idle: dict[str, Cost]) -> Result:
     cores = {name: _total(cost) / 1000 for name, cost in idle.items()}
     return Result(
@@ -109,11 +168,16 @@ def _idle_result(idle: dict[str, Cost]) -> Result:
     )
 
 
-def measure(testbed: Description) -> list[Result]:
-    """Compare this checkout with the reference."""
-    with _reference() as reference:
-        firms = {"ours": Firm(testbed), "reference": Firm(reference)}
+def measure() -> list[Result]:
+    """Compare this checkout with the reference, each in a new instance that is then filled."""
+    with Testbed() as ours, _reference() as reference:
+        firms = {"ours": Firm(ours.here), "reference": Firm(reference)}
         for firm in firms.values():
+            _start_archiving(firm.testbed)
             _drain(firm.testbed)
         idle = {name: _idle(firm.testbed) for name, firm in firms.items()}
-        return [*(_compare(workload, firms, idle) for workload in WORKLOADS), _idle_result(idle)]
+        return [
+            *(_compare(workload, firms, idle) for workload in WORKLOADS),
+            _compare_pages(firms, idle),
+            _idle_result(idle),
+        ]

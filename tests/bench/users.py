@@ -4,7 +4,7 @@ The load is an open loop: latency counts from the time at which a page was due, 
 cannot hide the delay that it causes. `BENCH_SECONDS`, `BENCH_USERS` and `BENCH_CASES` override the
 duration and the sizes. Cases that an earlier run generated are reused.
 
-With `BENCH_LIVE=1` the users also do what a page's scripts do after it has loaded: open the event
+Unless `BENCH_LIVE=0`, the users also do what a page's scripts do once it has loaded: open the event
 stream, leave it open, and refetch the page's live fragments if it begins with an update.
 """
 
@@ -43,10 +43,10 @@ GROWTH_MB, GROWTH_SHARE = 5.0, 0.03
 last. The first third is left out, because caches and connection pools fill during it.
 """
 NOT_THE_PORTAL = ("sandbox", "clamav")
-_A_CASE = 'href="/saker/0bench'
+_A_CASE = 'href="/saker/0'
 _LIVE_FRAGMENT = re.compile(r' data-(?:live|case)="[^>]* hx-get="([^"]+)"')
 _EVENT = re.compile(rb"event: (\w+)")
-LIVE = os.environ.get("BENCH_LIVE") == "1"
+LIVE = os.environ.get("BENCH_LIVE") != "0"
 
 
 class Page(NamedTuple):
@@ -149,7 +149,7 @@ def measure(testbed: Description) -> list[Result]:
     if stored < size:
         copy_cases(testbed.superuser_url, "cases", crowd, stored, size)
     users = many_users.sign_in(testbed, crowd, int(os.environ.get("BENCH_USERS", "300")))
-    run = asyncio.run(_load(testbed, users, float(os.environ.get("BENCH_SECONDS", "900"))))
+    run = asyncio.run(load(testbed, users, float(os.environ.get("BENCH_SECONDS", "900"))))
     cases = max(stored, size)
     per_case = many_users.database_bytes(testbed) / cases / 1000
     return [
@@ -159,7 +159,8 @@ def measure(testbed: Description) -> list[Result]:
     ]
 
 
-async def _load(testbed: Description, users: list[User], seconds: float) -> Run:
+async def load(testbed: Description, users: list[User], seconds: float) -> Run:
+    """Let the users browse for a warm-up and the given time."""
     for user in (users[0], users[-1]):  # compiles the templates of both portals
         browser = Browser(testbed, user)
         for page in MIX[user.portal]:

@@ -54,6 +54,7 @@ NOT_PAGES = {
 
 STRANGER = (
     "/",
+    "/utviklere/stil",
     "/akutt",
     "/akutt/{reference}/{secret}",
     "/driftsmeldinger",

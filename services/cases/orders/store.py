@@ -7,7 +7,7 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from sqlalchemy import Executable, Select, Text, and_, bindparam, literal_column, or_, select
+from sqlalchemy import Executable, Select, Text, bindparam, literal_column, or_, select
 from sqlalchemy.orm import load_only
 
 from services.cases.domain.transitions.base import BUILDING
@@ -60,15 +60,13 @@ def list_owing(work: Work, first: date, last: date) -> list[Case]:
 
 @cache
 def _owing(side: Side, shared: bool) -> Executable:
-    owing = or_(
-        Case.status == "information_requested",
-        and_(Case.status.in_(BUILDING), Case.waiting_on == "firm"),
-    )
-    return planned_with_constants(
+    """Not prepared: a generic plan reads the deadlines of the whole utility."""
+    return (
         select(Case)
         .where(
             in_list_of(side, shared=shared),
-            owing,
+            Case.waiting_on == "firm",
+            Case.status.in_(["information_requested", *sorted(BUILDING)]),
             Case.due_at.is_not(None),
             Case.due_order > bindparam("start"),  # equal to `due_at` here, and indexed
             Case.due_order <= bindparam("end"),

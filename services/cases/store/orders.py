@@ -17,6 +17,7 @@ from services.cases.model import Case, KnownFirm, WorkOrder
 from services.cases.store.access import side_of, visible
 from services.chassis.db import cursors
 from services.chassis.db.cursors import paginate
+from services.chassis.db.planned import PLANNED
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor
 from services.chassis.norway import end_of_day, start_of_day
@@ -86,6 +87,7 @@ def list_between(work: Work, first: date, last: date, zone: str = "") -> Sequenc
         )
         .order_by(WorkOrder.starts_at, WorkOrder.id)
         .limit(MAX_CALENDAR_ORDERS)
+        .execution_options(**PLANNED)
     ).all()
 
 

@@ -22,7 +22,7 @@ def rendered(document: Document, by: Actor) -> Document:
     if document.sha256 is not None:
         return document
     with begin(by) as work:
-        row = work.session.get_one(Document, document.id)
+        row = work.session.merge(document, load=False)  # `typeset_receipt` reads it under a lock
         typeset_receipt(work, row)
         return row
 

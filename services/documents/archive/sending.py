@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from services.chassis import faults
+from services.chassis.db.planned import PLANNED
 from services.chassis.db.transaction import begin
 from services.chassis.db.work import Work
 from services.chassis.logging import logger
@@ -86,7 +87,8 @@ def send_next(archive: Archive) -> int:
 def _claim(work: Work, row: ArchiveEntry) -> Claim | None:
     """Lease the hand-over, or refuse it and return None if no message can be sent."""
     session, is_update = work.session, row.filed_at is not None
-    document, case = session.get(Document, row.document_id), session.get(CaseAccess, row.case_id)
+    document = session.get(Document, row.document_id, execution_options=PLANNED)
+    case = session.get(CaseAccess, row.case_id, execution_options=PLANNED)
     if document is None or case is None or document.removed_at:
         session.delete(row)
         return None

@@ -58,7 +58,7 @@ def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
             for at, (label, value) in enumerate(content.summary)
         ]
         body.append(heading(texts("receipt.summary_heading")))
-        body.append(table((texts("receipt.field"), texts("receipt.value")), rows))
+        body.append(answer_list(rows, texts))
     return body
 
 
@@ -158,8 +158,7 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
 
 def _answers(title: str, answers: list[tuple[Texts, Texts]], texts: BoundTexts) -> list[Block]:
     rows = [[cell[texts.language] for cell in row] for row in answers]
-    columns = (texts("receipt.field"), texts("receipt.value"))
-    return [heading(title), table(columns, rows)] if rows else []
+    return [heading(title), answer_list(rows, texts)] if rows else []
 
 
 def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
@@ -341,6 +340,11 @@ def table(columns: Iterable[str], rows: Iterable[Iterable[str]], *, narrow: bool
         "rows": [list(row) for row in rows],
         "narrow": narrow,
     }
+
+
+def answer_list(rows: Iterable[Iterable[str]], texts: BoundTexts) -> Block:
+    """Return a table of a form's questions and answers, which a PDF shows as a term list."""
+    return table((texts("receipt.field"), texts("receipt.value")), rows) | {"terms": True}
 
 
 def numbered(points: Iterable[str]) -> Block:

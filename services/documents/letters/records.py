@@ -122,7 +122,8 @@ def _body(record: CaseRecord, texts: BoundTexts) -> list[bodies.Block]:
     body = bodies.paragraphs(record.text)
     if record.rows:
         rows = [[_translate(cell, texts.language) for cell in row] for row in record.rows]
-        body.append(bodies.table((texts("receipt.field"), texts("receipt.value")), rows))
+        # Other records have long labels, which a term list cannot break across pages.
+        body.append(bodies.answer_list(rows, texts) | {"terms": record.subject == "application"})
     if record.document_ids:
         body.append(bodies.note(texts("record.enclosures", count=len(record.document_ids))))
     return body

@@ -13,7 +13,7 @@ from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.legacy_cases import BroughtCase
 from services.cases.contract.events.life import CaseReceived
 from services.cases.contract.events.routing import CaseRouted
-from services.chassis.db.planned import run_planned
+from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.i18n import Language
 from services.chassis.messages import Actor
 from services.documents.contract.errors import CaseUnknown
@@ -141,7 +141,7 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
     """
     seen = or_(visible_to(actor), previously_had_by(actor)) if or_previous else visible_to(actor)
     found = session.scalars(
-        select(CaseAccess).where(CaseAccess.case_id == case_id, seen)
+        select(CaseAccess).where(CaseAccess.case_id == case_id, seen).execution_options(**PLANNED)
     ).one_or_none()
     if found is None:
         raise CaseUnknown

@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, and_, func, or_, select, true, tuple_, upd
 from sqlalchemy.orm import Session
 
 from services.chassis.clock import OSLO
+from services.chassis.db.planned import PLANNED
 from services.chassis.messages import Actor
 from services.documents.contract.errors import DocumentNotFound, NotShielded
 from services.documents.contract.types import JournalType
@@ -47,6 +48,7 @@ def list_for_case(session: Session, actor: Actor, case_id: str) -> Sequence[Docu
         .join(CaseAccess, CaseAccess.case_id == Document.case_id)
         .where(Document.case_id == case_id, readable_by(actor))
         .order_by(Document.sent_at, Document.journal_number, Document.created_at, Document.id)
+        .execution_options(**PLANNED)
     ).all()
 
 

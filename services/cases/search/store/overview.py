@@ -29,7 +29,7 @@ from services.chassis.db.work import Work
 MAX_COUNT = 100
 """Cap on counts: the page shows "100+", and the query costs the same for any firm."""
 MAX_LISTED = 5
-RECENT_CASES = 300
+RECENT_CASES = 100
 """Number of a firm's latest cases from which its usual types and its fitters are taken."""
 TASKS: list[FirmTask] = [*get_args(FirmTask)]
 PRESSING: list[FirmTask] = [task for task in TASKS if task != "work"]

@@ -9,6 +9,7 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
 from services.chassis.clock import OSLO
+from services.chassis.db.planned import PLANNED
 from services.documents.archive.messages import Entry, Folder
 from services.documents.model import (
     ArchiveCase,
@@ -25,7 +26,7 @@ def load_folder(session: Session, case: CaseAccess) -> Folder:
 
     A case stays with the archive that was first sent anything about it.
     """
-    settings = session.get(ArchiveSettings, case.utility)
+    settings = session.get(ArchiveSettings, case.utility, execution_options=PLANNED)
     own = settings.municipalities if settings else {}
     sent = select(ArchiveEntry.kommunenr).filter_by(case_id=case.case_id, is_attempted=True)
     kommunenr = session.scalar(sent.limit(1))
@@ -43,7 +44,7 @@ def load_folder(session: Session, case: CaseAccess) -> Folder:
         opened_on=first.astimezone(OSLO).date() if first else None,
         settings=settings,
         kommunenr=kommunenr,
-        known=session.get(ArchiveCase, case.case_id),
+        known=session.get(ArchiveCase, case.case_id, execution_options=PLANNED),
     )
 
 
@@ -88,4 +89,4 @@ def set_number(
 
 def find_number(session: Session, case_id: str) -> ArchiveCase | None:
     """Return the case's number in the archive, if it is known."""
-    return session.get(ArchiveCase, case_id)
+    return session.get(ArchiveCase, case_id, execution_options=PLANNED)

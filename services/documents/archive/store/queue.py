@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, DateTime, Text, delete, func, literal, sel
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import PLANNED
 from services.chassis.norway import start_of_day
 from services.documents.model import ArchiveEntry, ArchiveSettings, Document, JournalCounter
 
@@ -125,7 +126,7 @@ def lock_next(session: Session, now: datetime) -> ArchiveEntry | None:
 
 def lock(session: Session, document_id: str) -> ArchiveEntry | None:
     """Lock an entry's hand-over, or return None if it has none."""
-    return session.get(ArchiveEntry, document_id, with_for_update=True)
+    return session.get(ArchiveEntry, document_id, with_for_update=True, execution_options=PLANNED)
 
 
 def measure_backlog(session: Session) -> dict[str, tuple[int, datetime]]:

@@ -9,6 +9,7 @@ from sqlalchemy import delete, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.chassis.db.planned import PLANNED
 from services.documents.model import ArchiveEntry, ArchiveReference, ArchiveReply
 
 
@@ -32,7 +33,10 @@ def add(
 
 def find(session: Session, references: Sequence[str]) -> ArchiveReference | None:
     """Return the message named by the first known id."""
-    found = (session.get(ArchiveReference, reference) for reference in references)
+    found = (
+        session.get(ArchiveReference, reference, execution_options=PLANNED)
+        for reference in references
+    )
     return next(filter(None, found), None)
 
 

@@ -10,7 +10,6 @@ from pydantic_core import PydanticCustomError
 
 from services.chassis.messages import Lines, Message, OneLine
 from services.chassis.norway import parse_shown_phone
-from services.notify.contract.types.incidents import IncidentState
 
 ReporterRole = Literal["subscriber", "rorlegger", "entreprenor", "police_fire", "employee", "other"]
 WaterState = Literal["no", "partly", "yes", "unknown"]
@@ -102,7 +101,8 @@ class ReportProgress(Message):
     """The utility whose duty centre received the report."""
     source: str = ""
     """The hash of the reporter's network, as in `EmergencyReport.source`."""
-    work_state: IncidentState | None = None
+    work_state: str | None = None
+    """The `IncidentState` of the incident."""
     cause: str | None = None
     photos_refused: int = 0
     """The number of the reporter's photos that failed inspection and are hidden from the duty

@@ -124,6 +124,7 @@ def test_released_layouts_are_unchanged() -> None:
     assert digests == {
         "1": "75ead1714a2432f3",
         "2": "788b44b2a37cbdc9",
+        "3": "bfab6e15ca0bc22b",
         "wrapping": "3ce87782cc3359be",
     }
 

@@ -7,6 +7,8 @@ import pytest
 from gateway.ui.rendering import environment
 
 
-@pytest.mark.parametrize("name", environment().list_templates(extensions=["html"]))
+@pytest.mark.parametrize(
+    "name", environment("nb", has_sms=True).list_templates(extensions=["html"])
+)
 def test_template_compiles(name: str) -> None:
-    environment().get_template(name)
+    environment("nb", has_sms=True).get_template(name)

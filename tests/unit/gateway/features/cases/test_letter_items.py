@@ -10,7 +10,7 @@ from gateway.platform.texts import texts
 from gateway.ui.rendering import environment
 from services.chassis import clock
 
-ITEMS = environment().from_string(
+ITEMS = environment("nb", has_sms=True).from_string(
     '{% import "shared/macros/parts.html" as parts with context %}'
     '{% import "shared/macros/form.html" as form with context %}'
     '{% include "contractor/parts/items.html" %}'

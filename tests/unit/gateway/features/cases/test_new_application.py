@@ -12,7 +12,7 @@ from services.chassis.i18n import LANGUAGES, Language
 from services.chassis.messages import Actor
 from tests.unit.gateway.people import KARI
 
-TURN = environment().from_string(
+TURN = environment("nb", has_sms=True).from_string(
     '{% import "shared/macros/parts.html" as parts with context %}'
     '{% import "shared/macros/form.html" as form with context %}'
     '{% include "contractor/parts/turn.html" %}'

@@ -16,7 +16,7 @@ from services.chassis.i18n import LANGUAGES, Language
 from tests.support.case_forms import Choose, complete, first
 
 TYPES = [CaseType(source) for source in read_types()]
-FORM = environment().from_string(
+FORM = environment("nb", has_sms=True).from_string(
     '{% import "contractor/macros/fields.html" as fields_of with context %}'
     "{% for each in fields %}{{ fields_of.field(each) }}{% endfor %}"
 )

@@ -27,7 +27,6 @@ def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None
         completed_on=row.completed_on,
         closed_at=closed_at or work.now,
         closed_by=closed_by,
-        answers=letter_summary.answers(case),
         items=[
             _reviewed(each)
             for each in after.checklist().items
@@ -40,7 +39,12 @@ def order(case: LockedCase, *, closed_by: str, closed_at: datetime | None = None
             if not each.answered_at
         ],
     )
-    case.emit(CompletionLetterOrdered, client=case.type.client(row.form), summary=summary)
+    case.emit(
+        CompletionLetterOrdered,
+        client=case.type.client(row.form),
+        summary=summary,
+        answers=letter_summary.answers(case),
+    )
 
 
 def _reviewed(item: ChecklistItem) -> ReviewedItem:

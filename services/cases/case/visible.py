@@ -147,6 +147,7 @@ class VisibleCase(GuardedCase):
             values=without_reference(row.form) if self.by_party else row.form,
             unfinished=row.unfinished,
             origin=row.origin,
+            channel=row.channel,
             properties=self.type.properties(row.form),
             client=self.type.client(row.form),
             deficiencies=sent,

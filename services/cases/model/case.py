@@ -13,7 +13,7 @@ from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
-from services.cases.contract.types.enums import CaseClass, Status, Texts, WaitingOn
+from services.cases.contract.types.enums import CaseClass, IntakeChannel, Status, Texts, WaitingOn
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
 from services.cases.domain.transitions.base import LifecycleName
@@ -122,6 +122,7 @@ class Case(Base):
     """Id of the case whose work this one takes over, if a transfer required a new application."""
     origin: Mapped[Origin] = mapped_column(Json(Origin))
     """The draft's origin: the copied or referenced case, and the answers that were dropped."""
+    channel: Mapped[IntakeChannel | None] = mapped_column(Text)
     edited_by_id: Mapped[str | None]
     edited_by_name: Mapped[str | None]
     edited_at: Mapped[datetime | None]

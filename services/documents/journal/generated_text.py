@@ -70,11 +70,10 @@ class GeneratedText:
 
     def _quotes_answer(self, entry: GeneratedText) -> bool:
         """Return whether this letter lists a form answer that the entry gave."""
-        part = {"decision": "permit", "completion": "summary"}.get(self.letter or "", "")
         rows = entry._blocks("rows")
         return any(
             [label[language], text] == row or row[1].endswith(f"{label[language]}: {text}")
-            for label, value in (self.content.get(part) or {}).get("answers", ())
+            for label, value in (self.content.get("permit") or self.content).get("answers", ())
             for language, text in value.items()
             for row in rows
         )

@@ -271,7 +271,7 @@ def completion(content: CompletionContent, texts: BoundTexts) -> list[Block]:
     ]
     if not summary.closed_by:
         body.append(paragraph(texts("completion.automatic")))
-    body += _answers(texts("completion.work_heading"), summary.answers, texts)
+    body += _answers(texts("completion.work_heading"), content.answers, texts)
     if summary.items:
         rows = [
             (

@@ -204,7 +204,9 @@ def _completion(
     facts = _common_facts(event, published_at, contact)
     if not event.summary.closed_by:  # a caseworker named by routing has not seen the notice
         facts["handled_by"] = ""
-    return CompletionContent(**facts, client=event.client, summary=event.summary, replaces=True)
+    return CompletionContent(
+        **facts, client=event.client, summary=event.summary, answers=event.answers, replaces=True
+    )
 
 
 _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent]] = {

@@ -203,6 +203,7 @@ class CompletionContent(LetterContent):
     document_kind = "FERDIGBREV"
 
     summary: CompletionSummary
+    answers: list[tuple[Texts, Texts]] = []
 
     @property
     def signature(self) -> str:

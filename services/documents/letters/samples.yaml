@@ -51,13 +51,13 @@ statement:
 closing:
   - {}
 completion:
-  - summary: &summary
+  - answers: *answers
+    summary: &summary
       completed_on: 2026-03-11
       closed_at: *today
       closed_by: Siri Saksbehandler
       items: [{label: {nb: Innmåling, nn: Innmåling, en: Survey}, review: approved}]
       inspection_failed: false
-      answers: *answers
       duties: *duties
   - summary: {<<: *summary, closed_by: "", inspection_failed: true}
 firm_decision:

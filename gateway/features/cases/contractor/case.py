@@ -99,7 +99,7 @@ def _values(caller: Caller, data: CasePageData) -> dict[str, Any]:
 async def _resume(caller: Caller, data: CasePageData) -> Response:
     """Redirect to the draft's one-page form, its first incomplete step, or the summary."""
     case_id = data.case.case_id
-    if data.case.origin.one_page:
+    if data.case.channel == "one_page":
         return redirect(f"/saker/{case_id}/rask")
     check = await or_none(caller.call(CheckCase(case_id=case_id)))
     complete = check.steps_complete if check else []

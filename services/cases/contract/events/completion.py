@@ -130,13 +130,13 @@ class CompletionSummary(Message):
     inspection_failed: bool
     """Whether the last trench inspection failed."""
     duties: list[DutyDue]
-    answers: list[tuple[Texts, Texts]] = []
-    """The label and value of each technical answer."""
 
 
 class CompletionLetterOrdered(CaseEvent):
     """A case that closed with its work completed is due a letter for the customer."""
 
-    unaudited: ClassVar[frozenset[str]] = frozenset({"client", "summary"})
+    unaudited: ClassVar[frozenset[str]] = frozenset({"client", "summary", "answers"})
     client: ClientView | None
     summary: CompletionSummary
+    answers: list[tuple[Texts, Texts]] = []
+    """The label and value of each technical answer."""

@@ -21,6 +21,7 @@ from services.cases.contract.types.duties import DutyView
 from services.cases.contract.types.enums import (
     CaseClass,
     FirmTask,
+    IntakeChannel,
     OrderKind,
     Outcome,
     Status,
@@ -146,6 +147,8 @@ class CaseView(CaseRow):
     unfinished: dict[str, Any] = {}
     """A draft's incomplete or invalid input, as typed, by field name."""
     origin: Origin
+    channel: IntakeChannel | None = None
+    """How the application came, if not through the full form or the API."""
     properties: list[Property]
     deficiencies: list[DeficiencyView]
     prepared: PreparedLetter | None = None

@@ -94,8 +94,6 @@ class Origin(Message):
     """Number of the urgent order that preceded this application."""
     incident: str = ""
     """Reference of the incident during which the work was done."""
-    one_page: bool = False
-    """Whether the draft was begun in the one-page form, where it is then continued."""
 
     @property
     def is_after_the_work(self) -> bool:

@@ -148,3 +148,5 @@ FirmTask = Literal["question", "deficiency", "correction", "documentation", "wor
 returned documentation or a failed inspection, deliver the documentation of completed work, or
 document approved work and report it as completed.
 """
+StaffChannel = Literal["paper", "email", "in_person"]
+IntakeChannel = Literal["one_page", StaffChannel]

@@ -64,11 +64,11 @@ def create_case(request: CreateCase, work: Work) -> CaseView:
         origin=Origin(
             copy_of=source.row.ref if source else None,
             reference=reference.row.ref if reference else None,
-            one_page=request.one_page,
             dropped=[each for each in copied.dropped if each.field not in form],
             prefilled=sorted(known.keys() - copied.values.keys()),
         ),
     )
+    draft.row.channel = "one_page" if request.one_page else None
     return draft.view()
 
 

@@ -83,6 +83,8 @@ nav:
       - Rules and opinions: behaviour/rules.md
       - Wording of letters and messages: wording.md
       - Fees: fees.md
+      - Owners, paper cases and repair orders: owners.md
+      - The meter register: meters.md
       - Map layers: map-layers.md
       - Publishing: behaviour/publishing.md
       - Privacy and accessibility: privacy.md

@@ -29,6 +29,10 @@ _CLOSED: dict[Module, tuple[str, ...]] = {
     "practice": ("/oving", "/oppsett/oving"),
     "fees": ("/priser*", "/fakturagrunnlag*", f"{_STAFF_API}/prices*"),
     "address_alerts": ("/adressevarsel", f"{_API}/address-subscriptions"),
+    "owner_links": ("/oppsett/eier",),
+    "staff_cases": ("/ny-sak*",),
+    "repair_orders": ("/nytt-palegg",),
+    "meters": ("/malere*",),
     "problem_reports": ("/meld-feil", "/feilmeldinger", f"{_API}/issues", f"{_STAFF_API}/issues"),
 }
 _UNSUBSCRIBE = (

@@ -28,6 +28,7 @@ from services.cases.messages import sweeps as messages_sweeps
 from services.cases.opinions import sweeps as opinions_sweeps
 from services.cases.reports import sweeps as reports_sweeps
 from services.cases.search import sweeps as search_sweeps
+from services.cases.staff_cases import sweeps as staff_cases_sweeps
 from services.cases.store.own_data import RECORDS
 from services.cases.updates import sweeps as updates_sweeps
 from services.cases.updates.reactions import documents, identity, notify, shielding
@@ -55,7 +56,10 @@ from services.documents.contract.events import DocumentShielded, ShieldingLifted
     "legacy_import",
     "map_layers",
     "messages",
+    "meters",
     "opinions",
+    "owners",
+    "staff_cases",
     "orders",
     "parties",
     "properties",
@@ -120,6 +124,8 @@ class CasesService:
     remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
     remind_of_opinions = sweep(opinions_sweeps.remind_of_opinions, every=60)
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
+    warn_of_deemed_grants = sweep(decisions_sweeps.warn_of_deemed_grants, every=600, pace=1)
+    queue_overdue_repairs = sweep(staff_cases_sweeps.queue_overdue_repairs, every=60)
     expire_requests = sweep(firm_requests_sweeps.expire_requests, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)
     remove_abandoned_files = sweep(drafts_sweeps.remove_abandoned_files, every=600)

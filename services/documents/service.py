@@ -58,6 +58,7 @@ from services.cases.contract.events.orders import (
     OrderRejected,
     OrderReopened,
 )
+from services.cases.contract.events.owners import OwnerAnswered, RepairLetterOrdered
 from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.events.waiting import CaseExtended, CaseLapsed, InterimAnswerGiven
@@ -155,7 +156,13 @@ class DocumentsService:
         TimeRequestSettled,
     )
     on_files_sent = listen(
-        cases.on_files_sent, CaseAppealed, DutyAnswered, ItemDelivered, MessageSent, SupplementSent
+        cases.on_files_sent,
+        CaseAppealed,
+        DutyAnswered,
+        ItemDelivered,
+        MessageSent,
+        OwnerAnswered,
+        SupplementSent,
     )
     on_journal_restated = listen(cases.on_journal_restated)
     on_case_disposed = listen(retention_reactions.on_case_disposed)
@@ -164,6 +171,7 @@ class DocumentsService:
     on_case_received = listen(cases.on_case_received)
     order_letter = listen(
         cases.order_letter,
+        RepairLetterOrdered,
         AppealPrepared,
         CaseClosedUnanswered,
         CompletionLetterOrdered,

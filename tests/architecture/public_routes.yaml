@@ -35,6 +35,10 @@
   routes:
     - GET /offentlig-journal
     - GET /public-journal.xml
+- why: A property owner has no account; the link's secret opens one case
+  routes:
+    - GET /eier/{secret}
+    - POST /eier/{secret}
 - why: A software supplier reads the API reference before there is a key; it holds no data
   routes:
     - GET /utviklere
@@ -42,6 +46,7 @@
     - GET /utviklere/typer/{schema}
     - GET /utviklere/feil
     - GET /utviklere/feil/{code}
+    - GET /utviklere/stil
 - why: An emergency never depends on a login
   routes:
     - POST /api/v1/emergencies

@@ -40,6 +40,7 @@ from services.cases.contract.types.enums import (
     ItemStatus,
     OrderStatus,
     Outcome,
+    StaffChannel,
     Status,
     Switch,
     Topic,
@@ -54,8 +55,10 @@ from services.cases.contract.types.legacy_cases import (
     LegacyRemark,
     LegacyState,
 )
+from services.cases.contract.types.meters import METER_COLUMNS, MeterOutcome
 from services.cases.contract.types.objections import ObjectionKind
 from services.cases.contract.types.opinions import OpinionState
+from services.cases.contract.types.owners import OwnerState, RepairKind
 from services.cases.contract.types.parties import ClientView, Confirmation, PartyRight, PartyRole
 from services.cases.contract.types.properties import MeterEvent
 from services.cases.contract.types.rules import TransferPolicy
@@ -185,6 +188,14 @@ def of_field(model: type[BaseModel], field: str) -> frozenset[str]:
 RECORDED = frozenset(key_of(tag) for tag in audit_log_tags())
 """The translation keys of audit log tags. A notification about one uses the same name."""
 CLOSED: dict[str, frozenset[str]] = {
+    "meters.column.": frozenset(METER_COLUMNS.headers),
+    "meters.outcome.": frozenset(get_args(MeterOutcome)),
+    "owner.state.": frozenset(get_args(OwnerState)),
+    "register_case.channels.": frozenset(get_args(StaffChannel)),
+    "repair.kinds.": frozenset(get_args(RepairKind)),
+    "rows.of.": frozenset(
+        f"{x}.{y}" for x in ("pipes", "manholes", "firms") for y in ("row", "add")
+    ),
     "access.disclosure.": frozenset(get_args(Disclosure)),
     "access.obstacle.": frozenset(get_args(Obstacle)),
     "action.": frozenset(move.action for move in MOVES if move.by != "system"),

@@ -108,6 +108,9 @@ def _indexes(cursor: Any) -> dict[str, str]:
 
 
 def _copy(cursor: Any, table: str, columns: Sequence[Any], rows: list[dict[str, Any]]) -> None:
+    cursor.execute(f"TABLE {table} LIMIT 0")
+    present = {each.name for each in cursor.description}  # a reference release lacks some
+    columns = [column for column in columns if column.name in present]
     lines = ("\t".join(_field(_said(row, column)) for column in columns) + "\n" for row in rows)
     content = io.StringIO("".join(lines))
     names = ", ".join(column.name for column in columns)

@@ -23,6 +23,7 @@ LINK = re.compile(r'(?:href|hx-get)="(/[^"#]*)')
 VARYING = re.compile(
     r"[0-9a-f]{32}|\?.*|(?<=/utviklere/feil/).*|(?<=/typer/).*|(?<=/operasjoner/).*"
     r"|(?<=/ordlyd/).*|(?<=/meldinger/).*|(?<=/standardtekster/).*|(?<=/katalog/)[A-Z-]+"
+    r"|(?<=/ny-sak/).*"
 )
 """Links that differ only in these parts lead to the same kind of page."""
 SWITCH = "/operator/utility/modules"
@@ -32,6 +33,10 @@ FIRST_PAGES = {
     "seminars": "/fagdager",
     "news": "/nyheter",
     "practice": "/oving",
+    "owner_links": "/oppsett/eier",
+    "staff_cases": "/ny-sak",
+    "repair_orders": "/nytt-palegg",
+    "meters": "/malere",
     "fees": "/priser",
     "address_alerts": "/adressevarsel",
     "problem_reports": "/meld-feil",

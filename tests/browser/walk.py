@@ -55,6 +55,7 @@ NOT_PAGES = {
 STRANGER = (
     "/",
     "/utviklere/stil",
+    "/eier/x",
     "/akutt",
     "/akutt/{reference}/{secret}",
     "/driftsmeldinger",
@@ -187,6 +188,9 @@ CASEWORKER = (
     "/saker/{case}/rett-foretak",
     "/saker/{case}/versjoner",
     "/ubesvarte",
+    "/ny-sak",
+    "/ny-sak/VMAL",
+    "/nytt-palegg",
 )
 ZONE = (
     "/dagens-jobber",
@@ -274,6 +278,9 @@ ADMINISTRATOR = (
     "/oppsett/klart",
     "/oppsett/moduler",
     "/oppsett/vedtak",
+    "/oppsett/eier",
+    "/malere",
+    "/malere/import",
     "/oppsett/oving",
     "/oppsett/to-trinn",
     "/oppsett/huskede-telefoner",

@@ -115,6 +115,24 @@ def test_documentation_waits_to_be_checked(log_in: dict[str, Visitor]) -> None:
     assert re.search(CASE, page(log_in["caseworker"], "/dokumentasjon"))
 
 
+def test_owners_paper_cases_repair_orders_and_meters_are_shown(log_in):
+    staff = log_in["caseworker"]
+    rows = [
+        x
+        for code in ("PALEGG", "UTSL")
+        for x in staff.get("/operator/cases", params={"type": code, "waiting_on": "utility"})[
+            "items"
+        ]
+    ]
+    cases = [staff.get(f"/cases/{row['case_id']}") for row in rows]
+    assert any(each["repair"] for each in cases)
+    assert any("owner_waiting" in each["objection_kinds"] for each in cases)
+    assert any(each["channel"] == "paper" and each["deemed_grant"] for each in cases)
+    meters = log_in["administrator"].get("/operator/meter-exports")
+    assert meters["meters"]
+    assert meters["exports"]
+
+
 def test_a_firm_has_cases_and_drafts(log_in: dict[str, Visitor]) -> None:
     firm = log_in["firm_admin"]
     assert re.search(CASE, page(firm, "/saker"))

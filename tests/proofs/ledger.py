@@ -34,6 +34,11 @@ PROOFS = (
         ("tests/storage/lives/test_random_lives.py", "tests/journeys/test_disposal.py"),
     ),
     Proof(
+        "meters",
+        "1,000 swaps against 100,000 meters are exported once each, despite random kills",
+        ("tests/proofs/test_meter_export.py",),
+    ),
+    Proof(
         "client",
         "a client generated from the OpenAPI description runs the programmer's guide",
         ("tests/proofs/test_generated_client.py",),

@@ -28,6 +28,7 @@ ALLOWED = "body_allowed"
 _FILES = {
     "/api/v1/survey-checks": PART_LIMIT + 4 * KIBIBYTE,
     "/api/v1/operator/imports/file": FORM_LIMIT,
+    "/api/v1/operator/meters/import": FORM_LIMIT,
     "/api/v1/operator/map-layers/file": MAX_LAYER_BYTES + 4 * KIBIBYTE,
     "/kartlag/fil": MAX_LAYER_BYTES + 4 * KIBIBYTE,
 }

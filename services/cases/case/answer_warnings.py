@@ -6,6 +6,8 @@ from collections.abc import Collection
 
 from services.cases.case.coordinates import find_distant
 from services.cases.case.guarded import GuardedCase
+from services.cases.case.meter_swaps import reading_of
+from services.cases.catalogue.form_check import Values
 from services.cases.catalogue.warnings import (
     NEW_METER,
     OLD_METER,
@@ -16,7 +18,9 @@ from services.cases.catalogue.warnings import (
 from services.cases.contract.errors import WarningsUnconfirmed
 from services.cases.contract.types.forms import AnswerWarning, WarningCode
 from services.cases.domain.deadlines import local_day
-from services.cases.store import cases, meters
+from services.cases.domain.meters import meter_key
+from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.store import cases, identity, meter_register, meters
 from services.chassis.messages import FieldError
 
 
@@ -52,11 +56,29 @@ def about_meters(case: GuardedCase) -> list[AnswerWarning]:
         report = meters.find_last_report(session, case.row, old)
         if report and not report.fitted:
             found.append(_already_reported(case, OLD_METER, old, report))
-    if old and new and meters.is_same_meter(session, old, new):
+    if old and not found and case.row.status in {"draft", *BEING_HANDLED}:
+        found += _against_register(case, shown, old)
+    if meter_key(old) and meter_key(old) == meter_key(new):
         found.append(warning(case.type, NEW_METER, "meter_same", new))
     elif new and (report := meters.find_last_report(session, case.row, new)):
         found.append(_already_reported(case, NEW_METER, new, report))
     return found
+
+
+def _against_register(case: GuardedCase, shown: Values, number: str) -> list[AnswerWarning]:
+    """Question the old meter's number or reading, without revealing the register's."""
+    session, utility = case.work.session, case.row.utility
+    places = case.type.properties(shown)
+    there = {x.key: x for place in places for x in meter_register.list_at(session, utility, place)}
+    may_know = not case.by_firm or case.actor.firm_approved
+    if not (there and may_know and identity.uses(session, utility, "meters")):
+        return []
+    meter, reading = there.get(meter_key(number)), reading_of(shown, "old")
+    if meter is None:
+        return [warning(case.type, OLD_METER, "meter_unknown", number)]
+    if reading is not None and reading < int(meter.reading or 0):  # fitters omit the litres
+        return [warning(case.type, "old_meter_reading", "reading_too_low", f"{reading:.10g}")]
+    return []
 
 
 def _already_reported(

@@ -43,6 +43,11 @@ def record_access_ended(work: Work, row: Case, firm_id: str) -> None:
     _append(work, row, "case.access_ended", [firm_id])
 
 
+def record_for_utility(work: Work, row: Case, name: ChangeType) -> None:
+    """Record a change that no firm sees."""
+    _append(work, row, name, [UTILITY])
+
+
 def record_disposal(work: Work, row: Case) -> None:
     """Record that a case is deleted, and erase the only free text in its earlier changes."""
     # In this order, a change that is being moved between the tables is erased in one of them.

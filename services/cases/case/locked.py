@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self, TypeVar
 
-from services.cases.case import changes, obligations, records, step_records
+from services.cases.case import changes, meter_swaps, obligations, records, step_records
 from services.cases.case.map_answers import with_map_answers
 from services.cases.case.visible import VisibleCase
 from services.cases.contract.errors import CaseChanged, StaleVersion
@@ -19,8 +19,10 @@ from services.cases.contract.events.parties import FirmReplaced
 from services.cases.contract.events.routing import CaseRouted
 from services.cases.contract.party_errors import NotYourPart
 from services.cases.contract.readers import FIRM_WRITERS
+from services.cases.contract.types.enums import Status
 from services.cases.domain import lifecycle
 from services.cases.domain.deadlines import interim_due
+from services.cases.domain.owner import Owner
 from services.cases.domain.statuses import BEING_HANDLED, ENDED
 from services.cases.domain.transitions.base import DECIDED, IN_FORCE, TO_BE_BUILT, Transition
 from services.cases.model import CaseHistory
@@ -37,6 +39,7 @@ from services.cases.store import (
 )
 from services.chassis.db.work import Work
 from services.chassis.messages import Actor, FieldError, InvalidRequest
+from services.chassis.norway import end_of_day
 from services.chassis.text import clean_line
 
 E = TypeVar("E", bound=CaseEvent)
@@ -98,11 +101,12 @@ class LockedCase(VisibleCase):
         outcome: str = "",
         facts: dict[str, Any] | None = None,
         actor: Actor | None = None,
+        since: datetime | None = None,
     ) -> Transition:
         """Perform a lifecycle transition, updating status, history and clock together.
 
         Raises ActionNotOpen or the first failing guard's error. The database rejects a status
-        change without a history entry.
+        change without a history entry. `since` backdates the handling time.
         """
         context = replace(self.context, actor=actor) if actor else self.context
         before = self.row.status
@@ -122,11 +126,19 @@ class LockedCase(VisibleCase):
         self.last_step = self._write_history(
             action, facts or {}, context.actor, internal=transition.internal
         )
+        self.refresh_names()  # names were frozen if the case had ended
+        if self.row.repair is None:  # an order has no handling time or fee
+            self._account_for(transition, before, since or self.work.now)
+        return transition
+
+    def _account_for(self, transition: Transition, before: Status, at: datetime) -> None:
+        """Update the handling time, fees, meters and survey comparison after a transition."""
         change = handling_rounds.StatusChange(
-            self.row.moves, self.work.now, before, self.row.status, self.row.expected_by
+            self.last_step.sequence, at, before, self.row.status, self.row.expected_by
         )
         handling_rounds.record(self.work.session, self.row, change)
-        self.refresh_names()  # names were frozen if the case had ended
+        if (before == "closed") != (self.row.status == "closed"):
+            meter_swaps.follow_status(self, before)
         if before in BEING_HANDLED and self.row.status not in BEING_HANDLED:
             fees.charge_case(self.work, self.row)
         followed = self.row.form.get(self.type.case_field)
@@ -135,8 +147,7 @@ class LockedCase(VisibleCase):
             survey_comparisons.schedule_refresh(self.work, self.row.utility, followed)
         if transition.clock != "untouched":
             rule = self.type.definition.deadline
-            clocks.advance(self.work.session, self.row, rule, transition.clock, self.work.now)
-        return transition
+            clocks.advance(self.work.session, self.row, rule, transition.clock, at)
 
     @property
     def has_open_question(self) -> bool:
@@ -174,7 +185,10 @@ class LockedCase(VisibleCase):
         if lifecycle.waiting_on(row.lifecycle, row.status) != "nobody":
             return
         row.waiting_on, row.due_at = "nobody", None
-        if row.asked_at:
+        if row.repair and row.status != "closed":
+            row.due_at = row.expected_by = end_of_day(row.repair.repair_by or row.repair.respond_by)
+            row.waiting_on = "utility" if row.due_at <= self.work.now else "nobody"
+        elif row.asked_at:
             row.waiting_on, row.due_at = "utility", row.asked_at
         elif row.status in TO_BE_BUILT and self.after_approval.needs_fixing:
             row.waiting_on = "firm"
@@ -243,6 +257,7 @@ class LockedCase(VisibleCase):
             caseworker=row.caseworker,
             place=row.place,
             customer="" if row.withheld and row.withheld.client else row.customer,
+            addressee=row.addressee,
             own_reference=row.own_reference,
             properties=[each.line for each in properties],
             cadastral_numbers=[f"{each.plot}/{each.fnr}/{each.snr}" for each in properties],
@@ -277,10 +292,12 @@ class LockedCase(VisibleCase):
     def set_form(self, form: dict[str, Any], unfinished: dict[str, Any] | None = None) -> None:
         """Replace all form answers and update the derived list and search columns."""
         form = with_map_answers(self.work.session, self.row, self.type, form)
+        if self.row.owner and self._subject(form) != self._subject(self.row.form):
+            self.row.owner = Owner()  # the answer and the links were for someone or something else
         self.row.form, self.row.unfinished = form, unfinished or {}
         self.row.answers_text = self.type.free_text(form)
         self.row.urgent = self.type.is_urgent(form)
-        client = self.type.client(form)
+        client = self.type.client(form) or self.row.addressee
         self.row.client_text = f"{client.name} {client.orgnr}".strip() if client else ""
         if self.type.property_field:
             places = self.type.properties(form)
@@ -290,6 +307,10 @@ class LockedCase(VisibleCase):
             self.row.property_text = " ".join(
                 f"{place.address} {place.plot} {place.gnr}/{place.bnr} {place}" for place in places
             )
+
+    def _subject(self, form: dict[str, Any]) -> tuple[str, list[str]]:
+        client = self.type.client(form)
+        return client.name if client else "", [each.key for each in self.type.properties(form)]
 
     def move_to_zone(self, code: str) -> None:
         """Set the zone and, if the case is not yet in progress, its default caseworker."""
@@ -310,10 +331,10 @@ class LockedCase(VisibleCase):
         self.note("route", facts)
         self.emit(CaseRouted, zone=self.zone_contact)
 
-    def schedule_interim_answer(self) -> None:
+    def schedule_interim_answer(self, since: datetime | None = None) -> None:
         """Schedule an interim answer in one month, if the case type requires one."""
-        interim = self.type.definition.interim_answer
-        self.row.interim_due_at = interim_due(self.work.now) if interim else None
+        interim = self.type.definition.interim_answer and not self.row.repair
+        self.row.interim_due_at = interim_due(since or self.work.now) if interim else None
 
     def set_decision_aside(self) -> None:
         """Move the decision to `earlier_decisions` so that a new decision can be made."""
@@ -323,6 +344,7 @@ class LockedCase(VisibleCase):
         row.decision = row.lapses_at = row.started_at = row.completed_on = row.due_at = None
         row.lapse_warnings, row.accepted_by_rule = 0, None
         self.schedule_interim_answer()
+        self.update_waiting_on()
 
     def step_of(self, target: str) -> str:
         """Return the form step that contains the target of a deficiency letter item."""

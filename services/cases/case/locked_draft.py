@@ -8,7 +8,7 @@ from services.cases.case.locked import LockedCase
 from services.cases.catalogue.case_type import CaseType
 from services.cases.contract.events.life import CaseCreated
 from services.cases.contract.types.drafts import Origin
-from services.cases.contract.types.parties import FirmRef, PersonRef
+from services.cases.contract.types.parties import ClientView, FirmRef, PersonRef
 from services.cases.model import Case
 from services.cases.store import drafts
 from services.chassis.db.work import Work
@@ -42,6 +42,7 @@ class LockedDraft(LockedCase):
         unfinished: dict[str, Any] | None = None,
         origin: Origin | None = None,
         continues: str | None = None,
+        addressee: ClientView | None = None,
     ) -> Self:
         """Create a draft with its first history entry."""
         row = Case(
@@ -59,6 +60,7 @@ class LockedDraft(LockedCase):
             previous_firms=[],
             earlier_decisions=[],
             continues=continues,
+            addressee=addressee,
             place="",
             property_text="",
             origin=origin or Origin(),

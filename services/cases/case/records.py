@@ -108,7 +108,7 @@ def of_step(step: CaseHistory, text: str = "", rows: Sequence[Row] = ()) -> Case
     return CaseRecord(
         source=f"step:{step.sequence}",
         subject=cast(RecordSubject, step.action),
-        incoming=step.by_audience == "contractor",
+        incoming=step.by_audience in ("contractor", "public"),
         at=step.at,
         by="" if step.by_audience == "system" else step.by_name,
         letter=facts.get("letter"),

@@ -68,7 +68,11 @@ def _details(order: WorkOrder) -> str:
 
 
 def _facts(facts: Mapping[str, Any]) -> Iterator[tuple[str, Texts]]:
-    yield from ((name, _same(facts[name])) for name in ("order", "from", "to") if name in facts)
+    yield from (
+        (name, _same(facts[name]))
+        for name in ("order", "from", "to", "via", "agent")
+        if name in facts
+    )
     for each in facts.get("confirmations", ()):
         yield each["side"], _same(each["by"])
     if "kind_title" in facts:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
-from services.cases.case import answer_warnings, done_report
+from services.cases.case import answer_warnings, deemed_grant, done_report
 from services.cases.case.guarded import GuardedCase
 from services.cases.case.objections import (
     list_objections,
@@ -149,7 +149,10 @@ class VisibleCase(GuardedCase):
             origin=row.origin,
             channel=row.channel,
             properties=self.type.properties(row.form),
-            client=self.type.client(row.form),
+            client=self.type.client(row.form) or row.addressee,
+            owner=row.owner.view(for_firm=self.by_firm) if row.owner else None,
+            repair=row.repair,
+            deemed_grant=None if self.by_firm else deemed_grant.find(self),
             deficiencies=sent,
             prepared=prepared,
             proposal=None if self.by_firm else self._proposal(),
@@ -199,7 +202,7 @@ class VisibleCase(GuardedCase):
 
     def _objection_fields(self) -> dict[str, Any]:
         may_have_any = self.related.opinions or self.related.messages or self.row.status in IN_FORCE
-        found = list_objections(self) if may_have_any else []
+        found = list_objections(self) if may_have_any or self.row.owner else []
         blocked_by = self.row.acceptance_blocked_by or []
         return {
             "objections": found,

@@ -86,6 +86,7 @@ def _find_matches(case: LockedCase, property_zone: str) -> _Matches:
 def accept_if_ready(work: Work, row: Case) -> None:
     """Accept a locked notice that matched an acceptance rule, once all its files are scanned.
 
+    It also waits for an owner's answer.
     There is one attempt. If anything prevents it, the notice is left to a caseworker.
     """
     intake = row.intake_rules
@@ -94,7 +95,14 @@ def accept_if_ready(work: Work, row: Case) -> None:
     rule, files = intake.pending_acceptance, store.list_file_states(work.session, row.id)
     if "quarantined" in files and "rejected" not in files:
         return
-    accepted = "rejected" not in files and _try_to_accept(lock_as_system(work, row), rule)
+    if row.owner and row.owner.state == "waiting":
+        return
+    is_authorised = row.owner is None or row.owner.state == "confirmed"  # staff read a signature
+    accepted = (
+        is_authorised
+        and "rejected" not in files
+        and _try_to_accept(lock_as_system(work, row), rule)
+    )
     outcome = {"pending_acceptance": None, "blocked_acceptance": None if accepted else rule}
     row.intake_rules = intake.model_copy(update=outcome)
 

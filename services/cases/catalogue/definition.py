@@ -12,7 +12,7 @@ from services.cases.contract.types.catalogue import FieldView, FormRule, QuickFo
 from services.cases.contract.types.completion import WorkTerms
 from services.cases.contract.types.enums import CaseClass, Texts, Topic
 from services.cases.domain.deadlines import DeadlineRule
-from services.cases.domain.transitions.base import LifecycleName
+from services.cases.domain.transitions.base import TypeLifecycle
 from services.chassis.messages import Message
 
 TradeCode = Annotated[str, Field(pattern=r"^[a-z][a-z0-9_]{1,39}$")]
@@ -29,7 +29,7 @@ class CaseTypeDefinition(Message):
     class_: CaseClass = Field(alias="class")
     topic: Topic = "running"
     """Catalogue group. Has a default because versions from earlier releases lack a topic."""
-    lifecycle: LifecycleName
+    lifecycle: TypeLifecycle
     urgent: bool = False
     title: Texts
     summary: Texts

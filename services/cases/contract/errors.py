@@ -229,3 +229,21 @@ class CaseTypeInvalid(Refusal):
 
 RoleMissing = refusal.RoleMissing
 """Deprecated import path. Use `services.chassis.messages`."""
+
+
+class OwnerLinkInvalid(Refusal):
+    """The link is unknown, expired or replaced. The three cannot be told apart."""
+
+    kind = "not_found"
+
+
+class ModuleOff(Refusal):
+    """The utility has switched off the module that the request needs."""
+
+    kind = "not_found"
+
+
+class TooManyMeterLookups(Refusal):
+    """The firm has looked up the meters of too many addresses in 24 hours."""
+
+    kind = "too_many"

@@ -2,16 +2,37 @@
 
 from __future__ import annotations
 
+from services.cases.case import deemed_grant
 from services.cases.case.sweeping import lock_as_system
 from services.cases.contract.events.absences import StandInBegan
+from services.cases.contract.events.decisions import DeemedGrantWarned
 from services.cases.contract.events.waiting import (
     InterimAnswerGiven,
 )
+from services.cases.domain.deadlines import local_day
 from services.cases.store import (
     absences,
     due,
 )
 from services.chassis.db.work import Work
+from services.chassis.norway import start_of_day
+
+WARNING_DAYS = (0, 5, 14)
+
+
+def warn_of_deemed_grants(work: Work) -> int:
+    """Warn staff before an application counts as granted, and when it may. Checks once a day."""
+    rows = due.lock_deemed_grants(work.session, start_of_day(local_day(work.now)))
+    for row in rows:
+        case, row.deemed_checked_at = lock_as_system(work, row), work.now
+        if (grant := deemed_grant.find(case)) is None:
+            continue
+        left = (local_day(grant.at) - local_day(work.now)).days
+        stage = next((f"{grant.at:%F}:{days}" for days in WARNING_DAYS if left <= days), None)
+        if stage and stage != row.deemed_warning:
+            row.deemed_warning = stage
+            case.emit(DeemedGrantWarned, grant=grant)
+    return len(rows)
 
 
 def give_interim_answers(work: Work) -> int:

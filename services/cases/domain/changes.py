@@ -20,6 +20,7 @@ from services.cases.contract.events import (
     journal,
     life,
     orders,
+    owners,
     parties,
     routing,
     urgent_work,
@@ -77,6 +78,9 @@ _EVENTS: dict[ChangeType, tuple[type[CaseEvent], ...]] = {
         decisions.ProposalTakenBack,
     ),
     "case.updated": (
+        owners.OwnerAnswered,
+        owners.OwnerLinkIssued,
+        owners.RepairLetterOrdered,
         appeals.AppealPrepared,
         appeals.AppealHandled,
         completion.ItemDelivered,

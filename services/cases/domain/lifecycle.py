@@ -4,6 +4,8 @@ status.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.types.actions import ActionView
 from services.cases.contract.types.enums import Status, WaitingOn
@@ -92,6 +94,19 @@ AUDIENCES: dict[str, By] = {"contractor": "firm", "operator": "staff", "system":
 SIDES: dict[By, WaitingOn] = {"firm": "firm", "staff": "utility", "system": "utility"}
 
 
+_ALL_LIFECYCLES: dict[LifecycleName, tuple[Transition, ...]] = {
+    **LIFECYCLES,
+    # No case type selects this one. Its deadlines, not its status, say whose turn it is.
+    "repair": (
+        reassign("in_progress"),
+        close("in_progress"),
+        replace(reopen("closed"), clock="untouched"),
+        Transition("close", ("in_progress",), "closed", "system", "CaseClosed", optional=True),
+        Transition("reopen", ("closed",), "in_progress", "system", "CaseReopened", optional=True),
+    ),
+}
+
+
 def choose(context: GuardContext, action: str, outcome: str = "") -> Transition:
     """Return the transition for an action and outcome, after checking its guards.
 
@@ -135,7 +150,7 @@ def available_actions(context: GuardContext) -> list[ActionView]:
 
 def waiting_on(lifecycle: LifecycleName, status: Status) -> WaitingOn:
     """Return the side that must act next in a status; `nobody` if the case has ended."""
-    for transition in LIFECYCLES[lifecycle]:
+    for transition in _ALL_LIFECYCLES[lifecycle]:
         if status in transition.sources and not transition.optional:
             return SIDES[transition.by]
     return "nobody"
@@ -143,7 +158,7 @@ def waiting_on(lifecycle: LifecycleName, status: Status) -> WaitingOn:
 
 def statuses(lifecycle: LifecycleName) -> set[Status]:
     """Return every status of a lifecycle."""
-    transitions = LIFECYCLES[lifecycle]
+    transitions = _ALL_LIFECYCLES[lifecycle]
     targets = {each.target for each in transitions if each.target is not None}
     return targets | {status for each in transitions for status in each.sources}
 
@@ -169,7 +184,7 @@ def _transitions_from(context: GuardContext) -> list[Transition]:
     side = AUDIENCES.get(context.actor.audience)
     return [
         transition
-        for transition in LIFECYCLES[context.lifecycle]
+        for transition in _ALL_LIFECYCLES[context.lifecycle]
         if transition.by == side and _leaves_from(transition, context)
     ]
 

@@ -27,9 +27,11 @@ from services.cases.model.legacy_cases import (
 )
 from services.cases.model.letters import Letter, LetterItem, PreparedLetter, Submission
 from services.cases.model.map_layers import MapLayer, MapObject, UnusedImport
+from services.cases.model.meters import Meter, MeterLookup, MeterSwap, MeterSwapExport
 from services.cases.model.opinions import Opinion, Unit
 from services.cases.model.orders import OrderSetup, WorkOrder
 from services.cases.model.overview import CaseSeen, QueueLayout, SavedView
+from services.cases.model.owner_links import OwnerLink
 from services.cases.model.parties import CaseParty, PreviousFirm
 from services.cases.model.read_models import CaseDocument, KnownFirm, KnownPerson, KnownUtility
 from services.cases.model.standard_texts import UtilityText
@@ -88,8 +90,13 @@ __all__ = [
     "MapObject",
     "MessageNotice",
     "MessageReading",
+    "Meter",
+    "MeterLookup",
+    "MeterSwap",
+    "MeterSwapExport",
     "Opinion",
     "OrderSetup",
+    "OwnerLink",
     "PendingChange",
     "PlaceWord",
     "PreparedLetter",

@@ -15,7 +15,9 @@ from services.cases.contract.types.decisions import DecisionView, ProposalView
 from services.cases.contract.types.drafts import CaseRef, Edited, Origin
 from services.cases.contract.types.enums import CaseClass, IntakeChannel, Status, Texts, WaitingOn
 from services.cases.contract.types.objections import ObjectionKind
-from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
+from services.cases.contract.types.owners import RepairOrder
+from services.cases.contract.types.parties import ClientView, FirmRef, PartyRight, PersonRef
+from services.cases.domain.owner import Owner
 from services.cases.domain.transitions.base import LifecycleName
 from services.cases.domain.withheld import Withheld, withheld_from
 from services.cases.model import shown_names
@@ -123,6 +125,13 @@ class Case(Base):
     origin: Mapped[Origin] = mapped_column(Json(Origin))
     """The draft's origin: the copied or referenced case, and the answers that were dropped."""
     channel: Mapped[IntakeChannel | None] = mapped_column(Text)
+    addressee: Mapped[ClientView | None] = mapped_column(Json(ClientView))
+    """Who gets the letters of a case that staff started, until a firm is attached."""
+    owner: Mapped[Owner | None] = mapped_column(Json(Owner))
+    repair: Mapped[RepairOrder | None] = mapped_column(Json(RepairOrder))
+    deemed_checked_at: Mapped[datetime | None]
+    deemed_warning: Mapped[str | None]
+    """Identifies the latest warning that the application may count as granted."""
     edited_by_id: Mapped[str | None]
     edited_by_name: Mapped[str | None]
     edited_at: Mapped[datetime | None]

@@ -24,3 +24,4 @@ class UtilityRules(Base):
     duty_forms: Mapped[dict[str, Any]] = mapped_column(default=dict)
     not_offered: Mapped[list[Any]] = mapped_column(default=list)
     decide_alone: Mapped[list[Any]] = mapped_column(server_default="[]")
+    owner_confirms: Mapped[list[Any]] = mapped_column(server_default="[]")

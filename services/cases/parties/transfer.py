@@ -9,9 +9,12 @@ from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.own_reference import without_reference
 from services.cases.case.visible import VisibleCase
+from services.cases.contract.errors import ActionNotOpen
 from services.cases.contract.events.firms_on_case import FirmChangedOnCase, NewApplicationNeeded
 from services.cases.contract.party_errors import ConfirmationMissing, FirmCannotTakePart
 from services.cases.contract.types.parties import Confirmation, FirmRef
+from services.cases.domain.owner import Owner
+from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.domain.withheld import Withheld
 from services.cases.store import (
     case_types,
@@ -29,7 +32,9 @@ def apply(case: LockedCase, firm: FirmRef, reason: str, confirmations: list[Conf
 
     Raises ConfirmationMissing.
     """
-    if utility_rules.get(case.work.session, case.row.utility).transfer == "new_application":
+    if not case.row.firm_id:  # nobody has to give the case up
+        _hand_over(case, firm, {"reason": reason})
+    elif utility_rules.get(case.work.session, case.row.utility).transfer == "new_application":
         _ask_for_new_application(case, firm, reason)
     else:
         _ensure_confirmed(confirmations)
@@ -42,6 +47,8 @@ def eligible_firm(case: LockedCase, orgnr: str) -> FirmRef:
     firm = identity.get_approved_firm(case.work.session, case.row.utility, orgnr)
     if firm.firm_id == case.row.firm.firm_id:
         raise FirmCannotTakePart(reason="applicant")
+    if case.row.repair:
+        raise ActionNotOpen(action="transfer_case", status=case.row.status, reason="status")
     if set(firm.professions).isdisjoint(case.type.definition.professions):
         raise FirmCannotTakePart(reason="profession")
     return firm.ref
@@ -68,14 +75,17 @@ def _hand_over(case: LockedCase, firm: FirmRef, facts: dict[str, Any]) -> None:
         utility=row.utility,
         roles=frozenset({"reader"}),
     )
-    previous_firms.save(work, row, VisibleCase(work, row, actor=reader).whole_view())
+    if previous.firm_id:
+        previous_firms.save(work, row, VisibleCase(work, row, actor=reader).whole_view())
+        changes.record_access_ended(work, row, previous.firm_id)
     previous_firms.delete(work.session, row, firm.firm_id)
     for party in parties.list_current(work.session, row.id):
         if party.firm_id == firm.firm_id:
             party.state, party.ended_at = "ended", work.now
     parties.copy_to_case(work.session, row)
-    changes.record_access_ended(work, row, previous.firm_id)
-    row.firm, row.contact = firm, None
+    row.firm, row.contact, row.addressee = firm, None, None
+    if row.owner and row.owner.state != "objected" and row.status in BEING_HANDLED:
+        row.owner = Owner()  # the owner was asked about the previous firm
     case.set_form(without_reference(row.form))
     orders.reassign_to_applicant(work.session, row, previous.firm_id)
     case.emit(FirmChangedOnCase, former=previous, former_contact=contact, reason=facts["reason"])

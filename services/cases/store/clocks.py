@@ -4,6 +4,7 @@ utility, not as days left.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, datetime
 
 from sqlalchemy import bindparam, select
@@ -121,9 +122,12 @@ def _as_turns(intervals: list[ClockInterval]) -> list[Turn]:
 
 
 def _extensions(session: Session, case: Case) -> list[Extension]:
-    rows = session.scalars(
+    return [Extension(row.at, row.added) for row in list_extensions(session, case)]
+
+
+def list_extensions(session: Session, case: Case) -> Sequence[CaseExtension]:
+    return session.scalars(
         select(CaseExtension)
         .where(CaseExtension.case_id == case.id)
         .order_by(CaseExtension.position)
-    )
-    return [Extension(row.at, row.added) for row in rows]
+    ).all()

@@ -18,7 +18,7 @@ from services.cases.domain.deadlines import (
 from services.cases.domain.lifecycle import statuses_waiting_on
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
-from services.cases.model.case_indexes import OWING
+from services.cases.model.case_indexes import MAY_BE_DEEMED, OWING
 from services.cases.store.firm_requests import has_time_request
 
 BATCH_SIZE = 50
@@ -162,3 +162,10 @@ def _is_for_emergency_work() -> ColumnElement[bool]:
     """Match drafts for work already done as an emergency; such drafts never expire."""
     incident = type_coerce(Case.origin, JSONB)["incident"].astext
     return exists().where(WorkOrder.case_id == Case.id) | (func.coalesce(incident, "") != "")
+
+
+def lock_deemed_grants(session: Session, checked_before: datetime) -> Sequence[Case]:
+    """Lock a batch of the running cases that may be deemed granted and are due a new check."""
+    is_due = Case.deemed_checked_at.is_(None) | (Case.deemed_checked_at < checked_before)
+    found = select(Case).where(MAY_BE_DEEMED, is_due).limit(20)
+    return session.scalars(found.with_for_update(of=Case, skip_locked=True)).all()

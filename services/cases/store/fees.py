@@ -102,7 +102,7 @@ def charge_case(work: Work, case: Case) -> None:
         item=item,
         title=case.type_title,
         order_number="",
-        firm_name=case.firm_name,
+        firm_name=case.addressee.name if case.addressee else case.firm_name,
         firm_orgnr=case.firm_orgnr,
     )
 

@@ -9,10 +9,12 @@ from sqlalchemy import bindparam, or_, select, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import Session
 
+from services.cases.contract.errors import ModuleOff
 from services.cases.contract.party_errors import FirmCannotTakePart
 from services.cases.contract.types.parties import FirmRef, PersonRef
 from services.cases.model import KnownFirm, KnownPerson, KnownUtility
 from services.chassis.db.planned import PLANNED, run_planned
+from services.chassis.db.work import Work
 from services.chassis.i18n import Language, as_language
 from services.chassis.messages import Actor
 from services.chassis.messages.modules import Module
@@ -119,6 +121,12 @@ _IS_OFF = "SELECT true FROM known_utility WHERE utility = %(utility)s AND module
 def uses(session: Session, utility: str, module: Module) -> bool:
     """Return whether the utility has the module switched on."""
     return not run_planned(session, _IS_OFF, {"utility": utility, "module": module})
+
+
+def ensure_used(work: Work, module: Module) -> None:
+    """Raise ModuleOff unless the actor's utility has the module switched on."""
+    if not uses(work.session, work.actor.utility, module):
+        raise ModuleOff
 
 
 def find_utility(session: Session, utility: str) -> KnownUtility | None:

@@ -53,8 +53,3 @@ def select_reports(case: Case, field: str, number: str) -> Select[Case]:
         )
         .order_by(Case.submitted_at.desc())
     )
-
-
-def is_same_meter(session: Session, one: str, other: str) -> bool:
-    """Return whether two meter numbers are equal once normalised."""
-    return bool(session.scalar(select(func.meter_key(one) == func.meter_key(other))))

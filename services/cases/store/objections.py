@@ -39,6 +39,10 @@ SELECT c.id, o.* FROM "case" c, LATERAL (
     FROM survey_comparison
     WHERE case_id = c.id AND differences IS DISTINCT FROM '[]'
         AND c.status <> ALL(%(being_handled)s)
+    UNION ALL
+    SELECT 'owner_' || (c.owner ->> 'state'), c.owner ->> 'answers', '',
+        (c.owner ->> 'answered_at')::timestamptz, c.owner ->> 'reason', NULL
+    WHERE c.owner ->> 'state' IN ('waiting', 'objected') AND c.status = ANY(%(being_handled)s)
 ) o
 WHERE c.id = ANY(%(case_ids)s) AND c.status <> ALL(%(ended)s)
 ORDER BY o.at, o.id

@@ -36,6 +36,7 @@ def get(session: Session, utility: str) -> RulesView:
         transfer=row.transfer,
         duty_forms=row.duty_forms,
         not_offered=row.not_offered,
+        owner_confirms=row.owner_confirms,
         decide_alone=row.decide_alone,
     )
 

@@ -13,6 +13,10 @@ Module = Literal[
     "fees",
     "address_alerts",
     "problem_reports",
+    "owner_links",
+    "staff_cases",
+    "repair_orders",
+    "meters",
 ]
 MODULES: tuple[Module, ...] = get_args(Module)
 Telephony = Literal["sms_and_calls", "sms", "none"]

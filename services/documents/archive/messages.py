@@ -166,7 +166,7 @@ def _add_entry(root: Element, folder: Folder, entry: Entry, manual: ArchiveCase 
         _add(party, "korrespondansepartID", document.id)
         _add_code(party, "korrespondanseparttype", "EA" if document.journal_type == "I" else "EM")
         _add(party, "korrespondansepartNavn", document.correspondent)
-        if document.correspondent == case.firm_name:
+        if document.correspondent == case.firm_name and case.firm_orgnr:
             _add(party, "organisasjonid", case.firm_orgnr)
         _add(party, "erSkjermet", str(entry.hides_correspondent).lower())
     _add_key(element, document.id)

@@ -44,6 +44,8 @@ LetterKind = Literal[
     "acceptance",
     "statement",
     "closing",
+    "advance_notice",
+    "repair_order",
     "appeal",
     "firm_decision",
     "completion",

@@ -17,6 +17,8 @@ _WRITTEN_FIELDS = {
     "appeal": ("letter", "view"),
     "acceptance": ("remark",),
     "closing": ("reason",),
+    "advance_notice": ("text",),
+    "repair_order": ("text",),
 }
 _COMPOSED_BY_STAFF = ("deficiency", "decision", "statement", "acceptance")
 """Letters that share standard texts with each other, and repeat only their own other versions."""

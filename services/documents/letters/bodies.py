@@ -21,6 +21,7 @@ from services.chassis.i18n import (
 )
 from services.documents.letters.content import (
     AcceptanceContent,
+    AdvanceNoticeContent,
     AppealContent,
     ClosingContent,
     CompletionContent,
@@ -30,6 +31,7 @@ from services.documents.letters.content import (
     InterimContent,
     MissingPoint,
     ReceiptContent,
+    RepairOrderContent,
     StatementContent,
 )
 
@@ -41,7 +43,8 @@ APPEAL_WEEKS_BY_LAW = 3
 
 def receipt(content: ReceiptContent, texts: BoundTexts) -> list[Block]:
     """Build a receipt's body: time received, case number, next steps and a submission summary."""
-    received = show_datetime(content.dated, texts.language)
+    show = show_date if content.addressee else show_datetime  # staff register only the day
+    received = show(content.dated, texts.language)
     body = [paragraph(texts("receipt.received", received=received, number=content.number))]
     if content.expected_by is not None:
         day = show_date(last_day(content.expected_by), texts.language)
@@ -137,7 +140,7 @@ def decision(content: DecisionContent, texts: BoundTexts) -> list[Block]:
     if content.corrected and content.decided_at:
         day = show_date(content.decided_at, texts.language)
         body.append(note(texts("decision.corrected", day=day, what=content.corrected)))
-    if content.client:  # the decision binds the client, although the firm applied
+    if content.client and not content.addressee:  # it binds the client, although the firm applied
         names = {"client": content.client.name, "firm": content.firm.name}
         body.append(paragraph(texts("decision.client", **names)))
     if content.permit:
@@ -172,7 +175,29 @@ def _next_steps(content: DecisionContent, texts: BoundTexts) -> Iterator[str]:
         yield texts("decision.fee", amount=show_number(content.fee.total_ore / 100, language, 2))
 
 
-def _appeal(content: DecisionContent, texts: BoundTexts) -> list[str]:
+def advance_notice(content: AdvanceNoticeContent, texts: BoundTexts) -> list[Block]:
+    """Build an advance notice's body: what the case is about, and the deadline for comments."""
+    return [
+        paragraph(texts("advance_notice.intro")),
+        *paragraphs(content.text),
+        key_line(texts("advance_notice.due", day=show_date(content.due_on, texts.language))),
+        paragraph(texts("advance_notice.how", number=content.number)),
+        note(texts("advance_notice.nature")),
+    ]
+
+
+def repair_order(content: RepairOrderContent, texts: BoundTexts) -> list[Block]:
+    """Build a repair order's body, with the same information on appeals as a decision."""
+    return [
+        key_line(texts("repair_order.due", day=show_date(content.due_on, texts.language))),
+        *paragraphs(content.text),
+        paragraph(texts("repair_order.how", number=content.number)),
+        *_section(texts("decision.legal_basis_heading"), content.legal_basis),
+        framed(texts("decision.appeal_heading"), _appeal(content, texts)),
+    ]
+
+
+def _appeal(content: DecisionContent | RepairOrderContent, texts: BoundTexts) -> list[str]:
     limit = texts("decision.appeal_limit", weeks=content.appeal_weeks or APPEAL_WEEKS_BY_LAW)
     if content.appeal_until:
         deadline = show_deadline(content.appeal_until, texts.language)

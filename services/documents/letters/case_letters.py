@@ -22,9 +22,11 @@ from services.cases.contract.events.deficiencies import (
 )
 from services.cases.contract.events.endings import CaseClosedUnanswered
 from services.cases.contract.events.life import CaseReceived
+from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.events.waiting import InterimAnswerGiven
 from services.documents.letters.content import (
     AcceptanceContent,
+    AdvanceNoticeContent,
     AppealContent,
     ClosingContent,
     CompletionContent,
@@ -34,6 +36,7 @@ from services.documents.letters.content import (
     LetterContent,
     MissingPoint,
     ReceiptContent,
+    RepairOrderContent,
     StatementContent,
 )
 
@@ -72,7 +75,8 @@ def _common_facts(event: CaseEvent, dated: datetime, contact: Contact) -> dict[s
         "type_title": event.type_title,
         "title": event.title,
         "place": "; ".join(event.properties) or event.place,
-        "firm": event.firm,
+        "firm": event.firm.model_copy(update={"name": event.correspondent}),
+        "addressee": event.addressee,
         "attention": event.contact.name if event.contact else "",
         "handled_by": event.caseworker.name if event.caseworker else "",
         "contact": contact,
@@ -209,10 +213,26 @@ def _completion(
     )
 
 
+def _repair(event: RepairLetterOrdered, published_at: datetime, contact: Contact) -> LetterContent:
+    repair = event.repair
+    facts = _common_facts(event, published_at, contact) | {"signed_by": event.decided_by.name}
+    if repair.repair_by is None:
+        return AdvanceNoticeContent(**facts, text=event.description, due_on=repair.respond_by)
+    return RepairOrderContent(
+        **facts,
+        **repair.model_dump(include={"text", "legal_basis", "appeal_until"}),
+        due_on=repair.repair_by,
+        appeal_weeks=event.appeal_weeks,
+        appeal_body=event.appeal_body,
+        replaces=True,
+    )
+
+
 _LETTERS: dict[type[CaseEvent], Callable[[Any, datetime, Contact], LetterContent]] = {
     DecisionRecorded: _decision,
     DecisionCorrected: _correction,
     AppealPrepared: _appeal,
+    RepairLetterOrdered: _repair,
     NoticeAccepted: _acceptance,
     StatementGiven: _statement,
     InterimAnswerGiven: _interim,

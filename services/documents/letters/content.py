@@ -41,6 +41,8 @@ class LetterContent(BaseModel):
     contact: ZoneView | None = None
     client: ClientView | None = None
     """The client for whom the work is done, if different from the firm."""
+    addressee: ClientView | None = None
+    """The recipient, if the case has no firm."""
     language: Language | None = None
     """The letter's language. None means the firm's language."""
     replaces: bool = False
@@ -211,6 +213,31 @@ class CompletionContent(LetterContent):
         return self.summary.closed_by
 
 
+class AdvanceNoticeContent(LetterContent):
+    """The data of an advance notice of a repair order (forvaltningsloven section 16)."""
+
+    kind = "advance_notice"
+    document_kind = "FORHANDSVARSEL"
+
+    text: str
+    due_on: date
+
+
+class RepairOrderContent(LetterContent):
+    """The data of a repair order, which is a decision that can be appealed."""
+
+    kind = "repair_order"
+    document_kind = "PALEGG"
+
+    text: str
+    due_on: date
+    legal_basis: str
+    appeal_until: datetime | None
+    appeal_weeks: int | None = None
+    appeal_body: Texts | None = None
+    appeal_anew: ClassVar[bool] = True
+
+
 class InterimContent(LetterContent):
     """The data of an interim answer, sent after a month (forvaltningsloven section 11 a)."""
 
@@ -265,6 +292,8 @@ CONTENTS: dict[LetterKind, type[LetterContent]] = {
         StatementContent,
         ClosingContent,
         CompletionContent,
+        AdvanceNoticeContent,
+        RepairOrderContent,
         InterimContent,
         FirmDecisionContent,
     )

@@ -31,6 +31,8 @@ BODIES: dict[LetterKind, Callable[[Any, BoundTexts], list[Block]]] = {
     "appeal": bodies.appeal,
     "acceptance": bodies.acceptance,
     "statement": bodies.statement,
+    "advance_notice": bodies.advance_notice,
+    "repair_order": bodies.repair_order,
     "closing": bodies.closing,
     "completion": bodies.completion,
     "firm_decision": bodies.firm_decision,
@@ -122,6 +124,8 @@ def _recipient(content: LetterContent, texts: BoundTexts) -> list[str]:
 
 
 def _firm(content: LetterContent, texts: BoundTexts) -> list[str]:
+    if to := content.addressee:
+        return [to.name, *(line.strip() for line in to.address.split(","))]
     orgnr = texts("common.orgnr", orgnr=_format(format_orgnr, content.firm.orgnr))
     attention = [texts("common.attention", name=content.attention)] if content.attention else []
     return [content.firm.name, *attention, orgnr]

@@ -27,6 +27,9 @@ _KINDS: dict[RecordSubject, RecordKind] = {
     "message": "message",
     "appeal": "appeal",
     "time_requested": "answer",
+    "owner_confirmed": "answer",
+    "owner_objected": "answer",
+    "owner_signed": "answer",
 }
 
 
@@ -63,7 +66,9 @@ def compose(
 ) -> ComposedRecord:
     """Compose a record deterministically. `utility` is the utility's name."""
     texts = catalogue().bound(language)
-    firm = record.firm_name or case.firm.name
+    firm = record.firm_name or case.correspondent
+    if record.subject in ("owner_confirmed", "owner_objected"):
+        firm = catalogue().text("record.owner", JOURNAL_LANGUAGE)
     sender, recipient = (firm, utility) if record.incoming else (utility, firm)
     if record.internal:
         recipient = utility
@@ -89,7 +94,7 @@ def compose(
         ],
         "body": _body(record, texts),
         "greeting": [texts("record.sent_by"), record.by, sender],
-        "unsigned": texts("record.generated"),
+        "unsigned": texts("record.registered" if case.addressee else "record.generated"),
         "footer": " · ".join(filter(None, (utility, case.number))),
         "questions": [],
         "page": texts("common.page"),
@@ -120,6 +125,10 @@ def _title(record: CaseRecord, case: CaseEvent, texts: BoundTexts) -> str:
 
 def _body(record: CaseRecord, texts: BoundTexts) -> list[bodies.Block]:
     body = bodies.paragraphs(record.text)
+    if record.subject == "owner_confirmed":
+        body.append(bodies.paragraph(texts("record.authority")))
+    if "via" in dict(record.facts):
+        body.append(bodies.note(texts("record.link_proves")))
     if record.rows:
         rows = [[_translate(cell, texts.language) for cell in row] for row in record.rows]
         # Other records have long labels, which a term list cannot break across pages.

@@ -50,6 +50,10 @@ statement:
   - {conditions: [*written]}
 closing:
   - {}
+advance_notice:
+  - {due_on: 2026-03-26}
+repair_order:
+  - {due_on: 2026-04-30, legal_basis: *written}
 completion:
   - answers: *answers
     summary: &summary

@@ -80,6 +80,7 @@ class WordedTexts(BoundTexts):
     ) -> None:
         super().__init__(catalogue, language)
         self._own = usable(editable_texts(content.kind, language), wording) if wording else {}
+        self._by_post = content.addressee is not None
         self._general: Mapping[str, str] = {
             "utility": sender,
             "firm": content.firm.name,
@@ -91,6 +92,8 @@ class WordedTexts(BoundTexts):
     def __call__(self, key: str, /, **values: Any) -> str:
         """Return a text with its placeholders filled in. Raises KeyError for an unknown key."""
         name = f"{key}.{'one' if values['count'] == 1 else 'other'}" if "count" in values else key
+        if self._by_post and self._catalogue.has(f"by_post.{key}"):  # the others name the portal
+            return super().__call__(f"by_post.{key}", **values)
         if name in self._own:
             return fill(self._own[name], {**self._general, **values})
         return super().__call__(key, **values)

@@ -61,6 +61,8 @@ class CaseAccess(Base):
     cadastral_numbers: Mapped[str] = mapped_column(server_default="")
     """Those of `CaseEvent`, separated by spaces."""
     firm_name: Mapped[str] = mapped_column(server_default="")
+    private_party: Mapped[str | None]
+    """The addressee of a case that staff started, whom the public journal does not name."""
     firm_orgnr: Mapped[str] = mapped_column(server_default="")
     caseworker: Mapped[str] = mapped_column(server_default="")
 

@@ -41,6 +41,7 @@ _CORRESPONDENT = case(
         ),
         "",
     ),
+    (Document.correspondent == CaseAccess.private_party, ""),
     else_=Document.correspondent,
 )
 """A name that is shielded in one entry is masked in all the entries of the case."""

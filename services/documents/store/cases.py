@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.legacy_cases import BroughtCase
 from services.cases.contract.events.life import CaseReceived
+from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.events.routing import CaseRouted
 from services.chassis.db.planned import PLANNED, run_planned
 from services.chassis.i18n import Language
@@ -151,9 +152,9 @@ def find(session: Session, actor: Actor, case_id: str, *, or_previous: bool = Fa
 def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> LockedCase:
     """Update and lock the case's read model from an event, unless a newer revision is stored."""
     contact, contact_revision = None, 0
-    if isinstance(event, CaseReceived | CaseRouted):
+    if isinstance(event, CaseReceived | CaseRouted | RepairLetterOrdered):
         contact, contact_revision = event.zone, event.revision
-    return _upsert(
+    case = _upsert(
         session,
         case_id=event.case_id,
         utility=utility,
@@ -173,10 +174,14 @@ def upsert_from_event(session: Session, event: CaseEvent, utility: str) -> Locke
         title=event.title,
         place=event.place,
         cadastral_numbers=" ".join(event.cadastral_numbers),
-        firm_name=event.firm.name,
+        firm_name=event.correspondent,
         firm_orgnr=event.firm.orgnr,
         caseworker=event.caseworker.name if event.caseworker else "",
     )
+    if event.addressee:
+        its_row = update(CaseAccess).filter_by(case_id=event.case_id)
+        session.execute(its_row.values(private_party=event.addressee.name))
+    return case
 
 
 def upsert_imported(session: Session, utility: str, brought: Sequence[BroughtCase]) -> None:

@@ -20,6 +20,7 @@ UTILITY_KEY_ROLES = {
     "cases:read": "case_reader",
     "documents:read": "document_reader",
     "audit:read": "audit_reader",
+    "meters:manage": "meter_manager",
     "fees:read": "fee_reader",
     "webhooks:manage": WEBHOOK_MANAGER,
 }

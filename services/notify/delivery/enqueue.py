@@ -121,6 +121,8 @@ def contact_and_firm(work: Work, contact_id: str | None, firm_id: str) -> Sequen
 
     Raises RecipientUnknown.
     """
+    if not firm_id:  # staff send the letters of a case without a firm
+        return []
     found = contacts.find(work.session, person=contact_id, firms=[firm_id])
     first, *others = _known([each for each in found if each.active])
     return [first, *(each for each in others if each.email.lower() != first.email.lower())]

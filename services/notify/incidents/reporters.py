@@ -80,5 +80,5 @@ def _delivery(
         values={"reference": report.reference, **values},
         sealed=sealed,
         trace=work.trace,
-        expires_at=work.now + LIMIT_WINDOW,
+        expires_at=None if message == CLOSED else work.now + LIMIT_WINDOW,  # it waits for daytime
     )

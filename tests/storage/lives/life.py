@@ -8,6 +8,7 @@ from copy import deepcopy
 from datetime import date, time, timedelta
 from pathlib import Path
 
+from services.cases.contract.events.owners import OwnerLinkIssued
 from services.cases.contract.operations.appeals import AppealDecision, PrepareAppeal, SendOnAppeal
 from services.cases.contract.operations.decisions import DecideCase, ProposeDecision
 from services.cases.contract.operations.deficiencies import RequestInformation, SupplementCase
@@ -16,6 +17,7 @@ from services.cases.contract.operations.drafts import WithdrawCase
 from services.cases.contract.operations.endings import CloseCase, ExtendCase
 from services.cases.contract.operations.opinions import AnswerOpinion, RequestOpinion
 from services.cases.contract.operations.orders import AcceptOrder, MoveOrder, PlaceOrder
+from services.cases.contract.operations.owners import AnswerAsOwner, SendOwnerLink
 from services.cases.contract.operations.parties import (
     AnswerInvitation,
     EndParty,
@@ -27,12 +29,14 @@ from services.cases.contract.operations.sent_letters import AcceptSupplement
 from services.cases.contract.types.deficiencies import Answer, MissingItem
 from services.cases.contract.types.orders import WantedTime
 from services.chassis import clock
+from services.chassis.seal import unseal
 from services.documents.archive import receiving, sending
 from services.documents.archive.folder import FolderArchive
 from services.documents.contract.operations import LiftShielding, ShieldDocument
 from services.identity.contract.operations.privacy import EraseMe
 from services.identity.contract.operations.users import ReleasePhone
 from services.notify.contract.operations.public_notices import GetOrderNotice, PublishPublicNotice
+from tests.storage.lives.other_cases import OtherCases
 from tests.storage.lives.portal import START
 from tests.storage.lives.town import ORGNRS
 from tests.support.arkivmelding import receipt
@@ -47,6 +51,7 @@ class Life:
         self.town, self.call, self.model = town, town.call, deepcopy(town.model)
         self.on = {"case_id": town.case_id}
         self.case, self.entries = self.call("staff", GetCase(**self.on)), town.entries()
+        self.others = OtherCases(town)
         self.submitted = self.case.values
         self.archived, self.written = "", set(self.model.texts.values())
 
@@ -86,6 +91,30 @@ class Life:
         self.do(who, SendMessage(**self.on, kind="notice", text=str(text)), text)
         self.call("staff", ReadMessages(**self.on, up_to=1000))
 
+    def links(self, case_id=None):
+        """Return the secrets of the links that a case's owner has been sent."""
+        return [
+            unseal(each.data["sealed"], os.environ["SEAL_PRIVATE_KEY"])
+            for each in self.town.portal.events
+            if each.type == OwnerLinkIssued.type_name()
+            and each.aggregate == (case_id or self.town.case_id)
+        ]
+
+    def ask_owner(self, who, email="eier@liv.example"):
+        self.do(who, SendOwnerLink(**self.on, email=email))
+        if email != self.model.owner_contact:
+            self.model.owner_contact, self.model.revoked_links = email, len(self.links()) - 1
+
+    def answer_as_owner(self, confirms):
+        texts = [] if confirms else [self.model.write("objection", "owner")]
+        reason = "".join(map(str, texts))
+        self.do(
+            "c", AnswerAsOwner(secret=self.links()[-1], confirms=confirms, reason=reason), *texts
+        )
+
+    def _reset_owner(self):
+        self.model.owner_contact, self.model.revoked_links = "", len(self.links())
+
     def note(self):
         text = self.model.write("note", "staff")
         self.do("staff", SendMessage(**self.on, kind="internal_note", text=str(text)))
@@ -111,6 +140,8 @@ class Life:
         answer = Answer(item_id=item_id, text=str(reply), value=str(value))
         self.do(firm, SupplementCase(**self.on, answers=[answer]), reply, value)
         model.answers[field] = value
+        if field == "owner_name":
+            self._reset_owner()
         self.do("staff", AcceptSupplement(**self.on))
 
     def propose(self, outcome):
@@ -163,6 +194,9 @@ class Life:
         self.explain("approver", TransferCase, orgnr=ORGNRS[firm], confirmations=confirmed)
         model.former[model.applicant], model.applicant = len(model.texts), firm
         model.former.pop(firm, None)
+        is_undecided = self.case.status in ("in_progress", "awaiting_approval")
+        if is_undecided and self.case.owner.state != "objected":
+            self._reset_owner()
         model.parties.discard(firm)
         model.answers.pop("own_reference", None)
         model.add_readers()

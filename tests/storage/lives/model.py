@@ -9,6 +9,8 @@ FIRMS = ("a", "b", "c")
 FIRM_OF = {"a": "a", "b": "b", "c": "c", "fitter": "a", "firm key": "a"}
 READERS = (*FIRM_OF, "staff", "utility key", "public")
 MARKER = re.compile(r"zq[kv]([0-9]+)x", re.IGNORECASE)
+PRIVATE = "Privatsen"
+"""The name of the addressee of every case that staff start."""
 INTERNAL = {"note", "opinion", "proposal"}
 OUT_OF_SCOPE = {
     "firm key": {"file name"},
@@ -50,6 +52,9 @@ class Model:
     locked_out: set[str] = field(default_factory=set)
     placed_by: dict[str, str] = field(default_factory=dict)
     is_disposed: bool = False
+    owner_contact: str = ""
+    revoked_links: int = 0
+    """How many of the owner's first links must no longer work."""
 
     def write(self, kind, author):
         text = Text(len(self.texts) + 1, kind, author, readers={self.applicant, *self.parties})

@@ -16,7 +16,7 @@ from services.chassis.messages.trail import ListTrailRequest
 from services.chassis.norway import at_local_time
 from services.identity.contract.operations.calendars import CheckCalendarAddress
 from services.notify.contract.operations.public_notices import GetOrderNotice
-from tests.storage.lives.model import AUDITED, FIRMS
+from tests.storage.lives.model import AUDITED, FIRMS, PRIVATE
 from tests.storage.lives.town import ORGNRS
 from tests.support.markers import EXPIRING_TABLES
 
@@ -73,6 +73,7 @@ def feeds_replay(life):
     for who in ("staff", *FIRMS):
         changes = life.call(who, ReadFeed(limit=500)).items
         assert [x.sequence for x in changes] == list(range(1, len(changes) + 1))
+        changes = [x for x in changes if x.case_id == life.town.case_id]
         is_gone = not changes or changes[-1].type in ("case.access_ended", "case.disposed")
         has_case = who in ("staff", model.applicant, *model.parties) and not model.is_disposed
         assert (None if is_gone else changes[-1].status) == (life.case.status if has_case else None)
@@ -114,7 +115,25 @@ def disposal_reaches_every_service(life):
         assert life.town.portal.tables_with("zq[kv][0-9]+x") <= {*EXPIRING_TABLES, "cases.audit"}
 
 
+def owner_reads_only_the_decision(life):
+    model = life.model
+    for at, secret in enumerate(life.links()):
+        page = life.town.get("public", f"/eier/{secret}")
+        is_valid = at >= model.revoked_links and not model.is_disposed
+        assert page.status_code == (200 if is_valid else 404)
+        assert PRIVATE not in page.text
+        for text in model.found_in(page.text):
+            assert text.kind in ("decision", "condition")
+            assert text.entry not in model.shielded
+
+
+def repairs_and_swaps_follow_their_notices(life):
+    life.others.check()
+
+
 PROMISES = (
+    owner_reads_only_the_decision,
+    repairs_and_swaps_follow_their_notices,
     answers_are_unchanged,
     applicant_reads_its_case,
     placer_pays,

@@ -7,7 +7,7 @@ import os
 import re
 
 from tests.architecture.checks.routes import endpoints
-from tests.storage.lives.model import MARKER, READERS
+from tests.storage.lives.model import MARKER, PRIVATE, READERS
 from tests.support.markers import text_of
 
 SAMPLE = os.environ.get("READS", "3")
@@ -80,6 +80,7 @@ class Reader:
         if response.is_client_error and UNKNOWN in path.split("/"):
             self._useless.add((who, route))  # about a kind of object that the lives do not have
         content = f"{response.headers.get('content-disposition')} {text_of(response.content)}"
+        assert who in ("staff", "utility key") or PRIVATE not in content, f"{who} at {path}"
         searched = MARKER.search(path)
         if searched and not (route.startswith("/api/") and number in content):
             content = content.replace(searched[0], "")  # an echo, unless the case was found by it

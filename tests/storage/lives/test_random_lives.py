@@ -6,6 +6,7 @@ import os
 import sys
 from collections import Counter
 from functools import partial
+from operator import attrgetter
 from random import Random
 
 import pytest
@@ -40,11 +41,25 @@ def possible_steps(life):
     is_running = status not in ("refused", "closed", "withdrawn")
     is_forwarded = status == "appealed" and case.appeal.sent_on_at
     kinds = ["tapping"] if any(x.kind != "tapping" for x in orders) else ["shut_off", "tapping"]
+    open_repairs = [x for x in life.others.orders if x not in life.others.replies]
     steps = {
         "shield": (4, entries, ["party", "party", "public"]),
         "lift": (1, model.shielded),
         "message": (2 * is_running, people),
         "note": (1,),
+        "ask_owner": (
+            1 + 3 * is_handled,
+            ["staff", model.applicant],
+            ["en@liv.example", "to@liv.example"],
+        ),
+        "answer_as_owner": (6 * is_handled * bool(model.owner_contact), [True, False]),
+        "others.register": (0.5,),
+        "others.give_notice": (1,),
+        "others.order_repair": (2, open_repairs),
+        "others.report_repair": (2, open_repairs),
+        "others.undo_repair": (2, life.others.replies),
+        "others.swap_meter": (1,),
+        "others.undo_swap": (2 * bool(life.others.swaps),),
         "opinion": (2 * is_handled,),
         "extend": (is_handled,),
         "correct": (2 * is_handled, ["owner_name", "description"]),
@@ -91,7 +106,7 @@ class Lives(RuleBasedStateMachine):
         entries = {x.document_id: x.title for x in life.entries}
         note(f"  {name} {[getattr(x, 'kind', None) or entries.get(x, x) for x in arguments]}")
         try:
-            getattr(life, name)(*arguments)
+            attrgetter(name)(life)(*arguments)
         except RemoteRefusal as refusal:
             if refusal.kind == "unavailable":
                 raise

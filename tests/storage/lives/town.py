@@ -10,6 +10,7 @@ from services.cases.contract.operations.drafts import CreateCase, SaveForm, Subm
 from services.cases.contract.operations.fees import AddPrice
 from services.cases.contract.operations.handling import AssignCase
 from services.cases.contract.operations.opinions import AddUnit
+from services.cases.contract.operations.rules import SetRules
 from services.chassis import clock
 from services.chassis.messages import Actor
 from services.chassis.seal import unseal
@@ -35,6 +36,7 @@ from tests.journeys.visitor import PASSWORD
 from tests.storage.cases.complete_forms import COMPLETE
 from tests.storage.lives.model import FIRM_OF, FIRMS, Model
 from tests.support.inputs.pdf import pdf_tall_report
+from tests.support.markers import text_of
 
 UTILITY = "fjordby"
 ORGNRS = dict(zip(FIRMS, ("311153056", "312000008", "313000001"), strict=True))
@@ -83,6 +85,15 @@ class Town:
     def entries(self):
         found = self.call("staff", ListDocuments(case_id=self.case_id)).items
         return sorted(found, key=lambda each: each.journal_number)
+
+    def read(self, entry):
+        """Return a journal entry's text on one line."""
+        file = self.get("staff", f"/api/v1/documents/{entry.document_id}/content")
+        return " ".join(text_of(file.content).split())
+
+    def letter(self, case_id, kind):
+        found = self.call("staff", ListDocuments(case_id=case_id)).items
+        return self.read([each for each in found if each.letter == kind][-1])
 
     def _set_up_utility(self):
         for _, request in system_steps(read_world() | {"firms": [], "people": [], "staff": []}):
@@ -137,6 +148,7 @@ class Town:
         call("approver", ApproveRetentionRule(rule_id=rule.rule_id))
 
     def _submit(self):
+        self.call("staff", SetRules(owner_confirms=["SAN"]))
         model, draft = self.model, self.call("a", CreateCase(type="SAN", title="Enebolig"))
         self.case_id = draft.case_id
         values = COMPLETE["SAN"] | {"planned_start": "2027-02-01"}

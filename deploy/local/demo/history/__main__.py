@@ -13,7 +13,15 @@ from contextlib import closing
 from datetime import datetime
 from pathlib import Path
 
-from deploy.local.demo.history import case_handling, cases, incidents, news, prices, shut_offs
+from deploy.local.demo.history import (
+    case_handling,
+    cases,
+    incidents,
+    news,
+    owners,
+    prices,
+    shut_offs,
+)
 from deploy.local.demo.history.cluster import Cluster
 from deploy.local.demo.history.jobs import set_clock
 from deploy.local.demo.history.map_layers import story as map_layers_story
@@ -67,6 +75,7 @@ def create_history(cluster: Cluster, data: DataFolder) -> None:
     cluster.start()
     stories = [people.story(), sweeps(timeline), news.story(timeline, people)]
     stories += [case_handling.story(timeline, people), prices.story(timeline, people)]
+    stories.append(owners.story(timeline, people))
     stories += shut_offs.stories(timeline, people)
     stories.append(map_layers_story(timeline, people))
     for story in (*stories, *cases.stories(timeline, people), *incidents.stories(timeline, people)):

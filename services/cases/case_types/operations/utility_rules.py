@@ -10,7 +10,7 @@ from services.cases.contract.types.rules import RulesView
 from services.cases.store import utility_rules
 from services.chassis.db.work import Work
 
-CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered", "decide_alone")
+CHOICES = ("opens_at", "transfer", "duty_forms", "not_offered", "decide_alone", "owner_confirms")
 
 
 def get_rules(request: GetRules, work: Work) -> RulesView:

@@ -17,6 +17,13 @@ basis-norm:
     nn: VA-norma til kommunen.
     en: The municipality's VA norm.
 
+basis-vannstandard:
+  title: {nb: Vannstandard, nn: Vannstandard, en: Vannstandard}
+  text:
+    nb: Vannstandard, slik kommunen har vedtatt den.
+    nn: Vannstandard, slik kommunen har vedteke han.
+    en: Vannstandard, as adopted by the municipality.
+
 basis-connection:
   types: [SAN]
   title: {nb: Tilknytning, nn: Tilknyting, en: Connection}

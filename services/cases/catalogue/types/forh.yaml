@@ -130,7 +130,7 @@ steps:
       - name: deviates_from_norm
         type: yes_no
         required: true
-        label: {nb: "Avviker tiltaket fra VA-normen?", nn: "Avvik tiltaket frå VA-norma?", en: "Does the project deviate from the VA norm?"}
+        label: {nb: "Avviker tiltaket fra VA-normen eller Vannstandard?", nn: "Avvik tiltaket frå VA-norma eller Vannstandard?", en: "Does the project deviate from the VA norm or Vannstandard?"}
         help:
           nb: Også avvik fra sanitærreglementet.
           nn: Også avvik frå sanitærreglementet.

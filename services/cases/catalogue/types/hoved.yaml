@@ -129,7 +129,7 @@ steps:
       - name: deviates_from_norm
         type: yes_no
         required: true
-        label: {nb: "Avviker planene fra VA-normen?", nn: "Avvik planane frå VA-norma?", en: "Do the plans deviate from the VA norm?"}
+        label: {nb: "Avviker planene fra VA-normen eller Vannstandard?", nn: "Avvik planane frå VA-norma eller Vannstandard?", en: "Do the plans deviate from the VA norm or Vannstandard?"}
         help:
           nb: Hvert avvik må begrunnes.
           nn: Kvart avvik må grunngivast.

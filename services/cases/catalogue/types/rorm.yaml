@@ -277,9 +277,9 @@ steps:
         shown_when: {needs_dispensation: ["yes"]}
         label: {nb: "Hvilken bestemmelse?", nn: "Kva føresegn?", en: "Which rule?"}
         help:
-          nb: For eksempel punkt og navn i VA-normen.
-          nn: Til dømes punkt og namn i VA-norma.
-          en: For example section and name in the VA norm.
+          nb: For eksempel punkt og navn i VA-normen eller Vannstandard.
+          nn: Til dømes punkt og namn i VA-norma eller Vannstandard.
+          en: For example section and name in the VA norm or Vannstandard.
       - name: dispensation_reason
         type: long_text
         required: true

@@ -7,7 +7,7 @@ from typing import Any, ClassVar
 from pydantic import AliasChoices, Field, computed_field
 
 from services.cases.contract.types.enums import Status, Texts, WaitingOn
-from services.cases.contract.types.parties import FirmRef, PartyRight, PersonRef
+from services.cases.contract.types.parties import ClientView, FirmRef, PartyRight, PersonRef
 from services.cases.contract.types.records import CaseRecord
 from services.chassis.messages import Event
 
@@ -33,6 +33,8 @@ class CaseEvent(Event):
     place: str
     customer: str = ""
     """Name of the client in the form; empty in events of earlier releases."""
+    addressee: ClientView | None = None
+    """Who gets the letters of a case that has no firm."""
     own_reference: str = ""
     """The firm's own reference for the job; empty in events of earlier releases."""
     properties: list[str] = []
@@ -58,7 +60,14 @@ class CaseEvent(Event):
     def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
         """Omit personal details and written text from the audit log, which cannot be erased."""
         super().__pydantic_init_subclass__(**kwargs)
-        cls.unaudited |= {"cadastral_numbers", "customer", "own_reference", "record", "steps"}
+        cls.unaudited |= {
+            "addressee",
+            "cadastral_numbers",
+            "customer",
+            "own_reference",
+            "record",
+            "steps",
+        }
 
     @computed_field  # type: ignore[prop-decorator]  # as pydantic documents it
     @property
@@ -71,6 +80,11 @@ class CaseEvent(Event):
     def formers(self) -> list[str]:
         """Deprecated name of `previous_firms`."""
         return self.previous_firms
+
+    @property
+    def correspondent(self) -> str:
+        """The name of the firm, or of the person if the case has no firm."""
+        return self.addressee.name if self.addressee else self.firm.name
 
 
 class SentWithFiles(CaseEvent):

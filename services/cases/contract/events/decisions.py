@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import ClassVar
 
 from services.cases.contract.events.case_event import CaseEvent
-from services.cases.contract.types.decisions import PermitSummary
+from services.cases.contract.types.decisions import DeemedGrant, PermitSummary
 from services.cases.contract.types.enums import Outcome, Texts
 from services.cases.contract.types.fees import Fee
 from services.cases.contract.types.parties import ClientView, PersonRef
@@ -90,3 +90,10 @@ class DecisionReminded(CaseEvent):
     """The firm has not opened a decision letter within a week, and is due a second notification."""
 
     issued_at: datetime
+
+
+class DeemedGrantWarned(CaseEvent):
+    """An undecided application will soon count as granted, or may now do so."""
+
+    unaudited: ClassVar[frozenset[str]] = frozenset({"grant"})
+    grant: DeemedGrant

@@ -36,6 +36,7 @@ class SetRules(Edit[RulesView]):
     """URL of the external form for each permit obligation; replaces the whole mapping."""
     not_offered: list[TypeCode] | None = Field(default=None, max_length=200)
     """Case types that the utility does not offer; replaces the whole list."""
+    owner_confirms: list[TypeCode] | None = Field(default=None, max_length=200)
     decide_alone: list[TypeCode] | None = Field(default=None, max_length=200)
     """Case types in which an approver may decide their own proposal; replaces the whole list."""
     open_now: bool = False

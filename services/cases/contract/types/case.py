@@ -14,7 +14,7 @@ from services.cases.contract.types.actions import (
 from services.cases.contract.types.appeals import AppealView
 from services.cases.contract.types.case_rules import IntakeRules, RuleRef
 from services.cases.contract.types.completion import Checklist
-from services.cases.contract.types.decisions import DecisionView, ProposalView
+from services.cases.contract.types.decisions import DecisionView, DeemedGrant, ProposalView
 from services.cases.contract.types.deficiencies import DeficiencyView, PreparedLetter
 from services.cases.contract.types.drafts import Edited, Origin
 from services.cases.contract.types.duties import DutyView
@@ -34,6 +34,7 @@ from services.cases.contract.types.forms import AnswerWarning
 from services.cases.contract.types.objections import Objection, ObjectionKind
 from services.cases.contract.types.opinions import OpinionView
 from services.cases.contract.types.orders import OrderView
+from services.cases.contract.types.owners import OwnerView, RepairOrder
 from services.cases.contract.types.parties import (
     CaseLink,
     ClientView,
@@ -224,6 +225,11 @@ class CaseView(CaseRow):
     """The earlier case whose work this case takes over."""
     follows: CaseLink | None = None
     """The case that the form refers to, if the caller may see it."""
+    owner: OwnerView | None = None
+    """None if the case does not involve the owner."""
+    repair: RepairOrder | None = None
+    deemed_grant: DeemedGrant | None = None
+    """Visible to staff only."""
     charged_ore: int = 0
     """Fees for the case and its orders with VAT, for a firm its own. Set only by `GetCase`."""
     sees_pipes: bool = False

@@ -68,3 +68,11 @@ class PermitSummary(Message):
     documentation: list[Texts]
     """The required final documentation."""
     start_by: datetime | None
+
+
+class DeemedGrant(Message):
+    """When an undecided application may count as granted under forurensningsforskriften."""
+
+    at: datetime
+    section: str
+    has_passed: bool

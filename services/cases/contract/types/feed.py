@@ -31,6 +31,8 @@ ChangeType = Literal[
     "case.document_published",
     "case.shielding_changed",
     "case.proposal_changed",
+    "case.meter_swapped",
+    "case.meter_swap_undone",
     "case.updated",
     "case.access_ended",
     "case.disposed",

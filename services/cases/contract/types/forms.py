@@ -19,7 +19,14 @@ class FieldProblem(Message):
 
 
 WarningCode = Literal[
-    "meter_fitted", "meter_removed", "meter_same", "planned_date_passed", "far_away", "off_property"
+    "meter_fitted",
+    "meter_removed",
+    "meter_same",
+    "planned_date_passed",
+    "far_away",
+    "off_property",
+    "meter_unknown",
+    "reading_too_low",
 ]
 """`meter_fitted` and `meter_removed`: an earlier case reported the meter as fitted, or as removed.
 

@@ -11,7 +11,13 @@ from services.chassis.messages import Message, OneLine
 from services.chassis.messages.as_built import PermitAspect
 
 ObjectionKind = Literal[
-    "opinion_answered", "opinion_open", "unread_message", "survey_differs", "survey_pending"
+    "opinion_answered",
+    "opinion_open",
+    "unread_message",
+    "survey_differs",
+    "survey_pending",
+    "owner_waiting",
+    "owner_objected",
 ]
 """Every answered opinion counts, because the portal cannot tell a yes from a no."""
 
@@ -21,7 +27,7 @@ ObjectionIds = Annotated[
 
 
 class Objection(Message):
-    """An opinion, an unread message from a firm, or a survey that may not match the permit."""
+    """An opinion, an unread message, a doubtful survey, or an owner who has not confirmed."""
 
     objection_id: str
     """The kind and the id of its source, joined by a colon. It changes with the content."""

@@ -30,6 +30,9 @@ StepSubject = Literal[
     "order_complete",
     "order_report_fault",
     "order_reopen",
+    "owner_confirmed",
+    "owner_objected",
+    "owner_signed",
 ]
 """The timeline's actions that are published in `CaseEvent.steps`."""
 RecordSubject = Literal[

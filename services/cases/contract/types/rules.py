@@ -28,6 +28,8 @@ class RulesView(Message):
     """URL of the municipality's application form for each permit obligation, by obligation code."""
     not_offered: list[TypeCode] = []
     """Case types for which the utility accepts no new cases."""
+    owner_confirms: list[TypeCode] = []
+    """The case types whose applications the property owner is asked to confirm."""
     decide_alone: list[TypeCode] = []
     """Case types in which an approver may decide their own proposal."""
     version: str = Field(default_factory=version_of)

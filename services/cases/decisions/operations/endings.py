@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import completion_letter, records, surveys
+from services.cases.case import completion_letter, records, repair_orders, surveys
 from services.cases.case.acceptance import accept, take_if_unassigned
 from services.cases.case.locked import LockedCase
 from services.cases.case.objections import (
@@ -59,6 +59,7 @@ def close_case(request: CloseCase, work: Work) -> CaseView:
         record=records.of_step(case.last_step),
     )
     completion_letter.order(case, closed_by=work.actor.name)
+    repair_orders.close_answered(case)
     LockedOrder.end_all(case, request.reason)
     return case.view()
 
@@ -115,6 +116,7 @@ def reopen_case(request: ReopenCase, work: Work) -> CaseView:
     elif outcome in IN_FORCE:
         surveys.refresh_comparison(case)
     case.emit(CaseReopened, reason=request.reason, record=records.of_step(case.last_step))
+    repair_orders.reopen_answered(case)
     return case.view()
 
 
@@ -138,6 +140,7 @@ def reopen_notice(request: ReopenNotice, work: Work) -> CaseView:
         acceptance_undone=True,
         fee_credited=fees.credit_case(work, case.row, request.reason),
     )
+    repair_orders.reopen_answered(case)
     take_if_unassigned(case)
     LockedOrder.end_all(case, request.reason)
     return case.view()

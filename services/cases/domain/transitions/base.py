@@ -7,8 +7,9 @@ from typing import Literal
 
 from services.cases.contract.types.enums import Status
 
-LifecycleName = Literal["decision", "notice", "statement", "appeal"]
+TypeLifecycle = Literal["decision", "notice", "statement", "appeal"]
 """Names by which a case type selects its lifecycle."""
+LifecycleName = Literal[TypeLifecycle, "repair"]
 By = Literal["firm", "staff", "system"]
 Clock = Literal["untouched", "start", "pause", "reset", "resume", "release", "stop"]
 """A transition's effect on the processing clock.

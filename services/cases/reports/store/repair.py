@@ -26,6 +26,7 @@ def list_outdated(session: Session, utility: str, since: datetime) -> Sequence[s
         Case.utility == utility,
         Case.submitted_at.is_not(None),
         Case.updated_at > since,
+        Case.lifecycle != "repair",
         or_(
             is_open != Case.status.in_(BEING_HANDLED),
             is_paused != (Case.status == "information_requested"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.case import surveys
+from services.cases.case import owner_links, surveys
 from services.cases.case.locked import LockedCase
 from services.cases.case_rules import intake
 from services.cases.catalogue.letter_texts import replace_document
@@ -163,7 +163,10 @@ def on_letter_issued(event: LetterIssued, work: Work) -> None:
     if row is None or not documents.add_letter(work, event):
         return
     facts = {"letter": event.letter, "document_id": event.document_id, "title": event.title}
-    LockedCase(work, row).note("issue_letter", facts)
+    case = LockedCase(work, row)
+    case.note("issue_letter", facts)
+    if event.letter in owner_links.ANNOUNCED_LETTERS:
+        owner_links.announce_letter(case)
 
 
 def on_decision_unopened(event: DecisionUnopened, work: Work) -> None:

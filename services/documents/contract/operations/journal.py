@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.chassis.messages import PUBLIC, Command, Edit, OneLine, Query, staff
+from services.chassis.messages import PUBLIC, Command, Edit, Message, OneLine, Query, staff
 from services.chassis.norway import Day
 from services.documents.contract.journals import PublicJournalPage, PublicJournalSettings
 from services.documents.contract.roles import SHIELDING_ROLES
@@ -62,3 +62,18 @@ class ListPublicJournal(Query[PublicJournalPage]):
     """Words to find in the published text, or a case number."""
     cursor: str = ""
     limit: int = Field(default=50, ge=1, le=500)
+
+
+class ShieldedParts(Message):
+    """What is shielded in a case, from the public or from the parties too."""
+
+    anything: bool
+    decision: bool
+
+
+class GetShieldedParts(Query[ShieldedParts]):
+    """Check what an owner's link must leave out (public). It says nothing of any content."""
+
+    access = PUBLIC
+
+    case_id: str

@@ -10,10 +10,12 @@ from services.documents.contract.operations import (
     ListLegalBases,
     ShieldDocument,
 )
+from services.documents.contract.operations.journal import GetShieldedParts, ShieldedParts
 from services.documents.contract.types import DocumentView, LegalBases, LegalBasis, Shield
 from services.documents.journal import letter_shielding
 from services.documents.journal.locked_document import LockedDocument
 from services.documents.journal.rules import ensure_not_past
+from services.documents.journal.store import repetitions
 
 
 def list_legal_bases(request: ListLegalBases, work: Work) -> LegalBases:
@@ -60,3 +62,10 @@ def lift_shielding(request: LiftShielding, work: Work) -> DocumentView:
     letter_shielding.end(document, "lifted", work.actor, request.reason)
     letter_shielding.relax_letters(work, document.row.case_id, "lifted", work.actor, request.reason)
     return document.view()
+
+
+def get_shielded_parts(request: GetShieldedParts, work: Work) -> ShieldedParts:
+    return ShieldedParts(
+        anything=repetitions.has_shielding(work.session, request.case_id),
+        decision=repetitions.has_shielded_decision(work.session, request.case_id),
+    )

@@ -50,6 +50,11 @@ def has_shielding(session: Session, case_id: str) -> bool:
     return bool(_names(session, case_id, _shielded()))
 
 
+def has_shielded_decision(session: Session, case_id: str) -> bool:
+    decisions = Document.letter.in_(("decision", "statement", "repair_order"))
+    return bool(_names(session, case_id, _shielded(), decisions))
+
+
 def find_cause(session: Session, row: Document, now: datetime) -> Cause | None:
     """Return the widest unexpired shielding of an entry that the document reveals."""
     shielded = session.execute(

@@ -11,7 +11,9 @@ ApiScope = Literal[
     "cases:read", "cases:write", "documents:read", "documents:write", "firm:read", "webhooks:manage"
 ]
 """A permission of a firm's API key. Routes that declare no scope reject API keys."""
-UtilityScope = Literal["cases:read", "documents:read", "fees:read", "audit:read", "webhooks:manage"]
+UtilityScope = Literal[
+    "cases:read", "documents:read", "fees:read", "audit:read", "meters:manage", "webhooks:manage"
+]
 """A permission of an API key of the utility's own. None allows a change to a case."""
 KeyScope = Literal[ApiScope, UtilityScope]
 

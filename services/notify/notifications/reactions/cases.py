@@ -21,6 +21,7 @@ from services.cases.contract.events import (
 from services.cases.contract.events.case_event import CaseEvent
 from services.cases.contract.events.journal import CaseDisposed, ShieldingChanged
 from services.cases.contract.events.mail_answers import MailAnswerSettled
+from services.cases.contract.events.owners import OwnerLinkIssued, RepairLetterOrdered
 from services.chassis.db.work import Work
 from services.chassis.i18n import Language
 from services.notify.delivery import enqueue, links
@@ -43,19 +44,26 @@ from services.notify.notifications.case_events import (
     contact,
     firm,
 )
+from services.notify.notifications.owner_events import OWNER_NOTIFICATIONS, send_owner_link
 from services.notify.notifications.request_events import REQUEST_NOTIFICATIONS, handlers
 from services.notify.notifications.work_events import WORK_NOTIFICATIONS, orderer, zone
 from services.notify.privacy.personal_data import UNDER_WAY
 from services.notify.publishing.shut_offs import follow_order
 
 _NOTIFICATIONS_BY_EVENT: defaultdict[type[CaseEvent], list[Notification[Any]]] = defaultdict(list)
-for _notification in (*NOTIFICATIONS, *WORK_NOTIFICATIONS, *REQUEST_NOTIFICATIONS):
+for _notification in (
+    *NOTIFICATIONS,
+    *WORK_NOTIFICATIONS,
+    *REQUEST_NOTIFICATIONS,
+    *OWNER_NOTIFICATIONS,
+):
     _NOTIFICATIONS_BY_EVENT[_notification.event].append(_notification)
 SILENT_EVENTS = (
     completion.FileTakenBack,
     decisions.ProposalTakenBack,
     duties.DutyAnswered,
     ShieldingChanged,
+    RepairLetterOrdered,
     life.CaseCreated,
     waiting.WorkStarted,
     firms_on_case.ContactChanged,
@@ -63,7 +71,7 @@ SILENT_EVENTS = (
     parties.FirmReplaced,
 )
 """Case events that only update the read model and cause no notification."""
-EVENTS: tuple[type[CaseEvent], ...] = (*SILENT_EVENTS, *_NOTIFICATIONS_BY_EVENT)
+EVENTS: tuple[type[CaseEvent], ...] = (*SILENT_EVENTS, OwnerLinkIssued, *_NOTIFICATIONS_BY_EVENT)
 
 
 def on_case_event(event: CaseEvent, work: Work) -> None:
@@ -94,6 +102,8 @@ def on_case_event(event: CaseEvent, work: Work) -> None:
         link_to_incident(work, event)
     if isinstance(event, orders.OrderEvent):
         follow_order(work, event)
+    if isinstance(event, OwnerLinkIssued):
+        send_owner_link(work, event)
     for notification in _NOTIFICATIONS_BY_EVENT.get(type(event), ()):
         if notification.when(event):
             _notify(notification, event, work)

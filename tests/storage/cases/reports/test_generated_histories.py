@@ -86,7 +86,7 @@ def _compare_timings(driver: Driver, handlings: Sequence[Handling]) -> None:
     timings = driver.request(GetCaseTimings(case_ids=list(latest)), APPROVER).items
     for case_id, each in latest.items():
         answered_on = each.ended if each.answered else None
-        assert timings[case_id].model_dump() == {
+        assert timings[case_id].model_dump(exclude={"charged_ore"}) == {
             "decided_on": answered_on,
             "closed_on": None if each.answered else each.ended,
             "utility_days": each.split(TODAY)[0],

@@ -165,7 +165,7 @@ def test_registry_response_is_cached_for_a_day(driver: Driver, register: _Regist
             name="TRESTIEN RØR AS",
             suggested_name="Trestien Rør AS",
             address="Trestien 4, 5003 BERGEN",
-            municipality="BERGEN",
+            municipality="Bergen",
         )
     assert register.asked == 1
     driver.later(24 * 3600 + 1)
@@ -268,7 +268,7 @@ def test_subunit_inherits_the_warnings_of_its_main_unit(
     answer = driver.request(LookUpFirm(orgnr=BRANCH))
     assert (answer.name, answer.address) == ("TRESTIEN RØR AVD VOSS", "Vassvegen 19, 5003 BERGEN")
     assert (answer.main_orgnr, answer.main_name) == (ORGNR, "TRESTIEN RØR AS")
-    assert (answer.municipality, answer.language) == ("VOSS", "nn")
+    assert (answer.municipality, answer.language) == ("Voss", "nn")
     assert answer.warnings == ["bankrupt", "winding_up", "not_in_foretaksregisteret"]
 
 

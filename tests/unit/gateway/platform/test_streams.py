@@ -255,3 +255,17 @@ async def test_a_new_stream_replays_the_recent_events_that_concern_it(
     assert await replayed(OLA, at=500, seconds=1) == []
     bus.connect()
     assert await replayed(OLA, at=500, seconds=1) == ["resync"]
+
+
+async def test_an_idle_stream_checks_its_session_only_before_it_sends(gateway, bus, monkeypatch):
+    monkeypatch.setattr("gateway.platform.session.check.FRESH_SECONDS", 0)
+    monkeypatch.setattr("gateway.platform.live.feed.HEARTBEAT_SECONDS", 0.01)
+    stream = await stream_of(gateway, bus, KARI)
+    texts, checks = feed(gateway, stream), len(bus.of(CheckSession))
+    await opening(texts)
+    assert (await anext(texts)).startswith(b": still here")
+    assert len(bus.of(CheckSession)) == checks
+
+    bus.answer(CheckSession, RemoteRefusal("SessionEnded", "unauthenticated"))
+    stream.push(case_note("case-1", 1))
+    assert [text async for text in texts] == [b'event: end\ndata: {"why": "signed_out"}\n\n']

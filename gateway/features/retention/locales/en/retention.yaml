@@ -27,6 +27,8 @@ retention:
   disposed.one: Deleted {day}, one document
   disposed.other: Deleted {day}, {count} documents
   in_archive: Archive case {number}
+  permanent: Many cases must be preserved permanently
+  permanent_words: They include the network, discharges, private water pipes and each property's connection (bevaringsforskrifta, section 77). Do not propose or approve a rule for such cases until you know that the archive preserves them.
 refusal:
   OwnRetentionRule: Someone else must approve a rule that you proposed.
   RetentionRuleNotFound: The rule has ended or been replaced.

@@ -27,6 +27,8 @@ retention:
   disposed.one: Slettet {day}, ett dokument
   disposed.other: Slettet {day}, {count} dokumenter
   in_archive: Arkivsak {number}
+  permanent: Mange saker skal bevares for alltid
+  permanent_words: Det gjelder blant annet ledningsnettet, utslipp, private vannledninger og hver eiendoms tilknytning (bevaringsforskrifta § 77). Ikke foreslå eller godkjenn en regel for slike saker før du vet at arkivet bevarer dem.
 refusal:
   OwnRetentionRule: En annen må godkjenne regelen du har foreslått.
   RetentionRuleNotFound: Regelen er avsluttet eller erstattet av en ny.

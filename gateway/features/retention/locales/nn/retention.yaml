@@ -27,6 +27,8 @@ retention:
   disposed.one: Sletta {day}, eitt dokument
   disposed.other: Sletta {day}, {count} dokument
   in_archive: Arkivsak {number}
+  permanent: Mange saker skal bevarast for alltid
+  permanent_words: Det gjeld mellom anna leidningsnettet, utslepp, private vassleidningar og tilknytinga til kvar eigedom (bevaringsforskrifta § 77). Ikkje foreslå eller godkjenn ein regel for slike saker før du veit at arkivet bevarer dei.
 refusal:
   OwnRetentionRule: Ein annan må godkjenne regelen du har føreslått.
   RetentionRuleNotFound: Regelen er avslutta eller erstatta av ein ny.

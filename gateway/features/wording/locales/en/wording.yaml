@@ -121,6 +121,8 @@ wording:
     why: Cause
     window: Agreed time
     zone: Zone
+    amount: amount in kroner
+    section: section
 refusal:
   WordingNotFound: The text does not exist, or cannot be changed.
 field:

@@ -121,6 +121,8 @@ wording:
     why: Årsak
     window: Avtalt tid
     zone: Sone
+    amount: beløp i kroner
+    section: paragraf
 refusal:
   WordingNotFound: Teksten finnes ikke, eller kan ikke endres.
 field:

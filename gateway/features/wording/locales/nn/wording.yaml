@@ -121,6 +121,8 @@ wording:
     why: Årsak
     window: Avtala tid
     zone: Sone
+    amount: beløp i kroner
+    section: paragraf
 refusal:
   WordingNotFound: Teksten finst ikkje, eller kan ikkje endrast.
 field:

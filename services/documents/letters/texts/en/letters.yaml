@@ -185,3 +185,15 @@ contents:
   untitled: "Restricted document"
   omitted: omitted
   apart: "separate file"
+advance_notice:
+  filename: Advance notice
+  title: Advance notice of a repair order
+  intro: "We are considering ordering a repair on the property. The case concerns:"
+  due: "Deadline for comments: {day}"
+  how: Write to us if you have comments. If the fault is repaired now, ask the plumber to report it to us with case number {number}.
+  nature: This is a notice under section 16 of the Public Administration Act, not a decision.
+repair_order:
+  filename: Repair order
+  title: "Decision: repair order"
+  due: The work must be complete by {day}.
+  how: Give case number {number} to your plumber. We close the case when we have accepted the plumber's notice that the work is done.

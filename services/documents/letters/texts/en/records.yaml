@@ -21,6 +21,8 @@ record:
     former: Released by
     new: Taken over by
     unit: Unit
+    via: Link sent to
+    agent: Authorised firm
   title:
     application: 'Submitted form: {type}'
     answer: Answer to request for information {letter}
@@ -66,3 +68,10 @@ record:
     order_reopen: Order {order} is reopened
     opinion: Internal opinion
     notes: Notes and remarks on the case
+    owner_confirmed: Authority from the owner, confirmed by link
+    owner_objected: Objection from the owner
+    owner_signed: Signed authority from the owner
+  owner: The owner
+  registered: This document reproduces what is registered in Entreprenørportalen.
+  authority: The recipient of the link has confirmed being the owner, and that the firm is authorised to apply in this case.
+  link_proves: The answer shows that someone has access to the phone or mailbox that the link was sent to. It does not prove identity.

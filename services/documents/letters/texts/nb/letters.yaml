@@ -185,3 +185,15 @@ contents:
   untitled: "Skjermet dokument"
   omitted: "utelatt"
   apart: "egen fil"
+advance_notice:
+  filename: Forhåndsvarsel
+  title: Forhåndsvarsel om pålegg
+  intro: "Vi vurderer å gi pålegg om utbedring på eiendommen. Saken gjelder:"
+  due: "Frist for å uttale seg: {day}"
+  how: Skriv til oss hvis dere har merknader. Blir feilen rettet nå, ber dere rørleggeren melde det til oss med saksnummer {number}.
+  nature: Dette er et varsel etter forvaltningsloven § 16, ikke et vedtak.
+repair_order:
+  filename: Pålegg
+  title: "Vedtak: pålegg om utbedring"
+  due: Arbeidet må være ferdig senest {day}.
+  how: Gi saksnummer {number} til rørleggeren. Vi avslutter saken når vi har godtatt rørleggerens melding om at arbeidet er gjort.

@@ -21,6 +21,8 @@ record:
     former: Avgitt av
     new: Overtatt av
     unit: Enhet
+    via: Lenke sendt til
+    agent: Fullmektig
   title:
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
@@ -66,3 +68,10 @@ record:
     order_reopen: Bestilling {order} er gjenåpnet
     opinion: Intern uttalelse
     notes: Notater og merknader i saken
+    owner_confirmed: Fullmakt fra eieren, bekreftet med lenke
+    owner_objected: Innsigelse fra eieren
+    owner_signed: Underskrevet fullmakt fra eieren
+  owner: Eieren
+  registered: Dokumentet gjengir det som er registrert i Entreprenørportalen.
+  authority: Mottakeren av lenken har bekreftet å være eier, og at foretaket har fullmakt til å søke i denne saken.
+  link_proves: Svaret viser at noen har tilgang til telefonen eller e-postkassen som lenken ble sendt til. Det beviser ikke identitet.

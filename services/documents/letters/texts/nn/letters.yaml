@@ -185,3 +185,15 @@ contents:
   untitled: "Skjerma dokument"
   omitted: "utelate"
   apart: "eiga fil"
+advance_notice:
+  filename: Førehandsvarsel
+  title: Førehandsvarsel om pålegg
+  intro: "Vi vurderer å gi pålegg om utbetring på eigedomen. Saka gjeld:"
+  due: "Frist for å uttale seg: {day}"
+  how: Skriv til oss om de har merknader. Blir feilen retta no, ber de røyrleggjaren melde det til oss med saksnummer {number}.
+  nature: Dette er eit varsel etter forvaltningslova § 16, ikkje eit vedtak.
+repair_order:
+  filename: Pålegg
+  title: "Vedtak: pålegg om utbetring"
+  due: Arbeidet må vere ferdig seinast {day}.
+  how: Gi saksnummer {number} til røyrleggjaren. Vi avsluttar saka når vi har godteke meldinga frå røyrleggjaren om at arbeidet er gjort.

@@ -21,6 +21,8 @@ record:
     former: Gitt frå seg av
     new: Overteken av
     unit: Eining
+    via: Lenkje send til
+    agent: Fullmektig
   title:
     application: 'Innsendt skjema: {type}'
     answer: Svar på mangelbrev {letter}
@@ -66,3 +68,10 @@ record:
     order_reopen: Bestilling {order} er opna att
     opinion: Intern uttale
     notes: Notat og merknader i saka
+    owner_confirmed: Fullmakt frå eigaren, stadfesta med lenkje
+    owner_objected: Motsegn frå eigaren
+    owner_signed: Underskriven fullmakt frå eigaren
+  owner: Eigaren
+  registered: Dokumentet gir att det som er registrert i Entreprenørportalen.
+  authority: Mottakaren av lenkja har stadfesta å vere eigar, og at føretaket har fullmakt til å søkje i denne saka.
+  link_proves: Svaret viser at nokon har tilgang til telefonen eller e-postkassa som lenkja vart send til. Det beviser ikkje identitet.

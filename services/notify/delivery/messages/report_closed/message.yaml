@@ -1,5 +1,4 @@
 audience: person
 urgency: ordinary
 channels: [sms]
-at_night: true
 values: [reference, phone]

@@ -134,8 +134,11 @@ async def test_export_has_decision_date_closing_date_and_waiting_time(
         "Hos vannverket (dager)": "12",
         "Ventetid hos foretaket (dager)": "0",
         "Svar innen fristen": "Nei",
+        "Gebyrer med mva.": "",
+        "Kunde": "",
+        "Foretakets referanse": "",
     }
-    assert list(draft.values())[14:] == [""] * 6
+    assert list(draft.values())[14:] == [""] * 9
 
 
 async def test_staff_export_words_the_waiting_party_for_staff(

@@ -97,4 +97,4 @@ async def test_suspended_firm_is_not_shown_as_awaiting_approval(
     bus.answer(ListCases, CasePage(items=[]))
     page = (await client.get("/saker", headers=by_cookie("kari"))).text
     assert "Foretaket kan ikke sende inn nå" in page
-    assert '<a href="/foretaket">Se hvorfor</a>' in page
+    assert '<a href="/foretaket">Se status</a>' in page

@@ -78,7 +78,7 @@ async def test_job_has_a_number_to_call_and_a_route(staff_client: AsyncClient, b
     have(bus, met, order("unmet", clock.today(), place="Åsveien 1 & 3"))
     bus.answer(GetContact, KARI)
     page = (await staff_client.get("/dagens-jobber", headers=ZONE)).text.partition("<footer")[0]
-    assert re.findall(r'href="tel:(.*?)"', page) == ["90000003", "+4790000002"]
+    assert re.findall(r'href="tel:(.*?)"', page) == ["90000003", "90000003", "+4790000002"]
     assert re.findall(r'destination=(.*?)"', page) == ["60.39%2C5.32", "%C3%85sveien+1+%26+3"]
     assert len(bus.of(GetContact)) == 1
 

@@ -300,7 +300,7 @@ async def test_on_site_phone_number_is_a_tel_link(staff_client: AsyncClient, bus
     bus.answer(GetOrder, order(details={"on_site": "Ola <Rør>, 999 99 999"}))
     bus.answer(GetOrderRules, OrderRules(kinds=KINDS, closed=[], crews=[]))
     page = (await staff_client.get("/bestillinger/B-1", headers=by_cookie("sone"))).text
-    assert 'Ola &lt;Rør&gt;, <a href="tel:99999999">999 99 999</a>' in page
+    assert 'Ola &lt;Rør&gt;, <a href="tel:99999999">99 99 99 99</a>' in page
 
 
 async def test_inspection_result_is_shown_on_the_order_and_the_case(

@@ -9,6 +9,7 @@ from services.chassis.messages import Nothing
 from services.identity.contract.errors import TooManySends
 from services.identity.contract.operations.send_limits import ClaimResidentMessage
 from services.notify.contract.operations.subscriptions import (
+    ConfirmedSubscription,
     ConfirmSubscription,
     EndSubscriptions,
     SubscribeToAddress,
@@ -26,6 +27,7 @@ def services(bus: Bus) -> None:
     bus.answer(SubscribeToAddress, PendingSubscription(subscription_id="s1"))
     for request in (ClaimResidentMessage, ConfirmSubscription, EndSubscriptions):
         bus.answer(request, Nothing())
+    bus.answer(ConfirmSubscription, ConfirmedSubscription(address="Storgata 1"))
 
 
 def count(bus: Bus, kind: type) -> int:

@@ -41,6 +41,7 @@ FORM = {
     "properties.0.gnr": "164",
     "properties.0.bnr": "123",
     "area": "12",
+    "valve_number": "V-1",
     "has_overflow": "no",
 }
 
@@ -168,3 +169,10 @@ async def test_the_summary_shows_only_what_will_be_sent(client, bus, has_overflo
     bus.answer(CheckCase, CheckView(complete=True, problems=[], steps_complete=[]))
     summary = await client.get("/saker/case-1/oppsummering", headers=by_cookie("kari"))
     assert ("Til bekken" in summary.text) == has_overflow
+
+
+async def test_a_scanned_number_is_required_on_the_one_page(client, bus):
+    answer = await client.post(PATH, data=FORM | {"valve_number": ""}, headers=by_cookie("kari"))
+
+    assert 'id="f-valve_number-wrong"' in answer.text
+    assert not bus.of(SubmitCase)

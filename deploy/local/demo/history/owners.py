@@ -1,0 +1,89 @@
+"""An overdue repair order, a notice that awaits its owner, a paper application, and meters."""
+
+from __future__ import annotations
+
+from deploy.local.demo.history.case_steps import CaseSteps
+from deploy.local.demo.history.cases import PLAN
+from deploy.local.demo.history.forms import CONTENT, Form, Site, case_types
+from deploy.local.demo.history.people import People
+from deploy.local.demo.history.timeline import Script, Story, Timeline
+from services.cases.contract.operations.meters import ExportMeterSwaps, ImportMeters
+from services.cases.contract.operations.rules import SetRules
+from services.cases.contract.operations.staff_cases import (
+    IssueRepairOrder,
+    RegisterCase,
+    SendAdvanceNotice,
+)
+from services.chassis.norway import Property
+
+METERS = {"Eksempelveien 12": "41200312", "Eksempelveien 14": "41200314"}
+SWAP = {
+    "title": "Målerbytte",
+    "meter_work": "replace",
+    "old_meter_number": "41200377",
+    "old_meter_reading": 1482,
+    "new_meter_number": "77004521",
+    "fitted_on": {"days": 0},
+}
+
+
+def story(timeline: Timeline, people: People) -> Story:
+    """Leave the owner's link unsent, so that a visitor can send it and close the order."""
+    script = Script(timeline, "owners")
+    site = Site.pick(script.dice)
+    yield timeline.at(40, 9)
+    caseworker, administrator = people[PLAN["caseworkers"][0]], people.staff("administrator")[0]
+    notice = SendAdvanceNotice(
+        name=site.owner,
+        postal_address=f"{site.address}, Fjordby",
+        property=_property(site),
+        kind="leak",
+        description="Lekkasjesøk viser at den private stikkledningen lekker.",
+        respond_by=timeline.day(26),
+    )
+    case = script.call(notice, caseworker)
+
+    yield timeline.at(25, 9)
+    order = IssueRepairOrder(
+        case_id=case.case_id,
+        text="Lekkasjen må utbedres av et godkjent foretak.",
+        legal_basis="Kommunens abonnementsvilkår.",
+        repair_by=timeline.day(4),
+    )
+    script.call(order, people.staff("approver")[0])
+
+    yield timeline.at(1, 14)
+    script.call(SetRules(owner_confirms=["PALEGG"]), administrator)
+    firm = next(people[x] for x in PLAN["applicants"] if "rorlegger" in people[x].professions)
+    answers = CONTENT["types"]["PALEGG"][0] | {"order_number": case.number}
+    CaseSteps(
+        script, people, Form(case_types()["PALEGG"], answers, site, firm), caseworker
+    ).submit()
+
+    cabin = Site.pick(script.dice)
+    application = RegisterCase(
+        name=cabin.owner,
+        postal_address=f"{cabin.address}, Fjordby",
+        type="UTSL",
+        channel="paper",
+        received_on=timeline.day(4),
+        values={"properties": [_property(cabin).model_dump()]},
+    )
+    script.call(application, caseworker)
+    rows = ({"number": number, "address": at, "reading": "800"} for at, number in METERS.items())
+    script.call(ImportMeters(rows=dict(enumerate(rows)), dry_run=False), administrator)
+    swap = CaseSteps(script, people, Form(case_types()["VMAL"], SWAP, site, firm), caseworker)
+    swap.submit()
+    swap.accept_notice()
+    script.call(ExportMeterSwaps(), administrator)
+
+
+def _property(site: Site) -> Property:
+    return Property(
+        kommunenr="4601",
+        gnr=site.gnr,
+        bnr=site.bnr,
+        address=site.address,
+        lat=site.lat,
+        lon=site.lon,
+    )

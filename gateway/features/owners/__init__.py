@@ -1,0 +1,4 @@
+"""The property owner's link, and asking for it to be sent.
+
+Imports the `cases` feature.
+"""

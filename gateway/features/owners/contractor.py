@@ -1,0 +1,68 @@
+"""The owner's page, and the firm's forms that ask for the owner's confirmation."""
+
+from __future__ import annotations
+
+from fastapi import Request, Response
+
+from gateway.features.cases.contractor.case import show_case
+from gateway.features.owners.sending import recipient_in, send_link
+from gateway.platform.session import Contractor, Public
+from gateway.ui.forms import on_refusal, read_form, submit, validate, with_idempotency_key
+from gateway.ui.page import page, redirect
+from gateway.ui.routes import contractor_pages
+from gateway.ui.uploads import upload_file
+from services.cases.contract.operations.owners import (
+    AnswerAsOwner,
+    GetOwnerPage,
+    SendOwnerLink,
+    SendOwnerSignature,
+)
+from services.chassis.messages import FieldError, InvalidRequest
+from services.documents.contract.operations.journal import GetShieldedParts
+
+router = contractor_pages()
+
+
+@router.get("/eier/{secret}")
+async def show_owner_page(request: Request, caller: Public, secret: str) -> Response:
+    """Show a link's case. It fails rather than guess while the journal is unavailable."""
+    case = await caller.call(GetOwnerPage(secret=secret))
+    shielded = await caller.call(GetShieldedParts(case_id=case.case_id))
+    return await page(request, caller, "contractor/owner.html", case=case, shielded=shielded)
+
+
+@router.post("/eier/{secret}")
+@on_refusal(show_owner_page)
+async def answer_as_owner(request: Request, caller: Public, secret: str) -> Response:
+    form = await read_form(request)
+    await submit(
+        request,
+        caller,
+        AnswerAsOwner,
+        secret=secret,
+        confirms=form.text("go") == "confirm",
+        reason=form.text("reason"),
+    )
+    return redirect(f"/eier/{secret}")
+
+
+@router.post("/saker/{case_id}/eier")
+@on_refusal(show_case)
+async def ask_owner(request: Request, caller: Contractor, case_id: str) -> Response:
+    form = await read_form(request)
+    link = validate(SendOwnerLink, {"case_id": case_id, **recipient_in(form)})
+    await send_link(request, with_idempotency_key(caller, form), link)
+    return redirect(f"/saker/{case_id}")
+
+
+@router.post("/saker/{case_id}/fullmakt")
+@on_refusal(show_case)
+async def send_signature(request: Request, caller: Contractor, case_id: str) -> Response:
+    form = await read_form(request)
+    caller, files = with_idempotency_key(caller, form), form.files("signature")
+    if not files:
+        raise InvalidRequest(errors=[FieldError(field="signature", code="missing")])
+    file = await upload_file(request, caller, files[0], case_id=case_id, kind="FULLMAKT")
+    signature = SendOwnerSignature(case_id=case_id, document_id=file.document_id)
+    await caller.call_with_retry(signature, "DocumentNotReady")
+    return redirect(f"/saker/{case_id}")

@@ -1,0 +1,37 @@
+"""The six weeks after which forurensningsforskriften may treat an application as granted."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.cases.case.guarded import GuardedCase
+from services.cases.contract.types.decisions import DeemedGrant
+from services.cases.domain.deadlines import local_day
+from services.cases.domain.statuses import BEING_HANDLED
+from services.cases.store import clocks
+from services.chassis.norway import end_of_day
+
+SECTIONS = {"UTSL": "12-5", "PASL-OLJE": "15-5"}
+"""By case type. The index `ix_case_deemed` lists the same types."""
+PERIOD = timedelta(weeks=6)
+
+
+def find(case: GuardedCase) -> DeemedGrant | None:
+    """Return the deadline of a complete, undecided application.
+
+    It is the earliest that the text allows: a minor deficiency letter does not pause it, and an
+    extension counts only if it was sent in time.
+    """
+    row, session = case.row, case.work.session
+    if row.type not in SECTIONS or row.status not in BEING_HANDLED or row.earlier_decisions:
+        return None
+    since = row.complete_at
+    if since is None and row.status == "supplemented":  # staff have not yet read the reply
+        since = clocks.running_since(session, row)
+    if since is None:
+        return None
+    at = end_of_day(local_day(since) + PERIOD)
+    for extension in clocks.list_extensions(session, row):
+        if since <= extension.at < at:
+            at = max(at, extension.until)
+    return DeemedGrant(at=at, section=SECTIONS[row.type], has_passed=at <= case.work.now)

@@ -1,0 +1,53 @@
+"""Requests by and about the owner of a case's property."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.cases.contract.readers import FIRM_WRITERS
+from services.cases.contract.types.case import CaseView
+from services.cases.contract.types.owners import OwnerPage
+from services.chassis.messages import PUBLIC, Command, Email, Lines, Nothing, Query, firm, staff
+from services.chassis.norway import Mobile
+
+
+class SendOwnerLink(Command[CaseView]):
+    """Send the owner a link by SMS or, without a mobile number, by e-mail.
+
+    Another recipient ends the earlier links. A firm can send only until the owner has answered.
+    """
+
+    access = firm(*FIRM_WRITERS, scope="cases:write") | staff("caseworker", "approver")
+
+    case_id: str
+    mobile: Mobile | None = None
+    email: Email | None = None
+
+
+class SendOwnerSignature(Command[CaseView]):
+    """Submit an uploaded file with the owner's signature, in place of a confirmation by link."""
+
+    access = firm(*FIRM_WRITERS, scope="cases:write")
+
+    case_id: str
+    document_id: str = Field(max_length=64)
+
+
+class GetOwnerPage(Query[OwnerPage]):
+    """Get what a link shows (public). Raises OwnerLinkInvalid."""
+
+    access = PUBLIC
+
+    secret: str
+
+
+class AnswerAsOwner(Command[Nothing]):
+    """Confirm an application, or object with a reason (public). Raises OwnerLinkInvalid."""
+
+    access = PUBLIC
+
+    secret: str
+    confirms: bool
+    reason: Annotated[str, Field(max_length=2000), Lines] = ""

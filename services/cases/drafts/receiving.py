@@ -1,0 +1,74 @@
+"""Receipt of a submitted case: routing, numbering and the receipt's content."""
+
+from __future__ import annotations
+
+from services.cases.appeals.steps import start_appeal_by_case
+from services.cases.case.locked import LockedCase
+from services.cases.case_rules import intake
+from services.cases.catalogue.receipt import answers_for_receipt
+from services.cases.contract.events.life import CaseFollowed, CaseReceived
+from services.cases.contract.types.parties import CaseLink
+from services.cases.domain.zones import FALLBACK
+from services.cases.model.journal import JournalBacklog
+from services.cases.store import cases, orders, zones
+from services.chassis.messages import Actor
+
+
+def receive(case: LockedCase, filenames: dict[str, str], *, by: Actor) -> None:
+    """Receive the case as the system: route and number it, and publish the receipt's content."""
+    row, work = case.row, case.work
+    followed = _lock_followed_case(case)
+    if followed is None or case.type.property_field:
+        zone = zones.route(work.session, row.utility, case.type.properties(row.form))
+    else:  # no property field: inherit from the referenced case
+        row.place, row.property_text = followed.row.place, followed.row.property_text
+        zone = followed.row.zone or FALLBACK
+    may_have_orders = row.zone == FALLBACK  # urgent ones, placed while it was a draft
+    intake.route(case, zone)
+    if may_have_orders:
+        orders.move_to_zone(work.session, row.id, row.zone or zone)
+        work.session.add(JournalBacklog(case_id=row.id))
+    case.schedule_interim_answer(row.submitted_at)
+    # Allocate the number last: the counter's lock blocks the utility's other submissions.
+    row.number = cases.next_number(work.session, row.utility, work.now)
+    case.apply(
+        "receive", facts={"number": row.number, "zone": row.zone}, actor=by, since=row.submitted_at
+    )
+    row.received_at = row.complete_at = row.submitted_at
+    case.note("issue_letter", {"letter": "receipt"}, actor=by)  # the documents service renders it
+    row.firm_news_at = None  # the automatic receipt is not an unread change
+    if followed is not None:
+        _refer(followed, case)
+    case.emit(
+        CaseReceived,
+        actor=by,
+        received_at=row.received_at,
+        expected_by=row.expected_by,
+        zone=case.zone_contact,
+        **answers_for_receipt(case.type, row.form, filenames),
+        client=case.type.client(row.form),
+        document_ids=list(filenames),
+    )
+
+
+def _lock_followed_case(case: LockedCase) -> LockedCase | None:
+    """Lock the case that this case's form refers to; return None if there is none."""
+    followed = case.find_followed_case()
+    if followed is None:
+        return None
+    case.work.session.refresh(followed, with_for_update=True)
+    return LockedCase(case.work, followed)
+
+
+def _refer(followed: LockedCase, case: LockedCase) -> None:
+    """Record the new case in the timeline of the case that it refers to, and start an appeal there
+    or publish `CaseFollowed`.
+    """
+    row = case.row
+    facts = {"case_id": row.id, "number": row.number, "type_title": row.type_title}
+    followed.note("refer", facts)
+    if row.lifecycle == "appeal" and followed.can_be_appealed:
+        start_appeal_by_case(followed, case)
+    else:
+        link = CaseLink(case_id=row.id, number=row.number)
+        followed.emit(CaseFollowed, following=link, following_title=row.type_title)

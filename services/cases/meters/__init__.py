@@ -1,0 +1,1 @@
+"""The meter register, and the export of swaps for billing."""

@@ -1,0 +1,1 @@
+"""The property owner's confirmation, objection and view of a case."""

@@ -1,0 +1,1 @@
+"""Cases that staff start: applications that came outside the portal, and repair orders."""

@@ -1,0 +1,5 @@
+audience: person
+urgency: ordinary
+channels: [sms, email]
+secret: token
+values: [number, day, link]

@@ -1,0 +1,152 @@
+"""On phones: a leak leads to a repair order, the owner confirms, and the repair closes it."""
+
+from __future__ import annotations
+
+import re
+from contextlib import contextmanager
+from datetime import timedelta
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import expect
+
+from services.chassis import clock
+from tests.browser.maps import look
+from tests.browser.test_axe import reported
+from tests.journeys.cases import complete_draft
+from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
+from tests.journeys.visitor import Visitor
+
+PHONE = {"width": 390, "height": 844}
+PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Eksempelveien 14"}
+
+
+@pytest.fixture
+def firm(testbed):
+    """A firm's API session, while the utility asks owners to confirm repairs."""
+    with Visitor(testbed) as firm, Visitor(testbed, "operator") as administrator:
+        firm.log_in(*FIRM_ADMIN)
+        administrator.log_in(*STAFF["administrator"])
+        administrator.request_json("PATCH", "/operator/rules", json={"owner_confirms": ["PALEGG"]})
+        yield firm
+        administrator.request_json("PATCH", "/operator/rules", json={"owner_confirms": []})
+
+
+def staff_window(new_client, role, path):
+    window = new_client("operator", viewport=PHONE)
+    window.log_in(*STAFF[role])
+    window.open(path)
+    return window
+
+
+def send(window, button, **fields):
+    for name, value in fields.items():
+        window.page.fill(f"[name={name}] >> visible=true", value)
+    with window.page.expect_navigation():
+        window.press(button)
+
+
+def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, firm, phones):
+    mobile, owner = NewFirm.made_up().mobile, new_client(viewport=PHONE).page
+
+    @contextmanager
+    def sms_to_owner(expected):
+        seen = phones.ids(mobile)
+        yield
+        owner.goto(re.search(r"http\S+/eier/\w+", str(phones.next_to(mobile, seen)))[0])
+        expect(owner.locator("main")).to_contain_text(expected)
+        look(owner, f"owner-{len(seen)}")
+
+    duty = staff_window(new_client, "duty", f"/hendelser/{reported(firm)['reference']}")
+    duty.page.get_by_role("link", name="Varsle om pålegg").click()
+    with sms_to_owner("Stikkledningen lekker"):
+        send(
+            duty,
+            "Gi forhåndsvarsel",
+            description="Stikkledningen lekker",
+            name="Pia Eier",
+            postal_address="Postboks 7, 5001 Fjordby",
+            mobile=mobile,
+        )
+
+    approver = staff_window(new_client, "approver", urlsplit(duty.page.url).path)
+    approver.press("Skriv pålegget")
+    approver.page.get_by_label("saken kan ikke vente").check()
+    look(approver.page, "owner-order")
+    with sms_to_owner("Du kan klage til og med"):
+        send(
+            approver,
+            "Gi pålegg",
+            legal_basis="Abonnementsvilkårene",
+            repair_by=str(clock.today() + timedelta(weeks=4)),
+        )
+    order_link, number = owner.url, re.search(r"VA-\d+-\d+", owner.inner_text("main"))[0]
+
+    case_id = complete_draft(
+        firm, "PALEGG", order_number=number, properties=[PLACE], owner_mobile=mobile
+    )
+    plumber = new_client(viewport=PHONE)
+    plumber.log_in(*FIRM_ADMIN)
+    plumber.open(f"/saker/{case_id}/oppsummering")
+    send(plumber, "Send inn")
+    look(plumber.page, "owner-receipt")
+    with sms_to_owner("på dine vegne"):  # the first tap opens the link
+        send(plumber, "Send lenke til eieren")
+    owner.get_by_role("button", name="Ja, jeg bekrefter").click()
+    expect(owner.locator("main")).to_contain_text("du har bekreftet")
+
+    caseworker = staff_window(new_client, "caseworker", f"/saker/{case_id}")
+    expect(caseworker.page.locator("#eier")).to_have_text("Eieren har bekreftet")
+    with caseworker.page.expect_navigation():
+        caseworker.page.click("[data-main-action]")
+    owner.goto(order_link)
+    expect(owner.locator("main .tag")).to_have_text("Avsluttet")
+
+
+def test_a_paper_application_keeps_its_answers_after_a_refusal(new_client):
+    window = staff_window(new_client, "caseworker", "/ny-sak/VMAL")
+    window.press("Svar fra søknaden")
+    window.page.get_by_label("Bytte av måler").check()
+    send(
+        window,
+        "Registrer saken",
+        name="Pia Eier",
+        postal_address="Postboks 7",
+        place="Finnesikke 9",
+        old_meter_number="4711",
+    )
+    expect(window.page.locator(".summary")).to_contain_text("Vi fant ikke én bestemt eiendom")
+    send(window, "Registrer saken", cadastral="4601-164/987")
+
+    window.open(urlsplit(window.page.url).path.removesuffix("/dokumenter/nytt"))
+    for text in ("4711", "gnr. 164 bnr. 987", "Pia Eier, Postboks 7"):
+        expect(window.page.locator("main")).to_contain_text(text)
+    window.page.set_viewport_size({"width": 1280, "height": 900})
+    look(window.page, "paper")
+
+
+def test_an_imported_meter_is_filled_in_and_another_size_is_explained_at_once(new_client):
+    window = staff_window(new_client, "administrator", "/malere/import")
+    rows = "Målernr;Adresse\n55667788;Eksempelvn 18\nukjent;Storgata 9\n".encode("cp1252")
+    window.page.set_input_files(
+        "[name=file]", {"name": "m.csv", "mimeType": "text/csv", "buffer": rows}
+    )
+    for button in ("[value=try]", "[value=run]"):
+        with window.page.expect_navigation():
+            window.page.click(button)
+    expect(window.page.locator("main")).to_contain_text("Skriv et målernummer")
+
+    plumber = new_client(viewport=PHONE)
+    plumber.log_in(*FIRM_ADMIN)
+    plumber.open("/saker/ny/VMAL/rask")
+    page = plumber.page
+    page.wait_for_selector("form[data-quick][data-ready]")
+    page.fill("[name$='.address']", "Eksempelveien 18")
+    page.get_by_role("option", name="Eksempelveien 18").first.click()
+    expect(page.locator("[name=old_meter_number]")).to_have_value("55667788")
+    page.click(".declared > details > summary")
+    page.click("summary[data-answer=meter_size]")
+    page.get_by_label("DN 25").check()
+    expect(page.get_by_label("Hvorfor må måleren være større?")).to_be_visible()
+    expect(page.locator("[name=meter_place]").first).to_be_hidden()
+    look(page, "quick-size")

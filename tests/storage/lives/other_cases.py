@@ -1,0 +1,91 @@
+"""Cases that staff start on the same property as a life's case, and what they must lead to."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
+from services.cases.contract.operations.meters import ExportMeterSwaps, GetMeterExport, LookUpMeter
+from services.cases.contract.operations.reading import GetCase
+from services.cases.contract.operations.staff_cases import (
+    IssueRepairOrder,
+    RegisterCase,
+    SendAdvanceNotice,
+)
+from services.chassis import clock
+from tests.storage.lives.model import PRIVATE
+
+PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 123, "address": "Storgata 1"}
+TO = {"name": f"Pia {PRIVATE}", "postal_address": "Postboks 7, 5001 Fjordby"}
+
+
+def days(count):
+    return clock.today() + timedelta(days=count)
+
+
+class OtherCases:
+    def __init__(self, town):
+        self.town, self.swaps, self.orders, self.replies = town, {}, {}, {}
+        self.meter = 1000
+
+    def call(self, request, who="staff"):
+        reply = self.town.call(who, request)
+        self.town.settle()
+        return reply
+
+    def register(self, code="RORM", ago=3, **values):
+        values = {"properties": [PLACE], **values}
+        return self.call(
+            RegisterCase(type=code, channel="paper", received_on=days(-ago), values=values, **TO)
+        )
+
+    def give_notice(self, **more):
+        given = {"property": PLACE, "kind": "leak", "description": "Lekker", "respond_by": days(21)}
+        case = self.call(SendAdvanceNotice(**TO, **given | more))
+        self.orders[case.case_id] = case.number
+        return case
+
+    def order_repair(self, case_id, **more):
+        given = {
+            "text": "Tett røret",
+            "legal_basis": "Vilkårene",
+            "repair_by": days(40),
+            "sure": True,
+        }
+        return self.call(IssueRepairOrder(case_id=case_id, **given | more), "approver")
+
+    def report_repair(self, case_id, **values):
+        reply = self.register("PALEGG", **{"order_number": self.orders[case_id]} | values)
+        self.call(CloseCase(case_id=reply.case_id, sure=True))
+        self.replies[case_id] = reply.case_id
+
+    def undo_repair(self, case_id):
+        self.call(ReopenNotice(case_id=self.replies.pop(case_id), reason="Feil melding"))
+
+    def swap_meter(self):
+        numbers = {"old_meter_number": str(self.meter), "new_meter_number": str(self.meter + 1)}
+        case = self.register("VMAL", meter_work="replace", fitted_on=str(days(-4)), **numbers)
+        self.call(AcceptNotice(case_id=case.case_id, sure=True))
+        self.call(CloseCase(case_id=case.case_id, sure=True))
+        self.swaps[case.case_id] = case.number
+        self.meter += 1
+
+    def undo_swap(self):
+        self.call(ReopenNotice(case_id=self.swaps.popitem()[0], reason="Feil måler"))
+        self.meter -= 1
+
+    def check(self):
+        for case_id in self.orders:
+            is_closed = self.town.call("staff", GetCase(case_id=case_id)).status == "closed"
+            assert is_closed == (case_id in self.replies)
+        exports = self.town.call("staff", ExportMeterSwaps()).exports
+        lines = [
+            x
+            for each in exports
+            for x in self.town.call("staff", GetMeterExport(number=each.number)).items
+        ]
+        undone = {x.reverses for x in lines}
+        billed = [x.case_number for x in lines if not x.reverses and x.swap_id not in undone]
+        assert sorted(billed) == sorted(self.swaps.values())
+        if self.swaps:
+            assert self.town.call("b", LookUpMeter(property=PLACE)).number == str(self.meter)

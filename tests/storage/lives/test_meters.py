@@ -1,0 +1,86 @@
+"""The meter register, from its import to the billing export."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from gateway.platform.rpc import RemoteRefusal
+from services.cases.contract.operations.drafts import CheckCase, CreateCase, SaveForm
+from services.cases.contract.operations.feed import ReadFeed
+from services.cases.contract.operations.meters import ImportMeters, LookUpMeter
+from services.chassis import clock
+from tests.storage.lives.other_cases import PLACE
+
+ROW = {"number": "1000", "address": "Storgt. 1", "reading": "500,7", "read_on": "31.12.2025"}
+
+
+def load(life, *rows, dry_run=False):
+    return life.call("staff", ImportMeters(rows=dict(enumerate(rows, 2)), dry_run=dry_run)).counts
+
+
+def look_up(life, who="a", **place):
+    return life.call(who, LookUpMeter(property=PLACE | place)).number
+
+
+def test_a_look_up_finds_only_the_single_meter_of_the_address(life):
+    assert load(life, ROW, {"number": "2"}, dry_run=True) == {"new": 1, "refused": 1}
+    assert look_up(life) is None
+    load(life, ROW, {"number": "7", "address": "Storgata 1B", "gnr": "164/123"})
+    assert (look_up(life), look_up(life, address="Storgata 3")) == ("1000", None)
+    load(life, ROW | {"number": "8"})
+    assert look_up(life) is None
+
+
+def test_look_ups_are_logged_and_limited_for_each_firm(life):
+    for bnr in (*range(1, 101), 1):
+        look_up(life, bnr=bnr)
+    with pytest.raises(RemoteRefusal, match="TooManyMeterLookups"):
+        look_up(life, "fitter", bnr=101)
+    look_up(life, "b", bnr=101)
+    life.town.portal.set_clock(clock.now() + timedelta(days=1))
+    look_up(life, bnr=101)
+
+    assert (
+        len(life.town.portal.sql("cases", "SELECT 1 FROM audit WHERE tag = 'meter_looked_up'"))
+        == 103
+    )
+
+
+@pytest.mark.parametrize(
+    ("number", "reading", "codes"),
+    [("0-1000", 500, []), ("1000", 499, ["reading_too_low"]), ("1009", 600, ["meter_unknown"])],
+)
+def test_a_wrong_number_or_a_low_reading_is_questioned(life, number, reading, codes):
+    load(life, ROW)
+    draft = life.call("a", CreateCase(type="VMAL"))
+    values = {
+        "properties": [PLACE],
+        "meter_work": "replace",
+        "old_meter_number": number,
+        "old_meter_reading": reading,
+    }
+    life.call("a", SaveForm(case_id=draft.case_id, version=draft.version, values=values))
+
+    assert [x.code for x in life.call("a", CheckCase(case_id=draft.case_id)).warnings] == codes
+
+
+def test_an_exported_swap_survives_a_stale_file_and_is_reversed_when_undone(life):
+    load(life, ROW)
+    life.others.swap_meter()
+    load(life, ROW, {"number": "1000", "address": "Storgata 1"})
+    life.others.check()
+    life.others.undo_swap()
+    life.others.check()
+
+    assert look_up(life) == "1000"
+    first, second = (
+        life.town.get("staff", f"/api/v1/operator/meter-exports/{n}.csv")
+        .text.splitlines()[1]
+        .split(";")
+        for n in (1, 2)
+    )
+    assert (second[1], first[10], first[12]) == (first[0], "1000", "1001")
+    changes = [x.type for x in life.call("staff", ReadFeed()).items if "meter" in x.type]
+    assert changes == ["case.meter_swapped", "case.meter_swap_undone"]

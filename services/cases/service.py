@@ -124,7 +124,7 @@ class CasesService:
     remind_of_duties = sweep(completion_sweeps.remind_of_duties, every=60)
     remind_of_opinions = sweep(opinions_sweeps.remind_of_opinions, every=60)
     give_interim_answers = sweep(decisions_sweeps.give_interim_answers, every=60)
-    warn_of_deemed_grants = sweep(decisions_sweeps.warn_of_deemed_grants, every=600, pace=1)
+    warn_of_deemed_grants = sweep(decisions_sweeps.warn_of_deemed_grants, every=3600, pace=1)
     queue_overdue_repairs = sweep(staff_cases_sweeps.queue_overdue_repairs, every=60)
     expire_requests = sweep(firm_requests_sweeps.expire_requests, every=60)
     expire_drafts = sweep(drafts_sweeps.expire_drafts, every=60)

@@ -54,6 +54,8 @@ EXEMPT = {
     "PrintedPart.title": "stored text",
     "PrintedChapter.title": "stored text",
     "PrintedChapter.text": "stored text",
+    "ImportMeters.rows": "cells, which `read_meter` normalises or reports as written",
+    "RegisterCase.values": "field names; the case type normalises the answers",
     "SaveForm.values": "field names; the case type normalises the answers",
     "CompareDraft.values": "field names; the case type normalises the answers",
     "PreviewLetter.facts": "field names",

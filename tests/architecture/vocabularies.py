@@ -353,6 +353,8 @@ CLOSED: dict[str, frozenset[str]] = {
     "timeline.": frozenset(move.action for move in MOVES)
     | {"create", "firm_merged", "firm_renamed", "issue_letter", "refer", "renew"}
     | {f"order_{action}" for action in MOVES_OF_ORDERS}
+    | {"register", "send_advance_notice", "issue_repair_order", "close_repair_order"}
+    | {"send_owner_link", "owner_confirmed", "owner_objected", "owner_signed"}
     | NOTED,
     "reference.audience.": frozenset(get_args(Audience)),
     "reference.lead.": frozenset(get_args(Portal)),

@@ -13,14 +13,12 @@ import json
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from functools import cache
 from random import Random
 from typing import Any
 
 import psycopg2
 from sqlalchemy.dialects.postgresql import JSONB
 
-from services.cases.catalogue.files import read_types
 from services.cases.model import Case, CaseHistory, CaseMessage, Letter
 from services.cases.model.base import Json
 from services.chassis import clock
@@ -75,10 +73,13 @@ def copy_cases(superuser_url: str, database: str, crowd: Crowd, first: int, last
         with connection, connection.cursor() as cursor:
             cursor.execute("SET session_replication_role = replica")
             indexes = _indexes(cursor)
+            cursor.execute("SELECT code, max(version) FROM case_type_version GROUP BY code")
+            versions = dict(cursor.fetchall())
             for name in indexes:
                 cursor.execute(f"DROP INDEX {name}")
             for start in range(first, last, CHUNK):
                 made = [_case(crowd, number) for number in range(start, min(last, start + CHUNK))]
+                made = [row | {"type_version": versions[row["type"]]} for row in made]
                 _copy(cursor, '"case"', COLUMNS, made)
                 _copy(cursor, "case_history", HISTORY, [_entry(row) for row in made])
                 messages = [_message(row) for row in made[::MESSAGE_EVERY]]
@@ -210,7 +211,6 @@ def _case(crowd: Crowd, number: int) -> dict[str, Any]:
         "id": f"0bench{number:026d}",
         "utility": crowd.utility,
         "type": code,
-        "type_version": _versions()[code],
         "type_title": {"nb": code.title(), "nn": code.title(), "en": code.title()},
         "type_text": "Rørleggermelding" if code == "RORM" else code,
         "case_class": class_,
@@ -262,12 +262,6 @@ def _form(code: str, number: int, places: list[dict[str, Any]], at: datetime) ->
         meter = {"meter_work": "new", "new_meter_number": f"B{number:08d}"}
         return {**form, "work_kind": "water_meter", **meter}
     return form
-
-
-@cache
-def _versions() -> dict[str, int]:
-    """Map each bundled case type to its version."""
-    return {source["code"]: source["version"] for source in read_types()}
 
 
 def _worker(crowd: Crowd, status: str, worker: int) -> str | None:

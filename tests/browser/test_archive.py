@@ -46,7 +46,7 @@ def test_an_archivist_resolves_refused_hand_overs(
         look_at(new_client, "/arkiv", manual)
 
         page.get_by_role("link", name="Oppsett av arkivering").click()
-        page.get_by_label("Arkivdel").fill("VA")
+        page.get_by_label("Arkivdel (valgfritt)").fill("VA")
         archivist.press("Lagre")
         item = listed(archivist, first).first
         entry = item.locator("h3 a").get_attribute("href") or ""

@@ -11,7 +11,6 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from services.chassis.ids import new_id
 from tests.journeys.cases import complete_draft
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
@@ -29,7 +28,7 @@ class Patient(Visitor):
     """A client that repeats a failed request with the same idempotency key."""
 
     def request(self, method, path, **options):
-        headers = {"Idempotency-Key": new_id()} | options.pop("headers", {})
+        headers = {"Idempotency-Key": seeded.identifier()} | options.pop("headers", {})
         for _ in range(180):
             with suppress(httpx.TransportError):
                 answer = super().request(method, path, headers=headers, **options)

@@ -36,7 +36,7 @@ VOCABULARIES: Mapping[str, tuple[str, ...]] = {
     "roles": ("role.",),
     "scope": ("journal.scope_of.",),
     "service": ("trail.services.",),
-    "state": ("freeze.state.", "incident.state."),
+    "state": ("freeze.state.", "incident.state.", "owner.state."),
     "status": ("status.", "orders.status.", "firm.status."),
     "stream": ("trail.streams.",),
     "theme": ("utility.theme.",),

@@ -5,14 +5,13 @@ from __future__ import annotations
 from datetime import timedelta
 
 from services.cases.case.guarded import GuardedCase
+from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.types.decisions import DeemedGrant
 from services.cases.domain.deadlines import local_day
 from services.cases.domain.statuses import BEING_HANDLED
 from services.cases.store import clocks
 from services.chassis.norway import end_of_day
 
-SECTIONS = {"UTSL": "12-5", "PASL-OLJE": "15-5"}
-"""By case type. The index `ix_case_deemed` lists the same types."""
 PERIOD = timedelta(weeks=6)
 
 
@@ -23,7 +22,8 @@ def find(case: GuardedCase) -> DeemedGrant | None:
     extension counts only if it was sent in time.
     """
     row, session = case.row, case.work.session
-    if row.type not in SECTIONS or row.status not in BEING_HANDLED or row.earlier_decisions:
+    section = statutory_types().deemed_grants.get(row.type)
+    if section is None or row.status not in BEING_HANDLED or row.earlier_decisions:
         return None
     since = row.complete_at
     if since is None and row.status == "supplemented":  # staff have not yet read the reply
@@ -34,4 +34,4 @@ def find(case: GuardedCase) -> DeemedGrant | None:
     for extension in clocks.list_extensions(session, row):
         if since <= extension.at < at:
             at = max(at, extension.until)
-    return DeemedGrant(at=at, section=SECTIONS[row.type], has_passed=at <= case.work.now)
+    return DeemedGrant(at=at, section=section, has_passed=at <= case.work.now)

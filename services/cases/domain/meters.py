@@ -19,7 +19,7 @@ from services.chassis.text import clean_line
 _WORDS = re.compile(r"\d+|[^\W\d_]+")
 _ROUNDED = re.compile(r"\d[.,]\d+E\+?\d+", re.IGNORECASE)
 """A long number that a spreadsheet has turned into scientific notation."""
-_DECIMAL, _AMBIGUOUS = re.compile(r"\d+([.,])\d+"), re.compile(r"[1-9]\d{0,2}([.,])\d{3}")
+_DECIMAL, _AMBIGUOUS = re.compile(r"\d{1,12}([.,])\d{1,20}"), re.compile(r"[1-9]\d{0,2}([.,])\d{3}")
 MAX_NUMBER, MAX_READING = 40, 10**9
 
 
@@ -86,7 +86,7 @@ def decimal_marks(rows: Iterable[Mapping[str, str]]) -> set[str]:
 
 def read_meter(row: Mapping[str, str], marks: Collection[str] = ()) -> MeterRow:
     """Parse a row of an import file. Raises InvalidRequest with the first faulty cell."""
-    cells = {name: re.sub(r"^(\d+)[.,]00?$", r"\1", cell) for name, cell in row.items()}
+    cells = {name: re.sub(r"^(\d{1,40})[.,]00?$", r"\1", cell) for name, cell in row.items()}
     number = clean_line(cells.get("number", "")).lstrip("'")
     if _ROUNDED.fullmatch(number):
         _refuse("number", "meter_number_rounded")

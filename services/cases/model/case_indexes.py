@@ -63,9 +63,6 @@ its last change (decision 43).
 METER_FIELDS = ("old_meter_number", "new_meter_number")
 """The form fields that are indexed by `meter_key`, an SQL function that normalises the number."""
 OPEN_REPAIR = text("lifecycle = 'repair' AND status <> 'closed'")
-MAY_BE_DEEMED = text(
-    "type IN ('UTSL', 'PASL-OLJE') AND ball <> 'nobody' AND submitted_at IS NOT NULL"
-)
 INDEXES = (
     *(
         Index(
@@ -169,7 +166,6 @@ INDEXES = (
     ),
     Index("ix_case_owing", "due_at", postgresql_where=OWING),
     Index("ix_case_open_repairs", "utility", postgresql_where=OPEN_REPAIR),
-    Index("ix_case_deemed", "deemed_checked_at", postgresql_where=MAY_BE_DEEMED),
     Index("ix_case_without_firm", "utility", "firm_orgnr", postgresql_where=text("firm_id = ''")),
     Index("ix_case_found", text(f"found_by({', '.join(FOUND_BY)})"), postgresql_using="gin"),
     Index(

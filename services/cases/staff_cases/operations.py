@@ -8,6 +8,7 @@ from typing import Any
 from services.cases.case.locked import LockedCase
 from services.cases.case.locked_draft import LockedDraft
 from services.cases.case.objections import ensure_confirmed
+from services.cases.catalogue.statutory import statutory_types
 from services.cases.contract.errors import ActionNotOpen, InvalidForm
 from services.cases.contract.events.owners import RepairLetterOrdered
 from services.cases.contract.operations.staff_cases import (
@@ -29,8 +30,6 @@ from services.chassis.norway import start_of_day
 
 NO_FIRM = FirmRef(firm_id="", name="Uten foretak", orgnr="")
 """A firm's name is written to the audit log, which cannot be erased, so a person's is not used."""
-REPAIR_TYPE = "PALEGG"
-"""A repair order shares its fields and appeal terms with the notice that answers it."""
 REPAIR_TITLE: Texts = {
     "nb": "Pålegg om utbedring",
     "nn": "Pålegg om utbetring",
@@ -66,7 +65,7 @@ def send_advance_notice(request: SendAdvanceNotice, work: Work) -> CaseView:
         "order_kind": request.kind,
         "description": request.description,
     }
-    case = _begin(work, REPAIR_TYPE, request, values)
+    case = _begin(work, statutory_types().repair_notice, request, values)
     row = case.row
     row.lifecycle, row.status, row.case_class = "repair", "in_progress", "application"
     row.type_title, row.type_text = REPAIR_TITLE, " ".join(REPAIR_TITLE.values())

@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, and_, exists, func, select, type_coerce
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Session
 
+from services.cases.catalogue.statutory import statutory_types
 from services.cases.domain.deadlines import (
     DRAFT_LIFETIME,
     DRAFT_WARNING,
@@ -18,7 +19,7 @@ from services.cases.domain.deadlines import (
 from services.cases.domain.lifecycle import statuses_waiting_on
 from services.cases.domain.transitions.base import APPROVED
 from services.cases.model import Case, CaseDocument, Duty, Letter, WorkOrder
-from services.cases.model.case_indexes import MAY_BE_DEEMED, OWING
+from services.cases.model.case_indexes import OWING
 from services.cases.store.firm_requests import has_time_request
 
 BATCH_SIZE = 50
@@ -167,5 +168,10 @@ def _is_for_emergency_work() -> ColumnElement[bool]:
 def lock_deemed_grants(session: Session, checked_before: datetime) -> Sequence[Case]:
     """Lock a batch of the running cases that may be deemed granted and are due a new check."""
     is_due = Case.deemed_checked_at.is_(None) | (Case.deemed_checked_at < checked_before)
-    found = select(Case).where(MAY_BE_DEEMED, is_due).limit(20)
+    is_running = Case.submitted_at.is_not(None) & (Case.waiting_on != "nobody")
+    found = (
+        select(Case)
+        .where(Case.type.in_(list(statutory_types().deemed_grants)), is_running, is_due)
+        .limit(20)
+    )
     return session.scalars(found.with_for_update(of=Case, skip_locked=True)).all()

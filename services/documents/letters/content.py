@@ -227,7 +227,7 @@ class RepairOrderContent(LetterContent):
     """The data of a repair order, which is a decision that can be appealed."""
 
     kind = "repair_order"
-    document_kind = "PALEGG"
+    document_kind = "UTBEDRINGSVEDTAK"
 
     text: str
     due_on: date

@@ -6,7 +6,7 @@ from deploy.local.demo.history.case_steps import CaseSteps
 from deploy.local.demo.history.cases import PLAN
 from deploy.local.demo.history.forms import CONTENT, Form, Site, case_types
 from deploy.local.demo.history.people import People
-from deploy.local.demo.history.timeline import Script, Story, Timeline
+from deploy.local.demo.history.timeline import Script, Story, Timeline, read_content
 from services.cases.contract.operations.meters import ExportMeterSwaps, ImportMeters
 from services.cases.contract.operations.rules import SetRules
 from services.cases.contract.operations.staff_cases import (
@@ -16,15 +16,7 @@ from services.cases.contract.operations.staff_cases import (
 )
 from services.chassis.norway import Property
 
-METERS = {"Eksempelveien 12": "41200312", "Eksempelveien 14": "41200314"}
-SWAP = {
-    "title": "Målerbytte",
-    "meter_work": "replace",
-    "old_meter_number": "41200377",
-    "old_meter_reading": 1482,
-    "new_meter_number": "77004521",
-    "fitted_on": {"days": 0},
-}
+SCENES = read_content("owners")
 
 
 def story(timeline: Timeline, people: People) -> Story:
@@ -53,26 +45,33 @@ def story(timeline: Timeline, people: People) -> Story:
     script.call(order, people.staff("approver")[0])
 
     yield timeline.at(1, 14)
-    script.call(SetRules(owner_confirms=["PALEGG"]), administrator)
+    reply = SCENES["reply_type"]
+    script.call(SetRules(owner_confirms=[reply]), administrator)
     firm = next(people[x] for x in PLAN["applicants"] if "rorlegger" in people[x].professions)
-    answers = CONTENT["types"]["PALEGG"][0] | {"order_number": case.number}
-    CaseSteps(
-        script, people, Form(case_types()["PALEGG"], answers, site, firm), caseworker
-    ).submit()
+    answers = CONTENT["types"][reply][0] | {"order_number": case.number}
+    CaseSteps(script, people, Form(case_types()[reply], answers, site, firm), caseworker).submit()
 
     cabin = Site.pick(script.dice)
     application = RegisterCase(
         name=cabin.owner,
         postal_address=f"{cabin.address}, Fjordby",
-        type="UTSL",
+        type=SCENES["paper_type"],
         channel="paper",
         received_on=timeline.day(4),
         values={"properties": [_property(cabin).model_dump()]},
     )
     script.call(application, caseworker)
-    rows = ({"number": number, "address": at, "reading": "800"} for at, number in METERS.items())
+    rows = (
+        {"number": number, "address": at, "reading": "800"}
+        for at, number in SCENES["meters"].items()
+    )
     script.call(ImportMeters(rows=dict(enumerate(rows)), dry_run=False), administrator)
-    swap = CaseSteps(script, people, Form(case_types()["VMAL"], SWAP, site, firm), caseworker)
+    swap = CaseSteps(
+        script,
+        people,
+        Form(case_types()[SCENES["swap_type"]], SCENES["swap"], site, firm),
+        caseworker,
+    )
     swap.submit()
     swap.accept_notice()
     script.call(ExportMeterSwaps(), administrator)

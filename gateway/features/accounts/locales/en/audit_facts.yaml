@@ -143,6 +143,7 @@ audit:
     order: Order
     orgnr: Organisation number
     outcome: Outcome
+    owner_confirms: Case types that the owner confirms
     part: Part
     parties: Other firms
     parts: Parts

@@ -217,3 +217,10 @@ trail:
     zone_set: Zone changed
     case_opened: Opened the case
     list_exported: Exported a list
+    deemed_grant_warned: Warning of the six-week deadline
+    meter_looked_up: Meter looked up
+    meter_swaps_exported: Meter swaps exported
+    meters_imported: Meters imported
+    owner_answered: Answer from the owner
+    owner_link_issued: Link sent to the owner
+    repair_letter_ordered: Advance notice or repair order issued

@@ -143,6 +143,7 @@ audit:
     order: Bestilling
     orgnr: Organisasjonsnummer
     outcome: Utfall
+    owner_confirms: Sakstyper eieren bekrefter
     part: Del
     parties: Andre foretak
     parts: Deler

@@ -217,3 +217,10 @@ trail:
     zone_set: Sone endret
     case_opened: Åpnet saken
     list_exported: Lastet ned en liste
+    deemed_grant_warned: Varsel om seksukersfristen
+    meter_looked_up: Måler slått opp
+    meter_swaps_exported: Målerbytter hentet ut
+    meters_imported: Målere importert
+    owner_answered: Svar fra eieren
+    owner_link_issued: Lenke sendt til eieren
+    repair_letter_ordered: Forhåndsvarsel eller pålegg gitt

@@ -143,6 +143,7 @@ audit:
     order: Bestilling
     orgnr: Organisasjonsnummer
     outcome: Utfall
+    owner_confirms: Sakstypar eigaren stadfestar
     part: Del
     parties: Andre føretak
     parts: Delar

@@ -217,3 +217,10 @@ trail:
     zone_set: Sone endra
     case_opened: Opna saka
     list_exported: Lasta ned ei liste
+    deemed_grant_warned: Varsel om seksvekersfristen
+    meter_looked_up: Målar slått opp
+    meter_swaps_exported: Målarbyte henta ut
+    meters_imported: Målarar importerte
+    owner_answered: Svar frå eigaren
+    owner_link_issued: Lenkje send til eigaren
+    repair_letter_ordered: Førehandsvarsel eller pålegg gitt

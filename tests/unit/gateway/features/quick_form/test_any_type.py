@@ -119,7 +119,7 @@ async def test_a_retry_has_the_same_key_and_does_not_overwrite_the_draft(
     client: AsyncClient, bus: Bus, draft: CaseView
 ) -> None:
     await _post(client, csrf="first")
-    bus.answer(GetCase, draft.model_copy(update={"version": 3}))
+    bus.answer(GetCase, draft.model_copy(update={"version": 3, "values": {"valve_number": "V-1"}}))
     await _post(client, csrf="after a new login")
     assert len({requested.key for requested in bus.of(CreateCase)}) == 1
     assert (len(bus.of(SaveForm)), len(bus.of(SubmitCase))) == (1, 2)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from contextlib import suppress
 from pathlib import Path
 
 from deploy.local.description import Description
@@ -15,8 +16,9 @@ _USER, _CHILDREN_END = 11, 15
 def descendants(pid: int) -> list[int]:
     """Return the ids of the process and all its descendants."""
     children = []
-    for task in Path(f"/proc/{pid}/task").glob("*/children"):
-        children += [int(child) for child in task.read_text().split()]
+    with suppress(FileNotFoundError, ProcessLookupError):  # it has just exited
+        for task in Path(f"/proc/{pid}/task").glob("*/children"):
+            children += [int(child) for child in task.read_text().split()]
     return [pid, *(below for child in children for below in descendants(child))]
 
 

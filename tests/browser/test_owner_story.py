@@ -106,7 +106,7 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
 def test_a_paper_application_keeps_its_answers_after_a_refusal(new_client):
     window = staff_window(new_client, "caseworker", "/ny-sak/VMAL")
     window.press("Svar fra søknaden")
-    window.page.get_by_label("Bytte av måler").check()
+    window.page.select_option("[name=meter_work]", "replace")
     send(
         window,
         "Registrer saken",

@@ -82,15 +82,18 @@ def apply(firm: Window, plan: Path) -> str:
     notice.fill_property(page)
     notice.go_on(firm, "work")
 
-    choices = {"subscription": "repair", "stop_valve": "existing", "is_urgent": "no"}
+    choices = {"subscription": "repair", "is_urgent": "no"}
     for name, value in choices.items():
         notice.choose(page, name, value)
     notice.choose(page, "building_kind", "business")
     page.fill("[name=description]", notice.WORK)
+    page.fill("[name=planned_start]", (clock.today() + timedelta(days=30)).isoformat())
+    notice.go_on(firm, "pipes")
+    notice.choose(page, "stop_valve", "existing")
     page.select_option('[name="pipes.0.service"]', "water")
     page.fill('[name="pipes.0.dimension"]', "32")
     page.select_option('[name="pipes.0.material"]', "pe")
-    page.fill("[name=planned_start]", (clock.today() + timedelta(days=30)).isoformat())
+    notice.go_on(firm, "drainage")
     notice.go_on(firm, "parties")
 
     notice.fill_parties(page)

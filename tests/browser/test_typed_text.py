@@ -47,13 +47,19 @@ def write_reason(staff: Window, text: str = WORDS) -> Locator:
     return staff.page.locator(REASON)
 
 
+def write(window, words):
+    if not window.page.is_visible(MESSAGE):
+        window.press("Ny melding")
+    window.page.fill(MESSAGE, words)
+
+
 def test_a_reload_keeps_what_staff_and_firm_write(new_client: NewWindow, case: str) -> None:
     staff, firm = new_client("operator"), new_client()
     staff.log_in(*STAFF["caseworker"])
     firm.log_in(*FIRM_ADMIN)
     for window in (staff, firm):
         window.open(f"/saker/{case}")
-        window.page.fill(MESSAGE, WORDS)
+        write(window, WORDS)
         window.page.reload()
         expect(window.page.locator(MESSAGE)).to_have_value(WORDS)
         expect(window.page.locator(".typed")).to_contain_text("hentet fram igjen")
@@ -73,7 +79,7 @@ def test_tabs_have_separate_text_and_a_new_tab_restores_a_closed_ones(
     other = Window(one.page.context.new_page(), one.url, one.testbed)
     for window, words in ((one, "Ring kunden."), (other, WORDS)):
         window.open(f"/saker/{case}")
-        window.page.fill(MESSAGE, words)
+        write(window, words)
     for window, words in ((one, "Ring kunden."), (other, WORDS)):
         window.page.reload()
         expect(window.page.locator(MESSAGE)).to_have_value(words)
@@ -94,7 +100,7 @@ def test_message_with_a_lost_response_is_sent_once_with_its_file(
         window = new_client(portal)
         window.log_in_anew(*who)
         window.open(f"/saker/{case}")
-        window.page.fill(MESSAGE, f"Se kartet, {portal}.")
+        write(window, f"Se kartet, {portal}.")
         window.page.set_input_files("[name=message_files]", [inputs["situasjonsplan.pdf"]])
         expect(window.page.locator("[data-kept] .file")).to_have_count(1)
         window.page.reload()
@@ -121,7 +127,7 @@ def test_staff_keep_the_files_of_a_message_that_was_refused(
     expect(staff.page.locator("[data-kept] .file")).to_have_count(1)
     staff.press("Send til foretaket")
     expect(staff.page.locator(".summary")).to_contain_text("Dette må fylles ut.")
-    staff.page.fill(MESSAGE, WORDS)
+    write(staff, WORDS)
     staff.press("Send til foretaket")
     sent = staff.page.locator("#meldinger li", has_text=WORDS)
     expect(sent).to_contain_text("situasjonsplan.pdf")
@@ -167,7 +173,7 @@ def test_form_submitted_offline_is_sent_once_on_reconnect(new_client: NewWindow,
     firm.log_in(*FIRM_ADMIN)
     firm.open(f"/saker/{case}")
     firm.unfold("Meldinger")
-    firm.page.fill(MESSAGE, WORDS)
+    write(firm, WORDS)
     firm.page.context.set_offline(True)
     firm.page.get_by_role("button", name="Send melding").click()
     expect(firm.page.locator("#offline")).to_be_in_viewport()
@@ -231,12 +237,12 @@ def test_saved_text_is_private_and_cleared_on_logout(new_client: NewWindow, case
     shared = new_client("operator")
     shared.log_in(*STAFF["caseworker"])
     shared.open(f"/saker/{case}")
-    shared.page.fill(MESSAGE, WORDS)
+    write(shared, WORDS)
     shared.page.context.clear_cookies()
     shared.log_in(*STAFF["approver"])
     shared.open(f"/saker/{case}")
     expect(shared.page.locator(MESSAGE)).to_have_value("")
-    shared.page.fill(MESSAGE, "Godkjennerens egne ord")
+    write(shared, "Godkjennerens egne ord")
     shared.log_out()
     assert "Godkjennerens" not in shared.page.evaluate("JSON.stringify(localStorage)")
     shared.log_in(*STAFF["caseworker"])

@@ -85,7 +85,7 @@ def test_a_zone_and_a_route_land_within_a_metre(
 
         case_id, firm = applicant.post("/cases", {"type": "SAN"})["case_id"], new_client()
         firm.log_in(*FIRM_ADMIN)
-        firm.open(f"/saker/{case_id}/skjema/work")
+        firm.open(f"/saker/{case_id}/skjema/pipes")
         field, canvas = (
             firm.page.locator("#f-route"),
             firm.page.locator("[data-outline=f-route] [data-map]"),
@@ -114,7 +114,7 @@ def test_the_route_map_opens_on_the_property_and_shows_the_length(
         applicant.request_json("PATCH", f"/cases/{draft['case_id']}/form", json=form)
     firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{draft['case_id']}/skjema/work")
+    firm.open(f"/saker/{draft['case_id']}/skjema/pipes")
     field, outline = firm.page.locator("#f-route"), firm.page.locator("[data-outline=f-route]")
     first = click_centre(firm.page, outline.locator("[data-map]"), field)
     assert first == pytest.approx([60.4, 5.33], abs=1e-5)

@@ -92,9 +92,12 @@ def reading_of(shown: Values, meter: Literal["old", "new"]) -> float | None:
 def _register(session: Session, utility: str, swap: MeterSwapView) -> dict[str, Any]:
     """Apply the swap to the register, and return the rows that it replaced.
 
-    A mistyped number must not remove or move a meter that is in use somewhere else.
+    A mistyped number must not remove or move a meter that is in use somewhere else. An address
+    that was never imported is left out: one known meter would make its neighbours look wrong.
     """
     meter_register.lock(session, utility)
+    if not meter_register.list_at(session, utility, swap.property):
+        return {}
     at: dict[str, Any] = place_of(swap.property)
     meters = (
         (swap.old_number, swap.old_reading, swap.done_on),

@@ -116,6 +116,7 @@ OMITTED = frozenset(
         life.CaseSubmitted,
         completion.DocumentationReminded,
         decisions.DecisionReminded,
+        decisions.DeemedGrantWarned,
         dialogue.MessagesWaiting,
         drafts.DraftExpiring,
         drafts.FilesRemoved,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from datetime import timedelta
 
-from services.cases.contract.errors import FirmNotApproved, TooManyMeterLookups
+from services.cases.contract.errors import CaseNotFound, FirmNotApproved, TooManyMeterLookups
 from services.cases.contract.operations.meters import (
     ExportMeterSwaps,
     GetMeterExport,
@@ -24,6 +24,7 @@ from services.cases.contract.types.meters import (
 )
 from services.cases.domain.meters import decimal_marks, place_of, read_meter
 from services.cases.meters import store
+from services.cases.model import Case
 from services.cases.model.meters import MeterLookup, MeterSwap
 from services.cases.store import identity, meter_register
 from services.chassis.db.work import Work
@@ -96,4 +97,7 @@ def get_meter_export(request: GetMeterExport, work: Work) -> MeterSwaps:
 
 
 def list_meter_swaps(request: ListMeterSwaps, work: Work) -> MeterSwaps:
-    return store.list_swaps(work, MeterSwap.case_id == request.case_id)
+    case = work.session.get(Case, request.case_id)
+    if case is None or case.utility != work.actor.utility or not case.number:
+        raise CaseNotFound
+    return store.list_swaps(work, MeterSwap.case_id == case.id)

@@ -393,6 +393,7 @@
     POST /api/v1/cases/{case_id}/parties: {body: {orgnr: "{other_orgnr}", role: UTF}}
     POST /api/v1/cases/{case_id}/contact:
     PUT /api/v1/cases/{case_id}/own-reference: {body: {own_reference: P-1}}
+    POST /api/v1/cases/{case_id}/owner-signature: {body: {document_id: none}}
     POST /api/v1/cases/{case_id}/time-requests: {body: {until: "2020-01-15", reason: Ferie}}
 
 - rule: API keys cannot use the pages for parties
@@ -403,6 +404,8 @@
   routes:
     POST /saker/{case_id}/foretak: {form: {orgnr: "{other_orgnr}", role: UTF}}
     POST /saker/{case_id}/referanse: {form: {own_reference: P-1}}
+    POST /saker/{case_id}/eier: {form: {email: eier@grense.example}}
+    POST /saker/{case_id}/fullmakt: {form: {}}
     POST /saker/{case_id}/kontakt: {form: {}}
     POST /saker/{case_id}/mer-tid: {form: {until: "2020-01-15", reason: Ferie}}
 
@@ -1169,6 +1172,15 @@
     GET /api/v1/operator/deliveries:
     GET /api/v1/operator/parked:
     GET /api/v1/operator/stored-files:
+    GET /oppsett/eier:
+    POST /oppsett/eier: {form: {}}
+    GET /malere:
+    POST /malere: {form: {}}
+    GET /malere/import:
+    POST /malere/import: {form: {}}
+    GET /api/v1/operator/meter-exports:
+    POST /api/v1/operator/meter-exports:
+    POST /api/v1/operator/meters/import:
     POST /api/v1/operator/users/import: {body: {}}
     POST /nedetid: {form: {blocks: supplements}}
     PATCH /api/v1/operator/rules: {body: {}}
@@ -1950,3 +1962,69 @@
   routes:
     GET /foretak/webhooks/{webhook_id}:
     POST /foretak/webhooks/{webhook_id}: {form: {action: pause}}
+
+- rule: The applicant's writers and those who handle a case send its owner a link
+  of: both
+  in: [firm_admin, applicant, key, caseworker, approver]
+  404: [foreign, neighbour]
+  else: 403
+  routes:
+    POST /api/v1/cases/{case_id}/owner-link: {body: {email: eier@grense.example}}
+
+- rule: Staff send the owner's link from the case page
+  of: operator
+  in: [caseworker, approver]
+  404: [neighbour]
+  else: 403
+  routes:
+    POST /saker/{case_id}/eier: {form: {email: eier@grense.example}}
+
+- rule: The writers of an approved firm look up a meter
+  of: contractor
+  in: [firm_admin, applicant, key, other]
+  else: 403
+  routes:
+    POST /api/v1/meter-lookups: {body: {property: {kommunenr: "4601", gnr: 1, bnr: 1}}}
+
+- rule: Administrators read a case's meter swaps
+  of: operator
+  in: [administrator]
+  404: [neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/cases/{case_id}/meter-swaps:
+
+- rule: Only administrators learn that a meter export does not exist
+  of: operator
+  404: [administrator, neighbour]
+  else: 403
+  routes:
+    GET /api/v1/operator/meter-exports/{number}.csv: {with: {number: missing_export}}
+
+- rule: Caseworkers and approvers register an application
+  of: operator
+  in: [caseworker, approver, neighbour]
+  else: 403
+  routes:
+    GET /ny-sak:
+    GET /ny-sak/{code}: {with: {code: paper_type}}
+    POST /ny-sak/{code}: {with: {code: paper_type}, form: {}}
+    POST /api/v1/operator/registered-cases:
+
+- rule: Those who handle cases or incidents send an advance notice
+  of: operator
+  in: [caseworker, approver, zone_operator, duty_officer, neighbour]
+  else: 403
+  routes:
+    GET /nytt-palegg:
+    POST /nytt-palegg: {form: {}}
+    POST /api/v1/operator/repair-orders:
+
+- rule: Approvers order a repair
+  of: operator
+  in: [approver]
+  404: [neighbour]
+  else: 403
+  routes:
+    POST /api/v1/operator/repair-orders/{case_id}/order: {body: {text: Tett, legal_basis: Vilkår, repair_by: "$FUTURE_YEAR-01-15"}}
+    POST /saker/{case_id}/palegg: {form: {text: Tett, legal_basis: Vilkår, repair_by: "$FUTURE_YEAR-01-15"}}

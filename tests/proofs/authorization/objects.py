@@ -78,6 +78,8 @@ def objects_of(town: Town) -> Objects:
         "roller": "roller",
         "own_part": "cases",
         "code": "grense",
+        "paper_type": "VMAL",
+        "missing_export": "999",
         "ta": "ta",
         "kvitter": "kvitter",
         "mangelbrev": "mangelbrev",

@@ -55,6 +55,8 @@ SAID: dict[str, Any] = {
     "opinion_id": "x",
     "question": "Kapasitet?",
     "answer": "Ja",
+    "legal_basis": "Hjemmel",
+    "repair_by": date(2099, 1, 1),
     "zone": "fordeling",
     "letter": "Vi sender klagen til dere.",
 }
@@ -89,7 +91,8 @@ def test_a_foreign_case_is_an_unknown_case(driver: Driver, spec: OperationSpec) 
         foreign = driver.refused(_request(spec.request, case.case_id), outsider)
         unknown = driver.refused(_request(spec.request, "unknown"), outsider)
         assert foreign.on_the_wire() == unknown.on_the_wire()
-        needs_role = spec.request.access.grants[outsider.audience].roles and outsider != OTHER_STAFF
+        roles = spec.request.access.grants[outsider.audience].roles
+        needs_role = roles and (outsider.roles.isdisjoint(roles) or not outsider.utility)
         assert foreign.code == ("RoleMissing" if needs_role else "CaseNotFound")
 
 

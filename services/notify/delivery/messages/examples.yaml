@@ -92,3 +92,4 @@ completion_letter:
 deadline: {nb: Svar senest 20. mars., nn: Svar seinast 20. mars., en: Reply by 20 March.}
 settled: {nb: er avslått, nn: er avslått, en: was refused}
 time_limit: {nb: svarfristen på mangelbrevet, nn: svarfristen på mangelbrevet, en: the reply deadline of the deficiency letter}
+section: "12-5"

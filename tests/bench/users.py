@@ -98,7 +98,7 @@ class Browser:
         html = gzip.decompress(answer.body).decode()
         expected = (self._user.name, page.expected.format(number=case.number), "</html>")
         if not all(text in html for text in expected):
-            raise WrongAnswer("wrong content")
+            raise WrongAnswer(f"wrong content at {page.path}")
         return html
 
     async def follow(self, html: str) -> None:

@@ -155,7 +155,7 @@ def deliver_documentation(firm: Window, files: dict[str, Path]) -> None:
         item.locator("[type=submit]").last.click()
         expect(item).to_contain_text("Levert")
     survey = page.locator("#del-survey")
-    expect(survey.get_by_text("Vi fant ingen feil i filen")).to_have_count(2)
+    expect(survey.get_by_text("Filen kan leses, og formatet er riktig")).to_have_count(2)
     expect(survey).to_contain_text("Vi har antatt EUREF89 UTM sone 32.")
     look(page, "real-input")
     firm.press("Send dokumentasjonen til kontroll")

@@ -54,7 +54,7 @@ def test_survey_errors_are_listed_by_line_and_corrected(
 
     page.set_input_files("[name=file]", file(kof()))
     firm.press("Sjekk en fil til")
-    expect(page.locator("[role=status] h2")).to_have_text("Vi fant ingen feil i filen")
+    expect(page.locator("[role=status] h2")).to_have_text("Filen kan leses, og formatet er riktig")
     expect(page.locator("main dl")).to_contain_text("EUREF89 UTM sone 32")
 
 

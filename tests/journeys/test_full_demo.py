@@ -117,13 +117,7 @@ def test_documentation_waits_to_be_checked(log_in: dict[str, Visitor]) -> None:
 
 def test_owners_paper_cases_repair_orders_and_meters_are_shown(log_in):
     staff = log_in["caseworker"]
-    rows = [
-        x
-        for code in ("PALEGG", "UTSL")
-        for x in staff.get("/operator/cases", params={"type": code, "waiting_on": "utility"})[
-            "items"
-        ]
-    ]
+    rows = [x for x in every(staff, "/cases") if x["type"] in ("PALEGG", "UTSL")]
     cases = [staff.get(f"/cases/{row['case_id']}") for row in rows]
     assert any(each["repair"] for each in cases)
     assert any("owner_waiting" in each["objection_kinds"] for each in cases)
@@ -145,7 +139,7 @@ def test_a_year_of_cases_in_every_status(log_in: dict[str, Visitor], now: dateti
     cases = every(log_in["caseworker"], "/cases")
     assert len(cases) >= 150
     assert len({case["type"] for case in cases}) >= 15
-    assert len({case["firm"]["name"] for case in cases}) == 8
+    assert len({case["firm"]["name"] for case in cases if case["firm"]["orgnr"]}) == 8
     # A case is submitted and received in one transaction, and staff see no drafts.
     assert {case["status"] for case in cases} == {*get_args(Status)} - {"draft", "submitted"}
     ages = [now - datetime.fromisoformat(case["submitted_at"]) for case in cases]

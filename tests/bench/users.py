@@ -65,7 +65,7 @@ MIX: dict[Portal, tuple[Page, ...]] = {
     "contractor": (
         Page("start page", 25, "/saker", _A_CASE),
         Page("case list", 15, "/saker?vis=alle", _A_CASE),
-        Page("case list", 10, "/saker?vis=avgjort", _A_CASE),
+        Page("case list", 10, "/saker?vis=avgjort", 'id="saksliste"'),  # may be empty
         Page("firm's search", 10, "/saker?vis=alle&q={place}", _A_CASE),
         Page("firm's case", 40, "/saker/{case_id}", "{number}"),
     ),

@@ -81,6 +81,7 @@ DYNAMIC_PREFIXES: dict[str, dict[str, str]] = {
         "survey.system.": "ends with a family of coordinate systems",
     },
     "services/documents": {
+        "by_post.": "replaces the text of the same key in a letter that is printed",
         "access.appeal.": "ends with whether the requester is a party",
         "access.heading.": "ends with the decision about the documents",
         "access.law.": "ends with whether the requester is a party",

@@ -5,7 +5,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 from services.cases.contract.operations.endings import AcceptNotice, CloseCase, ReopenNotice
-from services.cases.contract.operations.meters import ExportMeterSwaps, GetMeterExport, LookUpMeter
+from services.cases.contract.operations.meters import (
+    ExportMeterSwaps,
+    GetMeterExport,
+    ImportMeters,
+    LookUpMeter,
+)
 from services.cases.contract.operations.reading import GetCase
 from services.cases.contract.operations.staff_cases import (
     IssueRepairOrder,
@@ -63,6 +68,8 @@ class OtherCases:
         self.call(ReopenNotice(case_id=self.replies.pop(case_id), reason="Feil melding"))
 
     def swap_meter(self):
+        row = {"number": str(self.meter), "address": PLACE["address"]}
+        self.town.call("staff", ImportMeters(rows={2: row}, dry_run=False))
         numbers = {"old_meter_number": str(self.meter), "new_meter_number": str(self.meter + 1)}
         case = self.register("VMAL", meter_work="replace", fitted_on=str(days(-4)), **numbers)
         self.call(AcceptNotice(case_id=case.case_id, sure=True))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from gateway.settings import Portal
@@ -20,7 +22,7 @@ def guarded_addresses(portal: Portal) -> list[tuple[str, str]]:
 
 
 def _filled(path: str) -> str:
-    return "/".join(SOMETHING if part.startswith("{") else part for part in path.split("/"))
+    return re.sub(r"\{[^}]+\}", SOMETHING, path)
 
 
 def with_password_only(visitor: Visitor, email: str) -> str:

@@ -30,7 +30,10 @@ def key_with(bus: Bus, name: str, *scopes: UtilityScope) -> dict[str, str]:
 def test_no_scope_changes_a_case() -> None:
     assert set(UTILITY_SCOPE_OF.values()) == set(get_args(UtilityScope))
     writes = [name for name in UTILITY_SCOPE_OF if not name.startswith("GET ")]
-    assert [name for name in writes if "/webhooks" not in name] == []
+    assert [name for name in writes if "/webhooks" not in name] == [
+        "POST /api/v1/operator/meter-exports",
+        "POST /api/v1/operator/meters/import",
+    ]
 
 
 async def test_every_staff_route_needs_its_scope_or_is_closed(

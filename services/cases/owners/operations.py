@@ -92,7 +92,7 @@ def _lock(work: Work, case_id: str) -> tuple[LockedCase, Owner]:
 
 
 def _open(work: Work, secret: str) -> tuple[LockedCase, Owner]:
-    """Lock the link's case for an anonymous actor, whoever is logged in on the device."""
+    """Lock the link's case for an anonymous actor, ignoring any session on the device."""
     link = work.session.get(OwnerLink, owner_links.hash_of(secret))
     if link is None or link.expires_at <= work.now:
         raise OwnerLinkInvalid

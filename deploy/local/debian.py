@@ -1,16 +1,16 @@
-"""Installation of the Debian packages that the portal needs. Standard library only."""
+"""The Debian packages that each command needs. Standard library only."""
 
 import ctypes.util
 import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from dataclasses import dataclass
 from importlib.util import find_spec
 from pathlib import Path
 
+from deploy.local import apt
 from deploy.local.failure import CannotStart
 from deploy.local.output import echo, long_step
 from deploy.local.paths import ROOT
@@ -24,10 +24,6 @@ from deploy.local.server_files import (
     RABBITMQ_SERVER,
     postgres_contrib,
 )
-
-ETC = Path("/etc")
-STARTS_SERVICES = Path("/usr/sbin/policy-rc.d")
-DO_NOT_START = "#!/bin/sh\nexit 101\n"
 
 
 @dataclass(frozen=True)
@@ -149,7 +145,7 @@ def ensure_for_proofs() -> None:
 def install_optional_in_background(log: Path) -> None:
     """Install LibreOffice and the letter fonts while the portal is already in use.
 
-    The installer has its own session, so Ctrl-C cannot leave dpkg half way.
+    The installer has its own session, so it goes on after Ctrl-C.
     """
     if not missing(OFFICE + LETTER_FONTS):
         return
@@ -194,54 +190,13 @@ def install(packages: tuple[Package, ...]) -> None:
         raise CannotStart(
             f"These Debian packages are missing: {', '.join(absent)}. As root: {command}"
         )
-    with long_step(f"Installing from Debian: {', '.join(absent)}"), _system_services_off():
-        _apt("update")
-        _apt("install", "-y", "--no-install-recommends", *absent)
+    with long_step(f"Installing from Debian: {', '.join(absent)}"):
+        apt.install(absent)
     still = missing(packages)
     if still:
         raise CannotStart(
             f"Debian's packages were installed, but this is still missing: {', '.join(still)}."
         )
-
-
-def _apt(*arguments: str) -> None:
-    done = subprocess.run(
-        ["apt-get", "-q", "-o", "DPkg::Lock::Timeout=600", *arguments],
-        env={**os.environ, "DEBIAN_FRONTEND": "noninteractive"},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    if done.returncode != 0:
-        reason = (done.stderr or done.stdout).strip().splitlines()[-1:]
-        raise CannotStart(f"apt-get {arguments[0]} failed: {' '.join(reason)}")
-
-
-@contextmanager
-def _system_services_off() -> Iterator[None]:
-    """Keep the services of the packages that the block installs from starting, now or at boot.
-
-    The portal runs private servers. Services that were enabled before stay enabled.
-    """
-    before, has_policy = _boot_links(), STARTS_SERVICES.exists()
-    if not has_policy:
-        STARTS_SERVICES.write_text(DO_NOT_START)
-        STARTS_SERVICES.chmod(0o755)
-    try:
-        yield
-    finally:
-        if not has_policy:
-            STARTS_SERVICES.unlink(missing_ok=True)
-        for link in _boot_links() - before:
-            if link.parent.suffix == ".d":
-                link.rename(link.with_name(f"K{link.name[1:]}"))  # as `update-rc.d disable` does
-            else:
-                link.unlink()  # as `systemctl disable` does
-
-
-def _boot_links() -> set[Path]:
-    """Return the links by which systemd and System V init start services."""
-    return {*ETC.glob("systemd/system/*.wants/*"), *ETC.glob("rc?.d/S*")}
 
 
 if __name__ == "__main__":

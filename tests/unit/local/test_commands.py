@@ -59,33 +59,6 @@ def test_a_command_installs_only_the_packages_it_needs(
     assert bool(more) == bool(added)
 
 
-def test_installing_leaves_no_new_service_enabled(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    systemd, init = tmp_path / "systemd/system/multi-user.target.wants", tmp_path / "rc2.d"
-    for folder in (systemd, init):
-        folder.mkdir(parents=True)
-    (systemd / "ssh.service").touch()
-    (init / "S01ssh").touch()
-
-    def apt(command: str, *_: str) -> None:
-        assert "exit 101" in debian.STARTS_SERVICES.read_text()
-        if command == "install":
-            for file in (systemd / "postfix.service", init / "S01postfix", tmp_path / "postfix"):
-                file.touch()
-
-    monkeypatch.setattr(debian, "ETC", tmp_path)
-    monkeypatch.setattr(debian, "STARTS_SERVICES", tmp_path / "policy-rc.d")
-    monkeypatch.setattr(debian, "_may_install", lambda: True)
-    monkeypatch.setattr(debian, "_apt", apt)
-
-    debian.install((debian.Package("postfix", (tmp_path / "postfix").exists),))
-
-    assert [link.name for link in systemd.iterdir()] == ["ssh.service"]
-    assert sorted(link.name for link in init.iterdir()) == ["K01postfix", "S01ssh"]
-    assert not debian.STARTS_SERVICES.exists()
-
-
 def test_without_root_a_missing_optional_package_is_only_reported(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

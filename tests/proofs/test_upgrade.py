@@ -23,6 +23,7 @@ from deploy.local.processes import PROCESSES
 from deploy.local.testbed import Testbed
 from tests.journeys.visitor import Visitor
 from tests.proofs import upgrade_data as data
+from tests.proofs import upgrade_modules
 from tests.proofs.test_backup import make
 from tests.releases.snapshot import recorded
 from tests.releases.source import RELEASES, runnable
@@ -76,11 +77,18 @@ def test_data_of_a_release_is_intact_after_the_upgrade(release: str, tmp_path: P
 def write_and_read(clients: data.Users, release: str) -> Before:
     """Create test data in the old release; record its API responses, audit log and cookies."""
     stored = data.write(clients, release)
-    responses = data.read_back(clients, stored)
+    if "route POST /api/v1/operator/registered-cases" in recorded(release):
+        upgrade_modules.write(clients, stored)
+    responses = read_back(clients, stored)
     audit_log = data.audit_log(clients["administrator"])
     assert {entry["service"] for entry in audit_log.values()} >= {"cases", "documents", "identity"}
     cookies = {role: dict(client.cookies) for role, client in clients.items()}
     return Before(stored, responses, audit_log, cookies)
+
+
+def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:
+    modules = upgrade_modules.read_back(clients, stored) if stored.owner_page else {}
+    return data.read_back(clients, stored) | modules
 
 
 def migrate(folder: DataFolder) -> None:
@@ -107,7 +115,7 @@ def leave_an_event_unconsumed(system: Description, clients: data.Users) -> str:
 def assert_opens_whole(system: Description, before: Before) -> None:
     """Assert that responses, files and audit entries are unchanged, using pre-upgrade sessions."""
     with data.users(system, before.cookies) as clients:
-        responses = data.read_back(clients, before.stored)
+        responses = read_back(clients, before.stored)
         assert list(data.differences(before.responses, responses)) == []
         audit_log = data.audit_log(clients["administrator"])
         assert list(data.differences(before.audit_log, audit_log)) == []

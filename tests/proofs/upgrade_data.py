@@ -53,6 +53,11 @@ class Stored:
 
     cases: dict[str, str] = field(default_factory=dict)
     """Case ids by scenario name, such as `draft` or `decided`."""
+    staff_cases: dict[str, str] = field(default_factory=dict)
+    """The same for cases that have no firm."""
+    settings: list[str] = field(default_factory=list)
+    """API paths that the administrator reads."""
+    owner_page: str = ""
     api_key: str = ""
     previews: list[str] = field(default_factory=list)
     """Paths of the page previews and maps that the release has served."""
@@ -169,8 +174,10 @@ def wait_for_preview(firm: Visitor, path: str) -> None:
 def read_back(clients: Users, stored: Stored) -> dict[str, Any]:
     """The API's responses by user and path, and the bytes of every file."""
     found = {f"firm {path}": clients["firm"].get(path) for path in FIRM_PATHS}
-    for name, case_id in stored.cases.items():
-        for role in ("firm",) if name == "draft" else ("firm", "caseworker"):
+    found |= {path: clients["administrator"].get(path) for path in stored.settings}
+    readers = {"draft": ("firm",), **dict.fromkeys(stored.staff_cases, ("caseworker",))}
+    for name, case_id in (stored.cases | stored.staff_cases).items():
+        for role in readers.get(name, ("firm", "caseworker")):
             client = clients[role]
             left_the_case = (name, role) == ("transferred", "firm")
             if not left_the_case:

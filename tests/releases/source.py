@@ -9,7 +9,7 @@ import venv
 from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[2]
-RELEASES = ("94db7612", "dbf6a527", "96500ebe")
+RELEASES = ("94db7612", "dbf6a527", "96500ebe", "ef74fef5")
 """One commit per data format, oldest first."""
 PYTHON_PACKAGES_ONLY = """
 
@@ -50,4 +50,6 @@ def runnable(commit: str, folder: Path) -> Path:
     (folder / "node_modules").symlink_to(REPOSITORY / "node_modules")
     with (folder / "deploy/local/setup.py").open("a") as installer:
         installer.write(PYTHON_PACKAGES_ONLY)
+    with (folder / "deploy/local/ports.py").open("a") as ports:
+        ports.write("PORT_RANGE = range(10000, 20000)\n")  # up to 0.4, it claims no slice of ours
     return folder

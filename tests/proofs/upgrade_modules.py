@@ -1,0 +1,98 @@
+"""Upgrade test data of the modules that came with format 4: owners, paper, repairs and meters."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+import httpx
+
+from services.chassis import clock
+from tests.journeys.cases import complete_draft, submitted
+from tests.journeys.phones import NO_CERTIFICATES, Phones
+from tests.journeys.visitor import Visitor
+from tests.proofs import upgrade_data as data
+from tests.storage.cases.meter_forms import swap
+from tests.support.waiting import until
+
+PLACE = {"kommunenr": "4601", "gnr": 164, "bnr": 500, "address": "Stikkledningen 3"}
+OWNER = {"name": "Pia Bjørnås", "postal_address": "Postboks 7, 5001 Fjordby"}
+OWNER_MAIL, OBJECTION = "pia@eier.example", "Jeg har ikke bestilt dette."
+
+
+def write(clients: data.Users, stored: data.Stored) -> None:
+    """Store an owner's objection, a paper case, a repair order and an exported meter swap."""
+    administrator = clients["administrator"]
+    administrator.request_json("PUT", "/operator/utility/modules", json={"off": ["seminars"]})
+    _objection(clients, stored)
+    _staff_cases(clients, stored)
+    _meter_swap(clients, stored)
+    for case_id in stored.staff_cases.values():
+        until(partial(_is_journalled, clients["caseworker"], case_id), what="the running numbers")
+    stored.settings += ["/operator/rules", "/operator/meter-exports"]
+
+
+def _is_journalled(caseworker: Visitor, case_id: str) -> bool:
+    listed = caseworker.get(f"/cases/{case_id}/documents")["items"]
+    return all(each["journal_sequence"] for each in listed)
+
+
+def _objection(clients: data.Users, stored: data.Stored) -> None:
+    firm, phones = clients["firm"], Phones(clients["firm"].testbed.sandbox_url)
+    rules = {"owner_confirms": ["RORM"]}
+    clients["administrator"].request_json("PATCH", "/operator/rules", json=rules)
+    case_id = stored.cases["objected"] = data.received(firm)
+    firm.post(f"/cases/{case_id}/owner-link", {"email": OWNER_MAIL})
+    link = phones.next_to(OWNER_MAIL, set(), holding="/eier/")["body"]
+    stored.owner_page = re.search(r"/eier/\w+", link)[0]
+    assert owner_page(firm, stored, go="object", reason=OBJECTION).status_code == 303
+    until(lambda: OBJECTION in str(data.generated_entries(clients["caseworker"], case_id)))
+
+
+def _staff_cases(clients: data.Users, stored: data.Stored) -> None:
+    caseworker, today = clients["caseworker"], clock.today()
+    paper = {"type": "SAN", "channel": "paper", "received_on": str(today - timedelta(days=3))}
+    paper |= {**OWNER, "values": {"properties": [PLACE]}}
+    stored.staff_cases["paper"] = caseworker.post("/operator/registered-cases", paper)["case_id"]
+    data.letter(caseworker, stored.staff_cases["paper"], "receipt")
+
+    notice = {**OWNER, "property": PLACE, "kind": "leak", "description": "Stikkledningen lekker"}
+    notice["respond_by"] = str(today + timedelta(days=21))
+    case_id = caseworker.post("/operator/repair-orders", notice)["case_id"]
+    order = {"text": "Tett røret", "legal_basis": "Abonnementsvilkårene", "sure": True}
+    order["repair_by"] = str(today + timedelta(days=60))
+    clients["approver"].post(f"/operator/repair-orders/{case_id}/order", order)
+    data.letter(caseworker, case_id, "repair_order")
+    stored.staff_cases["repair"] = case_id
+
+
+def _meter_swap(clients: data.Users, stored: data.Stored) -> None:
+    firm, administrator = clients["firm"], clients["administrator"]
+    register = "målernummer;gnr;bnr;stand\nA1;164;500;100".encode()
+    administrator.request_json("POST", "/operator/meters/import?dry_run=false", content=register)
+    case_id = complete_draft(firm, "VMAL", **swap("A1", "B1", properties=[PLACE]))
+    until(lambda: submitted(firm, case_id), what="the swap's submission")
+    assert clients["caseworker"].act(case_id, "accept_notice")["status"] == "closed"
+    data.letter(firm, case_id, "receipt")
+    administrator.post("/operator/meter-exports")
+    stored.settings.append(f"/operator/cases/{case_id}/meter-swaps")
+
+
+def owner_page(client: Visitor, stored: data.Stored, **answer: str) -> httpx.Response:
+    """Open the owner's link without a session, or send an answer from it."""
+    url = f"http://127.0.0.1:{client.testbed.port}{stored.owner_page}"
+    method, headers = "POST" if answer else "GET", {"Host": client.headers()["Host"]}
+    return httpx.request(method, url, headers=headers, data=answer, verify=NO_CERTIFICATES)
+
+
+def read_back(clients: data.Users, stored: data.Stored) -> dict[str, Any]:
+    """What the owner's link, the meter register, the billing file and the modules show."""
+    firm = clients["firm"]
+    number = firm.get(f"/cases/{stored.cases['objected']}")["number"]
+    assert number in owner_page(firm, stored).text
+    assert firm.post("/meter-lookups", {"property": PLACE})["number"] == "B1"
+    billing = clients["administrator"].request("GET", "/operator/meter-exports/1.csv").text
+    assert ";A1;" in billing
+    return {"billing file": billing, "modules": firm.get("/utilities")}

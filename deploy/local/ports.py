@@ -1,10 +1,12 @@
 """Allocation of loopback ports: two fixed public ports, and internal ones that are persisted."""
 
+import itertools
 import json
 import os
-import random
 import socket
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from functools import cache
 
 from deploy.local.failure import CannotStart
 from deploy.local.paths import DataFolder, write_private
@@ -12,11 +14,24 @@ from deploy.local.paths import DataFolder, write_private
 # Below Linux's ephemeral port range, so that outgoing connections never take a stored port.
 PORT_RANGE = range(20000, 32000)
 SLICES = 64
-"""Number of slices of the port range.
+"""Number of slices of the port range."""
 
-Each process picks from the slice for its process id, so that instances starting at the same time do
-not choose the same ports.
-"""
+
+@cache
+def _own_ports() -> Iterator[int]:
+    """Claim a slice of the range until this process exits, and cycle through its ports.
+
+    A port is chosen long before its server binds it, so instances that start at the same time must
+    not share a slice. The claim is an abstract socket, which needs no file and no clean-up.
+    """
+    claim = socket.socket(socket.AF_UNIX)
+    first = number = os.getpid() % SLICES
+    for number in (*range(first, SLICES), *range(first)):
+        with suppress(OSError):
+            claim.bind(f"\0entreprenorportalen-ports-{number}")
+            break
+    claim.detach()  # the descriptor stays open
+    return itertools.cycle(PORT_RANGE[number::SLICES])
 
 
 def is_free(port: int) -> bool:
@@ -49,12 +64,11 @@ def assign(
 ) -> dict[str, int]:
     """Assign a distinct port to each name, reusing its previous port if that is free."""
     taken = set(fixed)
-    share = PORT_RANGE[os.getpid() % SLICES :: SLICES]
     assigned: dict[str, int] = {}
     for name in names:
         port = remembered.get(name)
         while port is None or port in taken or not free(port):
-            port = random.choice(share)  # noqa: S311 - ports are not secret
+            port = next(_own_ports())
         taken.add(port)
         assigned[name] = port
     return assigned

@@ -2,10 +2,13 @@
 
 import os
 import socket
+import subprocess
+import sys
 
 import pytest
 
 from deploy.local.failure import CannotStart
+from deploy.local.paths import ROOT
 from deploy.local.ports import PORT_RANGE, assign, is_free, require_free
 
 NAMES = ("postgres", "rabbitmq", "smtp")
@@ -16,6 +19,17 @@ def test_every_name_gets_a_port_of_its_own() -> None:
     assert set(ports) == set(NAMES)
     assert len(set(ports.values())) == len(NAMES)
     assert all(port in PORT_RANGE for port in ports.values())
+
+
+def test_processes_choose_different_ports_whatever_their_ids() -> None:
+    own = assign(map(str, range(100)), {}, ()).values()
+    code = (
+        f"import os; os.getpid = lambda: {os.getpid()}; from deploy.local.ports import assign;"
+        "print(*assign(map(str, range(100)), {}, ()).values())"
+    )
+    other = subprocess.check_output([sys.executable, "-c", code], cwd=ROOT).split()
+    assert len(other) == 100
+    assert not {*own} & {*map(int, other)}
 
 
 def test_a_remembered_port_is_kept() -> None:

@@ -62,11 +62,14 @@ def quick_form_of(case_type: CaseTypeView) -> QuickForm:
 def page_fields(case_type: CaseTypeView) -> list[FieldView]:
     """Return the fields that a one-page form can show, in the wizard's order.
 
-    A scanned number is required here, although the wizard may let it be sent later.
+    A scanned number is required here. If the wizard lets it be sent later, its help text may say
+    so, and is left out.
     """
     scanned = case_type.quick.scan if case_type.quick else {}
     return [
-        view.model_copy(update={"required": True}) if view.name in scanned else view
+        view.model_copy(update={"required": True, "help": None})
+        if view.name in scanned and not view.required
+        else view
         for view in fields_of(case_type).values()
         if view.type not in WIZARD_ONLY
     ]

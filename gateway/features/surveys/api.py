@@ -57,12 +57,13 @@ class GeoJson(JSONResponse):
 async def check_survey_file(
     http: Request, caller: Annotated[Caller, access_to(CheckSurvey)]
 ) -> SurveyView:
-    form = await http.form()
-    file, case_id = form.get("file"), form.get("case_id")
-    if not isinstance(file, UploadFile):
-        raise InvalidRequest(errors=[FieldError(field="file", code="no_file")])
+    async with http.form() as form:
+        file, case_id = form.get("file"), form.get("case_id")
+        if not isinstance(file, UploadFile):
+            raise InvalidRequest(errors=[FieldError(field="file", code="no_file")])
+        content = await file.read()
     case = await survey_case(caller, case_id) if isinstance(case_id, str) and case_id else None
-    return await check_survey(caller, file.filename or "", await file.read(), case)
+    return await check_survey(caller, file.filename or "", content, case)
 
 
 @router.get(

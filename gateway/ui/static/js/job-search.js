@@ -5,7 +5,7 @@ field?.addEventListener("input", () => {
   const words = field.value.toLowerCase().split(/\s+/);
   const jobs = [...document.querySelectorAll(".jobs > li")];
   for (const job of jobs) {
-    const text = [...job.querySelectorAll("h2, .meta span")].map((each) => each.textContent).join(" ").toLowerCase();
+    const text = [...job.querySelectorAll("summary :is(h2, .quiet)")].map((each) => each.textContent).join(" ").toLowerCase();
     job.hidden = !words.every((word) => text.includes(word));
   }
   document.getElementById("ingen-jobb").hidden = jobs.some((job) => !job.hidden);

@@ -61,11 +61,11 @@ function buttonsFor(focused) {
 // Submit the focused form, or else press the page's main action. Between equal buttons, the user must choose.
 function pressMainAction(event) {
   const buttons = buttonsFor(event.target);
-  const button = buttons[0] ?? [...document.querySelectorAll("[data-main-action]")].find(isUsable);
+  const button = buttons[0] ?? [...document.querySelectorAll("[data-main-action], [data-open-action]")].find(isUsable);
   if (!button) return;
   event.preventDefault();
   if (event.repeat) return;
-  const isAnotherFormOpen = !buttons.length && button.dataset.variant === "secondary";
+  const isAnotherFormOpen = button.matches("[data-open-action]");
   if (buttons.length > 1 || isAnotherFormOpen) button.focus();
   else button.click();
 }

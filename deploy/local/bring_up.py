@@ -16,8 +16,8 @@ from deploy.local.rabbitmq_server import RabbitmqServer
 from deploy.local.settings import Instance, environment
 from deploy.local.supervisor import Supervisor
 
-SERVER_READY_TIMEOUT = 90.0
-READY_TIMEOUT = 90.0
+SERVER_READY_TIMEOUT = 180.0
+READY_TIMEOUT = 180.0
 SEED_TIMEOUT = 300.0
 
 

@@ -16,11 +16,12 @@ def echo(text: str) -> None:
 @contextmanager
 def long_step(title: str) -> Iterator[None]:
     """Print the title, and the elapsed time at intervals until the block ends."""
+    subject = title.partition(":")[0]  # two steps may run at once
     began, ended = time.monotonic(), threading.Event()
 
     def report() -> None:
         while not ended.wait(REPORT_SECONDS):
-            echo(f"  still working ({time.monotonic() - began:.0f} s)")
+            echo(f"  {subject}: still working ({time.monotonic() - began:.0f} s)")
 
     echo(title)
     threading.Thread(target=report, daemon=True).start()
@@ -28,4 +29,4 @@ def long_step(title: str) -> Iterator[None]:
         yield
     finally:
         ended.set()
-    echo(f"  done ({time.monotonic() - began:.0f} s)")
+    echo(f"  {subject}: done ({time.monotonic() - began:.0f} s)")

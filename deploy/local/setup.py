@@ -2,6 +2,7 @@
 
 import os
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from typing import Literal
 
 from deploy.local import conda, debian, frontend, venv
@@ -21,15 +22,20 @@ def prepare(needs: Needs) -> None:
     """
     debian.install(debian.TO_RUN + (debian.NODE if IN_CHECKOUT else ()))
     conda.selected_rabbitmq()
-    if needs in ("system tests", "proofs"):
-        debian.ensure_for_system_tests()
-    if needs == "proofs":
-        debian.ensure_for_proofs()
-    if IN_CHECKOUT:
-        venv.ensure(for_tests=needs != "run")
+    with ThreadPoolExecutor() as pool:  # pip takes as long as all the rest
+        python_packages = (
+            pool.submit(venv.ensure, for_tests=needs != "run") if IN_CHECKOUT else None
+        )
+        if needs in ("system tests", "proofs"):
+            debian.ensure_for_system_tests()
+        if needs == "proofs":
+            debian.ensure_for_proofs()
+        if python_packages is None:
+            return
         frontend.ensure()
-        os.chdir(ROOT)
-        reexec_in_venv("deploy.local")
+        python_packages.result()
+    os.chdir(ROOT)
+    reexec_in_venv("deploy.local")
 
 
 def reexec_in_venv(module: str) -> None:

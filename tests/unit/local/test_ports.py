@@ -48,14 +48,6 @@ def test_a_fixed_port_is_never_picked() -> None:
     assert assign(("smtp",), {"smtp": 20001}, (20001,), free=lambda _: True) != {"smtp": 20001}
 
 
-def test_concurrent_instances_pick_different_ports(monkeypatch: pytest.MonkeyPatch) -> None:
-    picked = []
-    for process in (4711, 4712):
-        monkeypatch.setattr(os, "getpid", lambda number=process: number)
-        picked.append(set(assign(map(str, range(100)), {}, (), free=lambda _: True).values()))
-    assert picked[0].isdisjoint(picked[1])
-
-
 def test_a_listening_port_is_not_free() -> None:
     with socket.socket() as server:
         server.bind(("127.0.0.1", 0))

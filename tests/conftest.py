@@ -21,6 +21,7 @@ from deploy.local.paths import DataFolder
 from deploy.local.testbed import Testbed
 from services.chassis import garbage
 from tests.journeys import sessions
+from tests.journeys.breaking import wait_for_recovery
 from tests.support.allowed_address import allowing_settings
 from tests.support.collector import Collector, collecting
 from tests.support.logs import trouble_since
@@ -43,7 +44,7 @@ PROOF_FIXTURES = frozenset({"mail_server", "s3_server"})
 @pytest.fixture(scope="session")
 def shared_portal() -> Iterator[Description]:
     """Start the portal that this process's test files use one after another."""
-    with Testbed(settings=allowing_settings()) as system:
+    with Testbed(settings={**allowing_settings(), "TRUSTED_PROXIES": "127.0.0.1"}) as system:
         yield system.here
 
 
@@ -66,8 +67,12 @@ def testbed(request: pytest.FixtureRequest) -> Iterator[Description]:
         processes = portal.control.status()
         yield portal
         restarted = [each.name for each in portal.control.status() if each not in processes]
+        if request.node.get_closest_marker("stops_processes"):
+            wait_for_recovery(portal)
+            prepared.end_abandoned_jobs()
+            restarted = []
         prepared.restore()
-        assert not restarted, "a process crashed, or the file lacks the marker `own_portal`"
+        assert not restarted, "a process crashed, or the file lacks the marker `stops_processes`"
     sessions.clear()
 
 

@@ -82,21 +82,25 @@ async def plan_seminars(seed: Seed, world: dict[str, Any]) -> None:
             await seed.send(key, request, UTILITY, "operator")
 
 
-async def run(world: dict[str, Any]) -> None:
+async def load(seed: Seed, world: dict[str, Any]) -> None:
     """Send every seed request. Duplicates are ignored; any other error stops the run."""
+    people = {}
+    for key, request in system_steps(world):
+        utility = getattr(request, "utility", "") or key
+        answer = await seed.send(key, request, utility, "system")
+        if isinstance(request, ImportPerson):
+            people[request.email] = answer.person_id
+    for key, request in (*staff_steps(world), *roster_steps(world, people)):
+        await seed.send(key, request, UTILITY, "operator")
+    await plan_seminars(seed, world)
+
+
+async def run(world: dict[str, Any]) -> None:
+    """Load the demo over the broker."""
     services = Services(os.environ["AMQP_URI"])
     await services.start()
     try:
-        seed = Seed(services, TokenSigner(os.environ["TOKEN_PRIVATE_KEYS"]))
-        people = {}
-        for key, request in system_steps(world):
-            utility = getattr(request, "utility", "") or key
-            answer = await seed.send(key, request, utility, "system")
-            if isinstance(request, ImportPerson):
-                people[request.email] = answer.person_id
-        for key, request in (*staff_steps(world), *roster_steps(world, people)):
-            await seed.send(key, request, UTILITY, "operator")
-        await plan_seminars(seed, world)
+        await load(Seed(services, TokenSigner(os.environ["TOKEN_PRIVATE_KEYS"])), world)
     finally:
         await services.stop()
 

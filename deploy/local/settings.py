@@ -13,7 +13,7 @@ from deploy.local.rabbitmq_server import amqp_uri
 # The only environment variables that child processes inherit, besides tracing's and Fiks IO's.
 INHERITED = ("PATH", "HOME", "LANG", "TZ", "TMPDIR", "TERM", "CLOCK_OFFSET")
 # Settings that the environment may replace, in the processes that have them.
-OVERRIDABLE = ("ARCHIVE", "WEBHOOK_TARGETS", "TELEPHONY")
+OVERRIDABLE = ("ARCHIVE", "WEBHOOK_TARGETS", "TELEPHONY", "TRUSTED_PROXIES")
 
 INTERNAL_PORTS = (
     "postgres",

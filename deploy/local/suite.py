@@ -29,8 +29,6 @@ COMMANDS = {
 }
 NEED_AN_INSTANCE = ("bench", "fuzz")
 """Commands that need a running instance up front. Under pytest, fixtures start one on demand."""
-CORES_PER_WORKER = {"test": 1, "test-system": 2}
-"""A system test keeps a portal and a browser busy, and its waits time out if they are starved."""
 MAX_WORKERS = 4
 
 PROGRAMS = PYTHON.parent
@@ -40,7 +38,7 @@ CHECKS: tuple[tuple[str | Path, ...], ...] = (
     (PROGRAMS / "mypy", "--strict", "services", "gateway", "deploy"),
     (PROGRAMS / "lint-imports",),
     ("npm", "run", "--silent", "lint"),
-    (PROGRAMS / "pytest", "-q", "-m", "not proof", "tests/architecture"),
+    (PROGRAMS / "pytest", "-q", "tests/architecture"),
 )
 
 
@@ -58,16 +56,14 @@ def run_tests(command: str, rest: list[str]) -> int:
 
 
 def tier_arguments(command: str) -> list[str]:
-    """Return pytest's arguments for a whole tier, in as many workers as there are cores for."""
-    cores = len(os.sched_getaffinity(0))
-    workers = min(cores // CORES_PER_WORKER[command], MAX_WORKERS)
-    parallel = ("-n", str(workers), "--dist=loadfile", "--no-loadscope-reorder")
+    """Return pytest's arguments for a whole tier, with a worker for each core."""
+    workers = ("-n", str(len(os.sched_getaffinity(0))), f"--maxprocesses={MAX_WORKERS}")
     return [
         *TIERS[command],
-        "-m",
-        "not proof",
         "--durations=10",
-        *(parallel if workers > 1 else ()),
+        *workers,
+        "--dist=loadfile",
+        "--no-loadscope-reorder",
     ]
 
 

@@ -32,9 +32,8 @@ class Testbed:
     """Runs an instance in a temporary folder on free ports, and deletes it on exit.
 
     `only` names processes (default: the ONLY variable, or all). `release` is the source tree to
-    run. KEEP=1 in the environment preserves the folder and its logs. The small demo is loaded
-    unless `full_demo` is true. `cluster` starts the failover rehearsal. `settings` are added to
-    the environment of `up`.
+    run. KEEP=1 in the environment preserves the folder and its logs. `seed` loads the small demo.
+    `cluster` starts the failover rehearsal. `settings` are added to the environment of `up`.
     """
 
     # Stop pytest from collecting this class because of its name.
@@ -46,14 +45,12 @@ class Testbed:
         *,
         seed: bool = True,
         release: Path = ROOT,
-        full_demo: bool = False,
         cluster: bool = False,
         settings: Mapping[str, str] | None = None,
     ) -> None:
         self._settings = settings or {}
         self._only = ",".join(only) or os.environ.get("ONLY", "")
         self._seed = seed
-        self._demo = "full" if full_demo else "small"
         self._release = release
         self._command = "cluster" if cluster else "up"
         self._folder = DataFolder(Path(tempfile.mkdtemp(prefix="entreprenorportalen-")))
@@ -111,7 +108,7 @@ class Testbed:
                 "SANDBOX_PORT": str(ports["sandbox"]),
                 "ONLY": self._only,
                 # An environment variable, because earlier releases reject `--small-demo`.
-                "DEMO": self._demo,
+                "DEMO": "small",
             },
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,

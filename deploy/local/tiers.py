@@ -3,10 +3,18 @@
 from collections.abc import Sequence
 
 MAIN_JOB = "tests/journeys/test_main_job_api.py"
-SYSTEM_FOLDERS = ("tests/browser", "tests/journeys", "tests/wire", "tests/proofs")
+SYSTEM_FOLDERS = ("tests/journeys", "tests/wire", "tests/proofs", "tests/browser")
+"""The browser tests come last: their files are short, so the workers finish together."""
 TIERS = {
-    "test": (MAIN_JOB, "tests/storage", "tests/unit", "tests/support"),
-    "test-system": (*SYSTEM_FOLDERS, f"--deselect={MAIN_JOB}"),
+    "test": (
+        MAIN_JOB,
+        "tests/storage",
+        "tests/unit",
+        "tests/support",
+        "-m",
+        "not proof and not slow",
+    ),
+    "test-system": (*SYSTEM_FOLDERS, f"--deselect={MAIN_JOB}", "-m", "not proof"),
 }
 """The pytest arguments of each tier. `make check` runs the remaining folder, `architecture`."""
 

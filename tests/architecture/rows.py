@@ -1,6 +1,6 @@
 """`python -m tests.architecture.rows`: list the rows of docs/features.md with their tests.
 
-Exits with 1 if a row names no test file that exists.
+Exits with 1 if a row names no test file that CI runs.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from tests.architecture.checks.sources import ROOT
 
 PAGE = ROOT / "docs" / "features.md"
 _ROW = re.compile(r"^\| (?!Feature \|)([^|]+) \|.*\|([^|]*)\|$", re.MULTILINE)
+PROOF = re.compile(r"\bmark\.proof\b")
 
 
 def features(page: str) -> dict[str, str]:
@@ -20,11 +21,11 @@ def features(page: str) -> dict[str, str]:
 
 
 def problems(page: str) -> list[str]:
-    """Report the features whose test file is missing."""
+    """Report the features whose test file is missing, or has tests that CI leaves out."""
     return [
-        f"{name}: no test file tests/{test}"
+        f"{name}: tests/{test} is not a test file that CI runs whole"
         for name, test in features(page).items()
-        if not (ROOT / "tests" / test).is_file()
+        if not (file := ROOT / "tests" / test).is_file() or PROOF.search(file.read_text("utf-8"))
     ]
 
 

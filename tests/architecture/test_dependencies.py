@@ -99,7 +99,6 @@ def test_dependencies_are_declared() -> None:
     assert imported("tests") - known == set()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("image", IMAGES)
 def test_an_image_loads_with_only_its_own_packages(image: str) -> None:
     kept = with_requirements(members(PYPROJECT, image))

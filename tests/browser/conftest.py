@@ -17,6 +17,7 @@ from tests.journeys import sessions
 from tests.journeys.cases import approved
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
+from tests.support import seeded
 from tests.support.inputs import INPUTS
 from tests.support.waiting import TIMEOUT_SECONDS, until
 
@@ -24,7 +25,21 @@ expect.set_options(timeout=TIMEOUT_SECONDS * 1000)  # the same as Playwright's d
 
 CHROMIUM = "/usr/bin/chromium-headless-shell"
 PASSWORD = "vann-og-avlop-2026"
+DISABLED_FEATURES = (
+    # These cost a process for each window and a frame for each page, and no page can tell.
+    *("SpareRendererForSitePerProcess", "RenderDocument"),
+    # Chromium reads only the last list, so this repeats what Playwright needs.
+    *("AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync"),
+    *(
+        "DestroyProfileOnBrowserClose",
+        "HttpsUpgrades",
+        "NetworkTimeServiceQuerying",
+        "PaintHolding",
+    ),
+)
 ARGUMENTS = [
+    f"--disable-features={','.join(DISABLED_FEATURES)}",
+    "--in-process-gpu",
     "--no-sandbox",
     "--disable-gpu",
     "--disable-background-networking",
@@ -63,8 +78,8 @@ class Window:
         """Wait until no form is sending; forms check the connection before they submit."""
         self.page.wait_for_selector("form[data-sending]", state="detached")
 
-    def log_in(self, email: str, mobile: str) -> None:
-        """Log in through the API, which is quicker than the pages, and open the first page."""
+    def log_in(self, email: str, mobile: str, *, at: str = "") -> None:
+        """Log in through the API, which is quicker than the pages, and open `at` or the start."""
         portal: Portal = "operator" if "//operator." in self.url else "contractor"
         with Visitor(self.testbed, portal, compares=False, url=self.url) as visitor:
             visitor.log_in(email, mobile)
@@ -72,7 +87,7 @@ class Window:
         self.page.context.add_cookies(
             [{"name": name, "value": value, **about} for name, value in visitor.cookies.items()]
         )
-        self.open("/start" if portal == "operator" else "/saker")
+        self.open(at or ("/start" if portal == "operator" else "/saker"))
 
     def log_in_anew(self, email: str, mobile: str) -> None:
         """Start a new session with the password and the SMS code."""
@@ -106,6 +121,12 @@ class Window:
         if fold.get_attribute("open") is None:
             fold.locator("> summary").click()
 
+    def reveal(self, selector: str) -> None:
+        """Open the closed folds around an element, the outermost first."""
+        closed = self.page.locator(f"details:not([open]):has({selector}) > summary")
+        for _ in range(closed.count()):
+            closed.first.click()
+
     def finish(self, text: str) -> None:
         """Press the case page's main action, then return to the case from where it led."""
         case = urlsplit(self.page.url).path
@@ -130,6 +151,11 @@ class Window:
 
 
 NewWindow = Callable[..., Window]
+
+
+def context_options() -> dict[str, Any]:
+    """Return the options that every browser context has."""
+    return {"locale": "nb-NO", "extra_http_headers": {"X-Forwarded-For": seeded.client_address()}}
 
 
 @pytest.fixture(scope="package")
@@ -161,7 +187,7 @@ def new_client(testbed: Description, browser: Browser) -> Iterator[NewWindow]:
     stopped: list[str] = []
 
     def create_client(portal: Portal = "contractor", **options: Any) -> Window:
-        context = browser.new_context(**{"locale": "nb-NO", **options})
+        context = browser.new_context(**context_options() | options)
         contexts.append(context)
         context.add_init_script(WATCH)
         if "service_workers" not in options:

@@ -62,7 +62,6 @@ class Form:
     portal: str
     action: str
     told: str = ""
-    folded: bool = False
     page: str = "/saker/{case}"
 
     @property
@@ -83,12 +82,12 @@ class Form:
 
 FORMS = (
     Form("contractor", "melding", "/messages"),
-    Form("contractor", "ettersend", "/submissions", folded=True),
+    Form("contractor", "ettersend", "/submissions"),
     Form("contractor", "svar"),
     Form("contractor", "work", page="/saker/{case}/skjema/work"),
     Form("operator", "melding", "/messages"),
-    Form("operator", "avslutt", "/timeline", folded=True),
-    Form("operator", "mangelbrev", folded=True),
+    Form("operator", "avslutt", "/timeline"),
+    Form("operator", "mangelbrev"),
 )
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 from zipfile import ZipFile
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.description import Description
@@ -15,8 +14,6 @@ from tests.browser.test_internal_documents import PHONE, put_in
 from tests.journeys.cases import received
 from tests.journeys.conftest import STAFF
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 DESK = {"width": 1280, "height": 900}
 OPEN, TO_REDACT, INTERNAL = "Befaringsrapport", "Klage fra Kvikksølvsen", "Notat om Kvikksølvsen"
@@ -42,8 +39,9 @@ def test_archivist_releases_redacts_and_withholds(
     for journal_type, title in (("U", OPEN), ("I", TO_REDACT), ("X", INTERNAL)):
         put_in(desk, case_id, journal_type, title, inputs["situasjonsplan.pdf"])
         row = page.locator("#dokumenter li", has_text=title)
-        expect(row.locator("a[download]")).to_be_visible()
+        expect(row.locator("a[data-see]")).to_be_visible()
 
+    desk.press("Fordeling, foretak og innsyn")
     page.get_by_role("link", name="Nytt innsynskrav").click()
     page.get_by_label("Hva kravet gjelder").fill("Klagen på grøften i Eksempelveien")
     page.get_by_label("Svaret sendes til").fill("tips@avis.example")

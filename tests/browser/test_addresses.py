@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser import notice
 from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 
 def _plot(page: Page, row: int = 0) -> list[str]:

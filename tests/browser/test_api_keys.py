@@ -11,8 +11,6 @@ from tests.browser.conftest import NewWindow
 from tests.browser.fitting import beyond_the_edge
 from tests.journeys.conftest import FIRM_ADMIN
 
-pytestmark = pytest.mark.proof
-
 PATH = "/foretak/api-nokler"
 
 
@@ -27,8 +25,7 @@ def test_key_is_created_shown_once_and_revoked(
     testbed: Description, new_client: NewWindow, *, scripts: bool
 ) -> None:
     window = new_client(java_script_enabled=scripts, viewport={"width": 390, "height": 800})
-    window.log_in(*FIRM_ADMIN)
-    window.open("/foretaket")
+    window.log_in(*FIRM_ADMIN, at="/foretaket")
     window.page.get_by_role("link", name="API-nøkler").click()
 
     window.press("Lag nøkkel")

@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -14,8 +13,6 @@ from tests.journeys.cases import complete_draft, submitted
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 PHONE: Any = {"width": 390, "height": 844}
 PHOTO = "grøft med posisjon.jpg"

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
@@ -13,8 +12,6 @@ from tests.browser.maps import look
 from tests.journeys.cases import received
 from tests.support.archive import handing_over
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 ARCHIVIST = ("arkiv@vann.example", "+4790000017")
 

@@ -24,8 +24,6 @@ from tests.support.case_forms import complete
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 TAKEN = {"at": "2026-09-07T10:00:00Z", "lat": 60.3941, "lon": 5.3291}
 
 
@@ -126,8 +124,7 @@ def test_a_wrong_survey_is_flagged_corrected_and_exported(
         deliver_all(firm, case_id)
 
         phone = new_client(viewport={"width": 390, "height": 844})
-        phone.log_in(*FIRM_ADMIN)
-        phone.open(f"/saker/{case_id}")
+        phone.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
         expect(phone.page.locator("main")).to_contain_text(
             "tillatelsen: dimensjon, tilknytningspunkt."
         )
@@ -138,8 +135,7 @@ def test_a_wrong_survey_is_flagged_corrected_and_exported(
 
         until(lambda: caseworker.get(comparison)["outcome"] == "difference", what="the survey")
         desk = new_client("operator")
-        desk.log_in(*STAFF["caseworker"])
-        desk.open(f"/saker/{case_id}")
+        desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
         expect(desk.page.locator("#samsvar")).to_contain_text("ligger 6,0 m fra")
         expect(desk.page.get_by_role("link", name="Se avvikene")).to_be_visible()
         look(desk.page, "as-built-checker")

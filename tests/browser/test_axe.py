@@ -203,7 +203,6 @@ def things(testbed: Description) -> Iterator[dict[str, str]]:
         }
 
 
-@pytest.mark.proof
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_axe_finds_nothing_on_any_page(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -14,8 +13,6 @@ from tests.journeys.test_work_api import ordered
 from tests.journeys.visitor import Visitor
 from tests.storage.cases.complete_forms import COMPLETE
 
-pytestmark = pytest.mark.proof
-
 
 def test_week_view_links_to_the_order_and_offers_a_calendar_feed(
     new_client: NewWindow, testbed: Description, approved_case: str
@@ -25,8 +22,7 @@ def test_week_view_links_to_the_order_and_offers_a_calendar_feed(
         order = ordered(visitor, approved_case, "shut_off")
     day = order["window"]["date"]
     firm = new_client(viewport=PHONE)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/kalender?uke={day}")
+    firm.log_in(*FIRM_ADMIN, at=f"/kalender?uke={day}")
     what = f"{order['window']['from']}–{order['window']['to']} Stenge vann"
     entries = firm.page.locator(f".agenda li:has(time[datetime='{day}']) .order a")
     expect(entries.filter(has_text=what).first).to_be_visible()
@@ -43,8 +39,7 @@ def test_week_view_links_to_the_order_and_offers_a_calendar_feed(
         assert program.request("GET", address).status_code == 404
 
     zone = new_client("operator", viewport=PHONE)
-    zone.log_in(*STAFF["zone"])
-    zone.open(f"/bestillinger?uke={COMPLETE['RORM']['planned_start']}")
+    zone.log_in(*STAFF["zone"], at=f"/bestillinger?uke={COMPLETE['RORM']['planned_start']}")
     starts = zone.page.locator("section[aria-labelledby=oppstart]")
     expect(starts.locator(f"a[href='/saker/{approved_case}']")).to_be_visible()
     assert beyond_the_edge(zone.page) == 0

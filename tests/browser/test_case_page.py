@@ -18,8 +18,6 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 PHONE: Any = {"width": 390, "height": 844}
 CACHED_TEXT = "caches.match(location.pathname, {ignoreVary: true}).then((page) => page?.text())"
 Clients = tuple[Visitor, Visitor, Visitor]

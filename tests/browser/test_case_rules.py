@@ -18,8 +18,6 @@ from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 RARE_ANSWERS = {"meter_use": ["garden"], "has_sprinkler": True}
 """No other test submits these, so the rules do not affect its cases on the shared instance."""
 

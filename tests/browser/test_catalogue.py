@@ -14,8 +14,6 @@ from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 
-pytestmark = pytest.mark.proof
-
 PHONE = {"width": 390, "height": 844}
 
 
@@ -45,8 +43,7 @@ def test_anonymous_user_finds_a_form_by_its_old_name_and_prints_it(new_client: N
 @pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
 def test_a_form_with_rows_is_filled_in(new_client: NewWindow, scripts: bool) -> None:
     firm = new_client(java_script_enabled=scripts, viewport=PHONE)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open("/katalog/PLUG")
+    firm.log_in(*FIRM_ADMIN, at="/katalog/PLUG")
     firm.press("Start utfylling")
     page = firm.page
     notice.fill_property(page)
@@ -97,9 +94,8 @@ def _names_the_error(firm: Window) -> None:
 
 def test_administrator_validates_a_version_and_sees_its_errors(new_client: NewWindow) -> None:
     desk = new_client("operator", java_script_enabled=False)
-    desk.log_in(*STAFF["administrator"])
     page = desk.page
-    desk.open("/katalog")
+    desk.log_in(*STAFF["administrator"], at="/katalog")
     page.click('a[href="/katalog/PLUG/ny"]')
     written = page.input_value("[name=source]")
     page.fill("[name=source]", written.replace("class: notice", "class: nonsense"))
@@ -124,13 +120,11 @@ def test_outdated_draft_is_upgraded_before_submission(new_client: NewWindow) -> 
         new_client(java_script_enabled=False),
     )
     code = f"UTGAVE-{seeded.word().upper()}"
-    desk.log_in(*STAFF["administrator"])
-    desk.open("/katalog/DISP/ny")
+    desk.log_in(*STAFF["administrator"], at="/katalog/DISP/ny")
     taken = desk.page.input_value("[name=source]").replace("code: DISP", f"code: {code}")
     first = re.sub(r"^version: \d+", "version: 1001", taken, flags=re.MULTILINE)
     _publish(desk, first)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/katalog/{code}")
+    firm.log_in(*FIRM_ADMIN, at=f"/katalog/{code}")
     firm.press("Start utfylling")
     draft = firm.page.url.split("/skjema/")[0].removeprefix(firm.url)
     firm.open(f"{draft}/oppsummering")

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 FORM = "form[action='/kontaktpunkter/invoice']"
 
@@ -37,14 +34,12 @@ def test_an_editor_changes_a_number_and_everybody_reads_it(new_client: NewWindow
     editor = new_client(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
-    editor.log_in(*STAFF["editor"])
     outsider, firm = new_client(), new_client()
     outsider.open("/kontakt")
-    firm.log_in(*FIRM_ADMIN)
-    firm.open("/foretaket")
+    firm.log_in(*FIRM_ADMIN, at="/foretaket")
     name = f"Gebyrkontoret {seeded.word(6)}"
 
-    editor.open("/kontaktpunkter")
+    editor.log_in(*STAFF["editor"], at="/kontaktpunkter")
     expect(editor.page.locator("a[href='/kontaktpunkter/emergency']")).to_have_count(0)
     editor.page.click("a[href='/kontaktpunkter/invoice']")
     write(editor, name=name, phone="5550 002", email="")
@@ -102,8 +97,7 @@ def test_concurrent_edits_of_different_fields_are_both_saved(new_client: NewWind
 
 def test_zone_and_duty_centre_numbers_can_be_changed(new_client: NewWindow) -> None:
     editor = new_client("operator", java_script_enabled=False)
-    editor.log_in(*STAFF["editor"])
-    editor.open("/kontaktpunkter/soner/nord")
+    editor.log_in(*STAFF["editor"], at="/kontaktpunkter/soner/nord")
     zone = editor.page.locator("form[action='/kontaktpunkter/soner/nord']")
     zone.locator("[name=phone]").fill("ring oss")
     zone.locator("[type=submit]").click()
@@ -113,8 +107,7 @@ def test_zone_and_duty_centre_numbers_can_be_changed(new_client: NewWindow) -> N
     expect(editor.page.locator("main")).to_contain_text("55 50 00 11")
 
     duty = new_client("operator", java_script_enabled=False)
-    duty.log_in(*STAFF["duty"])
-    duty.open("/kontaktpunkter")
+    duty.log_in(*STAFF["duty"], at="/kontaktpunkter")
     duty.page.click("a[href='/kontaktpunkter/emergency']")
     expect(duty.page.locator("form[action$='/fjern']")).to_have_count(0)
     form = duty.page.locator("form[action='/kontaktpunkter/emergency']")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -15,21 +14,17 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 
 def test_a_message_appears_on_the_other_side_and_is_answered(
     new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM")
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     caseworker = new_client(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
 
     firm.press("Send melding")
     expect(firm.page.locator(".summary")).to_contain_text("Dette må fylles ut.")

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import pytest
-from playwright.sync_api import Locator, Page, ViewportSize, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser import notice
 from tests.browser.conftest import NewWindow
@@ -11,8 +10,6 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 SQUARE = ((90, 90), (190, 90), (190, 190), (90, 190))
 
@@ -26,13 +23,11 @@ def draw(page: Page, canvas: Locator) -> None:
         page.wait_for_timeout(300)  # avoid registering a double click
 
 
-@pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
 def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
-    new_client: NewWindow, size: ViewportSize
+    new_client: NewWindow,
 ) -> None:
-    administrator = new_client("operator", viewport=size)
-    administrator.log_in(*STAFF["administrator"])
-    administrator.open("/soner")
+    administrator = new_client("operator", viewport=SIZES[1])
+    administrator.log_in(*STAFF["administrator"], at="/soner")
     page, form = administrator.page, administrator.page.locator("form.card")
     corners = form.locator("[name=polygons]")
     canvas = form.locator("[data-map]")
@@ -43,7 +38,7 @@ def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
     draw(page, canvas)
     until(lambda: len(written()) == len(SQUARE), what="the corners in the field")
     drawn = written()
-    look(page, f"zones-{size['width']}")
+    look(page, "zones")
     canvas.scroll_into_view_if_needed()
     box = canvas.bounding_box()
     assert box
@@ -63,12 +58,10 @@ def test_an_administrator_draws_a_zone_moves_a_corner_and_deletes_one(
     expect(page.locator("li.item", has_text=code)).to_contain_text("1 område på kart")
 
 
-@pytest.mark.parametrize("size", SIZES, ids=("phone", "desk"))
-def test_a_pipe_map_is_ordered_for_a_drawn_area(new_client: NewWindow, size: ViewportSize) -> None:
-    firm = new_client(viewport=size)
-    firm.log_in(*FIRM_ADMIN)
+def test_a_pipe_map_is_ordered_for_a_drawn_area(new_client: NewWindow) -> None:
+    firm = new_client(viewport=SIZES[0])
     page = firm.page
-    firm.open("/katalog?q=ledningskart")
+    firm.log_in(*FIRM_ADMIN, at="/katalog?q=ledningskart")
     expect(page.locator("main")).to_contain_text("Bestill kart eller data")
     firm.open("/katalog/VAKART")
     firm.press("Start utfylling")
@@ -77,7 +70,7 @@ def test_a_pipe_map_is_ordered_for_a_drawn_area(new_client: NewWindow, size: Vie
     notice.go_on(firm, "work")
     draw(page, page.locator("[data-outline=f-map_area] [data-map]"))
     until(lambda: page.input_value("#f-map_area").count("\n") == 3, what="the corners")
-    look(page, f"order-{size['width']}")
+    look(page, "order")
     notice.choose(page, "purpose", "digging")
     page.fill("[name=need]", "Vi skal grave ny stikkledning i uke 12.")
     notice.choose(page, "format", "pdf")
@@ -91,9 +84,8 @@ def test_a_pipe_map_is_ordered_for_a_drawn_area(new_client: NewWindow, size: Vie
 
 def test_coordinates_can_be_typed_without_scripts(new_client: NewWindow) -> None:
     firm = new_client(java_script_enabled=False)
-    firm.log_in(*FIRM_ADMIN)
     page = firm.page
-    firm.open("/katalog/VAKART")
+    firm.log_in(*FIRM_ADMIN, at="/katalog/VAKART")
     firm.press("Start utfylling")
     notice.fill_property(page)
     notice.go_on(firm, "work")

@@ -15,8 +15,6 @@ from tests.journeys.cases import approved
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 
-pytestmark = pytest.mark.proof
-
 READABLE = "axe.run().then(r => r.violations.map(v => v.id))"
 REPORT = "Årsrapport for utskilleren"
 
@@ -39,8 +37,7 @@ def test_yearly_report_is_filed_after_the_case_is_closed(
     page = firm.page
     if scripts:
         page.context.add_init_script(path=AXE)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open("/saker")
+    firm.log_in(*FIRM_ADMIN, at="/saker")
     page.click("main .figures a[href='/plikter']")
     expect(page.locator("h1")).to_have_text("Plikter")
     page.locator(f"a[href*='{closed}']").click()
@@ -72,10 +69,10 @@ def test_staff_read_the_report_and_find_overdue_obligations(
 ) -> None:
     staff = new_client("operator", viewport={"width": 390, "height": 844})
     staff.page.context.add_init_script(path=AXE)
-    staff.log_in(*STAFF["caseworker"])
-    staff.open(f"/saker/{closed}")
+    staff.log_in(*STAFF["caseworker"], at=f"/saker/{closed}")
     expect(staff.page.locator("section[aria-labelledby=plikter]")).to_contain_text(REPORT)
     staff.open("/")
+    staff.press("Arbeidslister")
     staff.page.click("main a[href='/plikter']")
     expect(staff.page.locator("h1")).to_have_text("Forfalte plikter")
     assert beyond_the_edge(staff.page) == 0

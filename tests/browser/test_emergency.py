@@ -19,9 +19,8 @@ def test_plumber_reports_from_their_position_and_sees_it_acknowledged(
     new_client: NewWindow, testbed: Description, phones: Phones
 ) -> None:
     firm = new_client(viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
-    firm.log_in(*FIRM_ADMIN)
     page = firm.page
-    firm.open("/akutt")
+    firm.log_in(*FIRM_ADMIN, at="/akutt")
     assert page.evaluate("document.querySelector('.foot').offsetTop") <= TALLEST
     look(page, "emergency-form")
     page.get_by_label("Undergraving").check()

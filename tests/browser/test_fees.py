@@ -16,8 +16,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 PRICE = "1 250,63 kr med mva."
 
 
@@ -39,8 +37,7 @@ def set_price(administrator: Visitor, item: str, ore: int) -> None:
 @pytest.mark.usefixtures("administrator")
 def test_a_case_is_priced_charged_and_waived(new_client: NewWindow, testbed: Description) -> None:
     staff = new_client("operator", viewport=SIZES[1])
-    staff.log_in(*STAFF["administrator"])
-    staff.open("/priser")
+    staff.log_in(*STAFF["administrator"], at="/priser")
     page = staff.page
     page.get_by_label("Gjelder", exact=True).select_option("case:SLAM")
     page.get_by_label("Mva. i prosent").fill("25")
@@ -80,6 +77,5 @@ def test_the_order_form_shows_its_price(
 ) -> None:
     set_price(administrator, "order:inspection", 100_050)
     person = new_client(viewport=SIZES[0])
-    person.log_in(*FIRM_ADMIN)
-    person.open(f"/saker/{approved_case}/bestill?type=inspection")
+    person.log_in(*FIRM_ADMIN, at=f"/saker/{approved_case}/bestill?type=inspection")
     expect(person.page.locator("[data-fee]")).to_contain_text(PRICE)

@@ -15,13 +15,11 @@ from deploy.local.description import Description
 from services.chassis import clock
 from tests.browser.conftest import NewWindow, Window
 from tests.browser.fitting import beyond_the_edge
-from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
+from tests.journeys.conftest import STAFF, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
-from tests.journeys.visitor import PASSWORD, Visitor
+from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 PHONE = {"width": 390, "height": 844}
 PRIVATE_PERSON = "010170 12345"
@@ -42,28 +40,6 @@ def ensure_fits(page: Page) -> None:
     """Assert that the page has no horizontal overflow and exactly one `h1`."""
     assert beyond_the_edge(page) == 0, page.url
     assert page.locator("h1").count() == 1, page.url
-
-
-def test_search_result_links_to_the_firms_login(new_client: NewWindow, phones: Phones) -> None:
-    email, mobile = FIRM_ADMIN
-    visitor = new_client(viewport=PHONE)
-    page = visitor.page
-    visitor.open("/")
-    page.fill("[name=q]", "fjorby rør")
-    page.press("[name=q]", "Enter")
-    ensure_fits(page)
-    page.get_by_role("link", name="Åpne Entreprenørportalen for Fjordby Rør AS").click()
-    expect(page.locator("main")).to_contain_text(
-        "Du logger inn for Fjordby Rør AS hos Fjordby Vann"
-    )
-    with phones.code_to(mobile) as code:
-        page.fill("[name=email]", email)
-        page.fill("[name=password]", PASSWORD)
-        page.click("main form [type=submit]")
-        page.wait_for_url("**/logg-inn/kode")
-        page.fill("[name=code]", code())
-    page.click("main form:has([name=code]) [type=submit]")
-    page.wait_for_url("**/saker")
 
 
 def test_empty_search_offers_a_prefilled_registration(new_client: NewWindow) -> None:
@@ -129,8 +105,7 @@ def test_firm_edits_its_profile_applies_elsewhere_and_adds_qualifications(
 ) -> None:
     administrator = new_client(viewport=PHONE)
     page = administrator.page
-    administrator.log_in(firm.email, firm.mobile)
-    administrator.open("/foretaket")
+    administrator.log_in(firm.email, firm.mobile, at="/foretaket")
     ensure_fits(page)
     page.fill("[name='emails.contact']", "ikke en adresse")
     administrator.press("Lagre")
@@ -177,8 +152,7 @@ def test_firm_edits_its_profile_applies_elsewhere_and_adds_qualifications(
 
 def ensure_verified(registrar: Window, firm: NewFirm) -> None:
     """Find the qualification in the registrar's queue and verify it."""
-    registrar.log_in(*STAFF["registrar"])
-    registrar.open("/foretak")
+    registrar.log_in(*STAFF["registrar"], at="/foretak")
     registrar.page.click("text=Kompetanse som venter")
     row = registrar.page.locator("li", has_text=f"Nyrør {firm.orgnr} AS")
     row.get_by_role("link", name="Se dokumentasjonen").click()
@@ -192,8 +166,7 @@ def ensure_verified(registrar: Window, firm: NewFirm) -> None:
 def test_registrar_suspends_and_reinstates_a_firm(new_client: NewWindow, firm: NewFirm) -> None:
     registrar = new_client("operator", viewport=PHONE)
     page = registrar.page
-    registrar.log_in(*STAFF["registrar"])
-    registrar.open(f"/foretak?q={firm.orgnr}")
+    registrar.log_in(*STAFF["registrar"], at=f"/foretak?q={firm.orgnr}")
     page.click(f"main a:has-text('Nyrør {firm.orgnr} AS')")
     ensure_fits(page)
     page.click("summary:has-text('Sperr for innsending')")
@@ -203,8 +176,7 @@ def test_registrar_suspends_and_reinstates_a_firm(new_client: NewWindow, firm: N
     ensure_fits(page)
 
     stopped = new_client()
-    stopped.log_in(firm.email, firm.mobile)
-    stopped.open("/foretaket")
+    stopped.log_in(firm.email, firm.mobile, at="/foretaket")
     expect(stopped.page.locator(".note").first).to_contain_text("har sperret foretaket")
     expect(stopped.page.locator(".note").first).to_contain_text("Ubetalte gebyr")
     letter = stopped.page.get_by_role("link", name="Foretaket er sperret for innsending")

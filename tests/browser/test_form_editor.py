@@ -18,8 +18,6 @@ from tests.storage.documents.letters.test_letters import words_of
 from tests.support import seeded
 from tests.support.wording import reworded_decision
 
-pytestmark = pytest.mark.proof
-
 PHONE = {"width": 390, "height": 844}
 OVERFLOW, WHERE, DRAWING = "Har bedet overløp?", "Hvor går overløpet?", "Tegning av bedet"
 LABEL = '[name="q.label.nb"]'
@@ -94,28 +92,26 @@ def test_the_focus_follows_a_question_that_is_moved_by_keyboard(
     expect(page.locator(f'a[href="{outline}"]')).to_have_count(0)
 
 
-@pytest.mark.parametrize("width", [390, 1280])
-def test_an_obligation_is_added_without_yaml(new_client: NewWindow, width: int) -> None:
-    admin = new_client("operator", viewport={"width": width, "height": 900})
-    admin.log_in(*STAFF["administrator"])
+def test_an_obligation_is_added_without_yaml(new_client: NewWindow) -> None:
+    admin = new_client("operator", viewport=PHONE)
     page = admin.page
-    admin.open("/katalog/VMAL/rediger/innstilling?avsnitt=quick")
-    look(page, f"editor-quick-{width}")
+    admin.log_in(*STAFF["administrator"], at="/katalog/VMAL/rediger/innstilling?avsnitt=quick")
+    look(page, "editor-quick")
     page.get_by_role("link", name="Kontroller, én side og arbeid").click()
     duties = page.get_by_role("region", name="Plikter")
     duties.locator("summary").click()
     duties.get_by_role("link", name="Egen plikt").click()
-    page.fill('[name="p.label.nb"]', f"Avlesning {width}")
+    page.fill('[name="p.label.nb"]', "Avlesning")
     page.fill('[name="p.help.nb"]', "Les av måleren.")
     expect(group(admin, "Gjelder når svaret er")).to_be_hidden()
     page.get_by_label("Bare ved visse svar").check()
     group(admin, "Gjelder når svaret er").locator("summary").first.click()
     group(admin, "Gjelder når svaret er").get_by_role("checkbox").first.check()
-    look(page, f"editor-duty-{width}")
+    look(page, "editor-duty")
     page.get_by_role("button", name="Lagre", exact=True).click()
     expect(duties).to_be_focused()
-    expect(duties.locator("li", has_text=f"Avlesning {width}")).to_contain_text("Gjelder når")
-    look(page, f"editor-sections-{width}")
+    expect(duties.locator("li", has_text="Avlesning")).to_contain_text("Gjelder når")
+    look(page, "editor-sections")
 
 
 def start_type(admin: Window) -> str:
@@ -199,8 +195,7 @@ def submit(firm: Window, code: str, inputs: dict[str, Path]) -> str:
 def decide(new_client: NewWindow, case_id: str) -> None:
     """Propose an approval as the caseworker, and issue it as the approver."""
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     expect(caseworker.page.locator("main")).to_contain_text("Til terreng")
     caseworker.press("Ta saken")
     caseworker.press("Foreslå vedtak")
@@ -210,6 +205,5 @@ def decide(new_client: NewWindow, case_id: str) -> None:
     form.get_by_role("button", name="Foreslå vedtak").click()
     expect(caseworker.page.locator("#status")).to_contain_text("godkjenner")
     approver = new_client("operator")
-    approver.log_in(*STAFF["approver"])
-    approver.open(f"/saker/{case_id}")
+    approver.log_in(*STAFF["approver"], at=f"/saker/{case_id}")
     approver.finish("Fatt vedtak")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.description import Description
@@ -17,8 +16,6 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 ZONE = ("sone@vann.example", "+4790000014")
 
@@ -80,8 +77,7 @@ def places(outsider: Window, slug: str) -> list[Page]:
 def published(new_client: NewWindow) -> str:
     """Publish a news article that embeds the current freezes."""
     editor = new_client("operator", java_script_enabled=False)
-    editor.log_in(*STAFF["editor"])
-    editor.open("/nyheter/ny")
+    editor.log_in(*STAFF["editor"], at="/nyheter/ny")
     words = {"title": "Nedetid", "lead": "Planlagt.", "body": "Her står datoene:\n\n{{freeze}}"}
     for part, text in words.items():
         editor.page.fill(f'[name="{part}.nb"]', text)
@@ -124,10 +120,9 @@ def open_to_change(window: Window, reason: str) -> None:
 def exempt(new_client: NewWindow, reason: str, firm: Window, case_id: str) -> None:
     """As zone staff, exempt the case from the freeze window; check that the firm sees it."""
     zone = new_client("operator")
-    zone.log_in(*ZONE)
     firm.open(f"/saker/{case_id}")
     number = firm.page.locator(".case-head .number").inner_text()
-    zone.open("/nedetid")
+    zone.log_in(*ZONE, at="/nedetid")
     box = zone.page.locator("li.item", has_text=reason)
     box.locator("summary", has_text="Gi unntak").click()
     box.locator("[name=number]").fill(number)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow, Window
@@ -12,8 +11,6 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 HEADER = "Saksnummer;Sakstype;Status;Tittel;Mottatt;Orgnr;Foretak;Gnr;Bnr"
 
@@ -27,9 +24,8 @@ def test_imported_cases_are_found_by_their_old_number(new_client: NewWindow) -> 
         f"{number}2;Rørleggermelding;Under behandling;Bytte av rør;{rest};0;0",
     ]
     administrator = new_client("operator", viewport=SIZES[0])
-    administrator.log_in(*STAFF["administrator"])
     page = administrator.page
-    administrator.open("/import")
+    administrator.log_in(*STAFF["administrator"], at="/import")
     content = "\r\n".join(lines).encode("cp1252")
     file = {"name": "saker.csv", "mimeType": "text/csv", "buffer": content}
     page.set_input_files("[name=file]", file)  # type: ignore[arg-type] # an in-memory file
@@ -76,8 +72,7 @@ def reloaded(window: Window, is_there: Callable[[], bool]) -> None:
 def test_administrator_sees_readiness_and_the_utilitys_name(new_client: NewWindow) -> None:
     for size in SIZES:
         administrator = new_client("operator", viewport=size)
-        administrator.log_in(*STAFF["administrator"])
-        administrator.open("/oppsett/klart")
+        administrator.log_in(*STAFF["administrator"], at="/oppsett/klart")
         expect(administrator.page.locator("#ferdig")).to_contain_text("Vaktplan")
         expect(administrator.page.locator("main")).to_contain_text("begynner med https")
         look(administrator.page, f"klart-{size['width']}")

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
-
-pytestmark = pytest.mark.proof
 
 MINUTE = 60_000
 COUNT_EXTENSIONS = """() => {

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow, Window
@@ -13,13 +12,10 @@ from tests.journeys.conftest import STAFF
 from tests.support import seeded
 from tests.support.workbooks import workbook
 
-pytestmark = pytest.mark.proof
-
 
 def upload(new_client: NewWindow, address: str, rows: list[list[Any]], button: str) -> Window:
     window = new_client("operator", java_script_enabled=False)
-    window.log_in(*STAFF["administrator"])
-    window.open(address)
+    window.log_in(*STAFF["administrator"], at=address)
     content = workbook({"Les meg": [["Se neste ark"]], "Liste": [["Eksport 2026"], [], *rows]})
     file = {"name": "liste.xlsx", "mimeType": "application/octet-stream", "buffer": content}
     window.page.set_input_files("[name=file]", file)  # type: ignore[arg-type]  # an in-memory file

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
-
-pytestmark = pytest.mark.proof
 
 FORM = "form[action='/oppsett/ubrukte-kontoer']"
 FIELDS = ("warn_days", "rest_days", "erase_days")
@@ -18,8 +15,7 @@ def test_too_short_periods_are_rejected_and_valid_ones_saved(new_client: NewWind
     window = new_client(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
-    window.log_in(*STAFF["administrator"])
-    window.open("/oppsett")
+    window.log_in(*STAFF["administrator"], at="/oppsett")
     page = window.page
     page.click("a[href='/oppsett/ubrukte-kontoer']")
     before = [page.input_value(f"{FORM} [name={name}]") for name in FIELDS]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser import notice
@@ -12,8 +11,6 @@ from tests.browser.conftest import NewWindow
 from tests.browser.maps import PLACE, SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 PHOTO = "grøft med posisjon.jpg"
 SHOWN = "[...document.querySelectorAll('.pictures img')].filter((img) => img.naturalWidth).length"
@@ -49,8 +46,7 @@ def test_photos_are_uploaded_when_the_connection_allows(
     reference = page.url.split("/akutt/")[1].split("/")[0]
 
     duty = new_client("operator", viewport=SIZES[0], geolocation=PLACE, permissions=["geolocation"])
-    duty.log_in(*STAFF["duty"])
-    duty.open(f"/hendelser/{reference}")
+    duty.log_in(*STAFF["duty"], at=f"/hendelser/{reference}")
     expect(duty.page.locator("html[data-live=on]")).to_be_attached()
     page.unroute("**/photos")
     page.evaluate("dispatchEvent(new Event('online'))")

@@ -14,8 +14,6 @@ from tests.journeys.test_emergency_api import ON_CALL
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 
-pytestmark = pytest.mark.proof
-
 
 def report(testbed: Description, address: str, text: str) -> str:
     """Report an emergency from the IP address and return its reference."""
@@ -43,8 +41,7 @@ def test_note_survives_new_reports_and_bulk_closes_the_flood(
     words = f"Falsk {seeded.word(12)}"
     flood = [report(testbed, "127.0.44.1", f"{words} {number}") for number in range(2)]
     duty = new_client("operator")
-    duty.log_in(*STAFF["duty"])
-    duty.open("/hendelser")
+    duty.log_in(*STAFF["duty"], at="/hendelser")
     expect(duty.page.locator("html")).to_have_attribute("data-live", "on")
     item = duty.page.locator("li.item", has_text=flood[1])
     expect(item).to_contain_text("1 åpen hendelse til fra samme internettlinje")
@@ -68,9 +65,8 @@ def test_report_taken_by_phone_is_recorded_without_paging_anyone(
     new_client: NewWindow, phones: Phones, size: int
 ) -> None:
     duty = new_client("operator", viewport=SIZES[size])
-    duty.log_in(*STAFF["duty"])
     page = duty.page
-    duty.open("/hendelser")
+    duty.log_in(*STAFF["duty"], at="/hendelser")
     page.locator("main").get_by_role("link", name="Skriv ned en telefonmelding").click()
     look(page, f"telefonmelding-{size}")
     duty.press("Lagre hendelsen")

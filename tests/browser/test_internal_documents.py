@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -14,8 +13,6 @@ from tests.browser.maps import look
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 PHONE = {"width": 390, "height": 844}
 SKETCH = "fdv oljeutskiller.pdf"
@@ -35,7 +32,7 @@ def put_in(desk: Window, case_id: str, journal_type: str, title: str, file: Path
 def about(desk: Window, case_id: str, title: str) -> None:
     """Wait for the document to pass inspection and open its page."""
     row = desk.page.locator("#dokumenter li", has_text=title)
-    expect(row.locator("a[download]")).to_be_visible()
+    expect(row.locator("a[data-see]")).to_be_visible()
     desk.open(f"/saker/{case_id}")
     row.locator("a", has_text="Om dokumentet").click()
     desk.page.wait_for_url("**/dokumenter/*")
@@ -46,16 +43,14 @@ def test_firm_sees_outgoing_documents_and_loses_shielded_ones_at_once(
 ) -> None:
     plan = inputs["situasjonsplan.pdf"]
     firm = new_client(viewport=PHONE)
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM", sketch=[SKETCH])
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     firm.unfold("Meldinger")
     firm.page.fill("[name=message_text]", "Et svar som ikke er sendt")
     desk = new_client("operator", viewport={"width": 1280, "height": 900})
-    desk.log_in(*STAFF["caseworker"])
-    desk.open(f"/saker/{case_id}")
+    desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
 
     desk.press("Legg til dokument")
     desk.press("Legg i saken")
@@ -105,9 +100,8 @@ def test_caseworker_redacts_a_shielded_pdf_and_the_firm_gets_the_copy(
     firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM", sketch=[SKETCH])
     desk = new_client("operator", viewport={"width": 1280, "height": 900})
-    desk.log_in(*STAFF["caseworker"])
     page = desk.page
-    desk.open(f"/saker/{case_id}")
+    desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     about(desk, case_id, "fdv oljeutskiller")
     shield(desk, "FORRETNINGSHEMMELIGHETER")
     desk.press("Sladd dokumentet")
@@ -155,7 +149,6 @@ def test_documents_are_added_and_shielded_without_scripts_on_a_phone(
     new_client: NewWindow, testbed: Description, inputs: dict[str, Path]
 ) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM", sketch=[SKETCH])
     desk = new_client("operator", java_script_enabled=False, viewport=PHONE)
     desk.log_in(*STAFF["caseworker"])
@@ -163,7 +156,7 @@ def test_documents_are_added_and_shielded_without_scripts_on_a_phone(
     row = desk.page.locator("#dokumenter li", has_text="Spør sonen")
     expect(row).to_contain_text("Internt, skal følges opp")
     for _ in range(20):
-        if row.locator("a[download]").count():
+        if row.locator("a[data-see]").count():
             break
         desk.open(f"/saker/{case_id}")
     row.locator("a", has_text="Om dokumentet").click()
@@ -171,5 +164,5 @@ def test_documents_are_added_and_shielded_without_scripts_on_a_phone(
     desk.press("Merk som fulgt opp")
     expect(desk.page.locator("main")).to_contain_text("Fulgt opp av Siri Saksbehandler")
     shield(desk, "ORGANINTERNT")
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).not_to_contain_text("Spør sonen")

@@ -23,7 +23,7 @@ from tests.support.waiting import until
 INTERRUPTED = int(os.environ.get("INTERRUPTED", len(FORMS)))
 SEED = os.environ.get("SEED", "20261217")
 WHO = {"contractor": FIRM_ADMIN, "operator": STAFF["caseworker"]}
-pytestmark = [pytest.mark.proof, pytest.mark.timeout(120 + 90 * INTERRUPTED)]
+pytestmark = pytest.mark.timeout(120 + 90 * INTERRUPTED)
 
 
 @pytest.fixture
@@ -64,8 +64,7 @@ def test_new_tab_shows_an_autosave_that_arrived_after_it_was_rendered(
     form = next(each for each in FORMS if each.action == "work")
     town.begin(draft=True, asked=False)
     window, path = new_client(), form.page.format(case=town.case)
-    window.log_in(*FIRM_ADMIN)
-    window.open(path)
+    window.log_in(*FIRM_ADMIN, at=path)
     old, context = window.page, window.page.context
     rendered = old.evaluate("fetch(location.href).then((answer) => answer.text())")
     old.evaluate("() => { window.setTimeout = () => 1; }")  # only leaving the page saves it
@@ -85,15 +84,14 @@ def fill_in(desk: Driver, form: Form, town: Town, chance: Random) -> None:
     town.begin(draft=form.action == "work", asked=form.action == "svar")
     desk.path = form.page.format(case=town.case)
     desk.window.open(desk.path)
-    if form.folded:
-        desk.window.page.click(f"details:has({form.selector}) > summary")
+    desk.window.reveal(form.selector)
     words = f"Skrevet {seeded.word(12)}"
     for interrupt in chance.sample(INTERRUPTIONS, 2):
         words += f", så {interrupt.__name__}"
         desk.window.page.fill(form.field, words)
         interrupt(desk)
         expect(desk.window.page.locator(form.field)).to_have_value(words)
-    if form.folded and form.portal == "operator" and chance.random() < 0.5:
+    if form.action in ("avslutt", "mangelbrev") and chance.random() < 0.5:
         be_late(desk, form, town, words)
     send = chance.choice(SENDING)
     send(desk, form)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow
@@ -13,8 +12,6 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.journeys.phones import Phones
 from tests.support import seeded
-
-pytestmark = pytest.mark.proof
 
 
 def test_problem_is_reported_anonymously_and_resolved(
@@ -36,9 +33,8 @@ def test_problem_is_reported_anonymously_and_resolved(
     expect(page.get_by_text("Bildet er mottatt.")).to_be_visible()
 
     administrator = new_client("operator", viewport=SIZES[1])
-    administrator.log_in(*STAFF["administrator"])
     desk = administrator.page
-    administrator.open("/feilmeldinger")
+    administrator.log_in(*STAFF["administrator"], at="/feilmeldinger")
     look(desk, "issues-1280")
     desk.get_by_role("link", name=re.compile(mark)).click()
     expect(desk.locator(".pictures img")).to_have_count(1)

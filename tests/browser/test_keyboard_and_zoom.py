@@ -17,8 +17,6 @@ from tests.browser.keyboard import press_by_keyboard
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support import seeded
 
-pytestmark = pytest.mark.proof
-
 ZOOMED: Any = {"width": 320, "height": 256}
 IS_USABLE = """() => {
   const focused = document.activeElement;

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
@@ -13,8 +12,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.storage.cases.complete_forms import PROPERTY
 from tests.support import seeded
-
-pytestmark = pytest.mark.proof
 
 
 def find_in_queue(page: Page, address: str) -> None:
@@ -88,16 +85,16 @@ def test_a_day_is_done_by_keyboard_alone(testbed: Description, new_client: NewWi
         keys.press("Enter")
         page.wait_for_url(f"**/saker/{application}")
         expect(page.locator(".letter")).to_contain_text(condition)
-        # While another action's form is open, the shortcut only moves to the main action.
-        press_by_keyboard(
-            page.locator("details:has(form[action$='/avvis-forslag']) > summary"), "Enter"
-        )
-        main_action = page.locator("[data-main-action]")
-        expect(main_action).to_have_attribute("data-variant", "secondary")
+        # While another action's form is open, the shortcut only moves to that form's button.
+        send_back = page.locator("details:has(> form[action$='/avvis-forslag']) > summary")
+        press_by_keyboard(send_back, "Enter")
+        expect(page.locator("[data-main-action]")).to_be_hidden()
         keys.press("Control+Enter")
-        expect(main_action).to_be_focused()
+        expect(page.locator("[data-open-action]")).to_be_focused()
         assert firm.get(f"/cases/{application}")["status"] == "awaiting_approval"
-        keys.press("Enter")
+        press_by_keyboard(send_back, "Enter")
+        expect(page.locator("[data-main-action]")).to_be_visible()
+        keys.press("Control+Enter")
         expect(page.locator(".finished")).to_be_visible()
         decision = firm.get(f"/cases/{application}")["decision"]
         assert (decision["conditions"], decision["undocumented"]) == ([condition], [])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -10,14 +9,12 @@ from tests.browser.conftest import NewWindow
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
-from tests.journeys.test_bulk_actions_api import bulk
 from tests.journeys.test_main_job_api import the_letter
 from tests.journeys.visitor import Visitor
 from tests.storage.cases.meter_forms import day, swap
+from tests.storage.journeys.test_bulk_actions_api import bulk
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 
 def test_finished_swap_closes_and_its_copy_questions_the_same_meter(
@@ -38,9 +35,8 @@ def test_finished_swap_closes_and_its_copy_questions_the_same_meter(
     assert "før dere starter" not in mail["body"]
 
     window = new_client()
-    window.log_in(*FIRM_ADMIN)
     page = window.page
-    window.open(f"/saker/{case_id}")
+    window.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(page.locator("main")).not_to_contain_text("før dere starter")
 
     window.open(f"/saker/{copy['case_id']}/skjema/work")

@@ -6,7 +6,6 @@ from datetime import timedelta
 from pathlib import Path
 from zipfile import ZipFile
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -15,8 +14,6 @@ from tests.browser.conftest import NewWindow, Window
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 COLLEAGUE = ("montor@rorlegger.example", "+4790000002")
 
@@ -28,14 +25,12 @@ def test_a_letter_is_prepared_sent_answered_compared_and_appealed(
         by_api.log_in(*FIRM_ADMIN)
         case_id = sent_in(by_api, "RORM")["case_id"]
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     caseworker.page.click(f'form[action="/saker/{case_id}/ta"] [type=submit]')
     prepare_and_send(caseworker, case_id)
 
     firm = new_client(viewport={"width": 390, "height": 844})
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     answer(firm)
     caseworker.open(f"/saker/{case_id}/versjoner")
     changed = caseworker.page.get_by_role("row", name="Dimensjon")
@@ -170,8 +165,7 @@ def decide(new_client: NewWindow, caseworker: Window, case_id: str) -> None:
     caseworker.page.fill('form[action$="/foresla"] [name=text]', "Ikke etter normen.")
     caseworker.page.click('form[action$="/foresla"] [type=submit]')
     approver = new_client("operator")
-    approver.log_in(*STAFF["approver"])
-    approver.open(f"/saker/{case_id}")
+    approver.log_in(*STAFF["approver"], at=f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
     expect(approver.page.locator("#hode")).to_contain_text("Avslått")
     approver.press("Rett en feil i vedtaket")
@@ -186,12 +180,12 @@ def decide(new_client: NewWindow, caseworker: Window, case_id: str) -> None:
 def test_the_overdue_list_and_the_counts_can_be_read(new_client: NewWindow) -> None:
     leader = new_client("operator")
     leader.log_in(*STAFF["approver"])
-    for path, heading in (
-        ("/ubesvarte", "Ubesvarte mangelbrev"),
-        ("/statistikk", "Statistikk over mangler"),
+    for menu, path, heading in (
+        ("Arbeidslister", "/ubesvarte", "Ubesvarte mangelbrev"),
+        ("Verktøy", "/statistikk", "Statistikk over mangler"),
     ):
         leader.open("/")
-        leader.press("Verktøy")
+        leader.press(menu)
         leader.page.click(f'a[href="{path}"]')
         expect(leader.page.locator("h1")).to_have_text(heading)
     leader.open("/statistikk?since=2026-02-31&until=x")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Request, Route, expect
 
 from deploy.local.description import Description
@@ -17,13 +16,11 @@ def test_open_case_page_makes_no_requests_until_something_changes(
     new_client: NewWindow, testbed: Description
 ) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM")
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
 
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     requested: list[str] = []
@@ -39,7 +36,6 @@ def test_open_case_page_makes_no_requests_until_something_changes(
     assert [url for url in requested if not any(part in url for part in parts)] == []
 
 
-@pytest.mark.proof
 def test_change_before_the_stream_opens_is_replayed(
     new_client: NewWindow, testbed: Description
 ) -> None:
@@ -47,8 +43,7 @@ def test_change_before_the_stream_opens_is_replayed(
     firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM")
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     held: list[Route] = []
 
     def hold(route: Route) -> None:
@@ -62,14 +57,12 @@ def test_change_before_the_stream_opens_is_replayed(
     expect(firm.page.locator("#status")).to_contain_text("under behandling")
 
 
-@pytest.mark.proof
 def test_change_during_an_ongoing_refresh_is_not_lost(
     new_client: NewWindow, testbed: Description
 ) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM")
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     held: list[Route] = []
@@ -83,8 +76,7 @@ def test_change_during_an_ongoing_refresh_is_not_lost(
     firm.page.route(f"**/saker/{case_id}/del**", hold)
 
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     caseworker.press("Ta saken")
     until(lambda: firm.page.evaluate("1") and held, what="the first fetch")
     old = held[0].fetch()
@@ -94,12 +86,10 @@ def test_change_during_an_ongoing_refresh_is_not_lost(
     expect(firm.page.locator("#mangler .item")).to_have_count(2)
 
 
-@pytest.mark.proof
 def test_failed_refresh_is_retried(new_client: NewWindow, testbed: Description) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM")
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(firm.page.locator("#dokumenter")).to_contain_text("Kvittering")
     expect(firm.page.locator("html")).to_have_attribute("data-live", "on")
     failed: list[Route] = []
@@ -110,18 +100,15 @@ def test_failed_refresh_is_retried(new_client: NewWindow, testbed: Description) 
 
     firm.page.route(f"**/saker/{case_id}/del**", fail_twice)
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     caseworker.press("Ta saken")
     expect(firm.page.locator("#status")).to_contain_text("under behandling")
     assert len(failed) >= 3
 
 
-@pytest.mark.proof
 def test_a_new_version_is_offered_and_not_forced(new_client: NewWindow) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
-    firm.open("/saker")
+    firm.log_in(*FIRM_ADMIN, at="/saker")
     expect(firm.page.locator("#newer")).to_be_hidden()
     firm.page.evaluate(
         "new BroadcastChannel('live').postMessage({name: 'version', body: {build: 'x'}})"
@@ -129,7 +116,6 @@ def test_a_new_version_is_offered_and_not_forced(new_client: NewWindow) -> None:
     expect(firm.page.locator("#newer")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_every_tab_resyncs_after_the_stream_moves_to_another_gateway(new_client: NewWindow) -> None:
     caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])
@@ -157,7 +143,6 @@ def note(request: Request, requested: list[str]) -> None:
         requested.append(request.url)
 
 
-@pytest.mark.proof
 def test_a_page_from_before_a_deploy_offers_the_new_version(new_client: NewWindow) -> None:
     caseworker = new_client("operator")
     caseworker.log_in(*STAFF["caseworker"])

@@ -12,8 +12,6 @@ from tests.browser.maps import SIZES, look
 from tests.browser.test_nothing_lost import describe_leak
 from tests.journeys.conftest import FIRM_ADMIN
 
-pytestmark = pytest.mark.proof
-
 DESCRIPTION = "[name=description]"
 PASTED = (
     " to\r\ntre\vfire \n\n",

@@ -26,8 +26,7 @@ def test_from_draft_to_decision(new_client: NewWindow, inputs: dict[str, Path]) 
     propose(caseworker)
 
     approver = new_client("operator")
-    approver.log_in(*STAFF["approver"])
-    approver.open(f"/saker/{case_id}")
+    approver.log_in(*STAFF["approver"], at=f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
 
     expect(firm.page.locator("#status")).to_contain_text("godkjent med vilkår")
@@ -78,8 +77,7 @@ def test_firm_registers_and_is_approved(new_client: NewWindow, phones: Phones) -
     expect(page.locator("h1")).to_contain_text("Mobil og e-post er bekreftet")
 
     registrar = new_client("operator")
-    registrar.log_in(*STAFF["registrar"])
-    registrar.open("/foretak")
+    registrar.log_in(*STAFF["registrar"], at="/foretak")
     registrar.page.click("a:has-text('Nytt Rør AS')")
     registrar.press("Godkjenn selv om registeret advarer")
     registrar.press("Godkjenn foretaket")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -13,8 +12,6 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.accounts import new_account
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
-
-pytestmark = pytest.mark.proof
 
 WRITING = ".ProseMirror"
 FIRST_HIT = "#treff + ul a >> nth=0"
@@ -60,8 +57,7 @@ def test_manual_search_finds_an_answer_or_an_editor_adds_one(new_client: NewWind
     reader.open(f"/hjelp?q={word}")
     expect(page.locator("main")).to_contain_text(f"Vi fant ikke noe om «{word}»")
 
-    editor.log_in(*STAFF["editor"])
-    editor.open("/hjelpesider")
+    editor.log_in(*STAFF["editor"], at="/hjelpesider")
     look(editor.page, "manual-desk-1280")
     editor.page.get_by_role("link", name=f"Skriv et svar {word}").click()
     editor.page.locator(WRITING).first.click()

@@ -13,8 +13,6 @@ from tests.browser.maps import PLACE, SIZES, canvas, has_mark, look
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 POSITION = '[name="properties.0.position"]'
 LIBRARY = re.compile(r"/static/(openlayers|map-\w+)\.\w+\.js")
 

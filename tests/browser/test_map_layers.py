@@ -28,8 +28,6 @@ from tests.support.map_layers import (
 )
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 WATER = (0x0B, 0x57, 0xD0)
 PIPES = collection(
     feature("LineString", [at(-400, 15), at(400, 15)], TEMA="VL", DIM=150, MATERIAL="<b>SJK"),
@@ -58,8 +56,7 @@ def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
     new_client: NewWindow, testbed: Description, administrator: Visitor
 ) -> None:
     staff = new_client("operator", viewport=SIZES[1])
-    staff.log_in(*STAFF["administrator"])
-    staff.open("/kartlag/fil")
+    staff.log_in(*STAFF["administrator"], at="/kartlag/fil")
     page = staff.page
     page.get_by_label("Navn").fill("Ledningsnett")
     page.get_by_label("Ledninger", exact=True).check()
@@ -89,8 +86,7 @@ def test_staff_see_all_pipes_and_a_firm_those_around_its_case(
             caseworker.log_in(*STAFF["caseworker"])
             caseworker.act(case_id, "accept_notice")
         firm = new_client(viewport=SIZES[0])
-        firm.log_in(*FIRM_ADMIN)
-        firm.open(f"/saker/{case_id}")
+        firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
         firm.press("Kart over arbeidsstedet")
         page, legend = firm.page, firm.page.locator(".map-legend")
         until(lambda: pixels(page, WMS_COLOUR) and pixels(page, WATER), what="the firm's pipes")
@@ -125,8 +121,7 @@ def test_a_route_across_an_area_triggers_a_question(
             }
             client.request_json("PATCH", f"/cases/{case['case_id']}/form", json=saved)
         firm = new_client(java_script_enabled=scripts, viewport=SIZES[0])
-        firm.log_in(*FIRM_ADMIN)
-        firm.open(f"/saker/{case['case_id']}/skjema/details")
+        firm.log_in(*FIRM_ADMIN, at=f"/saker/{case['case_id']}/skjema/details")
         page, question = firm.page, firm.page.get_by_label("Tiltak mot søl")
         expect(page.locator("#f-q_i_sonen")).to_contain_text("Nei.")
         if scripts:

@@ -6,15 +6,12 @@ import base64
 import re
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
-
-pytestmark = pytest.mark.proof
 
 PHOTO, PAPER = "grøft med posisjon.jpg", "fdv oljeutskiller.pdf"
 SEEN = "[...document.querySelectorAll('article img')].filter((img) => img.naturalWidth).length"
@@ -104,8 +101,7 @@ def test_picture_is_dropped_into_an_unsaved_article(
     new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
     editor = new_client("operator", viewport=SIZES[1])
-    editor.log_in(*STAFF["editor"])
-    editor.open("/nyheter/ny")
+    editor.log_in(*STAFF["editor"], at="/nyheter/ny")
     page = editor.page
     text = page.get_by_role("textbox", name="Tekst", exact=True).first
     text.evaluate(DROP, base64.b64encode(inputs[PHOTO].read_bytes()).decode())

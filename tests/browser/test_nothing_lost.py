@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, Route, expect
 
 from deploy.local.description import Description
@@ -102,7 +101,6 @@ def test_offline_emergency_survives_its_tab_and_is_sent_from_any_page(
         assert reported.count(words) == 1
 
 
-@pytest.mark.proof
 def test_cached_pages_are_not_shown_to_another_user(
     new_client: NewWindow, testbed: Description, approved_case: str
 ) -> None:
@@ -127,7 +125,6 @@ def test_cached_pages_are_not_shown_to_another_user(
     expect(device.page.get_by_role("heading", level=1)).to_have_text("Ingen forbindelse")
 
 
-@pytest.mark.proof
 def test_board_reloaded_offline_recovers_on_reconnect(new_client: NewWindow) -> None:
     wall = new_client("operator", viewport=SIZES[1], service_workers="allow")
     wall.log_in(*STAFF["duty"])
@@ -140,13 +137,11 @@ def test_board_reloaded_offline_recovers_on_reconnect(new_client: NewWindow) -> 
     expect(wall.page.locator("#tavle")).to_be_visible()
 
 
-@pytest.mark.proof
 def test_offline_urgent_order_shows_a_number_and_later_its_errors(
     new_client: NewWindow, approved_case: str
 ) -> None:
     firm = new_client(viewport=SIZES[0])
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{approved_case}/bestill?type=shut_off")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{approved_case}/bestill?type=shut_off")
     page = firm.page
     page.fill("[name=affected]", "Storgata 1 og 3")
     page.locator("summary", has_text="Kan ikke vente").click()
@@ -167,7 +162,6 @@ def test_offline_urgent_order_shows_a_number_and_later_its_errors(
     expect(firm.page.locator("#unsent")).to_be_hidden()
 
 
-@pytest.mark.proof
 def test_file_chosen_offline_is_uploaded_on_reconnect(
     new_client: NewWindow, inputs: dict[str, Path]
 ) -> None:
@@ -183,7 +177,6 @@ def test_file_chosen_offline_is_uploaded_on_reconnect(
     expect(box.locator("[data-kept] .file")).to_have_count(1)
 
 
-@pytest.mark.proof
 def test_photo_over_the_file_limit_is_not_shown_as_received(
     new_client: NewWindow, inputs: dict[str, Path], tmp_path: Path
 ) -> None:
@@ -213,15 +206,13 @@ def test_photo_over_the_file_limit_is_not_shown_as_received(
     expect(box.locator(".file")).to_have_count(20)
 
 
-@pytest.mark.proof
 def test_incident_closed_by_mistake_is_reopened(
     new_client: NewWindow, testbed: Description
 ) -> None:
     words = f"Vannet river med seg veien {seeded.word(12)}"
     reference = report(testbed, "127.0.45.1", words)
     duty = new_client("operator")
-    duty.log_in(*STAFF["duty"])
-    duty.open("/hendelser")
+    duty.log_in(*STAFF["duty"], at="/hendelser")
     item = duty.page.locator("li.item", has_text=reference)
     item.get_by_role("button", name="Jeg tar den").click()
     duty.page.locator("summary", has_text="Lukk hendelsen").click()
@@ -233,7 +224,6 @@ def test_incident_closed_by_mistake_is_reopened(
     expect(duty.page.locator("#hendelse")).to_contain_text("Du har hendelsen")
 
 
-@pytest.mark.proof
 def test_sso_user_can_open_the_security_page(new_client: NewWindow) -> None:
     staff = new_client("operator")
     choose(staff, "Siri Saksbehandler")

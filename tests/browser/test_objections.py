@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -13,8 +12,6 @@ from tests.browser.test_axe import WIDE
 from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 STOP = "NB: feil adresse. Ikke behandle denne meldingen."
 
@@ -46,8 +43,7 @@ def test_message_is_confirmed_and_the_acceptance_undone_without_scripts(
     testbed: Description, new_client: NewWindow
 ) -> None:
     case_id, desk = opposed(testbed), new_client("operator", java_script_enabled=False)
-    desk.log_in(*STAFF["caseworker"])
-    desk.open(f"/saker/{case_id}")
+    desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     page = desk.page
     page.click("[data-main-action]")
     expect(page.locator(".summary")).to_contain_text("har sendt en melding")

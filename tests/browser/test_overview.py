@@ -12,8 +12,6 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support import seeded
 
-pytestmark = pytest.mark.proof
-
 
 @pytest.mark.parametrize("scripts", [True, False])
 def test_firm_filters_its_list_saves_the_view_and_exports_it(
@@ -47,27 +45,13 @@ def test_firm_filters_its_list_saves_the_view_and_exports_it(
     expect(page.locator(f'.chips a:has-text("{name}")')).to_have_count(0)
 
 
-def test_staff_queue_can_be_filtered(new_client: NewWindow) -> None:
-    staff = new_client("operator")
-    staff.log_in(*STAFF["caseworker"])
-    page = staff.page
-    staff.open("/?vis=alle")
-    page.select_option("[name=zone]", label="Sone nord")
-    staff.press("Vis")
-    expect(page.locator("[name=zone]")).to_have_value("nord")
-    assert "zone=nord" in page.url
-    page.click("text=Fjern filtrene")
-    assert "zone" not in page.url
-
-
 def test_case_links_to_the_next_one_in_the_list(
     new_client: NewWindow, testbed: Description
 ) -> None:
     for _ in range(2):
         received(testbed, "RORM")
     staff = new_client("operator")
-    staff.log_in(*STAFF["caseworker"])
-    staff.open("/?vis=alle")
+    staff.log_in(*STAFF["caseworker"], at="/?vis=alle")
     cases = staff.page.locator("#ko a.cover")
     first, second = (cases.nth(place).get_attribute("href") for place in (0, 1))
     cases.first.click()

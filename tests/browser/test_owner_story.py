@@ -34,8 +34,7 @@ def firm(testbed):
 
 def staff_window(new_client, role, path):
     window = new_client("operator", viewport=PHONE)
-    window.log_in(*STAFF[role])
-    window.open(path)
+    window.log_in(*STAFF[role], at=path)
     return window
 
 
@@ -86,8 +85,7 @@ def test_a_leak_is_ordered_repaired_and_the_repair_closes_the_order(new_client, 
         firm, "PALEGG", order_number=number, properties=[PLACE], owner_mobile=mobile
     )
     plumber = new_client(viewport=PHONE)
-    plumber.log_in(*FIRM_ADMIN)
-    plumber.open(f"/saker/{case_id}/oppsummering")
+    plumber.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/oppsummering")
     send(plumber, "Send inn")
     look(plumber.page, "owner-receipt")
     with sms_to_owner("på dine vegne"):  # the first tap opens the link
@@ -137,8 +135,7 @@ def test_an_imported_meter_is_filled_in_and_another_size_is_explained_at_once(ne
     expect(window.page.locator("main")).to_contain_text("Skriv et målernummer")
 
     plumber = new_client(viewport=PHONE)
-    plumber.log_in(*FIRM_ADMIN)
-    plumber.open("/saker/ny/VMAL/rask")
+    plumber.log_in(*FIRM_ADMIN, at="/saker/ny/VMAL/rask")
     page = plumber.page
     page.wait_for_selector("form[data-quick][data-ready]")
     page.fill("[name$='.address']", "Eksempelveien 18")

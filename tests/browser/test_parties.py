@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -12,8 +11,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_main_job_api import approve, register
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 
 def approved_rival(testbed: Description, phones: Phones) -> NewFirm:
@@ -31,11 +28,9 @@ def test_a_firm_is_invited_joins_and_takes_the_case_over(
 ) -> None:
     rival = approved_rival(testbed, phones)
     firm = new_client(viewport={"width": 390, "height": 844})
-    firm.log_in(*FIRM_ADMIN)
     case_id = received(testbed, "RORM")
     other = new_client(java_script_enabled=False)
-    other.log_in(rival.email, rival.mobile)
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     firm.unfold("Foretak på saken")
     firm.press("Inviter et foretak")
     firm.page.fill("[name=orgnr]", "123456789")
@@ -46,7 +41,7 @@ def test_a_firm_is_invited_joins_and_takes_the_case_over(
     firm.press("Send invitasjon")
     expect(firm.page.locator("#foretak")).to_contain_text("Venter på svar")
 
-    other.open("/saker/invitasjoner")
+    other.log_in(rival.email, rival.mobile, at="/saker/invitasjoner")
     other.page.locator("li.item", has_text="Rørleggermelding").first.get_by_role(
         "button", name="Bli med på saken"
     ).click()
@@ -57,8 +52,7 @@ def test_a_firm_is_invited_joins_and_takes_the_case_over(
     expect(other.page.locator("main")).to_contain_text("Utførende (UTF)")
 
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     caseworker.press("Bytt foretak")
     caseworker.page.fill("[name=orgnr]", rival.orgnr)
     caseworker.page.fill("[name=transfer_reason]", "Firmaet har overtatt jobben")

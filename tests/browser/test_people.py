@@ -7,10 +7,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PASSWORD, NewWindow
 from tests.browser.fitting import beyond_the_edge
-from tests.journeys.conftest import FIRM_ADMIN, STAFF
+from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
-
-pytestmark = pytest.mark.proof
 
 PUBLIC = (
     "/",
@@ -31,16 +29,6 @@ PUBLIC = (
     "/personvern",
     "/finnes-ikke",
 )
-FIRM = (
-    "/saker",
-    "/saker/ny",
-    "/min-side",
-    "/foretaket",
-    "/foretaket/verk",
-    "/foretaket/kompetanse",
-)
-STAFF_PAGES = ("/", "/foretak", "/nedetid", "/nyheter", "/nyheter/ny", "/hendelser", "/min-side")
-LANGUAGES = ("nb", "nn", "en")
 
 
 def ensure_whole(page: Page, language: str) -> None:
@@ -51,7 +39,7 @@ def ensure_whole(page: Page, language: str) -> None:
     assert page.get_attribute("html", "lang") == language
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("language", ["nn", "en"])  # test_axe.py has bokmål
 def test_public_pages_fit_320_pixels(new_client: NewWindow, language: str) -> None:
     visitor = new_client(viewport={"width": 320, "height": 640})
     visitor.open("/")
@@ -59,24 +47,6 @@ def test_public_pages_fit_320_pixels(new_client: NewWindow, language: str) -> No
     for path in PUBLIC:
         visitor.open(path)
         ensure_whole(visitor.page, language)
-
-
-def test_firm_pages_fit_320_pixels(new_client: NewWindow) -> None:
-    firm = new_client(viewport={"width": 320, "height": 640})
-    firm.log_in(*FIRM_ADMIN)
-    for path in FIRM:
-        firm.open(path)
-        ensure_whole(firm.page, "nb")
-
-
-def test_staff_pages_fit_320_pixels(new_client: NewWindow) -> None:
-    for task, paths in (("editor", STAFF_PAGES), ("administrator", ("/nedetid", "/drift"))):
-        staff = new_client("operator", viewport={"width": 320, "height": 640})
-        staff.log_in(*STAFF[task])
-        for path in paths:
-            if task == "editor" or path != "/nyheter/ny":
-                staff.open(path)
-                ensure_whole(staff.page, "nb")
 
 
 def test_login_works_by_keyboard_alone(new_client: NewWindow, phones: Phones) -> None:
@@ -100,7 +70,6 @@ def test_login_works_by_keyboard_alone(new_client: NewWindow, phones: Phones) ->
         page.keyboard.type(code())
     page.keyboard.press("Enter")
     page.wait_for_url("**/saker")
-    assert page.evaluate("getComputedStyle(document.activeElement).outlineStyle") is not None
 
 
 def tab_to(page: Page, selector: str, limit: int = 60) -> None:

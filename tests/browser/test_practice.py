@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -14,8 +13,6 @@ from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 PHONE: Any = {"width": 390, "height": 844}
 ON_CALL = "+4799900001"

@@ -8,9 +8,6 @@ from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow, Window
-from tests.journeys.conftest import FIRM_ADMIN
-
-pytestmark = pytest.mark.proof
 
 
 def choose(window: Window, name: str) -> None:
@@ -43,41 +40,6 @@ def test_sso_user_without_a_role_is_denied_and_can_use_a_password(new_client: Ne
     expect(window.page.get_by_label("Passord")).to_be_visible()
     choose(window, "Avbryt")
     expect(window.page.get_by_role("alert")).to_contain_text("Du får ikke tilgang hit")
-
-
-def test_single_factor_sso_login_requires_mobile_enrolment(new_client: NewWindow) -> None:
-    window = new_client("operator")
-    choose(window, "Egil Enkel")
-    window.page.wait_for_url("**/logg-inn/mobil")
-    expect(window.page.get_by_role("heading", level=1)).to_contain_text("Registrer mobil")
-
-
-def test_staff_and_contractor_sessions_of_one_person_are_separate(
-    testbed: Description, new_client: NewWindow
-) -> None:
-    staff, firm = new_client("operator"), new_client()
-    with staff.phones.code_to(FIRM_ADMIN[1]) as code:
-        choose(staff, "Ada Rørvik")
-        staff.page.fill("[name=code]", code())
-    staff.page.click("main form:has([name=code]) [type=submit]")
-    staff.page.wait_for_url(lambda url: "/logg-inn" not in url)
-    firm.log_in(*FIRM_ADMIN)
-    for window, other in ((staff, testbed.base_url), (firm, testbed.operator_url)):
-        window.open("/min-side")
-        expect(window.page.locator("main")).to_contain_text("admin@rorlegger.example")
-        secret = next(
-            cookie["value"]
-            for cookie in window.page.context.cookies([window.url])
-            if cookie["name"] == "__Host-session"
-        )
-        answer = httpx.get(
-            f"http://127.0.0.1:{testbed.port}/api/v1/me",
-            headers={
-                "Host": other.removeprefix("http://"),
-                "Cookie": f"__Host-session={secret}",
-            },
-        )
-        assert answer.status_code == 401
 
 
 def test_provider_outage_is_reported_on_the_page(

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 
 import httpx
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -16,8 +15,6 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 MARKER = "Kvikksølvsen"
 
 
@@ -26,9 +23,8 @@ def test_a_corrected_and_shielded_entry_in_the_public_journal(
 ) -> None:
     case_id = received(testbed, "RORM")
     archivist = new_client("operator", java_script_enabled=False)
-    archivist.log_in(*ARCHIVIST)
     page = archivist.page
-    archivist.open(f"/saker/{case_id}")
+    archivist.log_in(*ARCHIVIST, at=f"/saker/{case_id}")
     number = re.findall(r"VA-\d{4}-\d{6}", page.title() + page.inner_text("main"))[0]
     public = new_client("contractor", viewport={"width": 390, "height": 844})
 
@@ -67,8 +63,7 @@ def test_a_corrected_and_shielded_entry_in_the_public_journal(
 
 def test_two_people_put_a_retention_rule_in_force(new_client: NewWindow) -> None:
     archivist = new_client("operator", java_script_enabled=False)
-    archivist.log_in(*ARCHIVIST)
-    archivist.open("/kassasjon")
+    archivist.log_in(*ARCHIVIST, at="/kassasjon")
     archivist.page.get_by_label("Sakstype").select_option("VMAL")
     archivist.page.get_by_label("Antall år").fill("25")
     archivist.page.get_by_label("Grunnlag").fill("Kassasjonsplan 4.2")
@@ -77,8 +72,7 @@ def test_two_people_put_a_retention_rule_in_force(new_client: NewWindow) -> None
     expect(own).to_contain_text("En annen må godkjenne")
 
     administrator = new_client("operator", viewport={"width": 390, "height": 844})
-    administrator.log_in(*STAFF["administrator"])
-    administrator.open("/kassasjon")
+    administrator.log_in(*STAFF["administrator"], at="/kassasjon")
     look(administrator.page, "retention-390")
     rule = administrator.page.locator(".item", has_text="Kassasjonsplan 4.2")
     rule.get_by_role("button", name="Godkjenn regelen").click()
@@ -95,8 +89,7 @@ def test_a_case_type_is_left_out_of_the_public_journal(
     title = httpx.get(f"{testbed.base_url}/api/v1/catalogue/SAN").json()["title"]["nb"]
     until(lambda: title in httpx.get(journal).text, what="the published entries")
     archivist = new_client("operator")
-    archivist.log_in(*ARCHIVIST)
-    archivist.open("/journal/offentlig")
+    archivist.log_in(*ARCHIVIST, at="/journal/offentlig")
     archivist.page.get_by_text("Sakstyper som ikke publiseres (0)").click()
     archivist.page.get_by_role("checkbox", name=title, exact=True).check()
     look(archivist.page, "public-journal-types-1280")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow
@@ -10,14 +9,11 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 
-pytestmark = pytest.mark.proof
-
 
 def test_a_boil_water_notice_from_its_template_to_its_lifting(new_client: NewWindow) -> None:
     street = f"Prøvegata {seeded.word(6)}"
     duty = new_client("operator", viewport=SIZES[0])
-    duty.log_in(*STAFF["duty"])
-    duty.open("/driftsmeldinger/ny")
+    duty.log_in(*STAFF["duty"], at="/driftsmeldinger/ny")
     look(duty.page, "notice-form")
     duty.page.get_by_label("Kokevarsel").check()
     duty.page.get_by_label("Hvor?").fill(street)
@@ -33,8 +29,7 @@ def test_a_boil_water_notice_from_its_template_to_its_lifting(new_client: NewWin
     expect(bar).to_have_count(0)
 
     zone = new_client("operator", viewport=SIZES[1])
-    zone.log_in(*STAFF["zone"])
-    zone.open("/driftsmeldinger")
+    zone.log_in(*STAFF["zone"], at="/driftsmeldinger")
     zone.page.get_by_role("link", name=f"Kok vannet: {street}").click()
     zone.press("Publiser nå")
     outsider.open("/")

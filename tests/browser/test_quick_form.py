@@ -211,7 +211,6 @@ def test_an_offline_meter_swap_arrives_once_after_the_browser_is_killed(
     assert _photo_names(by_api, case) == ["Gammel måler.jpg", "Ny måler.jpg"]
 
 
-@pytest.mark.proof
 def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
     new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
 ) -> None:
@@ -228,9 +227,9 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
         page.fill(f"[name={name}]", value)
     _name_the_fitter(page)
     _camera(page, OLD).set_input_files(_photo(None))
-    page.locator(".declared summary").click()
+    window.reveal("[name=replace_reason]")
     page.check("[name=replace_reason][value=frost]")
-    page.locator(".declared summary").click()
+    page.locator(".declared > details > summary").click()
     expect(page.locator(".declared > ul")).to_contain_text("Frostskade")
     page.get_by_role("button", name="Send inn").click()
     expect(page.get_by_role("heading", name="Lagret på telefonen")).to_be_visible()
@@ -238,7 +237,7 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
 
     page = other_tab
     page.context.set_offline(False)
-    expect(page.locator("#notices [data-state=refused]")).to_contain_text("samme nummer")
+    expect(page.locator("#ikke-sendt [data-state=refused]")).to_contain_text("samme nummer")
     page.get_by_role("link", name="Rett og send").click()
     page.wait_for_selector("form[data-quick][data-ready]")
     expect(page.locator(f"#f-{NEW}-wrong")).to_contain_text("samme nummer")
@@ -254,13 +253,11 @@ def test_a_queued_form_that_is_refused_becomes_a_draft_to_correct(
     assert _photo_names(by_api, case) == ["Gammel måler.jpg"]
 
 
-@pytest.mark.proof
 def test_without_javascript_a_refusal_loses_no_answer_or_photo(
     new_client: NewWindow, new_firm: NewFirm, by_api: Visitor
 ) -> None:
     window = new_client(viewport=PHONE, java_script_enabled=False)
-    window.log_in(new_firm.email, new_firm.mobile)
-    window.open(PATH)
+    window.log_in(new_firm.email, new_firm.mobile, at=PATH)
     page = window.page
     page.fill('[name="properties.0.address"]', "Kumlokkvegen 4")
     answers = {OLD: seeded.digits(8), "old_meter_reading": "ni", "owner_name": "Nora Nettleser"}
@@ -271,7 +268,10 @@ def test_without_javascript_a_refusal_loses_no_answer_or_photo(
     page.get_by_role("button", name="Send inn").click()
     expect(page.locator("[name=old_meter_reading]")).to_have_attribute("aria-invalid", "true")
     expect(page.locator("[name=old_meter_reading]")).to_have_value("ni")
+    expect(page.locator(f"[name={NEW}]")).to_have_attribute("aria-invalid", "true")
+    expect(page.locator("main")).not_to_contain_text("Kan ettersendes")
     page.fill("[name=old_meter_reading]", "9")
+    page.fill(f"[name={NEW}]", seeded.digits(8))
     page.get_by_role("button", name="Send inn").click()
     page.wait_for_url("**/kvittering")
     [case] = _cases_of(by_api, "Nora Nettleser")
@@ -279,7 +279,6 @@ def test_without_javascript_a_refusal_loses_no_answer_or_photo(
     assert _photo_names(by_api, case) == ["Gammel måler.jpg"]
 
 
-@pytest.mark.proof
 def test_each_kind_of_barcode_is_read_from_a_tilted_photo(
     new_client: NewWindow, new_firm: NewFirm
 ) -> None:
@@ -302,7 +301,6 @@ def test_each_kind_of_barcode_is_read_from_a_tilted_photo(
     expect(page.locator(f"[name={NEW}]")).to_have_value("68123457")
 
 
-@pytest.mark.proof
 def test_a_label_gives_its_serial_number_or_none(new_client: NewWindow, new_firm: NewFirm) -> None:
     window = new_client(viewport=PHONE)
     window.log_in(new_firm.email, new_firm.mobile)

@@ -45,8 +45,7 @@ def test_from_draft_to_closed(
     photo = ("IMG_0001.HEIC", heic_phone_photo())
     phones.reply_to(receipt, apple_mail_reply(receipt["body"], "Her er tomta.", photo, "Ring meg."))
     caseworker = new_client("operator")
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     dialogue = caseworker.page.locator("#meldinger")
     for part in ("Her er tomta.", "Ring meg.", "IMG_0001.HEIC", ".eml"):
         expect(dialogue).to_contain_text(part)
@@ -133,8 +132,7 @@ def approve(caseworker: Window, approver: Window, case_id: str) -> None:
     form.locator("[name=text]").fill("Arbeidet er i samsvar med sanitærreglementet.")
     form.get_by_role("button", name="Foreslå vedtak").click()
     expect(caseworker.page.locator("#status")).to_contain_text("godkjenner")
-    approver.log_in(*STAFF["approver"])
-    approver.open(f"/saker/{case_id}")
+    approver.log_in(*STAFF["approver"], at=f"/saker/{case_id}")
     approver.finish("Fatt vedtak")
     expect(approver.page.locator("#hode")).to_contain_text("Godkjent")
 

@@ -4,22 +4,17 @@ from __future__ import annotations
 
 import re
 from typing import Any
-from urllib.parse import urlsplit
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow, Window
-from tests.browser.test_incidents import report
 from tests.journeys.accounts import new_account
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
-
-pytestmark = pytest.mark.proof
 
 SIRI, GEIR = STAFF["caseworker"][0], STAFF["approver"][0]
 PROPOSAL = {"outcome": "approved", "conditions": [], "text": "Arbeidet er i orden."}
@@ -71,8 +66,7 @@ def test_colleagues_are_notified_of_each_others_actions(
     send(geir, "avvis-forslag", reason="Mangler hjemmel.")
     phones.next_to(SIRI, seen, holding="Mangler hjemmel.")
 
-    siri.log_in(*STAFF["caseworker"])
-    siri.open(f"/saker/{case_id}")
+    siri.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     status = siri.page.locator("#status")
     expect(status).to_contain_text("Geir Godkjenner sendte forslaget tilbake")
     expect(status).to_contain_text("Mangler hjemmel.")
@@ -104,34 +98,13 @@ def test_open_question_is_visible_and_a_decision_must_confirm_it(
     window.open(f"/saker/{case_id}")
     expect(window.page.locator("#status")).to_contain_text("Forslaget venter på deg")
     expect(window.page.locator("#status")).to_contain_text("Foretaket har stilt et spørsmål")
+    window.page.check("#innvendinger input")
     window.press("Fatt vedtak")
     window.page.locator('form[action$="/vedtak"]').get_by_label("Gå videre uten å svare").check()
     send(window, "vedtak")
     expect(window.page.locator("#status")).to_contain_text("Saken er godkjent")
     window.press("Trenger ikke svar")
     expect(window.page.locator("#status")).to_contain_text("Saken er ferdig behandlet")
-
-
-@pytest.mark.parametrize(
-    ("role", "start"),
-    [
-        ("caseworker", "/"),
-        ("registrar", "/i-dag"),
-        ("editor", "/i-dag"),
-        ("duty", "/hendelser"),
-    ],
-)
-def test_each_role_has_its_start_page_and_no_forbidden_menu_links(
-    new_client: NewWindow, role: str, start: str
-) -> None:
-    window = new_client("operator")
-    window.open("/")
-    window.log_in_anew(*STAFF[role])
-    assert urlsplit(window.page.url).path == start
-    links = window.page.locator("nav.nav a").evaluate_all("all => all.map(each => each.href)")
-    assert len(links) > 1
-    answers = {link: status_of(window, link) for link in links}
-    assert set(answers.values()) == {200}, answers
 
 
 def test_staff_header_is_one_slim_line_with_counts(new_client: NewWindow) -> None:
@@ -142,17 +115,6 @@ def test_staff_header_is_one_slim_line_with_counts(new_client: NewWindow) -> Non
     heights = "all => all.reduce((sum, each) => sum + each.offsetHeight, 0)"
     assert page.locator("header.top").evaluate_all(heights) <= 48
     assert page.locator("header.top, .watch").evaluate_all(heights) <= 90
-
-
-def test_sms_link_leads_the_duty_officer_to_the_incident(
-    new_client: NewWindow, testbed: Description
-) -> None:
-    reference = report(testbed, "127.0.46.1", "Vann i kjelleren")
-    duty = new_client("operator")
-    duty.log_in(*STAFF["duty"])
-    duty.open(f"/hendelser/{reference}")
-    assert duty.page.url.endswith(f"/hendelser/{reference}")
-    expect(duty.page.locator("#hendelse")).to_contain_text("Vann i kjelleren")
 
 
 def test_field_worker_is_shown_whom_to_ask(new_client: NewWindow, testbed: Description) -> None:

@@ -21,8 +21,6 @@ from tests.journeys.conftest import FIRM_ADMIN
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 
-pytestmark = pytest.mark.proof
-
 SECURITY = "/min-side/sikkerhet"
 AXE = Path(__file__).parents[2] / "node_modules/axe-core/axe.min.js"
 NEW_PASSWORD = "kumlokk-og-rist-88"
@@ -85,8 +83,7 @@ def give_password(window: Window, account: Account, password: str = PASSWORD) ->
 def test_totp_and_recovery_codes_replace_sms(new_client: NewWindow, nora: Account) -> None:
     window = new_client()
     page = window.page
-    window.log_in(nora.email, nora.mobile)
-    window.open(SECURITY)
+    window.log_in(nora.email, nora.mobile, at=SECURITY)
     page.click(f"a[href='{SECURITY}/app']")
     expect(page.locator("svg.qr")).to_be_visible()
     key = (page.text_content(".key") or "").replace(" ", "")
@@ -233,8 +230,7 @@ def test_a_new_number_and_password_without_scripts(
 ) -> None:
     window = new_client(java_script_enabled=False)
     page = window.page
-    window.log_in(nora.email, nora.mobile)
-    window.open(f"{SECURITY}/mobil")
+    window.log_in(nora.email, nora.mobile, at=f"{SECURITY}/mobil")
     other = nora.another_mobile()
     page.fill("[name=mobile]", "12")
     window.press("Send kode")
@@ -249,7 +245,7 @@ def test_a_new_number_and_password_without_scripts(
     expect(page.locator("main")).to_contain_text("Mobilnummeret ditt er nytt")
     phones.next_to(nora.mobile, seen - {""}, holding="Mobilnummeret")
     window.open(f"{SECURITY}/app")
-    expect(page.locator("h1")).to_contain_text("Mobilnummeret ditt er nytt")
+    expect(page.locator("h1")).to_contain_text("Dette må vente et døgn")
 
     window.open(f"{SECURITY}/passord")
     page.fill("[name=current]", "ikke-passordet")
@@ -267,8 +263,7 @@ def test_stale_login_goes_through_step_up_and_returns(
 ) -> None:
     window = new_client(java_script_enabled=False)
     page = window.page
-    window.log_in(nora.email, nora.mobile)
-    window.open(f"{SECURITY}/bekreft?til={SECURITY}/koder")
+    window.log_in(nora.email, nora.mobile, at=f"{SECURITY}/bekreft?til={SECURITY}/koder")
     with phones.code_to(nora.mobile) as code:
         window.press("Send kode")
         page.fill("[name=code]", code())

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from services.chassis import clock
@@ -17,8 +16,6 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
 from tests.support import seeded
-
-pytestmark = pytest.mark.proof
 
 PROGRAMME = "08:00; Velkommen; Geir Godkjenner\n08:30; Portalen i teori og praksis"
 
@@ -33,8 +30,7 @@ def test_a_seminar_from_its_invitation_to_its_last_answer(
     invite(editor, phones, title)
 
     plumber, contractor = new_client(viewport=SIZES[0]), new_client(viewport=SIZES[1])
-    plumber.log_in(*FIRM_ADMIN)
-    plumber.open("/fagdager")
+    plumber.log_in(*FIRM_ADMIN, at="/fagdager")
     look(plumber.page, "seminars")
     plumber.page.get_by_role("link", name=title).click()
     afternoon = plumber.page.locator("section", has_text="12:30–15:30")
@@ -42,8 +38,7 @@ def test_a_seminar_from_its_invitation_to_its_last_answer(
     sign_up(plumber, 98, question="Hva med vannmålere?")
     expect(plumber.page.locator("main")).to_contain_text("påmeldt med 98 personer")
     look(plumber.page, "seminar")
-    contractor.log_in(*OTHER_FIRM)
-    contractor.open(f"/fagdager/{slug}")
+    contractor.log_in(*OTHER_FIRM, at=f"/fagdager/{slug}")
     sign_up(contractor, 4)
     expect(contractor.page.locator("main")).to_contain_text("nummer 1 på ventelisten")
     before = phones.ids(OTHER_FIRM[1])
@@ -93,8 +88,7 @@ def sign_up(firm: Window, headcount: int, question: str = "") -> None:
 
 def count_attendance(phone: Window, slug: str) -> None:
     """Record with one click that a firm attended with its registered headcount."""
-    phone.log_in(*STAFF["editor"])
-    phone.open(f"/fagdager/{slug}/oppmote")
+    phone.log_in(*STAFF["editor"], at=f"/fagdager/{slug}/oppmote")
     phone.page.get_by_role("button", name="Registrer Antall fra Fjordby Rør AS").click()
     expect(phone.page.locator("main")).to_contain_text("50 av 54 er her")
     look(phone.page, "seminar-attendance")

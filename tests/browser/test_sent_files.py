@@ -15,8 +15,6 @@ from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 WRONG, RIGHT = "feil-motiv.jpg", "stoppekran.jpg"
 
 
@@ -53,9 +51,8 @@ def test_removed_photo_is_never_shown_and_the_right_one_is_sent_once(
 ) -> None:
     firm = new_client(viewport={"width": 390, "height": 844})
     caseworker = new_client("operator")
-    firm.log_in(*FIRM_ADMIN)
     caseworker.log_in(*STAFF["caseworker"])
-    firm.open(f"/saker/{asked}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{asked}")
     item = firm.page.locator("#mangler .item")
     item.locator("input[type=file]").set_input_files([*photos.values()])
     expect(item.locator("[data-kept] .file")).to_have_count(2)
@@ -80,11 +77,10 @@ def test_message_with_a_rejected_file_is_sent_only_on_retry(
     new_client: NewWindow, photos: dict[str, Path], asked: str, tmp_path: Path
 ) -> None:
     firm, caseworker = new_client(), new_client("operator")
-    firm.log_in(*FIRM_ADMIN)
     caseworker.log_in(*STAFF["caseworker"])
     program = tmp_path / "program.exe"
     program.write_bytes(b"MZ")
-    firm.open(f"/saker/{asked}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{asked}")
     firm.page.fill("[name=message_text]", "Se bildet av stoppekranen.")
     firm.page.set_input_files("[name=message_files]", [photos[RIGHT], program])
     firm.press("Send melding")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -14,8 +13,6 @@ from tests.browser.maps import SIZES, look
 from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 
 def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
@@ -29,8 +26,7 @@ def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
         requested = [{"code": "clarify", "text": text} for text in ("Hvor dypt?", "Hvem graver?")]
         caseworker.act(case_id, "request_information", missing=requested)
     desk = new_client("operator", viewport=SIZES[1])
-    desk.log_in(*STAFF["caseworker"])
-    desk.open(f"/saker/{case_id}")
+    desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     expect(desk.page.locator("main")).to_contain_text("Kontakt i foretaket")
     date_form = desk.page.locator("form[action$='/svarfrist']")
     desk.press("Endre svarfristen")
@@ -52,8 +48,7 @@ def test_letter_gets_a_new_date_and_the_case_proceeds_unanswered(
     waiving.locator("[type=submit]").click()
     expect(desk.page.locator("#mangler")).to_contain_text("Frafalt")
     phone = new_client(viewport=SIZES[0])
-    phone.log_in(*FIRM_ADMIN)
-    phone.open(f"/saker/{case_id}")
+    phone.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(phone.page.locator("#mangler .item").first).to_contain_text("Frafalt")
     look(phone.page, "frafalt-hos-foretaket")
     phone.page.close()  # axe leaves markup that a live update would carry over

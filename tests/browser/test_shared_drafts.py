@@ -12,8 +12,6 @@ from tests.browser import notice
 from tests.browser.conftest import NewWindow, Window
 from tests.journeys.conftest import FIRM_ADMIN
 
-pytestmark = pytest.mark.proof
-
 FUTURE_DAY = (clock.today() + timedelta(days=400)).isoformat()
 COLLEAGUE = ("montor@rorlegger.example", "+4790000002")
 FIELD = "[name=description]"
@@ -114,6 +112,7 @@ def test_copied_draft_has_the_answers_and_lists_what_was_omitted(new_client: New
     source = firm.page.url.split("/saker/")[1].split("/")[0]
     firm.open(f"/saker/{source}/utkastversjoner")
     firm.page.click("details.more > summary")
+    notice.choose(firm.page, "same_property", "yes")
     firm.press("Kopier til nytt utkast")
     firm.page.wait_for_url(lambda url: "/skjema/property" in url and source not in url)
     expect(firm.page.locator("main")).to_contain_text("Kopi av")

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import date
 from urllib.parse import urlsplit
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
@@ -20,8 +19,6 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 PHONE = SIZES[0]
 NEIGHBOUR = "Grøftebråtet 2"
@@ -57,8 +54,7 @@ def test_a_shut_off_reaches_the_neighbour_and_the_duty_officer_finds_the_foreman
     assert "fra kl. 14:40" in moved
 
     duty = new_client("operator", viewport={"width": 390, "height": 664})  # less the browser's bars
-    duty.log_in(*STAFF["duty"])
-    duty.open(f"/hendelser/{leak_beside(testbed, trench)}")
+    duty.log_in(*STAFF["duty"], at=f"/hendelser/{leak_beside(testbed, trench)}")
     call = duty.page.locator("#naermeste").get_by_role("link", name=f"Ring {FOREMAN}")
     look(duty.page, "incident-beside-trench")
     expect(call).to_be_in_viewport(ratio=1)
@@ -129,8 +125,7 @@ def subscribe(resident: Window, phones: Phones) -> str:
 def order_shut_off(firm: Window, trench: Trench) -> tuple[str, date]:
     """Order the first free shut-off, and return the order's path and day."""
     page = firm.page
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{trench.case_id}/bestill?type=shut_off")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{trench.case_id}/bestill?type=shut_off")
     window = page.locator("[name=window]:enabled").first
     window.check(force=True)
     day = date.fromisoformat(window.input_value().partition("T")[0])

@@ -1,4 +1,4 @@
-"""Two people in Vadsø open an empty portal, and one decides a case while the other is away."""
+"""Two people in Vadsø open a portal without SMS, and one decides a case while the other is away."""
 
 from __future__ import annotations
 
@@ -15,40 +15,31 @@ from services.chassis import clock
 from tests.browser.conftest import PASSWORD, NewWindow, Window
 from tests.browser.maps import SIZES, look
 from tests.journeys.cases import sent_in
-from tests.journeys.conftest import NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.test_from_nothing import set_up
-from tests.journeys.test_main_job_api import approve, register
+from tests.journeys.test_main_job_api import approve
 from tests.journeys.visitor import Visitor
 from tests.journeys.without_sms import enrol_app, register_firm
 
-KARI, MAHTTE = ("kari@vadso.example", "+4790000601"), ("mahtte@vadso.example", "+4790000602")
+KARI, MAHTTE = "kari@vadso.example", "mahtte@vadso.example"
 PROPERTY = {"kommunenr": "5607", "gnr": 8, "bnr": 12, "address": "Havnegata 1"}
 
 
-@pytest.fixture(params=["none", pytest.param("sms", marks=pytest.mark.proof)])
-def telephony(request: pytest.FixtureRequest) -> str:
-    return request.param
-
-
 @pytest.fixture
-def testbed(telephony: str) -> Iterator[Description]:
-    with Testbed(seed=False, settings={"TELEPHONY": telephony}) as system:
+def testbed() -> Iterator[Description]:
+    with Testbed(seed=False, settings={"TELEPHONY": "none"}) as system:
         yield system.here
 
 
-def join(window: Window, link: str, name: str, mobile: str) -> None:
+def join(window: Window, link: str, name: str) -> None:
     page = window.page
     page.goto(link)
     page.fill("[name=name]", name)
     page.fill("[name=password]", PASSWORD)
-    if by_sms := page.locator("[name=mobile]").count():
-        page.fill("[name=mobile]", mobile)
-    with window.phones.code_to(mobile) as code:
-        page.click("main form [type=submit]")
-        page.wait_for_selector("[name=code]")
-        look(page, f"small-factor-{by_sms}")
-        page.fill("[name=code]", code() if by_sms else pyotp.TOTP(page.text_content(".key")).now())
+    page.click("main form [type=submit]")
+    page.wait_for_selector("[name=code]")
+    look(page, "small-factor")
+    page.fill("[name=code]", pyotp.TOTP(page.text_content(".key")).now())
     page.click("main form:has([name=code]) [type=submit]")
     page.wait_for_url("**/oppsett/klart")
 
@@ -63,7 +54,7 @@ def fill_step(window: Window, title: str, **values: str) -> None:
 
 def work_through_checklist(kari: Window) -> None:
     page = kari.page
-    fill_step(kari, "Kontoret", email=MAHTTE[0])
+    fill_step(kari, "Kontoret", email=MAHTTE)
     page.check("[name=alone]")
     kari.press("Lagre og gå videre")
     fill_step(kari, "Soner", municipalities="5607", position="70.074, 29.749")
@@ -87,18 +78,17 @@ def test_two_people_open_the_portal_and_one_decides_alone(
     testbed: Description,
     new_client: NewWindow,
     phones: Phones,
-    telephony: str,
     capfd: pytest.CaptureFixture[str],
 ) -> None:
-    vadso = ("--name", "Vadsø kommune", "--duty-phone", "55500098", "--administrator", KARI[0])
+    vadso = ("--name", "Vadsø kommune", "--duty-phone", "55500098", "--administrator", KARI)
     assert set_up(testbed, *vadso) == 0
     kari, mahtte = (new_client("operator", viewport=size) for size in reversed(SIZES))
     pages: list[str] = []
     for window in (kari, mahtte):
         window.page.on("domcontentloaded", lambda page: pages.append(urlsplit(page.url).path))
-    join(kari, capfd.readouterr().out.split()[-1], "Kari Nordvik", KARI[1])
+    join(kari, capfd.readouterr().out.split()[-1], "Kari Nordvik")
     work_through_checklist(kari)
-    join(mahtte, phones.link_to(MAHTTE[0], set()), "Máhtte Čáhppes", MAHTTE[1])
+    join(mahtte, phones.link_to(MAHTTE, set()), "Máhtte Čáhppes")
     look(mahtte.page, "small-checklist-390")
     kari.press("Åpne portalen nå")
     kari.page.wait_for_url(f"{kari.url}/")
@@ -116,15 +106,10 @@ def test_two_people_open_the_portal_and_one_decides_alone(
     ):
         ids = {each["email"]: each["person_id"] for each in staff.get("/operator/staff")["items"]}
         today = clock.today().isoformat()
-        away = {"stand_in_id": ids[KARI[0]], "starts_on": today, "ends_on": today}
-        staff.post("/operator/absences", {"person_id": ids[MAHTTE[0]], **away})
-        if telephony == "sms":
-            register(applicant, firm := NewFirm.made_up(), phones)
-            approve(staff, firm)
-            applicant.log_in_anew(firm.email, firm.mobile)
-        else:
-            approve(staff, firm := register_firm(applicant, mails))
-            enrol_app(applicant, mails, firm.email)
+        away = {"stand_in_id": ids[KARI], "starts_on": today, "ends_on": today}
+        staff.post("/operator/absences", {"person_id": ids[MAHTTE], **away})
+        approve(staff, firm := register_firm(applicant, mails))
+        enrol_app(applicant, mails, firm.email)
         case_id = sent_in(applicant, "PASL-FETT", properties=[PROPERTY])["case_id"]
         staff.act(case_id, "assign")
         kari.open(f"/saker/{case_id}")

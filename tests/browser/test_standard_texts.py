@@ -21,8 +21,6 @@ from tests.journeys.test_main_job_api import read
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 MAX_PRESSES = 8
 POINTS = ("Eiendom (gnr/bnr)", "Ledningskart", "Målsatt skisse")
 
@@ -46,8 +44,7 @@ def case_id(testbed: Description, firm: Visitor) -> str:
 
 def opened(new_client: NewWindow, case_id: str, **options: Any) -> Window:
     desk = new_client("operator", viewport=SIZES[1], **options)
-    desk.log_in(*STAFF["caseworker"])
-    desk.open(f"/saker/{case_id}")
+    desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     return desk
 
 
@@ -96,8 +93,7 @@ def test_three_item_letter_takes_few_presses_by_keyboard_and_can_be_extended(
     assert f"Vedlegg {enclosure.name}" in text
     [file_id] = firm.get(f"/cases/{case_id}")["deficiencies"][0]["document_ids"]
     phone = new_client(viewport=SIZES[0])
-    phone.log_in(*FIRM_ADMIN)
-    phone.open(f"/saker/{case_id}")
+    phone.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     expect(phone.page.locator(f"#mangler [data-document='{file_id}']")).to_contain_text(
         enclosure.name
     )

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from deploy.local.description import Description
@@ -15,8 +14,6 @@ from tests.journeys.cases import sent_in
 from tests.journeys.conftest import FIRM_ADMIN, STAFF, NewFirm
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 JOB = {
     "owner_name": "Kari Kundesen",
@@ -85,9 +82,8 @@ def test_the_stored_job_list_is_searched_without_a_network(
         own.log_in(*FIRM_ADMIN)
         sent_in(own, "RORM", **JOB)
     phone = new_client(viewport={"width": 390, "height": 844})
-    phone.log_in(*FIRM_ADMIN)
     page = phone.page
-    phone.open("/uten-nett")
+    phone.log_in(*FIRM_ADMIN, at="/uten-nett")
     look(page, "offline-jobs")
     page.context.set_offline(True)
     page.get_by_role("searchbox").fill("4471 KUNDESEN")

@@ -19,8 +19,6 @@ from tests.journeys.visitor import Visitor
 from tests.support.surveys import EAST, NORTH, PLACE, kof
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 
 def file(content: str) -> FilePayload:
     return {
@@ -36,8 +34,7 @@ def test_survey_errors_are_listed_by_line_and_corrected(
 ) -> None:
     firm = new_client(viewport={"width": 390, "height": 844}, java_script_enabled=scripts)
     page = firm.page
-    firm.log_in(*FIRM_ADMIN)
-    firm.open("/katalog")
+    firm.log_in(*FIRM_ADMIN, at="/katalog")
     page.click("main a[href='/sjekk-innmaling']")
     expect(page.locator("h1")).to_have_text("Sjekk innmålingsfilen")
 
@@ -65,8 +62,7 @@ def test_survey_in_a_form_shows_its_errors_before_submission(
         by_api.log_in(*FIRM_ADMIN)
         case_id = by_api.post("/cases", {"type": "PALEGG", "title": "Separering"})["case_id"]
     firm = new_client(viewport={"width": 390, "height": 844})
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case_id}/skjema/attachments")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/skjema/attachments")
     survey = firm.page.locator("[data-kind=INNMALING]")
     survey.locator("input[type=file]").set_input_files(file(kof(system="99")))
 
@@ -107,8 +103,7 @@ def test_submitted_survey_is_shown_on_the_case_map(
 def test_survey_check_result_is_accessible(new_client: NewWindow) -> None:
     firm = new_client(viewport={"width": 390, "height": 844})
     firm.page.context.add_init_script(path=AXE)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open("/sjekk-innmaling")
+    firm.log_in(*FIRM_ADMIN, at="/sjekk-innmaling")
     firm.page.set_input_files("[name=file]", file(kof(system="")))
     firm.press("Sjekk filen")
     expect(firm.page.locator("main [role=status]")).to_contain_text(

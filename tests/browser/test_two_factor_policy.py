@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from services.chassis import clock
@@ -12,8 +11,6 @@ from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import STAFF
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 FORM = "form[action='/oppsett/to-trinn']"
 FIELDS = ("since", "why.nb", "why.nn", "why.en")
@@ -40,8 +37,7 @@ def test_policy_is_announced_and_grants_no_exemption(new_client: NewWindow) -> N
     administrator = new_client(
         "operator", java_script_enabled=False, viewport={"width": 390, "height": 844}
     )
-    administrator.log_in(*STAFF["administrator"])
-    administrator.open("/oppsett")
+    administrator.log_in(*STAFF["administrator"], at="/oppsett")
     page = administrator.page
     page.click("a[href='/oppsett/to-trinn']")
     before = {name: page.input_value(f"{FORM} [name='{name}']") for name in FIELDS}

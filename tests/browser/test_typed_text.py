@@ -42,14 +42,13 @@ def case(testbed: Description) -> str:
 
 def write_reason(staff: Window, text: str = WORDS) -> Locator:
     """Type a reason in the open case's closing form, without submitting it."""
-    staff.page.click('details:has(form[action$="/avslutt"]) > summary')
+    staff.reveal(REASON)
     staff.page.fill(REASON, text)
     return staff.page.locator(REASON)
 
 
 def write(window, words):
-    if not window.page.is_visible(MESSAGE):
-        window.press("Ny melding")
+    window.reveal(MESSAGE)
     window.page.fill(MESSAGE, words)
 
 
@@ -70,7 +69,6 @@ def test_a_reload_keeps_what_staff_and_firm_write(new_client: NewWindow, case: s
     expect(staff.page.locator(MESSAGE)).to_have_value("")
 
 
-@pytest.mark.proof
 def test_tabs_have_separate_text_and_a_new_tab_restores_a_closed_ones(
     new_client: NewWindow, case: str
 ) -> None:
@@ -116,13 +114,12 @@ def test_message_with_a_lost_response_is_sent_once_with_its_file(
         expect(window.page.locator(MESSAGE)).to_have_value("")
 
 
-@pytest.mark.proof
 def test_staff_keep_the_files_of_a_message_that_was_refused(
     new_client: NewWindow, case: str, inputs: dict[str, Path]
 ) -> None:
     staff = new_client("operator")
-    staff.log_in(*STAFF["caseworker"])
-    staff.open(f"/saker/{case}")
+    staff.log_in(*STAFF["caseworker"], at=f"/saker/{case}")
+    staff.reveal(MESSAGE)
     staff.page.set_input_files("[name=message_files]", [inputs["situasjonsplan.pdf"]])
     expect(staff.page.locator("[data-kept] .file")).to_have_count(1)
     staff.press("Send til foretaket")
@@ -133,11 +130,9 @@ def test_staff_keep_the_files_of_a_message_that_was_refused(
     expect(sent).to_contain_text("situasjonsplan.pdf")
 
 
-@pytest.mark.proof
 def test_text_is_restored_after_the_session_ends(new_client: NewWindow, case: str) -> None:
     staff = new_client("operator")
-    staff.log_in(*STAFF["caseworker"])
-    staff.open(f"/saker/{case}")
+    staff.log_in(*STAFF["caseworker"], at=f"/saker/{case}")
     write_reason(staff)
     staff.page.context.clear_cookies()
     staff.page.click('form[action$="/avslutt"] [type=submit]')
@@ -148,13 +143,11 @@ def test_text_is_restored_after_the_session_ends(new_client: NewWindow, case: st
     expect(staff.page.locator(REASON)).to_be_visible()
 
 
-@pytest.mark.proof
 def test_colleagues_earlier_change_does_not_discard_typed_text(
     new_client: NewWindow, case: str, testbed: Description
 ) -> None:
     staff = new_client("operator")
-    staff.log_in(*STAFF["caseworker"])
-    staff.open(f"/saker/{case}")
+    staff.log_in(*STAFF["caseworker"], at=f"/saker/{case}")
     write_reason(staff)
     with Visitor(testbed, "operator") as colleague:
         colleague.log_in(*STAFF["approver"])
@@ -167,11 +160,9 @@ def test_colleagues_earlier_change_does_not_discard_typed_text(
         staff.page.reload()
 
 
-@pytest.mark.proof
 def test_form_submitted_offline_is_sent_once_on_reconnect(new_client: NewWindow, case: str) -> None:
     firm = new_client(viewport={"width": 390, "height": 844})
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case}")
     firm.unfold("Meldinger")
     write(firm, WORDS)
     firm.page.context.set_offline(True)
@@ -185,7 +176,6 @@ def test_form_submitted_offline_is_sent_once_on_reconnect(new_client: NewWindow,
     expect(firm.page.locator(MESSAGE)).to_have_value("")
 
 
-@pytest.mark.proof
 def test_form_step_submitted_offline_continues_on_reconnect(new_client: NewWindow) -> None:
     firm = new_client(viewport={"width": 390, "height": 844})
     firm.log_in(*FIRM_ADMIN)
@@ -202,7 +192,6 @@ def test_form_step_submitted_offline_continues_on_reconnect(new_client: NewWindo
     expect(firm.page.locator("[name=description]")).to_have_value(notice.WORK)
 
 
-@pytest.mark.proof
 def test_answer_to_a_letter_is_restored_with_its_date_and_files(
     new_client: NewWindow, testbed: Description, case: str, inputs: dict[str, Path]
 ) -> None:
@@ -215,8 +204,7 @@ def test_answer_to_a_letter_is_restored_with_its_date_and_files(
         due_on = (clock.today() + timedelta(days=14)).isoformat()
         caseworker.act(case, "request_information", missing=missing, due_on=due_on)
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case}")
     item = firm.page.locator("#mangler .item")
     item.nth(0).locator("[type=date]").fill(FUTURE_DAY)
     item.nth(1).locator("textarea").fill(WORDS)
@@ -232,31 +220,25 @@ def test_answer_to_a_letter_is_restored_with_its_date_and_files(
     expect(item.nth(1)).to_contain_text(WORDS)
 
 
-@pytest.mark.proof
 def test_saved_text_is_private_and_cleared_on_logout(new_client: NewWindow, case: str) -> None:
     shared = new_client("operator")
-    shared.log_in(*STAFF["caseworker"])
-    shared.open(f"/saker/{case}")
+    shared.log_in(*STAFF["caseworker"], at=f"/saker/{case}")
     write(shared, WORDS)
     shared.page.context.clear_cookies()
-    shared.log_in(*STAFF["approver"])
-    shared.open(f"/saker/{case}")
+    shared.log_in(*STAFF["approver"], at=f"/saker/{case}")
     expect(shared.page.locator(MESSAGE)).to_have_value("")
     write(shared, "Godkjennerens egne ord")
     shared.log_out()
     assert "Godkjennerens" not in shared.page.evaluate("JSON.stringify(localStorage)")
-    shared.log_in(*STAFF["caseworker"])
-    shared.open(f"/saker/{case}")
+    shared.log_in(*STAFF["caseworker"], at=f"/saker/{case}")
     expect(shared.page.locator(MESSAGE)).to_have_value(WORDS)
 
 
-@pytest.mark.proof
 def test_rejected_order_is_restored_in_its_own_form(
     new_client: NewWindow, approved_case: str
 ) -> None:
     firm = new_client()
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{approved_case}/bestill?type=shut_off")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{approved_case}/bestill?type=shut_off")
     firm.page.fill("[name=description]", WORDS)
     firm.press("Send bestillingen")
     expect(firm.page.get_by_role("alert")).to_be_visible()
@@ -267,7 +249,6 @@ def test_rejected_order_is_restored_in_its_own_form(
     expect(firm.page.locator("[name=description]")).to_have_value(WORDS)
 
 
-@pytest.mark.proof
 def test_rejected_form_leaves_a_url_that_can_be_reloaded(new_client: NewWindow, case: str) -> None:
     firm = new_client()
     firm.log_in(*FIRM_ADMIN)
@@ -283,21 +264,18 @@ def test_rejected_form_leaves_a_url_that_can_be_reloaded(new_client: NewWindow, 
         expect(firm.page).to_have_url(f"{firm.url}/saker/{case}")
 
 
-@pytest.mark.proof
 def test_tab_takes_over_live_updates_from_a_logged_out_tab(
     new_client: NewWindow, testbed: Description, case: str
 ) -> None:
     old = new_client()
-    old.log_in(*FIRM_ADMIN)
-    old.open(f"/saker/{case}")
+    old.log_in(*FIRM_ADMIN, at=f"/saker/{case}")
     expect(old.page.locator("html")).to_have_attribute("data-live", "on")
     new = Window(old.page.context.new_page(), old.url, old.testbed)
     new.open(f"/saker/{case}")
     new.log_out()
     expect(old.page.locator("#signed-out")).to_contain_text("Du er logget ut")
     expect(old.page.locator("main")).to_be_hidden()
-    new.log_in(*FIRM_ADMIN)
-    new.open(f"/saker/{case}")
+    new.log_in(*FIRM_ADMIN, at=f"/saker/{case}")
     expect(new.page.locator("html")).to_have_attribute("data-live", "on")
     with Visitor(testbed, "operator") as caseworker:
         caseworker.log_in(*STAFF["caseworker"])

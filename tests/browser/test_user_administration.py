@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import PASSWORD, NewWindow, Window
@@ -13,8 +12,6 @@ from tests.journeys.conftest import FIRM_ADMIN, OTHER_FIRM, STAFF
 from tests.journeys.phones import Phones
 from tests.support import seeded
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 
 def made_up() -> tuple[str, str]:
@@ -28,8 +25,7 @@ def test_a_user_is_invited_joins_without_scripts_and_is_locked(
 ) -> None:
     email, mobile = made_up()
     admin = new_client()
-    admin.log_in(*FIRM_ADMIN)
-    admin.open("/brukere")
+    admin.log_in(*FIRM_ADMIN, at="/brukere")
     admin.press("Inviter en bruker")
     admin.press("Send invitasjonen")
     expect(admin.page.locator(".summary")).to_contain_text("Noen av feltene må rettes")
@@ -99,8 +95,7 @@ def test_utility_sees_users_staff_and_audit_log_and_previews_an_import(
 
 def test_erasure_is_guarded_against_mistakes(new_client: NewWindow) -> None:
     person = new_client()
-    person.log_in(*FIRM_ADMIN)
-    person.open("/min-side/personvern")
+    person.log_in(*FIRM_ADMIN, at="/min-side/personvern")
     with person.page.expect_download() as download:
         person.page.click("a[href='/min-side/mine-data.json']")
     assert download.value.suggested_filename == "mine-data.json"

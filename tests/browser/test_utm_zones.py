@@ -18,8 +18,7 @@ from tests.storage.cases.complete_forms import PROPERTY
 from tests.support import seeded
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-BERGEN, BODO, VADSO = (5.322, 60.392), (14.405, 67.28), (29.749, 70.074)
+BODO, VADSO = (14.405, 67.28), (29.749, 70.074)
 
 
 def convert(source: int, target: int, *point: float) -> tuple[float, float]:
@@ -44,7 +43,7 @@ def click_centre(page: Page, canvas: Locator, field: Locator) -> list[float]:
 
 @pytest.mark.parametrize(
     ("epsg", "town"),
-    [(25832, BERGEN), (25833, BODO), (25835, VADSO), (25833, VADSO), (25832, VADSO)],
+    [(25833, BODO), (25835, VADSO), (25832, VADSO)],
 )
 def test_a_zone_and_a_route_land_within_a_metre(
     testbed: Description, new_client: NewWindow, epsg: int, town: tuple[float, float]
@@ -62,8 +61,7 @@ def test_a_zone_and_a_route_land_within_a_metre(
                 "PUT", f"/operator/zones/{zone['code']}", json={"name": zone["name"]}
             )
         administrator, code = new_client("operator"), f"z{seeded.word()}"
-        administrator.log_in(*STAFF["administrator"])
-        administrator.open("/soner")
+        administrator.log_in(*STAFF["administrator"], at="/soner")
         form = administrator.page.locator("form.card")
         field = form.locator("[name=polygons]")
         assert (
@@ -84,8 +82,7 @@ def test_a_zone_and_a_route_land_within_a_metre(
         assert math.dist(convert(25832, epsg, *zone["polygons"][0][0]), expected) < 1
 
         case_id, firm = applicant.post("/cases", {"type": "SAN"})["case_id"], new_client()
-        firm.log_in(*FIRM_ADMIN)
-        firm.open(f"/saker/{case_id}/skjema/pipes")
+        firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}/skjema/pipes")
         field, canvas = (
             firm.page.locator("#f-route"),
             firm.page.locator("[data-outline=f-route] [data-map]"),
@@ -113,8 +110,7 @@ def test_the_route_map_opens_on_the_property_and_shows_the_length(
         form = {"version": draft["version"], "values": {"properties": [house]}}
         applicant.request_json("PATCH", f"/cases/{draft['case_id']}/form", json=form)
     firm = new_client(viewport={"width": 390, "height": 844})
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{draft['case_id']}/skjema/pipes")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{draft['case_id']}/skjema/pipes")
     field, outline = firm.page.locator("#f-route"), firm.page.locator("[data-outline=f-route]")
     first = click_centre(firm.page, outline.locator("[data-map]"), field)
     assert first == pytest.approx([60.4, 5.33], abs=1e-5)

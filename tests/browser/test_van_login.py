@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from deploy.local.description import Description
 from tests.browser.conftest import NewWindow
 from tests.browser.test_security import SECURITY, authenticator, violations
 from tests.journeys.accounts import new_account
-
-pytestmark = pytest.mark.proof
 
 SIGNED_IN = "body[data-signed-in]"
 

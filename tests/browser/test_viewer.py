@@ -14,8 +14,6 @@ from tests.journeys.visitor import Visitor
 from tests.support.inputs import INPUTS
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 PLAN = "situasjonsplan"
 REPORT = "trykkprøving og innmåling.pdf"
 METHOD = "metodebeskrivelse.docx"
@@ -61,8 +59,7 @@ def test_a_caseworker_reads_a_drawing_and_writes_the_deficiency_beside_it(
     new_client: NewWindow, case_id: str
 ) -> None:
     caseworker = new_client("operator", viewport=SIZES[1])
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     page = caseworker.page
     caseworker.press("Send mangelbrev")
     page.fill('[name="missing.0.text"]', WRITTEN)
@@ -99,8 +96,7 @@ def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(
     new_client: NewWindow, case_id: str
 ) -> None:
     caseworker = new_client("operator", viewport=SIZES[1])
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     page = caseworker.page
     page.locator("#dokumenter").get_by_role("link", name=PLAN, exact=True).first.click()
     has_loaded(page)
@@ -119,8 +115,7 @@ def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(
     expect(page.locator("#mangler")).to_contain_text(WRITTEN)
 
     firm = new_client(viewport=SIZES[0], java_script_enabled=False)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     firm.page.locator("#mangler").get_by_role("link", name="Se stedet på tegningen").click()
     expect(firm.page.locator(".viewer .marks text")).to_have_text(["1"])
     expect(firm.page.locator(".marked")).to_contain_text(WRITTEN)
@@ -130,8 +125,7 @@ def test_a_place_marked_on_a_drawing_is_seen_by_the_firm(
 
 def test_lengths_are_measured_against_a_known_length(new_client: NewWindow, case_id: str) -> None:
     caseworker = new_client("operator", viewport=SIZES[1])
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{case_id}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     page = caseworker.page
     page.locator("#dokumenter").get_by_role("link", name=PLAN, exact=True).first.click()
     has_loaded(page)
@@ -159,8 +153,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(
     new_client: NewWindow, case_id: str
 ) -> None:
     firm = new_client(viewport=SIZES[0], java_script_enabled=False)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case_id}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}")
     page = firm.page
     firm.unfold("Meldinger")
     page.locator("#meldinger").get_by_role("link", name=REPORT).click()
@@ -181,8 +174,7 @@ def test_on_a_phone_without_scripts_each_page_is_a_link(
 
 def test_viewer_fits_a_phone_and_lists_show_thumbnails(new_client: NewWindow, case_id: str) -> None:
     firm = new_client(viewport=SIZES[0])
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{case_id}?dokument=")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{case_id}?dokument=")
     page = firm.page
     firm.unfold("Dokumenter")
     page.locator("#dokumenter").get_by_role("link", name=PLAN, exact=True).first.click()

@@ -13,7 +13,7 @@ from tests.browser.test_internal_documents import put_in
 from tests.journeys.conftest import STAFF
 from tests.support.infected import INFECTED
 
-pytestmark = [pytest.mark.proof, pytest.mark.own_portal]
+pytestmark = pytest.mark.stops_processes
 
 
 def test_staff_see_that_a_file_waits_and_what_was_found(
@@ -37,7 +37,7 @@ def test_staff_see_that_a_file_waits_and_what_was_found(
         testbed.control.start("clamav")
 
     map_row = documents.locator("li", has_text="Kart over ledninger")
-    expect(map_row.locator("a[download]")).to_be_visible()
+    expect(map_row.locator("a[data-see]")).to_be_visible()
     drawing = documents.locator("li", has_text="Tegning på e-post")
     expect(drawing).to_contain_text("Det er virus i filen.")
     drawing.locator("a", has_text="Om dokumentet").click()

@@ -117,7 +117,6 @@ def test_incident_is_handled_from_the_sms_to_the_handover_note(
     expect(now).to_contain_text("Lekkasje på stikkledning")
 
 
-@pytest.mark.proof
 def test_steps_recorded_offline_arrive_in_order(
     new_client: NewWindow, testbed: Description
 ) -> None:
@@ -150,7 +149,6 @@ def test_steps_recorded_offline_arrive_in_order(
     expect(page.get_by_label("Skriv i loggen")).to_have_value("")
 
 
-@pytest.mark.proof
 def test_voicemail_of_an_unanswered_call_is_played_on_the_page(
     new_client: NewWindow, testbed: Description
 ) -> None:
@@ -199,7 +197,6 @@ def is_stale_in_a_while(board: Page) -> bool:
     return board.locator("#alder").is_visible()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("size", [0, 1])
 def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     new_client: NewWindow, testbed: Description, size: int
@@ -230,7 +227,6 @@ def test_board_sorts_by_severity_and_shows_its_age_when_offline(
     expect(page.locator("#alder")).to_be_hidden()
 
 
-@pytest.mark.proof
 def test_board_retains_its_content_after_the_session_ends(
     new_client: NewWindow, testbed: Description
 ) -> None:
@@ -249,7 +245,6 @@ def test_board_retains_its_content_after_the_session_ends(
     expect(page.locator("#tavle")).to_contain_text(where)
 
 
-@pytest.mark.proof
 def test_board_alarm_repeats_until_the_incident_is_acknowledged(
     new_client: NewWindow, testbed: Description
 ) -> None:
@@ -285,13 +280,11 @@ def shows_in_a_while(board: Page, where: str) -> bool:
     return where in board.locator("#tavle").inner_text()
 
 
-@pytest.mark.proof
 def test_screen_without_a_login_shows_the_board_until_revoked(
     new_client: NewWindow, testbed: Description
 ) -> None:
     desk = new_client("operator", viewport=SIZES[1])
-    desk.log_in(*STAFF["duty"])
-    desk.open("/skjermer")
+    desk.log_in(*STAFF["duty"], at="/skjermer")
     name = f"Vaktrommet {seeded.word(6)}"
     desk.page.get_by_label("Hvor henger skjermen?").fill(name)
     desk.press("Lag adresse til en skjerm")

@@ -22,8 +22,6 @@ from tests.support.case_forms import complete
 from tests.support.waiting import until
 from tests.support.webhook_receiver import Receiver, receiving
 
-pytestmark = pytest.mark.proof
-
 PHONE = {"width": 390, "height": 800}
 
 
@@ -38,8 +36,7 @@ def test_firm_sets_up_a_webhook_and_receives_a_change(
 ) -> None:
     window = new_client(viewport=PHONE)
     page = window.page
-    window.log_in(*FIRM_ADMIN)
-    window.open("/foretaket")
+    window.log_in(*FIRM_ADMIN, at="/foretaket")
     page.get_by_role("link", name="Webhooks").click()
     page.get_by_label("Navn").fill("Ordresystem")
     page.get_by_label("Adresse").fill("https://localhost/ordre")
@@ -77,8 +74,7 @@ def test_utility_key_reads_cases_and_is_named_in_the_audit_log(
 ) -> None:
     window = new_client("operator", viewport=PHONE)
     page = window.page
-    window.log_in(*STAFF["administrator"])
-    window.open("/api-nokler")
+    window.log_in(*STAFF["administrator"], at="/api-nokler")
     page.get_by_label("Navn").fill("Ledningsregister")
     for scope in ("Lese saker", "Lese dokumenter", "Sette opp webhooks"):
         page.get_by_label(scope).check()

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import FilePayload, expect
 
 from tests.browser import notice
 from tests.browser.conftest import NewWindow
 from tests.journeys.conftest import FIRM_ADMIN
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.proof
 
 IS_COVERED = """() => {
   const field = document.activeElement, bar = document.querySelector(".step-bar");

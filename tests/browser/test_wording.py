@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewWindow
 from tests.browser.maps import SIZES, look
 from tests.journeys.conftest import STAFF
 
-pytestmark = pytest.mark.proof
-
 
 def test_administrator_rewords_an_sms_and_restores_the_default(new_client: NewWindow) -> None:
     staff = new_client("operator", viewport=SIZES[1])
-    staff.log_in(*STAFF["administrator"])
-    staff.open("/meldinger/lapse_warning")
+    staff.log_in(*STAFF["administrator"], at="/meldinger/lapse_warning")
     page = staff.page
     page.get_by_role("link", name="Endre teksten på nynorsk").click()
     sms, preview = page.get_by_role("textbox", name="SMS"), page.locator("[data-samples]")
@@ -37,8 +33,7 @@ def test_administrator_rewords_an_sms_and_restores_the_default(new_client: NewWi
 
 def test_a_letter_is_previewed_without_javascript(new_client: NewWindow) -> None:
     staff = new_client("operator", viewport=SIZES[0], java_script_enabled=False)
-    staff.log_in(*STAFF["administrator"])
-    staff.open("/ordlyd/letters/decision/nb")
+    staff.log_in(*STAFF["administrator"], at="/ordlyd/letters/decision/nb")
     page = staff.page
     refusal = page.get_by_label("Vi har behandlet saken og avslår den.")
     refusal.fill("Nei, <b>{firm}</b>.")

@@ -7,11 +7,10 @@ import signal
 from pathlib import Path
 from typing import Any
 
-import pytest
 from playwright.sync_api import BrowserContext, Page, Playwright, Route, expect
 
 from deploy.local.description import Description
-from tests.browser.conftest import ARGUMENTS, CHROMIUM, NewWindow, Window
+from tests.browser.conftest import ARGUMENTS, CHROMIUM, NewWindow, Window, context_options
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
@@ -38,8 +37,7 @@ def test_a_plumber_orders_documents_and_is_done(
     new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
     firm = new_client(viewport=PHONE)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{approved_case}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{approved_case}")
     firm.press("Bestill arbeid")
     firm.page.get_by_role("link", name="Stenge vann").click()
     on_again = firm.page.locator("[name=window_on]")
@@ -54,8 +52,7 @@ def test_a_plumber_orders_documents_and_is_done(
     expect(firm.page.get_by_role("heading", level=1)).to_contain_text("Stenge vann")
     expect(firm.page.locator("main")).not_to_contain_text("Vannet settes ikke på av seg selv")
     zone = new_client("operator", viewport=PHONE)
-    zone.log_in(*STAFF["zone"])
-    zone.open("/bestillinger")
+    zone.log_in(*STAFF["zone"], at="/bestillinger")
     waiting = zone.page.locator("section[aria-labelledby=venter] a")
     waiting.filter(has_text="Stenge vann").last.click()
     zone.press("Bekreft tiden")
@@ -86,7 +83,6 @@ def test_a_plumber_orders_documents_and_is_done(
     expect(firm.page.locator("#hode")).to_contain_text("Avsluttet")
 
 
-@pytest.mark.proof
 def test_returned_documentation_has_a_reason_and_is_resubmitted(
     testbed: Description, new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
@@ -100,8 +96,7 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
                 )
         by_api.act(approved_case, "deliver_final_documentation")
     caseworker = new_client("operator", viewport=PHONE)
-    caseworker.log_in(*STAFF["caseworker"])
-    caseworker.open(f"/saker/{approved_case}")
+    caseworker.log_in(*STAFF["caseworker"], at=f"/saker/{approved_case}")
     plan = caseworker.page.locator("#del-as_built_plan")
     reason = plan.get_by_role("textbox")
     plan.get_by_role("button", name="Må rettes").click()
@@ -115,8 +110,7 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
     caseworker.page.locator("details[open] [type=submit]").last.click()
 
     firm = new_client(viewport=PHONE)
-    firm.log_in(*FIRM_ADMIN)
-    firm.open(f"/saker/{approved_case}")
+    firm.log_in(*FIRM_ADMIN, at=f"/saker/{approved_case}")
     firm.press("Lever dokumentasjon")
     expect(firm.page.locator("#del-as_built_plan")).to_contain_text("Målene mangler")
     deliver_all(firm, inputs, "Må rettes")
@@ -125,7 +119,6 @@ def test_returned_documentation_has_a_reason_and_is_resubmitted(
     expect(firm.page.locator("#status")).not_to_contain_text("Lever dokumentasjon")
 
 
-@pytest.mark.proof
 def test_file_chosen_before_the_scripts_load_is_uploaded(
     testbed: Description, new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
@@ -154,7 +147,6 @@ def test_file_chosen_before_the_scripts_load_is_uploaded(
     expect(photos).to_contain_text("Levert")
 
 
-@pytest.mark.proof
 def test_deleted_photo_is_not_delivered_when_its_position_arrives(
     testbed: Description, new_client: NewWindow, approved_case: str, inputs: dict[str, Path]
 ) -> None:
@@ -218,7 +210,7 @@ def started(playwright: Playwright, folder: Path) -> BrowserContext:
         str(folder),
         executable_path=CHROMIUM,
         args=ARGUMENTS,
-        locale="nb-NO",
+        **context_options(),
         viewport=PHONE,
         geolocation={"latitude": 60.39, "longitude": 5.32, "accuracy": 5},
         permissions=["geolocation"],
@@ -236,7 +228,6 @@ def kill(folder: Path) -> None:
             continue
 
 
-@pytest.mark.proof
 def test_offline_photos_arrive_once_after_the_browser_is_killed(
     testbed: Description,
     playwright: Playwright,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.local.description import Description
@@ -17,8 +16,6 @@ from tests.journeys.cases import received
 from tests.journeys.conftest import FIRM_ADMIN, STAFF
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 COVERED = """() => {
   const bar = document.querySelector('.action-bar');
@@ -93,8 +90,7 @@ def test_new_notice_is_accepted_in_one_press_on_a_phone(
 ) -> None:
     case_id, _another = received(testbed, "VMAL"), received(testbed, "VMAL")
     desk = new_client("operator", viewport={"width": 390, "height": 844})
-    desk.log_in(*STAFF["caseworker"])
-    desk.open(f"/saker/{case_id}")
+    desk.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
     page = desk.page
     assert not beyond_the_edge(page)
     assert page.evaluate(COVERED) == []
@@ -111,10 +107,8 @@ def test_mentioned_colleague_gets_a_mail_and_sees_who_has_the_case_open(
     case_id, address = received(testbed, "VMAL"), STAFF["approver"][0]
     siri, geir = new_client("operator"), new_client("operator")
     siri.page.context.add_init_script(path=AXE)
-    siri.log_in(*STAFF["caseworker"])
-    geir.log_in(*STAFF["approver"])
-    siri.open(f"/saker/{case_id}")
-    geir.open(f"/saker/{case_id}")
+    siri.log_in(*STAFF["caseworker"], at=f"/saker/{case_id}")
+    geir.log_in(*STAFF["approver"], at=f"/saker/{case_id}")
     expect(geir.page.locator("#tilstede")).to_contain_text("Siri Saksbehandler")
 
     siri.press("Skriv et internt notat")

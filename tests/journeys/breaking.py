@@ -6,12 +6,16 @@ import itertools
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from random import Random
+
+import httpx
 
 from deploy.local.description import Description
 from gateway.settings import Portal
 from services.notify.delivery.rules.call_limits import RATE_WINDOW
+from tests.journeys.phones import NO_CERTIFICATES
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
@@ -29,6 +33,17 @@ def without(system: Description, part: str) -> Iterator[None]:
     finally:
         system.control.start(part)
         system.control.wait_ready(part, within=90)
+
+
+def wait_for_recovery(system: Description) -> None:
+    """Wait until every process has reconnected to the database and the broker."""
+
+    def is_ready(port: int) -> bool:
+        return httpx.get(f"http://127.0.0.1:{port}/readyz", verify=NO_CERTIFICATES).is_success
+
+    for name, port in {**system.metrics_ports, "gateway": system.port}.items():
+        if name != "sandbox":
+            until(partial(is_ready, port), within=90, what=f"{name} to be ready")
 
 
 @contextmanager

@@ -10,8 +10,6 @@ import pytest
 from deploy.local.server_folders import fallback
 from deploy.local.testbed import Testbed
 
-pytestmark = pytest.mark.proof
-
 
 def test_the_database_is_inside_the_data_folder(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -13,11 +13,10 @@ from sqlalchemy.pool import NullPool
 
 from services.chassis.transport.topology import SERVICES
 from tests.journeys.cases import sent_in
-from tests.support.arkivmelding import receipt
 from tests.support.markers import EXPIRING_TABLES, tables_matching, text_of
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.proof, pytest.mark.own_portal]
+pytestmark = pytest.mark.stops_processes
 ARCHIVIST = ("arkiv@vann.example", "+4790000017")
 WRITTEN, ADDRESS = "Kvikkzolv", "Zirkonveien"
 AGEING = {
@@ -63,11 +62,6 @@ def test_disposal_leaves_only_the_audit_log(testbed, firm_admin, staff, new_clie
         return found - EXPIRING_TABLES
 
     def is_archived(last_record):
-        for message in data.glob("archive/*/messages/*"):
-            reply = message.parents[1] / "replies" / f"{message.name}.kvittering.xml"
-            filed = message.rename(data / "archive" / message.name) / "reply"
-            filed.write_bytes(receipt())
-            filed.rename(reply)
         entries = archivist.get(f"{case}/documents")["items"]
         states = [each["state"] for each in archivist.get(f"/operator{case}/archive")["items"]]
         return last_record in [x["record"] for x in entries] and states == ["filed"] * len(entries)
@@ -86,7 +80,7 @@ def test_disposal_leaves_only_the_audit_log(testbed, firm_admin, staff, new_clie
     until(lambda: not files_with(data / "objects", WRITTEN), what="the deletion of the files")
     assert (tables_with(WRITTEN), tables_with(ADDRESS)) == (set(), {"cases.audit"})
     assert files_with(data / "logs", WRITTEN) == []
-    assert files_with(data / "archive", f"{WRITTEN}notat")
+    assert files_with(data / "sandbox" / "archive", f"{WRITTEN}notat")
     assert "case_disposed" in administrator.request("GET", "/operator/audit.csv").text
 
 

@@ -8,14 +8,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from deploy.local.paths import ROOT
 from deploy.local.ports import assign
 from tests.journeys.conftest import STAFF
 from tests.journeys.visitor import Visitor
-
-pytestmark = pytest.mark.proof
 
 WRONG = "wrong-secret"
 

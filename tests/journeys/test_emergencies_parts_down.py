@@ -22,7 +22,7 @@ from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.own_portal
+pytestmark = pytest.mark.stops_processes
 
 ON_CALL, BACKUP = "+4799900001", "+4799900002"
 OVERDUE = "UPDATE incident SET escalate_at = now() - interval '20 min' WHERE reference = :reference"

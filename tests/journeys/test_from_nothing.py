@@ -1,9 +1,12 @@
-"""An empty installation, set up as docs/deployment.md describes, reaches its first decision."""
+"""A new utility, set up as docs/deployment.md describes, reaches its first decision.
+
+It is added to a running portal. tests/browser/test_small_utility.py starts from an empty one.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import ExitStack
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
@@ -12,7 +15,6 @@ import pytest
 from deploy.local import suite
 from deploy.local.description import Description
 from deploy.local.paths import DataFolder
-from deploy.local.testbed import Testbed
 from services.chassis import clock
 from tests.journeys.accounts import join
 from tests.journeys.breaking import create_client
@@ -23,20 +25,11 @@ from tests.journeys.test_main_job_api import approve, attach_and_submit, draft, 
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.proof
-
 ADMINISTRATOR = ("kari@nordvik.example", "+4790000501")
 CASEWORKER = ("ola@nordvik.example", "+4790000502")
 APPROVER = ("eva@nordvik.example", "+4790000503")
 CONTACTS = ("emergency", "portal_help", "firm_registration")
 OF_WHO_RUNS_THE_MACHINE = {"encryption", "backup"}
-
-
-@pytest.fixture(scope="module")
-def empty() -> Iterator[Description]:
-    """Start a full testbed without any seed data."""
-    with Testbed(seed=False) as system:
-        yield system.here
 
 
 def set_up(system: Description, *options: str) -> int:
@@ -50,11 +43,18 @@ def missing(administrator: Visitor) -> set[str]:
     return {point["name"] for point in points if point["state"] == "missing"}
 
 
-def test_an_empty_installation_is_set_up_and_decides_its_first_case(
-    empty: Description, capfd: pytest.CaptureFixture[str]
+def test_a_new_utility_is_reached_without_a_restart_and_decides_its_first_case(
+    testbed: Description, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    nordvik = ("--name", "Nordvik Vann", "--duty-phone", "+47 55 50 00 98")
-    assert set_up(empty, *nordvik, "--administrator", ADMINISTRATOR[0]) == 0
+    nordvik = ("--utility", "nordvik", "--name", "Nordvik Vann", "--duty-phone", "+47 55 50 00 98")
+    assert set_up(testbed, *nordvik) == 1
+    assert "--contractor-url and --operator-url" in capfd.readouterr().err
+    host = f"nordvik.localhost:{testbed.port}"
+    empty = replace(testbed, base_url=f"http://{host}", operator_url=f"http://operator.{host}")
+    urls = ("--contractor-url", empty.base_url, "--operator-url", empty.operator_url)
+    assert set_up(empty, *nordvik, *urls, "--administrator", ADMINISTRATOR[0]) == 0
+    with Visitor(empty, compares=False) as visitor:
+        until(lambda: visitor.request("GET", "/notices").is_success, what="the new address")
     join(empty, "operator", capfd.readouterr().out.split()[-1], ADMINISTRATOR[1], "Kari Nordvik")
     with ExitStack() as people:
         administrator = create_client(empty, people, "operator")
@@ -113,23 +113,3 @@ def invite(
     seen = phones.ids(email)
     administrator.post("/operator/staff/invitations", {"email": email, "roles": roles})
     join(system, "operator", phones.link_to(email, seen), mobile)
-
-
-def test_a_second_utility_is_reached_without_a_restart(
-    empty: Description, capfd: pytest.CaptureFixture[str]
-) -> None:
-    output = ("--utility", "sorvik", "--name", "Sørvik VA", "--duty-phone", "+4755500099")
-    assert set_up(empty, *output) == 1
-    assert "--contractor-url and --operator-url" in capfd.readouterr().err
-    own = f"sorvik.localhost:{empty.port}"
-    addresses = ("--contractor-url", f"http://{own}", "--operator-url", f"http://operator.{own}")
-    assert set_up(empty, *output, *addresses) == 0
-    with Visitor(empty, compares=False) as visitor:
-        page = until(
-            lambda: (
-                (answer := visitor.request("GET", "/notices", headers={"Host": own})).is_success
-                and answer
-            ),
-            what="the new address",
-        )
-        assert page

@@ -1,4 +1,4 @@
-"""The default demo shows realistic work for every role, at any date and time."""
+"""The installed package runs the default demo, which has work for every role at any time."""
 
 from __future__ import annotations
 
@@ -17,21 +17,25 @@ from sqlalchemy import create_engine, select
 from sqlalchemy.orm import Session
 from sqlalchemy.pool import NullPool
 
+from deploy.local.__main__ import version
 from deploy.local.demo.world import read_world
 from deploy.local.description import Description
 from deploy.local.paths import DataFolder
-from deploy.local.testbed import Testbed
 from services.cases.contract.types.enums import Status
 from services.chassis.clock import OSLO
 from services.chassis.db import audit, inbox
 from services.chassis.db.tables import AuditHead
 from services.identity.contract.types.enums import StaffRole
+from tests.journeys import installed
+from tests.journeys.cases import sent_in
 from tests.journeys.phones import Phones
+from tests.journeys.test_main_job_api import read, the_letter
 from tests.journeys.visitor import Visitor
 from tests.support import seeded
+from tests.support.waiting import until
 
 LONGEST = timedelta(minutes=30)
-pytestmark = [pytest.mark.proof, pytest.mark.timeout(LONGEST.total_seconds())]
+pytestmark = pytest.mark.timeout(LONGEST.total_seconds())
 
 CASE = r"VA-\d{4}-\d{6}"
 WORK_BY_ROLE = {
@@ -49,8 +53,8 @@ PROBLEM = re.compile(r'"level": "(error|critical)"|Traceback')
 
 
 @pytest.fixture(scope="module")
-def demo() -> Iterator[Description]:
-    """Start a testbed with the full demo data, moving its clock back if midnight is near.
+def package(tmp_path_factory: pytest.TempPathFactory) -> Iterator[installed.Installed]:
+    """Start the installed package, moving its clock back if midnight is near.
 
     The archivist's page shows today's entries, so the date must not change during the tests.
     """
@@ -60,8 +64,13 @@ def demo() -> Iterator[Description]:
         patch.setenv("ENVIRONMENT", "sandbox")  # the test client reads the clock too
         if (begins + LONGEST).date() != begins.date():
             patch.setenv("CLOCK_OFFSET", str((offset - LONGEST).total_seconds()))
-        with Testbed(full_demo=True) as system:
-            yield system.here
+        with installed.running(tmp_path_factory.mktemp("package")) as portal:
+            yield portal
+
+
+@pytest.fixture(scope="module")
+def demo(package: installed.Installed) -> Description:
+    return Description.read_from(package.data.description)
 
 
 @pytest.fixture(scope="module")
@@ -202,6 +211,18 @@ def test_a_resident_can_subscribe_to_the_announced_shut_off(
 
 def test_seeding_the_demo_sends_no_messages(sent_at_start: list[dict[str, Any]]) -> None:
     assert sent_at_start == []
+
+
+def test_the_package_has_its_letters_icons_and_commands(package, log_in):
+    firm = log_in["firm_admin"]
+    case = sent_in(firm, "RORM")
+    receipt = until(lambda: the_letter(firm, case["case_id"], "receipt"), what="the receipt")
+
+    assert read(firm, receipt).startswith(b"%PDF-")
+    assert "<svg" in page(firm, "/saker")
+    assert package.run("--version") == f"entreprenorportalen {version()}\n"
+    assert "gateway" in package.run("status")
+    assert "case_submitted" in package.run("follow", case["number"])
 
 
 def test_no_event_is_parked_and_every_audit_chain_is_intact(demo: Description) -> None:

@@ -20,7 +20,7 @@ from tests.journeys.test_main_job_api import attach_and_submit, in_status
 from tests.journeys.visitor import PASSWORD, Visitor
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.proof, pytest.mark.own_portal]
+pytestmark = pytest.mark.stops_processes
 
 
 def test_code_is_not_resent_if_notify_crashes_after_sending(

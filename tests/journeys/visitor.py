@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 from dataclasses import dataclass, field
-from functools import cache
 from http.cookies import SimpleCookie
 from typing import Any, Self
 from urllib.parse import urlsplit
@@ -22,11 +21,8 @@ API = "/api/v1"
 PASSWORD = "vann-og-avlop-2026"
 
 
-@cache
-def described(port: int, host: str) -> Described:
-    """Return the running gateway's OpenAPI document as a response validator."""
-    address = f"http://127.0.0.1:{port}{API}/openapi.json"
-    return Described(httpx.get(address, headers={"Host": host}, timeout=120).json())
+_DESCRIBED: dict[int, Described] = {}
+"""The OpenAPI document of the gateway on each port, as a response validator."""
 
 
 @dataclass
@@ -48,6 +44,8 @@ class Visitor:
     """Replaces the direct connection to the gateway."""
     url: str = ""
     """The portal's address, if it is not that of the demo's first utility."""
+    phones: Phones | None = None
+    """Replaces the sandbox as the source of one-time codes."""
 
     def __post_init__(self) -> None:
         usual = self.testbed.base_url if self.portal == "contractor" else self.testbed.operator_url
@@ -74,7 +72,7 @@ class Visitor:
         where = target if target.startswith(("/api/", "/hooks/")) else API + target
         answer = self._http.request(method, where, headers=headers, **options)
         if self.compares and where.startswith("/api/"):
-            assert described(self.testbed.port, self._host).faults(answer) == []
+            assert self._described().faults(answer) == []
         for line in answer.headers.get_list("set-cookie"):
             self._keep(line)
         return answer
@@ -115,7 +113,7 @@ class Visitor:
 
     def log_in_anew(self, email: str, mobile: str, password: str = PASSWORD) -> Any:
         """Start a new session with the password and the SMS code."""
-        phones = Phones(self.testbed.sandbox_url)
+        phones = self.phones or Phones(self.testbed.sandbox_url)
         with phones.code_to(mobile) as code:
             step = self.post("/sessions", {"email": email, "password": password})
             assert step["next"] == "factor"
@@ -137,11 +135,20 @@ class Visitor:
         """Return the headers that a browser sends from one of the portal's pages."""
         return {
             "Host": self._host,
+            "X-Forwarded-For": seeded.client_address(),
             "Accept-Language": self.language,
             "Idempotency-Key": seeded.identifier(),
             "Cookie": "; ".join(f"{name}={value}" for name, value in self.cookies.items()),
             "X-CSRF-Token": self.cookies.get("__Host-csrf", ""),
         }
+
+    def _described(self) -> Described:
+        if self.testbed.port not in _DESCRIBED:
+            answer = self._http.get(
+                f"{API}/openapi.json", headers={"Host": self._host}, timeout=120
+            )
+            _DESCRIBED[self.testbed.port] = Described(answer.json())
+        return _DESCRIBED[self.testbed.port]
 
     def _keep(self, line: str) -> None:
         for name, morsel in SimpleCookie(line).items():

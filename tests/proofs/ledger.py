@@ -251,7 +251,7 @@ PROOFS = (
     ),
     Proof(
         "slow-tests",
-        "the remaining tests that CI leaves out pass",
+        "the remaining tests that CI leaves out, for their size or for a server, pass",
         ("tests",),
     ),
 )

@@ -27,7 +27,7 @@ from services.notify.delivery.model.deliveries import Attempt, Delivery
 from tests.proofs.test_emergencies import text_to
 from tests.support import seeded
 
-pytestmark = [pytest.mark.proof, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 CALLBACKS = int(os.environ.get("CALLBACKS", "300"))
 RANDOM = Random(int(os.environ.get("SEED", "20261124")))
 AT_ONCE = 16
@@ -86,6 +86,7 @@ def texts(testbed: Description) -> Iterator[list[Text]]:
                 "delivery_id": text.delivery_id,
                 "number": 1,
                 "started_at": clock.now(),
+                "ended_at": clock.now(),
                 "outcome": "accepted",
                 "provider_id": text.sid,
             }

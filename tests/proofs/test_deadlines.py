@@ -20,8 +20,6 @@ from services.cases.domain.deadlines import DeadlineRule, Turn
 from services.chassis.norway import LeadTime
 from tests.proofs import oslo_oracle as oslo
 
-pytestmark = pytest.mark.proof
-
 EVERY = int(os.environ.get("EVERY_HOURS", "29"))
 FIRST, LAST = oslo.midnight(oslo.day_number(2023, 1, 1)), oslo.midnight(oslo.day_number(2031, 1, 1))
 DAYS_ASKED, DAYS_ANSWERED = 2, 11

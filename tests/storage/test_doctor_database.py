@@ -12,7 +12,7 @@ from deploy.local.ports import assign
 from tests.support.databases import fresh_database
 from tests.unit.doctor.support import doctor
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
@@ -10,6 +11,7 @@ import httpx
 import pika
 import psycopg2
 from psycopg2.errors import DeadlockDetected, LockNotAvailable
+from psycopg2.extensions import connection as Connection  # noqa: N812 - it is a class
 from psycopg2.extensions import cursor as Cursor  # noqa: N812 - it is a class
 from sqlalchemy.engine import make_url
 
@@ -70,10 +72,12 @@ RUNNING_JOBS = {
     "notify": "SELECT FROM attempt WHERE ended_at IS NULL",
 }
 """Work that a process has claimed in one transaction and will finish in another."""
-NEW_CASE_TYPES = """
+NEW_VERSIONS = """
 SELECT code, version FROM case_type_version
+WHERE code IN (SELECT code FROM prepared.case_type_version)
 EXCEPT SELECT code, version FROM prepared.case_type_version
 """
+"""Versions that another file could publish too. A test's own case type has a unique code."""
 
 
 class PreparedData:
@@ -87,19 +91,24 @@ class PreparedData:
             for database in databases.values():
                 database.execute("CREATE SCHEMA prepared")
                 database.execute(SAVE)
+            self._files = self._stored_files()
 
     def restore(self) -> None:
-        """Reset the databases, the emergency spool, the sandbox and the processes' caches."""
+        """Reset the databases, the files, the emergency spool, the sandbox and the caches."""
         stale = set()
-        if any(self._spool.glob("*.json")):
-            stale |= {"gateway", "lifeline"}  # they count reports and calls in memory
+        if reports := list(self._spool.glob("*.json")):
+            stale.add("lifeline")  # it counts calls in memory
+        if not all(report.with_suffix(".handed").exists() for report in reports):
+            stale.add("gateway")  # it would forward them to the restored notify
         with self._locked() as databases:
-            if _finds(databases["cases"], NEW_CASE_TYPES):
+            if _finds(databases["cases"], NEW_VERSIONS):
                 stale |= {"gateway", "cases"}  # they cache a version for good
             for process in stale:
                 self._bed.control.kill(process, restart=False)
             for report in self._spool.iterdir():
                 report.unlink(missing_ok=True)
+            for file in self._stored_files() - self._files:
+                file.unlink(missing_ok=True)
             events = [EXPIRY_ID]
             for database in databases.values():
                 database.execute("SELECT id FROM outbox EXCEPT SELECT id FROM prepared.outbox")
@@ -115,7 +124,22 @@ class PreparedData:
             sandbox.delete("/api/messages").raise_for_status()
             sandbox.post("/api/faults", json={"target": "all", "mode": "none"}).raise_for_status()
         for process in stale:
-            self._bed.control.wait_ready(process)
+            self._bed.control.wait_ready(process, within=90)
+
+    def end_abandoned_jobs(self) -> None:
+        """End the delivery attempts of a killed notify, for which `restore` would wait."""
+        with closing(self._connect("notify")) as connection, connection:
+            connection.cursor().execute(
+                "UPDATE attempt SET ended_at = now() WHERE ended_at IS NULL"
+            )
+
+    def _connect(self, service: str, options: str = "") -> Connection:
+        url = make_url(self._bed.superuser_url).set("postgresql", database=service)
+        return psycopg2.connect(url.render_as_string(hide_password=False), options=options)
+
+    def _stored_files(self) -> set[Path]:
+        folders = os.walk(Path(self._bed.data_dir, "objects"))  # it ignores a deleted folder
+        return {Path(folder, name) for folder, _, names in folders for name in names}
 
     def _has_handled_every_event(self) -> bool:
         with self._locked() as databases:
@@ -139,10 +163,7 @@ class PreparedData:
         with ExitStack() as stack:
             databases = {}
             for service in SERVICES:
-                url = make_url(self._bed.superuser_url).set("postgresql", database=service)
-                connection = psycopg2.connect(
-                    url.render_as_string(hide_password=False), options=OPTIONS
-                )
+                connection = self._connect(service, OPTIONS)
                 databases[service] = stack.enter_context(closing(connection)).cursor()
             until(lambda: _try_to_lock(databases), what="a pause in the portal's work")
             yield databases

@@ -1,4 +1,4 @@
-"""Parameters of which CI runs a sample, and `make proofs` all."""
+"""Parameters of which `make test` runs a sample, and CI all."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from collections.abc import Container, Iterable
 import pytest
 
 
-def sample(values: Iterable[object], in_ci: Container[object]) -> list[object]:
-    """Return the values for `parametrize`, with all but those `in_ci` marked as proofs."""
+def sample(values: Iterable[object], quick: Container[object]) -> list[object]:
+    """Return the values for `parametrize`, with all but those in `quick` marked as slow."""
     return [
-        each if each in in_ci else pytest.param(each, marks=pytest.mark.proof) for each in values
+        each if each in quick else pytest.param(each, marks=pytest.mark.slow) for each in values
     ]

@@ -55,6 +55,16 @@ def identifier() -> str:
     return f"00{test:012x}{number:08x}{tail:010x}"
 
 
+def client_address() -> str:
+    """Return an IP address for the clients of the current test file.
+
+    The shared portal takes it from `X-Forwarded-For`, so what its gateway counts in memory for
+    each address, such as emergency reports, does not carry over to the next file.
+    """
+    file = os.environ.get("PYTEST_CURRENT_TEST", "").partition("::")[0]
+    return "198.18.{}.{}".format(*Random(file).randbytes(2))
+
+
 def generator() -> Random:
     """Return a new seeded generator, for values of any other shape."""
     seed, number = _next_draw()

@@ -67,7 +67,7 @@ def test_proof_results_are_merged_in_the_data_folder(
     assert {name: run["holds"] for name, run in stored.items()} == {"broker": True, "backup": False}
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 def test_the_survey_benchmark_stores_its_series_in_the_data_folder(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -12,8 +12,6 @@ from deploy.doctor.registry import CHECKS
 from deploy.doctor.runner import run_check
 from deploy.local.ports import assign
 
-pytestmark = pytest.mark.proof
-
 [BROKER] = [check for check in CHECKS if check.name == "broker"]
 
 

@@ -165,7 +165,6 @@ def test_relay_crash_after_publishing_causes_no_duplicate_effect(
     assert effects(probe, "published twice") == 1
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("point", ["before-commit", "after-commit"])
 def test_retry_after_a_crash_around_the_commit_takes_effect_once(
     probe: Probe, tmp_path: Path, point: str

@@ -18,8 +18,6 @@ from tests.support.waiting import until
 from tests.wire.conftest import Probe, running_probe
 from tests.wire.services.probe.contract.operations import CountEffects, CountNotes, Echo, WriteNote
 
-pytestmark = pytest.mark.proof
-
 
 @pytest.fixture(scope="module")
 def rough() -> Iterator[Probe]:

@@ -183,7 +183,7 @@ LIFECYCLE_OF: dict[str, LifecycleName] = {
 }
 
 
-@pytest.mark.parametrize("seed", sample(range(4), in_ci=[0]))
+@pytest.mark.parametrize("seed", sample(range(4), quick=[0]))
 @pytest.mark.parametrize("kind", ["RORM", "PASL-FETT", "FORH"])
 def test_offered_actions_match_allowed_actions_in_any_sequence(
     driver: Driver, kind: str, seed: int
@@ -197,7 +197,7 @@ def test_offered_actions_match_allowed_actions_in_any_sequence(
     _agrees(driver, case)
 
 
-@pytest.mark.parametrize("seed", sample(range(6), in_ci=[0]))
+@pytest.mark.parametrize("seed", sample(range(6), quick=[0]))
 def test_appeal_case_and_decided_case_stay_consistent_in_any_sequence(
     driver: Driver, seed: int
 ) -> None:

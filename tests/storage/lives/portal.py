@@ -9,12 +9,15 @@ from __future__ import annotations
 import asyncio
 import itertools
 import math
+import os
 import shutil
 from collections import defaultdict
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from importlib import import_module
 
 import httpx
+import pytest
 from sqlalchemy import create_engine
 from sqlalchemy.orm import sessionmaker
 
@@ -24,6 +27,7 @@ from gateway.settings import GatewaySettings, gateway_settings
 from services.chassis.clock import OSLO
 from services.chassis.db import transaction
 from services.chassis.messages import Actor, Envelope
+from services.chassis.seal import unseal
 from services.chassis.settings import settings
 from services.chassis.transport.calls import Call
 from services.chassis.transport.specs import (
@@ -40,6 +44,7 @@ from services.documents.store.files import objects
 from services.identity.settings import identity_settings
 from tests.support.markers import tables_matching
 from tests.support.prepared_data import RESTORE, SAVE
+from tests.support.virus_scanner import VirusScanner
 
 START = datetime(2027, 1, 4, 9, tzinfo=OSLO)
 """A Monday morning."""
@@ -62,7 +67,10 @@ class DirectCalls(Services):
         )
         self._portal.current = service
         self._portal.called.add(service)
-        return getattr(self._portal.services[service], operation)(call).encode()
+        reply = getattr(self._portal.services[service], operation)(call).encode()
+        if self._portal.after_call:
+            self._portal.after_call(service)
+        return reply
 
     def deliver(self, envelope):
         for listener in self._subscription.on_event:
@@ -73,12 +81,14 @@ class Portal:
     def __init__(self, databases, patch, folder, scanner):
         self._patch, self._owners, self._engines = patch, {}, {}
         self.services, self.events, self.called = {}, [], set()
+        self.after_call = None  # a function of the called service's name
         self._listeners, self._sweeps, self._keys = defaultdict(list), {}, itertools.count()
         for name, value in databases.environment("gateway").items():
             patch.setenv(name, value)
         for service in SERVICES:
             self._add(service, databases.enter(service, patch))
         self._objects = folder / "objects"
+        self._objects.mkdir()
         own = {
             "OBJECT_STORE": f"folder:{self._objects}",
             "ARCHIVE": f"folder:{folder}",
@@ -121,8 +131,8 @@ class Portal:
         for service in self.services.values():
             service.unit_of_work = UnitOfWork()
             service.unit_of_work.setup()
-        self._rpc = DirectCalls(self)
-        self._app.state.gateway = build_gateway(gateway_settings(), self._rpc)
+        self.rpc = DirectCalls(self)
+        self._app.state.gateway = build_gateway(gateway_settings(), self.rpc)
 
     def close(self):
         for service in SERVICES:
@@ -168,21 +178,30 @@ class Portal:
     def routes(self):
         return self._app.routes
 
+    def run(self, coroutine):
+        return self._loop.run_until_complete(coroutine)
+
     def get(self, url, headers):
+        return self.send(httpx.Request("GET", url, headers=headers))
+
+    def send(self, request):
         async def fetch():
-            response = await self._http.handle_async_request(
-                httpx.Request("GET", url, headers=headers)
-            )
+            response = await self._http.handle_async_request(request)
             await response.aread()
             return response
 
+        request.read()
         self.called.clear()
-        return self._loop.run_until_complete(fetch())
+        return self.run(fetch())
+
+    def last_code(self):
+        """Return the newest one-time code that identity has issued."""
+        *_, sealed = (x.data["sealed_code"] for x in self.events if "sealed_code" in x.data)
+        return unseal(sealed, os.environ["SEAL_PRIVATE_KEY"])
 
     def call(self, request, token=""):
         """Return the reply, when a command's events have been handled. Raises RemoteRefusal."""
-        call = self._rpc.call(request, token=token, key=str(next(self._keys)))
-        reply = self._loop.run_until_complete(call)
+        reply = self.run(self.rpc.call(request, token=token, key=str(next(self._keys))))
         if request.mutates:
             self.deliver(request.served_by())
         return reply
@@ -210,7 +229,7 @@ class Portal:
         for row in sorted(self.sql(source, waiting), key=lambda row: row.sequence):
             envelope = Envelope(source=source, **row._asdict())
             self.events.append(envelope)
-            self._loop.call_soon(self._rpc.deliver, envelope)
+            self._loop.call_soon(self.rpc.deliver, envelope)
             for service, spec in self._listeners[envelope.type]:
                 self.current = service
                 with transaction.begin(Actor.system(service, row.utility), cause=envelope) as work:
@@ -218,3 +237,12 @@ class Portal:
                     publishers |= {service} if work.pending.events else set()
         for service in sorted(publishers):
             self.deliver(service)
+
+
+@contextmanager
+def running_portal(databases, folder):
+    """Yield an empty portal with a virus scanner of its own."""
+    with closing(VirusScanner()) as scanner, pytest.MonkeyPatch.context() as patch:
+        scanner.start()
+        with closing(Portal(databases, patch, folder, scanner)) as portal:
+            yield portal

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-
 from deploy.local.demo.world import read_world, system_steps
 from gateway.settings import gateway_settings
 from services.cases.contract.operations.drafts import CreateCase, SaveForm, SubmitCase
@@ -13,7 +11,6 @@ from services.cases.contract.operations.opinions import AddUnit
 from services.cases.contract.operations.rules import SetRules
 from services.chassis import clock
 from services.chassis.messages import Actor
-from services.chassis.seal import unseal
 from services.documents.contract.operations import CompleteUpload, ListDocuments, StartUpload
 from services.documents.contract.operations.archive import SetArchiveSettings
 from services.documents.contract.operations.journal import SetPublicJournal
@@ -122,8 +119,7 @@ class Town:
         person = ImportPerson(**login, **roles, name=f"{NAMES[who]} Lie", mobile=mobile)
         self.people[who] = self.call(None, person).person_id
         attempt = self.portal.call(BeginLogin(**login, portal=portal)).attempt
-        *_, sealed = (x.data["sealed_code"] for x in self.portal.events if "sealed_code" in x.data)
-        code = unseal(sealed, os.environ["SEAL_PRIVATE_KEY"])
+        code = self.portal.last_code()
         secret = self.portal.call(CompleteFactor(attempt=attempt, method="sms", code=code)).secret
         self.secrets[who] = secret
         self._actors[who] = self.portal.call(CheckSession(secret=secret, portal=portal)).actor

@@ -23,7 +23,7 @@ from tests.support.inputs import (
 )
 from tests.support.inputs.__main__ import main
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.slow
 
 
 def words(pdf: bytes, page: int = 0) -> str:

@@ -16,7 +16,7 @@ import trustme
 from services.notify.contract.telephony import fallback_name
 from tests.unit.doctor.support import doctor
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.slow
 
 NAME = fallback_name("token", "fjordby")
 

@@ -9,7 +9,7 @@ from deploy.local.ports import assign
 from tests.support.virus_scanner import VirusScanner
 from tests.unit.doctor.support import doctor
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

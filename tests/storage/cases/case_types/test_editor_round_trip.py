@@ -44,7 +44,7 @@ def pages_of(source: Part) -> dict[str, Part]:
 
 
 @pytest.mark.anyio
-@pytest.mark.parametrize("code", sample(CODES, in_ci=["RORM", "VMAL"]))
+@pytest.mark.parametrize("code", sample(CODES, quick=["RORM", "VMAL"]))
 async def test_saving_every_form_changes_nothing(editor: Editor, driver: Driver, code: str) -> None:
     """A part that is identical in several types, as a block's fields are, is posted once."""
     types = {each.definition.code: each for each in shipped_types()}

@@ -19,7 +19,7 @@ PERIODS = ((date(2025, 1, 1), TODAY), (date(2025, 10, 17), date(2026, 3, 9)))
 AGES = ((0, 7), (8, 14), (15, 30), (31, 60), (61, 90), (91, None))
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 def test_report_matches_the_oracle_live_after_migration_and_after_replay(driver: Driver) -> None:
     handlings = generate(driver, seed=32, cases=60)
     _assert_varied(handlings)

@@ -40,7 +40,7 @@ from tests.support.hostile_files import HostileFiles, progressive_jpeg
 from tests.support.waiting import until
 from tests.unit.documents.samples import GOOD
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.slow
 
 FILES = int(os.environ.get("BESIDE", "100"))
 SEED = os.environ.get("SEED", "20261124")

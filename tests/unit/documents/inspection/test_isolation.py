@@ -31,7 +31,7 @@ def test_isolated_verdicts_match_the_inspection_steps() -> None:
         assert verdict(filename, content) == reason
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 def test_a_file_that_takes_too_much_time_is_refused_and_the_next_is_read() -> None:
     assert verdict("a.jpg", jpeg_of_segments()) == "too_complex"
     assert verdict("a.pdf", GOOD["PLAN.PDF"]) == "accepted"

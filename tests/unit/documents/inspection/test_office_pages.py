@@ -29,7 +29,7 @@ from tests.support.inputs import docx_method, dxf_pipe, office, xlsx_pressure_lo
 from tests.unit.documents.isolated import end_servers, verdict
 
 pytestmark = [
-    pytest.mark.proof,
+    pytest.mark.slow,
     pytest.mark.skipif(not as_pdf.can_convert("docx"), reason="LibreOffice is missing"),
 ]
 FILES = int(os.environ.get("HOSTILE_OFFICE", "2"))

@@ -202,7 +202,7 @@ def test_image_stays_within_the_byte_limit(monkeypatch: pytest.MonkeyPatch) -> N
     assert len(picture) <= 20_000
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 def test_rendering_stays_within_the_process_limits() -> None:
     """A PDF of a few hundred bytes can demand an image of any size, or render forever."""
     writer = PdfWriter()
@@ -216,7 +216,7 @@ def test_rendering_stays_within_the_process_limits() -> None:
     assert answer(DRAWN["pdf"], "pdf").startswith(b"{")
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 @pytest.mark.timeout(120 + 2 * FILES)
 def test_hostile_files_crash_only_their_own_process(capsys: pytest.CaptureFixture[str]) -> None:
     """`HOSTILE_PAGES` sets the number of files."""

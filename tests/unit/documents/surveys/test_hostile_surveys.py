@@ -23,7 +23,7 @@ from tests.support.hostile_surveys import HostileSurveys
 from tests.support.surveys import EAST, MANHOLE, NORTH, WRITERS
 from tests.unit.documents.isolated import end_servers
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.slow
 
 FILES = int(os.environ.get("HOSTILE_SURVEYS", "64"))
 SEED = os.environ.get("SEED", "20261218")

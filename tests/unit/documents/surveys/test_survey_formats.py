@@ -275,7 +275,7 @@ def test_a_code_is_stored_without_unstorable_characters() -> None:
     assert passed(text, "geojson").shapes[1].code == "KUM"
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 @pytest.mark.parametrize("format", GOOD)
 def test_fifty_thousand_objects_are_all_checked_and_partly_mapped(format: str) -> None:
     text = WRITERS[format](

@@ -90,7 +90,7 @@ def random_swap(random: Random, roster: Roster, shifts: Sequence[Shift]) -> list
     ]
 
 
-@pytest.mark.proof
+@pytest.mark.slow
 def test_ten_thousand_random_rosters_match_the_reference_model() -> None:
     random = Random(112)
     for _ in range(PLANS):

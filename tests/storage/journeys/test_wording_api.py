@@ -5,19 +5,20 @@ from __future__ import annotations
 import io
 from collections.abc import Callable
 
+import pytest
 from pypdf import PdfReader
 
-from deploy.local.description import Description
-from tests.journeys.cases import approved
+from tests.journeys.cases import decided, sent_in
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import until
 from tests.support.wording import reworded_decision
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_firm_gets_a_decision_with_reworded_text(
-    testbed: Description, staff: Callable[[str], Visitor], firm_admin: Visitor
+    staff: Callable[[str], Visitor], firm_admin: Visitor
 ) -> None:
-    # The default sentence is retained, because other tests read their decisions meanwhile.
     text = "Vi har behandlet saken og godkjenner den. Lykke til i sak {number}!"
 
     def letters() -> list[str]:
@@ -25,7 +26,8 @@ def test_a_firm_gets_a_decision_with_reworded_text(
         return [each["document_id"] for each in documents if each["letter"] == "decision"]
 
     with reworded_decision(staff("administrator"), text):
-        case_id = approved(testbed, "RORM")
+        case_id = sent_in(firm_admin, "RORM")["case_id"]
+        decided(staff("caseworker"), staff("approver"), case_id, "approved")
         [letter] = until(letters, what="the decision letter")
     pdf = PdfReader(io.BytesIO(firm_admin.request("GET", f"/documents/{letter}/content").content))
     number = firm_admin.get(f"/cases/{case_id}")["number"]

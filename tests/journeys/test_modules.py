@@ -13,12 +13,12 @@ from services.chassis.messages.modules import MODULES
 from tests.browser import walk
 from tests.browser.test_axe import STAFF_PAGES, things
 from tests.journeys import test_main_job_api as main_job
-from tests.journeys.conftest import FIRM_ADMIN, NewClient, new_client, staff
+from tests.journeys.conftest import FIRM_ADMIN, NewClient
 from tests.journeys.phones import Phones
 from tests.journeys.visitor import Visitor
 from tests.support.waiting import TIMEOUT_SECONDS
 
-__all__ = ["new_client", "staff", "things"]
+__all__ = ["things"]
 LINK = re.compile(r'(?:href|hx-get)="(/[^"#]*)')
 VARYING = re.compile(
     r"[0-9a-f]{32}|\?.*|(?<=/utviklere/feil/).*|(?<=/typer/).*|(?<=/operasjoner/).*"

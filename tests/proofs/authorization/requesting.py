@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from collections.abc import Iterable
 from contextlib import nullcontext
 from dataclasses import dataclass
@@ -16,6 +17,8 @@ from tests.proofs.authorization.objects import Objects
 
 AT_ONCE = 8
 LONGEST_SECONDS = 30.0
+WRITES = re.compile(r"^(?!GET )|do[ck]ument|\.pdf|\.zip|/vist")
+"""Routes that lock rows. The first read of a generated document renders and stores its PDF."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -37,10 +40,6 @@ class Endpoint:
     routes are requested last, in that order.
     """
     query: str = ""
-
-    @property
-    def method(self) -> str:
-        return self.route.partition(" ")[0]
 
     def filled(self, objects: Objects) -> Endpoint:
         """Return a copy with object ids substituted into the URL and payload."""
@@ -87,7 +86,7 @@ def request_all(
                 endpoint, who = question
                 async with (
                     turns,
-                    changing if let_in and endpoint.method != "GET" else nullcontext(),
+                    changing if let_in and WRITES.search(endpoint.route) else nullcontext(),
                 ):
                     return await _ask(http, endpoint.filled(objects), town.callers[who])
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import time, timedelta
 
 import pytest
 
 from services.chassis import clock
 from services.chassis.db.transaction import begin
 from services.chassis.messages import Actor, InvalidRequest, RoleMissing
+from services.chassis.norway import at_local_time
 from services.identity.contract.errors import QualificationNotFound, QualificationNotOpen
 from services.identity.contract.operations.firms import SuspendFirm
 from services.identity.contract.operations.qualifications import (
@@ -80,7 +81,8 @@ def test_verified_qualification_is_valid_through_its_last_day(
     assert isinstance(driver.refused(verify, driver.registrar()), QualificationNotOpen)
     assert driver.request(ListQualifications(), driver.registrar()).items == []
 
-    driver.later(90 * DAY)
+    noon = at_local_time(stated.expires_on, time(12))  # 90 days may include a change of the clocks
+    driver.later((noon - clock.now()).total_seconds())
     [last_day] = driver.request(ListQualifications(), nora).items
     assert last_day.valid
     driver.later(DAY)

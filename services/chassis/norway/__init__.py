@@ -38,6 +38,7 @@ from services.chassis.norway.phone import (
     parse_shown_phone,
     show_phone,
 )
+from services.chassis.norway.postal import PostalAddress, postal_lines
 from services.chassis.norway.words import plain_words
 
 __all__ = [
@@ -55,6 +56,7 @@ __all__ = [
     "Orgnr",
     "Phone",
     "PossibleYear",
+    "PostalAddress",
     "Property",
     "ShownPhone",
     "ShownPhoneIfAny",
@@ -76,6 +78,7 @@ __all__ = [
     "parse_phone",
     "parse_shown_phone",
     "plain_words",
+    "postal_lines",
     "push_to_working_day",
     "show_phone",
     "start_of_day",

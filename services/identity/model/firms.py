@@ -33,6 +33,7 @@ class Utility(Base):
     contractor_url: Mapped[str]
     operator_url: Mapped[str]
     private_forms: Mapped[str]
+    letterhead: Mapped[dict[str, Any] | None]
     two_factor: Mapped[dict[str, Any]]
     centre: Mapped[dict[str, Any] | None]
     coordinate_system: Mapped[int]

@@ -107,6 +107,7 @@ def utility_configured(utility: Utility) -> UtilityConfigured:
         professions=view.professions,
         modules_off=list(view.modules_off),
         centre=view.centre,
+        letterhead=view.letterhead,
     )
 
 

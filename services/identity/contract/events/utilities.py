@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import ClassVar
 
 from services.chassis.messages import Event
-from services.identity.contract.types.utilities import MapCentre
+from services.identity.contract.types.utilities import Letterhead, MapCentre
 
 
 class UtilityConfigured(Event):
@@ -31,3 +31,4 @@ class UtilityConfigured(Event):
     """Professions that firms may select at this utility; empty means all."""
     modules_off: list[str] = []
     centre: MapCentre | None = None
+    letterhead: Letterhead | None = None

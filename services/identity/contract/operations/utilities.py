@@ -25,6 +25,7 @@ from services.identity.contract.types.utilities import (
     CoordinateSystem,
     InactivityTimes,
     InactivityView,
+    Letterhead,
     Logo,
     MapCentre,
     RememberPolicy,
@@ -70,6 +71,7 @@ class DescribeUtility(Edit[UtilityView]):
     theme: Theme | None = None
     languages: list[Language] | None = Field(default=None, min_length=1, max_length=3)
     private_forms: WebAddress | None = None
+    letterhead: Letterhead | None = None
     centre: MapCentre | None = None
     coordinate_system: CoordinateSystem | None = None
     professions: list[TradeCode] | None = Field(default=None, max_length=100)

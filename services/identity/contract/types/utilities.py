@@ -7,9 +7,9 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.chassis.messages import Message, version_of
+from services.chassis.messages import Email, Message, version_of
 from services.chassis.messages.modules import Module
-from services.chassis.norway import Latitude, Longitude, ShownPhone
+from services.chassis.norway import Latitude, Longitude, PostalAddress, ShownPhone
 from services.chassis.norway.utm import utm_zone_of
 from services.identity.contract.types.enums import Language
 from services.identity.contract.types.trades import TradeCode
@@ -76,6 +76,14 @@ class MapCentre(Message):
     lon: Longitude
 
 
+class Letterhead(Message):
+    """How the recipient of a letter reaches the utility."""
+
+    postal_address: PostalAddress
+    phone: ShownPhone
+    email: Email
+
+
 class UtilityView(Message):
     """A utility's configuration. An empty portal URL means the installation's default."""
 
@@ -92,6 +100,7 @@ class UtilityView(Message):
     operator_url: WebAddress = ""
     private_forms: WebAddress = ""
     """URL of the utility's forms for private individuals."""
+    letterhead: Letterhead | None = None
     two_factor: TwoFactorPolicy = TwoFactorPolicy()
     centre: MapCentre | None = None
     coordinate_system: CoordinateSystem = 25832
